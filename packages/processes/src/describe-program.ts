@@ -2,13 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { checkName, ContractError, withoutGuards, type OptionNames } from '@barksim/sim-core/internal';
-import { checkNodeVersion } from './confinement/node-version.ts';
-import type { GuestOptions } from './guest/guest-options.ts';
-import { parseNodeOptions, splitNodeOptions } from './loader/node-options.ts';
+import { builtinName } from './confinement/modules.ts';
+import type { AddonUse, GuestOptions } from './guest/guest-options.ts';
+import { parseNodeOptions, splitNodeOptions } from './guest/node-options.ts';
+import { WORKING_DIRECTORY } from './guest/project.ts';
 import { findReplacements } from './loader/replacements.ts';
-import { builtinName } from './loader/resolve-module.ts';
-import { WORKING_DIRECTORY } from './modules/fs/project.ts';
-import type { AddonUse } from './native/known-addons.ts';
+import { checkNodeVersion } from './node-internals/node-version.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import { checkOptionTypes, PROGRAM_OPTION_TYPES } from './option-types.ts';
 import { findFile, packageDirectoryOf } from './program-files.ts';

@@ -20,11 +20,11 @@ export {
   MESSAGE_TYPES,
   NODE_PROCESS,
   type ProcessState,
-} from './process-program.ts';
-export { durableFile } from './durable-file.ts';
-export type { Device } from './device.ts';
+} from './machine/process-program.ts';
+export { durableFile } from './files/durable-file.ts';
+export type { Device } from './guest/device.ts';
 export type { GuestOptions } from './guest/guest-options.ts';
-export type { AddonUse } from './native/known-addons.ts';
+export type { AddonUse } from './guest/guest-options.ts';
 
 // Its events.
 export type * from './guest/guest-listener.ts';
@@ -39,8 +39,8 @@ export { createInside } from './guest/inside-module.ts';
 export type { Life } from './guest/life.ts';
 export type { Inside } from './inside.ts';
 export type { Machine } from './machine/machine.ts';
-export { WORKING_DIRECTORY } from './modules/fs/project.ts';
-export { HostNames } from './modules/host-names.ts';
+export { WORKING_DIRECTORY } from './guest/project.ts';
+export { HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 
 // Its packets.
@@ -61,6 +61,6 @@ export {
   placeOfCall,
   withPlace,
   withProgramFrames,
-} from './loader/source-positions.ts';
+} from './source-positions.ts';
 export { adviseErrorListener } from './node-internals/error-events.ts';
 export { isOfPromiseHooks, isOfWritableStreams } from './node-internals/ticks.ts';

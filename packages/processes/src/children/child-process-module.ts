@@ -3,9 +3,6 @@ import { addAbortListener } from 'node:events';
 import type net from 'node:net';
 import process from 'node:process';
 import { promisify } from 'node:util';
-import type { Guest } from '../guest/guest.ts';
-import type { Life } from '../guest/life.ts';
-import { checkSignal } from '../machine/signals.ts';
 import {
   checkOptionTypes,
   checkType,
@@ -13,8 +10,11 @@ import {
   invalidType,
   invalidValue,
   outOfRange,
-} from '../modules/argument-errors.ts';
-import { isPath, textOf } from '../modules/fs/paths.ts';
+} from '../errors/argument-errors.ts';
+import type { Guest } from '../guest/guest.ts';
+import { checkSignal } from '../guest/ipc/signals.ts';
+import type { Life } from '../guest/life.ts';
+import { isPath, textOf } from '../paths/paths.ts';
 import { ChildProcess } from './child-process.ts';
 import { listStdio } from './child-stdio.ts';
 import { collectOutput, type OnOutput } from './collect-output.ts';

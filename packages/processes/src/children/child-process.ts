@@ -6,17 +6,17 @@ import path from 'node:path/posix';
 import process from 'node:process';
 import { Readable, type Writable } from 'node:stream';
 import { inspect } from 'node:util';
+import { checkType, invalidValue } from '../errors/argument-errors.ts';
+import { networkError } from '../errors/system-error.ts';
 import type { Guest } from '../guest/guest.ts';
+import type { ClusterMember } from '../guest/ipc/cluster-member.ts';
+import { launch } from '../guest/ipc/launch.ts';
+import { createChannel } from '../guest/ipc/mailbox.ts';
+import { Pipe } from '../guest/ipc/pipe.ts';
+import { checkSignal, sendSignal } from '../guest/ipc/signals.ts';
 import type { Life } from '../guest/life.ts';
-import { USER_ID } from '../guest/process-credentials.ts';
-import { launch } from '../machine/launch.ts';
-import { createChannel } from '../machine/mailbox.ts';
-import { Pipe } from '../machine/pipe.ts';
-import { checkSignal, sendSignal } from '../machine/signals.ts';
-import { checkType, invalidValue } from '../modules/argument-errors.ts';
-import { networkError } from '../modules/system-error.ts';
+import { USER_ID } from '../guest/process/process-credentials.ts';
 import { connectStdio, type ChildStdio } from './child-stdio.ts';
-import type { ClusterMember } from './cluster-member.ts';
 import { findNodeCommand } from './command-line.ts';
 import { connectChannel, type IpcMessage } from './ipc-channel.ts';
 
@@ -89,14 +89,14 @@ export class ChildProcess extends EventEmitter {
       .slice(1)
       .filter((output, at) => output instanceof Pipe && stdio.ofParent[at + 1]) as Pipe[];
     const member = options[MEMBER];
-    const prepare: Parameters<typeof launch>[0]['prepare'] = (life, builtins) => {
+    const prepare: Parameters<typeof launch>[0]['prepare'] = (life, getBuiltin) => {
       const own = life.guest.process;
       Object.assign(own, { argv0: args[0] });
       if (!stdio.hasChannel) return;
-      const getNet = (): typeof net => builtins.get('net') as typeof net;
+      const getNet = (): typeof net => getBuiltin('net') as typeof net;
       const isNeeded = (): boolean => own.listenerCount('message') + own.listenerCount('disconnect') > 0;
       connectChannel(own, { life, end: childEnd, isAdvanced, getNet, isNeeded, findPeer: () => this.#parent });
-      if (member !== undefined) builtins.get('cluster');
+      if (member !== undefined) getBuiltin('cluster');
     };
     const onEnd = (): void => {
       // As in libuv, a signal such as SIGCHLD comes after the other events of its turn.

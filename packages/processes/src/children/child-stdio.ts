@@ -1,12 +1,12 @@
 /** Connects the standard streams of a child process, as the option `stdio` says. */
 import fs from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
+import { systemCallsOf } from '../bindings/fs/system-calls.ts';
+import { codedError, invalidValue } from '../errors/argument-errors.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
-import { stdioOf, type Output, type Stdio } from '../guest/standard-streams.ts';
-import { Pipe, readPipe, writePipe } from '../machine/pipe.ts';
-import { codedError, invalidValue } from '../modules/argument-errors.ts';
-import { systemCallsOf } from '../node-internals/fs/system-calls.ts';
+import { Pipe, readPipe, writePipe } from '../guest/ipc/pipe.ts';
+import { stdioOf, type Output, type Stdio } from '../guest/process/standard-streams.ts';
 
 /** A number is a descriptor of the parent. */
 type Choice = 'pipe' | 'ignore' | 'ipc' | number;

@@ -1,10 +1,10 @@
 /** `node:cluster`, for the primary and for a worker. They talk over the channel of `fork`. */
 import { EventEmitter } from 'node:events';
 import process from 'node:process';
+import { callableClass } from '../bindings/callable-class.ts';
 import type { Guest } from '../guest/guest.ts';
-import { callableClass } from '../modules/callable-class.ts';
+import { ClusterMember, SharedPorts, type SharedAddress } from '../guest/ipc/cluster-member.ts';
 import { MEMBER, type ChildProcess } from './child-process.ts';
-import { ClusterMember, SharedPorts, type SharedAddress } from './cluster-member.ts';
 import type { IpcTarget } from './ipc-channel.ts';
 
 /** `leaving`: the worker disconnects by itself. `leave`: the primary asks it to. */

@@ -1,6 +1,6 @@
 /** Collects what a child prints, for the callback of `exec` and `execFile`. */
 import { getSystemErrorName } from 'node:util';
-import { codedError } from '../modules/argument-errors.ts';
+import { codedError } from '../errors/argument-errors.ts';
 import type { ChildProcess } from './child-process.ts';
 
 export type OnOutput = (error: Error | null, stdout: string | Buffer, stderr: string | Buffer) => void;

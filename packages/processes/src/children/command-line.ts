@@ -1,9 +1,9 @@
 /** Finds out what a command runs. The only program of a simulated machine is Node.js, and its shell only starts that. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
-import { notSimulated, reportRefusal } from '../guest/not-simulated.ts';
-import { takesValue } from '../loader/node-options.ts';
-import type { Entry } from '../machine/launch.ts';
+import { notSimulated, reportRefusal } from '../errors/not-simulated.ts';
+import { entryOfCode, type Entry } from '../guest/ipc/launch.ts';
+import { takesValue } from '../guest/node-options.ts';
 
 export interface Command {
   readonly file: string;
@@ -36,12 +36,6 @@ function isNodeScript(file: string, cwd: string): boolean {
   const script = path.resolve(cwd, file);
   if (!file.includes('/') || fs.statSync(script, { throwIfNoEntry: false })?.isFile() !== true) return false;
   return /^#!.*\bnode\b/.test(fs.readFileSync(script, 'latin1'));
-}
-
-/** Returns the entry for code that has no file. Its imports are relative to `directory`. */
-export function entryOfCode(directory: string, name: string, source: string, format?: string): Entry {
-  const extension = { module: '.mjs', commonjs: '.cjs' }[format ?? ''] ?? '';
-  return { path: path.join(directory, name + extension), source };
 }
 
 function parseArguments({ args, env, cwd }: Command): NodeCommand {

@@ -3,11 +3,11 @@ import type { EventEmitter } from 'node:events';
 import type net from 'node:net';
 import process from 'node:process';
 import v8 from 'node:v8';
+import { sendSocket } from '../bindings/sent-sockets.ts';
+import { checkType, codedError, invalidType } from '../errors/argument-errors.ts';
+import type { ChannelEnd } from '../guest/ipc/mailbox.ts';
 import type { Life } from '../guest/life.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
-import type { ChannelEnd } from '../machine/mailbox.ts';
-import { checkType, codedError, invalidType } from '../modules/argument-errors.ts';
-import { sendSocket } from '../node-internals/sent-sockets.ts';
 
 export interface IpcMessage {
   readonly data: string | Buffer;

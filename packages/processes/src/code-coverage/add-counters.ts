@@ -5,7 +5,7 @@
  * V8 has counters too, but for blocks. It counts the statements after a call that has thrown, and faults make calls throw.
  */
 import { parse, type Program } from 'acorn';
-import { applyWraps, type Wrap } from '../loader/wraps.ts';
+import { applyWraps, type Wrap } from '../instrumentation/wraps.ts';
 import { findErrorHandlers } from './error-handlers.ts';
 import type { Locate, Place } from './own-sources.ts';
 import { findStatements, withoutLinking, type Site } from './sites.ts';

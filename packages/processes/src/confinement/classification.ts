@@ -3,7 +3,7 @@
  * refused, so that an addition to Node.js cannot reach the real disk, network or clock unnoticed.
  */
 import process from 'node:process';
-import { notSimulated, notSimulatedObject, USE_SUBSTITUTE } from '../guest/not-simulated.ts';
+import { notSimulated, notSimulatedObject, USE_SUBSTITUTE } from '../errors/not-simulated.ts';
 
 /** The members of an object. Each list has names, separated by white space. Constants such as numbers need no entry. */
 export interface Classification {

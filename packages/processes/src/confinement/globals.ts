@@ -1,6 +1,5 @@
 /** Classifies the global variables. */
-import { findCurrentGlobals } from '../guest/current-guest.ts';
-import { findDenials, namesIn, refusalOf, type Classification } from './classification.ts';
+import type { Classification } from './classification.ts';
 
 export const GLOBALS: Classification = {
   passed: `
@@ -27,41 +26,3 @@ export const GLOBALS: Classification = {
     BroadcastChannel CloseEvent ErrorEvent EventSource FormData Headers MessageEvent MessagePort Request Response WebSocket`,
   refused: 'PerformanceMark sessionStorage',
 };
-
-const WAYS_OUT: Readonly<Record<string, string>> = {
-  PerformanceMark: 'use `performance.mark`',
-};
-
-const REFUSED: ReadonlySet<string> = new Set(namesIn(GLOBALS.refused));
-
-/** Hides the denied globals during a run. Returns a function that undoes this. */
-export function denyGlobals(): () => void {
-  const refusals = new Map<string, unknown>();
-  for (const denial of findDenials(globalThis, GLOBALS)) {
-    const { name } = denial;
-    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, wayOut: WAYS_OUT[name] ?? denial.wayOut }));
-  }
-  // As in Node.js without `--localstorage-file`.
-  if ('localStorage' in globalThis) refusals.set('localStorage', undefined);
-  const originals = [...refusals].map(([name, refusal]) => [name, hide(name, refusal)] as const);
-  return () => {
-    for (const [name, original] of originals) Object.defineProperty(globalThis, name, original);
-  };
-}
-
-/** Returns the original property. The checks of a scenario still get the globals that the scenario or a test has added. */
-function hide(name: string, refusal: unknown): PropertyDescriptor {
-  const original = Object.getOwnPropertyDescriptor(globalThis, name)!;
-  const get = (): unknown => {
-    const globals = findCurrentGlobals();
-    if (globals !== undefined) return Object.hasOwn(globals, name) ? Reflect.get(globals, name) : refusal;
-    return REFUSED.has(name) ? refusal : (original.get?.call(globalThis) ?? original.value);
-  };
-  const set = (value: unknown): void => {
-    const globals = findCurrentGlobals();
-    if (globals !== undefined) Reflect.defineProperty(globals, name, { value, writable: true, configurable: true });
-    else if ('value' in original) original.value = value;
-  };
-  Reflect.defineProperty(globalThis, name, { get, set });
-  return original;
-}

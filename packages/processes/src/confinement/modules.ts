@@ -1,5 +1,5 @@
 /** Classifies the builtin modules and their members. */
-import { createRequire } from 'node:module';
+import { builtinModules, createRequire } from 'node:module';
 import { findDenials, namesIn, refusalOf, type Classification, type Denial } from './classification.ts';
 
 const realRequire = createRequire(import.meta.url);
@@ -306,4 +306,12 @@ export function passModule(name: string, module: object = realModule(name)): obj
   // Modules such as `events` are functions, which cannot be copied.
   const refusals = denyMembers(name, Object.create(null) as Record<PropertyKey, unknown>);
   return new Proxy(module, { get: (target, key) => refusals[key] ?? Reflect.get(target, key) });
+}
+
+const BUILTIN_NAMES: ReadonlySet<string> = new Set(builtinModules);
+
+/** Returns the name of a builtin module without `node:`, or undefined if the specifier is not one. */
+export function builtinName(specifier: string): string | undefined {
+  if (specifier.startsWith('node:')) return specifier.slice('node:'.length);
+  return BUILTIN_NAMES.has(specifier) ? specifier : undefined;
 }

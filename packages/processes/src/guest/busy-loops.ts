@@ -2,8 +2,8 @@
  * Detects processes that loop, or do nothing but call themselves. They would never wait for a message or a timer. The
  * listener of the process decides whether that ends it.
  */
-import type { CheckLoop } from '../loader/loop-counters.ts';
-import { stopReactions } from '../realm/promise-reactions.ts';
+import type { CheckLoop } from '../instrumentation/loop-counters.ts';
+import { stopReactions } from '../node-internals/promise-reactions.ts';
 import { findCurrentGuest } from './current-guest.ts';
 import type { BusyStep } from './guest-listener.ts';
 import type { Guest } from './guest.ts';

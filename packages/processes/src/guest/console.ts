@@ -1,7 +1,7 @@
 /** The `console` of a simulated process. Its output goes to the trace. */
 import { Console } from 'node:console';
 import { format } from 'node:util';
-import { currentStack, locateCaller } from '../loader/source-positions.ts';
+import { currentStack, locateCaller } from '../source-positions.ts';
 import type { Guest } from './guest.ts';
 
 export function createConsole(guest: Guest): Console {

@@ -3,10 +3,9 @@
  * run at once, so the code of two processes never mixes.
  */
 import { REFUSED } from '@barksim/sim-core';
+import { watchRefusals } from '../errors/not-simulated.ts';
 import { handleFatalError } from '../node-internals/ticks.ts';
-import type { GuestGlobals } from './guest-globals.ts';
-import type { Guest } from './guest.ts';
-import { watchRefusals } from './not-simulated.ts';
+import type { Guest, GuestGlobals } from './guest.ts';
 import { ProcessEnded } from './process-ended.ts';
 
 let current: Guest | null = null;

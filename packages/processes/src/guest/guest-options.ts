@@ -1,9 +1,14 @@
-import type { CreateDevice } from '../device.ts';
-import type { ChildOptions } from '../machine/launch.ts';
-import type { ProjectOptions } from '../modules/fs/project.ts';
-import type { AddonUse } from '../native/known-addons.ts';
+import type { CreateDevice } from './device.ts';
 import type { GuestListener } from './guest-listener.ts';
 import type { Guest } from './guest.ts';
+import type { ChildOptions } from './ipc/launch.ts';
+import type { ProjectOptions } from './project.ts';
+
+/**
+ * `run`: the addon runs. Its results must follow from its arguments, without files, sockets, clocks or randomness.
+ * `hide`: loading it fails, so that its package falls back to JavaScript.
+ */
+export type AddonUse = 'run' | 'hide';
 
 /** The program of a simulated process, and its surroundings. */
 export interface GuestOptions extends ProjectOptions {

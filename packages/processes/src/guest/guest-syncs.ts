@@ -1,6 +1,6 @@
 /** The syncs that a process waits for. */
 import type { DiskError, Typed } from '@barksim/sim-core';
-import { fileError } from '../modules/system-error.ts';
+import { fileError } from '../errors/system-error.ts';
 import type { Guest } from './guest.ts';
 
 /** Fires when the writes are durable that the process waits for. */

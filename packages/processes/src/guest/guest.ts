@@ -15,28 +15,27 @@
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
 import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
-import type { Device } from '../device.ts';
 import type { Inside } from '../inside.ts';
-import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../loader/source-positions.ts';
-import type { Machine } from '../machine/machine.ts';
-import { Project, WORKING_DIRECTORY } from '../modules/fs/project.ts';
+import { OwnChanges } from '../isolation/own-changes.ts';
 import { handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
-import { OwnChanges } from '../realm/own-changes.ts';
+import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../source-positions.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import { findCurrentGuest, setCurrentGuest, setExposingGuest } from './current-guest.ts';
-import { GuestBlocking } from './guest-blocking.ts';
 import { Descriptors } from './descriptors.ts';
+import type { Device } from './device.ts';
+import { GuestBlocking } from './guest-blocking.ts';
 import { GuestClock } from './guest-clock.ts';
-import type { GuestGlobals } from './guest-globals.ts';
 import type { GuestListener } from './guest-listener.ts';
+import type { GuestMachine } from './guest-machine.ts';
 import type { GuestOptions } from './guest-options.ts';
 import { GuestStalls } from './guest-stalls.ts';
 import { GuestSyncs } from './guest-syncs.ts';
 import { GuestTimers } from './guest-timers.ts';
 import { Jitter } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
-import { createProcess, type GuestProcess } from './process-object.ts';
+import { createProcess, type GuestProcess } from './process/process-object.ts';
+import { Project, WORKING_DIRECTORY } from './project.ts';
 import { ThreadPool } from './thread-pool.ts';
 import { TopLevelCalls } from './top-level-calls.ts';
 
@@ -50,6 +49,14 @@ export interface GuestHandle {
   dispose?(): void;
 }
 
+/** The globals that differ between processes. */
+export interface GuestGlobals extends Pick<
+  typeof globalThis,
+  'console' | 'crypto' | 'fetch' | 'navigator' | 'performance' | 'PerformanceObserver'
+> {
+  readonly [name: string]: unknown;
+}
+
 /** Exit code of a process whose top-level await cannot end, as in Node.js. */
 export const UNSETTLED_AWAIT = 13;
 
@@ -57,7 +64,7 @@ export const UNSETTLED_AWAIT = 13;
 const FAILED_HANDLER = 7;
 
 export class Guest {
-  readonly machine: Machine;
+  readonly machine: GuestMachine;
   /** The main thread of its process. That is the guest itself, unless it is a worker thread. */
   readonly mainThread: Guest;
   readonly pid: number;
@@ -118,7 +125,7 @@ export class Guest {
   /** Undefined for the main process of the machine, which uses the host of the node. */
   readonly #host: Host | undefined;
 
-  constructor(machine: Machine, options: GuestOptions, mainThread?: Guest) {
+  constructor(machine: GuestMachine, options: GuestOptions, mainThread?: Guest) {
     const { host } = machine;
     this.machine = machine;
     this.mainThread = mainThread ?? this;

@@ -1,7 +1,7 @@
 /** What `barksim/inside` does in a simulated process. */
 import { copyData, EXPOSED, readAlways, ScenarioError } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
-import { currentStack, locateCaller } from '../loader/source-positions.ts';
+import { currentStack, locateCaller } from '../source-positions.ts';
 import type { Guest } from './guest.ts';
 
 const locate = (): string | undefined => locateCaller(currentStack());

@@ -3,6 +3,7 @@
  * fault that moves a timer does not change what `Math.random` returns.
  */
 import { Stream, type Micros, type RandomStream } from '@barksim/sim-core';
+import { USUAL_SEGMENT_BYTES } from '../tcp/segment.ts';
 
 const oneIn = (count: number): number => 1_000_000 / count;
 
@@ -11,8 +12,7 @@ export const TURN_MICROS: Micros = 1;
 /** Maximum time for which the operating system or the garbage collector holds up a process without a fault. */
 export const MAX_HICCUP_MICROS: Micros = 2_000;
 
-/** The payload of a TCP segment on Ethernet, and the least that IPv4 allows (RFC 9293, section 3.7.1). */
-export const USUAL_SEGMENT_BYTES = 1_400;
+/** The least payload of a TCP segment that IPv4 allows (RFC 9293, section 3.7.1). */
 const MIN_SEGMENT_BYTES = 536;
 
 export class Jitter {

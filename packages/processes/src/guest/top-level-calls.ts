@@ -3,7 +3,7 @@
  * that never happens, Node.js exits with 0, and the checks at its end never run.
  */
 import { inspect } from 'node:util';
-import { currentStack, locateTopLevelCall } from '../loader/source-positions.ts';
+import { currentStack, locateTopLevelCall } from '../source-positions.ts';
 
 export class TopLevelCalls {
   readonly #file: string;

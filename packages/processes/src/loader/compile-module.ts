@@ -11,18 +11,18 @@ import { countersOf, isCounting } from '../code-coverage/counting.ts';
 import { locatorOf } from '../code-coverage/own-sources.ts';
 import { checkLoop } from '../guest/busy-loops.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
-import { findNamedObjects } from '../realm/own-changes.ts';
-import type { SharedObject } from '../realm/shared-object.ts';
+import { compileBlockingCalls, PAUSES_NAME } from '../instrumentation/blocking-calls.ts';
+import { addLoopCounters, CHECK_LOOP } from '../instrumentation/loop-counters.ts';
+import { findNamedObjects } from '../isolation/own-changes.ts';
+import type { SharedObject } from '../isolation/shared-object.ts';
+import { registerSource } from '../source-positions.ts';
 import { PAUSES } from '../threads/pauses.ts';
-import { compileBlockingCalls, PAUSES_NAME } from './blocking-calls.ts';
 import { compileTypeScript } from './compile-typescript.ts';
 import { findDeclaredChecks } from './declared-checks.ts';
 import { DYNAMIC_IMPORT, FUNCTION, redirectEvaluatedImports } from './evaluated-imports.ts';
 import { isTypeScript } from './find-module.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
-import { addLoopCounters, CHECK_LOOP } from './loop-counters.ts';
 import { SourceCache } from './source-cache.ts';
-import { registerSource } from './source-positions.ts';
 
 export type ModuleFormat = 'module' | 'commonjs';
 

@@ -3,7 +3,7 @@
  * in two steps, so their positions are mapped twice.
  */
 import { pathToFileURL } from 'node:url';
-import { locateOriginal } from './source-positions.ts';
+import { locateOriginal } from '../source-positions.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 

@@ -2,13 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
+import { toHostPackage } from '../addons/host-binaries.ts';
+import { builtinName } from '../confinement/modules.ts';
+import { findChange, hasChanges } from '../files/volume.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { findChange, hasChanges } from '../modules/fs/volume.ts';
-import { toHostPackage } from '../native/host-binaries.ts';
+import { namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
 import { isTypeScript } from './find-module.ts';
-import { namesTypeScriptLoader, splitNodeOptions } from './node-options.ts';
-import { builtinName, resolveModule, type ResolvedBy } from './resolve-module.ts';
+import { resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];

@@ -2,21 +2,22 @@
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { parseEnv } from 'node:util';
+import { loadAddon } from '../addons/addons.ts';
+import { createCommonJs, type CommonJs, type CommonJsModule, type Require } from '../bindings/module-class.ts';
+import { builtinName } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
+import { parseNodeOptions, splitNodeOptions } from '../guest/node-options.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
-import { loadAddon } from '../native/addons.ts';
-import { createCommonJs, type CommonJs, type CommonJsModule, type Require } from '../node-internals/module-class.ts';
 import { compileModule, type ModuleFormat, type ModuleFunction } from './compile-module.ts';
-import { Evaluation } from './evaluation.ts';
 import { createFunctionConstructor } from './evaluated-imports.ts';
+import { Evaluation } from './evaluation.ts';
 import { isTypeScript } from './find-module.ts';
 import type { Hooks } from './hook-chain.ts';
 import { ModuleFiles } from './module-files.ts';
 import { formatOf } from './module-format.ts';
 import { ModuleHooks, NO_HOOKS, OTHER_URL, toTarget, urlOf, type Chain, type Target } from './module-hooks.ts';
 import { createNamespace, Namespaces, toTypeScriptImport, type Namespace } from './namespaces.ts';
-import { parseNodeOptions, splitNodeOptions } from './node-options.ts';
-import { builtinName, type ResolvedBy } from './resolve-module.ts';
+import type { ResolvedBy } from './resolve-module.ts';
 
 interface EsModule extends Target {
   /** The hooks for its static imports. */

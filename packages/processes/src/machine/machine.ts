@@ -5,19 +5,19 @@
  * Like a container, the machine ends with its main process.
  */
 import type { DiskError, Host, Micros, NodeId } from '@barksim/sim-core';
-import { createGlobals } from '../guest/guest-globals.ts';
+import type { GetBuiltin, GuestMachine } from '../guest/guest-machine.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import { Guest } from '../guest/guest.ts';
+import { findSignal, sendSignal } from '../guest/ipc/signals.ts';
+import { Tasks, type TaskTimer } from '../guest/ipc/tasks.ts';
 import { fireTimer, type Life, type ProcessTimer } from '../guest/life.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
 import { ModuleLoader } from '../loader/module-loader.ts';
 import { BuiltinModules } from '../modules/builtin-modules.ts';
-import { SharedFileState } from '../modules/fs/volume.ts';
+import { createGlobals } from '../modules/own-globals.ts';
 import type { Port, Segment } from '../tcp/segment.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
 import { UdpStack, type Datagram } from '../udp/udp-stack.ts';
-import { findSignal, sendSignal } from './signals.ts';
-import { Tasks, type TaskTimer } from './tasks.ts';
 
 /** The main processes of the nodes have the ids from 100. Their children count on from far above. */
 const FIRST_PID = 100;
@@ -26,19 +26,13 @@ const CHILD_PID_OFFSET = 1_000;
 /** The exit code after SIGKILL. */
 const KILLED = 137;
 
-export class Machine {
-  /** The host of the current event. It changes while a crash at one of its calls is armed. */
+export class Machine implements GuestMachine {
   host: Host;
-  /** All threads of all processes, in the order of their start. */
   readonly lives: Life[] = [];
   readonly main: Life;
   readonly tasks = new Tasks(this);
-  readonly files = new SharedFileState();
-  /** Whether a program has opened a port. */
   hasListened = false;
-  /** Whether a program has asked `Date` for the time, and the zones that programs have named to `Intl`. */
   readonly dates = { areRead: false, namedZones: new Set<string>() };
-  /** When the main process has got SIGTERM from a deploy. */
   stopMicros: Micros | undefined = undefined;
   /** A crash or a disk error that the host has thrown. The engine must get it, even if the program catches everything. */
   #hostError: unknown = undefined;
@@ -51,7 +45,6 @@ export class Machine {
     this.main = this.add(options);
   }
 
-  /** Adds a process, or a thread of the process `mainThread`. No code runs yet. */
   add(options: GuestOptions, mainThread?: Guest): Life {
     const guest = new Guest(this, options, mainThread);
     const life = { guest, tcp: new TcpStack(guest), udp: new UdpStack(guest) };
@@ -65,16 +58,15 @@ export class Machine {
     return this.main.guest.pid + CHILD_PID_OFFSET + this.#childCount;
   }
 
-  /** Runs the program of a guest. Call this as code of that guest. `prepare` can use its modules before the program. */
-  runProgram(life: Life, prepare?: (builtins: BuiltinModules) => void): void {
-    const globals = createGlobals(life, (name) => builtins.get(name));
+  runProgram(life: Life, prepare?: (getBuiltin: GetBuiltin) => void): void {
+    const getBuiltin: GetBuiltin = (name) => builtins.get(name);
+    const globals = createGlobals(life, getBuiltin);
     const builtins: BuiltinModules = new BuiltinModules(life, globals, () => loader.commonJs.Module);
     const loader: ModuleLoader = new ModuleLoader(life.guest, builtins);
-    prepare?.(builtins);
+    prepare?.(getBuiltin);
     loader.runMain();
   }
 
-  /** Uses the host. All processes end if the host throws. */
   use<Result>(call: (host: Host) => Result, host = this.host): Result {
     try {
       return call(host);

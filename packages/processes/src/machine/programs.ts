@@ -2,8 +2,8 @@
 import { SECOND } from '@barksim/sim-core';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Life } from '../guest/life.ts';
-import { waitForServers } from '../wait-for-servers.ts';
 import type { Machine } from './machine.ts';
+import { waitForServers } from './wait-for-servers.ts';
 
 /** The time until a sidecar that has failed starts again. */
 const RESTART_MICROS = [SECOND, 2 * SECOND] as const;

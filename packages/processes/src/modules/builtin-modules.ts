@@ -5,35 +5,41 @@ import path from 'node:path';
 import stream from 'node:stream';
 import url from 'node:url';
 import util from 'node:util';
+import { createDgram } from '../bindings/dgram.ts';
+import { createDns } from '../bindings/dns.ts';
+import { createHttp } from '../bindings/http.ts';
+import { createHttp2 } from '../bindings/http2/http2.ts';
+import { createHttps } from '../bindings/https.ts';
+import { createNet } from '../bindings/net.ts';
+import { createTls } from '../bindings/tls.ts';
 import { createChildProcess } from '../children/child-process-module.ts';
 import { createCluster } from '../children/cluster.ts';
-import { copyModule, denyMembers, MODULE_ALIASES, MODULES, passModule, realModule } from '../confinement/modules.ts';
-import type { GuestGlobals } from '../guest/guest-globals.ts';
-import type { Guest } from '../guest/guest.ts';
+import {
+  builtinName,
+  copyModule,
+  denyMembers,
+  MODULE_ALIASES,
+  MODULES,
+  passModule,
+  realModule,
+} from '../confinement/modules.ts';
+import { checkType } from '../errors/argument-errors.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { TIMER_FUNCTIONS } from '../globals/timer-functions.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
+import type { Guest, GuestGlobals } from '../guest/guest.ts';
+import { HostNames } from '../guest/host-names.ts';
 import type { Life } from '../guest/life.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { INSIDE, type Inside } from '../inside.ts';
-import { builtinName } from '../loader/resolve-module.ts';
-import { createDgram } from '../node-internals/dgram.ts';
-import { createDns } from '../node-internals/dns.ts';
-import { createHttp } from '../node-internals/http.ts';
-import { createHttp2 } from '../node-internals/http2/http2.ts';
-import { createHttps } from '../node-internals/https.ts';
-import { createNet } from '../node-internals/net.ts';
-import { isSharedModule } from '../realm/shared-objects.ts';
-import { TIMER_FUNCTIONS } from '../realm/timer-functions.ts';
+import { isSharedModule } from '../isolation/shared-objects.ts';
 import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
 import { createWorkerThreads } from '../threads/worker-threads.ts';
-import { checkType } from './argument-errors.ts';
 import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto/crypto.ts';
 import { createDomainModule } from './domain.ts';
 import { createFs } from './fs/fs.ts';
-import { HostNames } from './host-names.ts';
 import { createOs } from './os.ts';
 import { createPerfHooks } from './perf-hooks.ts';
-import { createTls } from './tls.ts';
 import { defineUndiciClasses } from './undici.ts';
 import { createV8 } from './v8.ts';
 import { createVm } from './vm.ts';

@@ -6,8 +6,8 @@
  */
 import asyncHooks from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
+import { codedError } from '../errors/argument-errors.ts';
 import type { Guest } from '../guest/guest.ts';
-import { codedError } from './argument-errors.ts';
 
 /** Gives an object a property `domain` that is not enumerable. */
 function assignDomain(object: object, value: unknown): void {

@@ -1,9 +1,9 @@
 /** `node:os`: a small Linux machine. */
 import os from 'node:os';
 import type { Guest } from '../guest/guest.ts';
-import { USER_ID } from '../guest/process-credentials.ts';
-import { WORKING_DIRECTORY } from './fs/project.ts';
-import type { HostNames } from './host-names.ts';
+import type { HostNames } from '../guest/host-names.ts';
+import { USER_ID } from '../guest/process/process-credentials.ts';
+import { WORKING_DIRECTORY } from '../guest/project.ts';
 
 const GIGABYTE = 2 ** 30;
 

@@ -1,8 +1,7 @@
 /** `node:perf_hooks`: the `performance` of the process, and histograms in virtual time. */
 import perfHooks from 'node:perf_hooks';
 import { copyModule } from '../confinement/modules.ts';
-import type { GuestGlobals } from '../guest/guest-globals.ts';
-import type { Guest } from '../guest/guest.ts';
+import type { Guest, GuestGlobals } from '../guest/guest.ts';
 
 export function createPerfHooks(guest: Guest, { performance, PerformanceObserver }: GuestGlobals): object {
   const { eventLoopUtilization, timerify } = performance as unknown as typeof perfHooks.performance;

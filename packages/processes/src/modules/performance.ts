@@ -1,7 +1,7 @@
 /** `performance` and its marks, in virtual time. Node's own marks belong to all processes. */
 import { performance, type RecordableHistogram } from 'node:perf_hooks';
+import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 
 interface Entry {
   readonly name: string;

@@ -11,6 +11,7 @@ import path from 'node:path';
 import { finished } from 'node:stream';
 import vm from 'node:vm';
 import { outsideOfGuests } from '../guest/current-guest.ts';
+import type { GetBuiltin } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
 
 /** The global classes that come from undici, as far as this version of Node.js has them. */
@@ -18,8 +19,6 @@ export const UNDICI_CLASSES =
   'CloseEvent ErrorEvent EventSource FormData Headers MessageEvent Request Response WebSocket'
     .split(' ')
     .filter((name) => name in globalThis);
-
-type GetBuiltin = (name: string) => unknown;
 
 interface Undici {
   readonly fetch: typeof fetch;

@@ -1,7 +1,7 @@
 /** `node:v8`: the heap of a simulated process has a fixed size. */
 import v8 from 'node:v8';
 import { copyModule } from '../confinement/modules.ts';
-import { MEMORY } from '../guest/process-usage.ts';
+import { MEMORY } from '../guest/process/process-usage.ts';
 
 const HEAP_LIMIT_BYTES = 2 ** 31;
 

@@ -1,8 +1,8 @@
 /** `node:vm`: new contexts get the clock and the randomness of the process. Their code cannot use Node's own loader. */
 import vm from 'node:vm';
 import { copyModule } from '../confinement/modules.ts';
-import { languageClocks, valueProperties } from '../realm/hidden-clocks.ts';
-import { drawFloat } from '../realm/randomness.ts';
+import { languageClocks, valueProperties } from '../globals/hidden-clocks.ts';
+import { drawFloat } from '../globals/randomness.ts';
 import { SIMULATED_ATOMICS } from '../threads/atomics.ts';
 
 type Options = any;

@@ -5,8 +5,8 @@
  * The model leaves out: the results of callbacks, callbacks that an addon keeps for a later call, and aborting.
  */
 import { types } from 'node:util';
+import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
 import {
   bytesOf,

@@ -7,7 +7,7 @@
  */
 import process from 'node:process';
 import { ScenarioError } from '@barksim/sim-core';
-import { TESTED_VERSIONS } from '../confinement/node-version.ts';
+import { TESTED_VERSIONS } from './node-version.ts';
 
 const missing: string[] = [];
 

@@ -1,7 +1,7 @@
 /** Watches `defineProperty` and its relatives, so that the changes of a process to shared objects can be undone. */
-import { notSimulated } from '../guest/not-simulated.ts';
-import { noteRedefinition } from './own-changes.ts';
-import type { SharedObject } from './shared-object.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { noteRedefinition } from '../isolation/own-changes.ts';
+import type { SharedObject } from '../isolation/shared-object.ts';
 
 // Taken before a process can replace them.
 const { apply, getOwnPropertyDescriptor, ownKeys } = Reflect;

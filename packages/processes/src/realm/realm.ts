@@ -10,8 +10,26 @@ import { SourceMap } from 'node:module';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import type { Realm } from '@barksim/sim-core';
+import { denySharedFunctions } from '../bindings/classified-bindings.ts';
+import { SIMULATED_COMPRESSORS } from '../bindings/compression.ts';
+import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../bindings/diagnostics-channel.ts';
+import { fileBinding, SIMULATED_FILE_CALLS } from '../bindings/fs/file-binding.ts';
+import { SIMULATED_FILE_JOBS } from '../bindings/fs/file-jobs.ts';
+import { SIMULATED_WATCH, watchPrototype } from '../bindings/fs/file-watching.ts';
+import { parserList, SIMULATED_PARSER_LIST } from '../bindings/http-parsers.ts';
+import { SimulatedResponse } from '../bindings/http.ts';
+import { nameBinding, SIMULATED_NAME_CALLS } from '../bindings/name-binding.ts';
 import { endCounting, isCounting, startCounting, textWithoutCounters } from '../code-coverage/counting.ts';
-import { denyGlobals } from '../confinement/globals.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { combineSignals } from '../globals/combined-signals.ts';
+import { DECORATOR_HELPERS } from '../globals/decorators.ts';
+import { cloneInPlace, streamBlob } from '../globals/event-loop-work.ts';
+import { languageClocks, platformClocks, valueProperties, type Property } from '../globals/hidden-clocks.ts';
+import { languageReplacements } from '../globals/locale.ts';
+import { drawFloat, drawUuid, fillWithRandomBytes } from '../globals/randomness.ts';
+import { STACK_TRACES } from '../globals/stack-traces.ts';
+import { abortAfter, TIMER_FUNCTIONS } from '../globals/timer-functions.ts';
+import { compileNow, instantiateNow } from '../globals/web-assembly.ts';
 import {
   currentGuest,
   endTerminatedCode,
@@ -19,39 +37,21 @@ import {
   findCurrentGuest,
   findGuestOnStack,
 } from '../guest/current-guest.ts';
-import { OWN_GLOBALS } from '../guest/guest-globals.ts';
 import { Immediate, Timeout } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
+import { WORKING_DIRECTORY } from '../guest/project.ts';
+import { abandonIsolation, checkIsolation, endIsolation, startIsolation } from '../isolation/own-changes.ts';
+import { SharedObjects } from '../isolation/shared-objects.ts';
 import { privateKeyReplacement } from '../modules/crypto/key-objects.ts';
-import { WORKING_DIRECTORY } from '../modules/fs/project.ts';
-import { DECORATOR_HELPERS } from '../loader/decorators.ts';
-import { denySharedFunctions } from '../node-internals/classified-bindings.ts';
-import { SIMULATED_COMPRESSORS } from '../node-internals/compression.ts';
-import { activeChannelPrototype, SIMULATED_SUBSCRIPTIONS } from '../node-internals/diagnostics-channel.ts';
-import { fileBinding, SIMULATED_FILE_CALLS } from '../node-internals/fs/file-binding.ts';
-import { SIMULATED_FILE_JOBS } from '../node-internals/fs/file-jobs.ts';
-import { SIMULATED_WATCH, watchPrototype } from '../node-internals/fs/file-watching.ts';
-import { parserList, SIMULATED_PARSER_LIST } from '../node-internals/http-parsers.ts';
-import { SimulatedResponse } from '../node-internals/http.ts';
-import { nameBinding, SIMULATED_NAME_CALLS } from '../node-internals/name-binding.ts';
+import { OWN_GLOBALS } from '../modules/own-globals.ts';
+import { unwatchPromises, watchPromises } from '../node-internals/promise-reactions.ts';
 import { runTicksAndReactions } from '../node-internals/ticks.ts';
 import { SIMULATED_ATOMICS } from '../threads/atomics.ts';
 import { BroadcastChannel } from '../threads/broadcast-channel.ts';
 import { MessageChannel, MessagePort } from '../threads/message-port.ts';
-import { combineSignals } from './combined-signals.ts';
 import { DEFINING_FUNCTIONS } from './defining-functions.ts';
-import { cloneInPlace, streamBlob } from './event-loop-work.ts';
-import { languageClocks, platformClocks, valueProperties, type Property } from './hidden-clocks.ts';
-import { languageReplacements } from './locale.ts';
-import { abandonIsolation, checkIsolation, endIsolation, startIsolation } from './own-changes.ts';
-import { unwatchPromises, watchPromises } from './promise-reactions.ts';
-import { drawFloat, drawUuid, fillWithRandomBytes } from './randomness.ts';
-import { SharedObjects } from './shared-objects.ts';
-import { STACK_TRACES } from './stack-traces.ts';
+import { denyGlobals } from './denied-globals.ts';
 import { endDiagnosis, startDiagnosis } from './suspects.ts';
-import { abortAfter, TIMER_FUNCTIONS } from './timer-functions.ts';
-import { compileNow, instantiateNow } from './web-assembly.ts';
 
 const realQueueMicrotask = queueMicrotask;
 

@@ -4,9 +4,9 @@
  */
 import asyncHooks from 'node:async_hooks';
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { currentStack, locateCall } from '../loader/source-positions.ts';
-import { describeProperty } from './own-changes.ts';
-import { SharedObjects } from './shared-objects.ts';
+import { describeProperty } from '../isolation/own-changes.ts';
+import { SharedObjects } from '../isolation/shared-objects.ts';
+import { currentStack, locateCall } from '../source-positions.ts';
 
 interface SuspectCalls {
   readonly module: string;

@@ -2,8 +2,8 @@
  * Takes the place of the native addon of better-sqlite3. The JavaScript of that package runs as it is, and has checked
  * the arguments of the class `Database`.
  */
+import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { AddonStatement, checkUsable, fromSql, readSwitch, type DatabaseState } from './addon-statement.ts';
 import { Backup } from './backup.ts';
 import * as code from './codes.ts';

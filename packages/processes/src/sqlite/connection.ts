@@ -1,7 +1,7 @@
 /** A connection to a database on the simulated disk. The interfaces of `node:sqlite` and of packages are built on it. */
 import type { DatabaseListener } from '../guest/guest-listener.ts';
+import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
-import type { Machine } from '../machine/machine.ts';
 import * as code from './codes.ts';
 import { SqliteWasm, type Pointer } from './sqlite-wasm.ts';
 import { Statement } from './statement.ts';
@@ -13,7 +13,7 @@ interface Library {
 }
 
 /** The processes of a machine share one instance, so that they see the locks of each other. */
-const libraries = new WeakMap<Machine, Library>();
+const libraries = new WeakMap<GuestMachine, Library>();
 
 export function libraryOf({ machine }: Guest): Library {
   if (!libraries.has(machine)) {

@@ -1,6 +1,6 @@
 /** How `node:sqlite` checks arguments, converts values and reports errors. */
+import { codedError } from '../errors/argument-errors.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
-import { codedError } from '../modules/argument-errors.ts';
 import { toSqlValue } from './values.ts';
 
 export const stateError = (message: string): Error => codedError('ERR_INVALID_STATE', message);

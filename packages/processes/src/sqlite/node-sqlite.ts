@@ -1,8 +1,8 @@
 /** `node:sqlite`, with the interface of Node.js 24 on every version that has the module. */
+import { codedError } from '../errors/argument-errors.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
-import { codedError } from '../modules/argument-errors.ts';
 import { Backup } from './backup.ts';
 import * as code from './codes.ts';
 import { Connection, libraryOf } from './connection.ts';

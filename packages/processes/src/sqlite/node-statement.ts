@@ -1,7 +1,7 @@
 /** `StatementSync` of `node:sqlite`. */
+import { codedError } from '../errors/argument-errors.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
-import { codedError } from '../modules/argument-errors.ts';
 import type { Connection } from './connection.ts';
 import { checkType, fromSql, readOption, stateError, typeError } from './node-conventions.ts';
 import type { Statement } from './statement.ts';

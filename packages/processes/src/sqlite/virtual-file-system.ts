@@ -10,10 +10,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path/posix';
+import { BLOCK_BYTES } from '../files/volume.ts';
+import { fillWithRandomBytes } from '../globals/randomness.ts';
+import { wallMillis } from '../globals/virtual-date.ts';
 import { currentGuest } from '../guest/current-guest.ts';
-import { BLOCK_BYTES } from '../modules/fs/volume.ts';
-import { fillWithRandomBytes } from '../realm/randomness.ts';
-import { wallMillis } from '../realm/virtual-date.ts';
 import * as code from './codes.ts';
 import { FileLocks } from './file-locks.ts';
 import type { Pointer, Signature, SqliteWasm } from './sqlite-wasm.ts';

@@ -52,3 +52,6 @@ export function replyWithoutConnection(segment: Segment): Reset | undefined {
   if (type === 'rst') return undefined;
   return { type: 'rst', connection, to: otherSide(to), isRefused: type === 'syn' };
 }
+
+/** The payload of a TCP segment on Ethernet. */
+export const USUAL_SEGMENT_BYTES = 1_400;

@@ -19,10 +19,9 @@
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
 import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type TimerId } from '@barksim/sim-core';
-import { USUAL_SEGMENT_BYTES } from '../guest/jitter.ts';
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
 import { Middlebox } from './middlebox.ts';
-import { otherSide, type Data, type Port, type Segment, type Side } from './segment.ts';
+import { otherSide, USUAL_SEGMENT_BYTES, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 
 /** Maximum number of bytes in a segment within a host. */

@@ -5,10 +5,10 @@ import {
   type IdleConnections,
   type Micros,
   type NodeId,
+  type RuntimeProbe,
   type TimerId,
   type Typed,
 } from '@barksim/sim-core';
-import type { Guest } from '../guest/guest.ts';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
 import { TcpConnection, type ConnectionEvents } from './tcp-connection.ts';
 
@@ -32,8 +32,23 @@ interface Listener {
   accept(connection: TcpConnection): void;
 }
 
+/** The process, as its TCP needs it. */
+export interface TcpOwner {
+  readonly nodeId: NodeId;
+  readonly machine: { readonly lives: readonly { readonly tcp: TcpStack }[]; hasListened: boolean };
+  readonly options: { readonly hostNames: readonly string[] };
+  readonly clock: { readonly eventMicros: Micros };
+  readonly jitter: { segmentBytes(): number };
+  readonly probe: RuntimeProbe;
+  randomUint32(): number;
+  send(to: NodeId, segment: Segment): void;
+  use<Result>(call: (host: Host) => Result): Result;
+  enter(body: () => void): void;
+  note(text: () => string): void;
+}
+
 export class TcpStack {
-  readonly #guest: Guest;
+  readonly #owner: TcpOwner;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
   /** The peers to which a connection has ended that had been idle. */
@@ -42,9 +57,9 @@ export class TcpStack {
   /** Set if a fault breaks the next connection that sends data. */
   #nextBreak: 'close' | 'reset' | undefined = undefined;
 
-  constructor(guest: Guest) {
-    this.#guest = guest;
-    this.#lastPort = FIRST_EPHEMERAL_PORT + (guest.randomUint32() % (LAST_EPHEMERAL_PORT - FIRST_EPHEMERAL_PORT));
+  constructor(owner: TcpOwner) {
+    this.#owner = owner;
+    this.#lastPort = FIRST_EPHEMERAL_PORT + (owner.randomUint32() % (LAST_EPHEMERAL_PORT - FIRST_EPHEMERAL_PORT));
   }
 
   /** Returns a port that nothing listens on. */
@@ -55,11 +70,11 @@ export class TcpStack {
   }
 
   searchForSecrets(bytes: string): void {
-    this.#guest.probe.searchForSecrets(bytes);
+    this.#owner.probe.searchForSecrets(bytes);
   }
 
   drawSegmentBytes(): number {
-    return this.#guest.jitter.segmentBytes();
+    return this.#owner.jitter.segmentBytes();
   }
 
   get listeningPorts(): Port[] {
@@ -77,7 +92,7 @@ export class TcpStack {
 
   /** Whether a process of the machine listens on the port. Other processes with this `sharedBy` do not count. */
   isListening(port: Port, sharedBy?: object): boolean {
-    return this.#guest.machine.lives.some(({ tcp }) => {
+    return this.#owner.machine.lives.some(({ tcp }) => {
       const listener = tcp.#listeners.get(port);
       return listener !== undefined && (tcp === this || sharedBy === undefined || listener.sharedBy !== sharedBy);
     });
@@ -85,7 +100,7 @@ export class TcpStack {
 
   listen(port: Port, listener: Listener): void {
     this.#listeners.set(port, listener);
-    this.#guest.machine.hasListened = true;
+    this.#owner.machine.hasListened = true;
   }
 
   stopListening(port: Port): void {
@@ -93,7 +108,7 @@ export class TcpStack {
   }
 
   connect(peer: NodeId, port: Port, events: ConnectionEvents, localPort = this.choosePort()): TcpConnection {
-    const id = this.#guest.randomUint32();
+    const id = this.#owner.randomUint32();
     const connection = this.#open(peer, id, 'client', localPort, port);
     connection.events = events;
     connection.startConnecting();
@@ -102,7 +117,7 @@ export class TcpStack {
 
   #open(peer: NodeId, id: number, side: Side, localPort: Port, remotePort: Port): TcpConnection {
     const endpoints = { peer, id, side, localPort, remotePort };
-    const connection = new TcpConnection(this, endpoints, peer === this.#guest.nodeId);
+    const connection = new TcpConnection(this, endpoints, peer === this.#owner.nodeId);
     this.#connections.set(connection.key, connection);
     return connection;
   }
@@ -141,7 +156,7 @@ export class TcpStack {
   accepts(from: NodeId, port: Port): boolean {
     const listener = this.#listeners.get(port);
     if (listener === undefined) return false;
-    return from === this.#guest.nodeId || (!listener.isLocal && this.#guest.probe.acceptsConnections());
+    return from === this.#owner.nodeId || (!listener.isLocal && this.#owner.probe.acceptsConnections());
   }
 
   #accept(from: NodeId, { connection: id, port, clientPort }: Syn): void {
@@ -170,7 +185,7 @@ export class TcpStack {
   resetAccepted(): void {
     for (const connection of this.connections) {
       const { side, peer } = connection.endpoints;
-      if (side === 'server' && peer !== this.#guest.nodeId && !connection.isClosed) connection.breakBothEnds();
+      if (side === 'server' && peer !== this.#owner.nodeId && !connection.isClosed) connection.breakBothEnds();
     }
   }
 
@@ -195,15 +210,15 @@ export class TcpStack {
   // Used by connections.
 
   noteLoss(peer: NodeId, isOutgoing: boolean): void {
-    const { hostNames } = this.#guest.options;
+    const { hostNames } = this.#owner.options;
     const what = isOutgoing
       ? `its data does not reach ${hostNames[peer]}`
       : `data from ${hostNames[peer]} does not arrive`;
-    this.#guest.note(() => `${what}, because the NAT has forgotten the connection`);
+    this.#owner.note(() => `${what}, because the NAT has forgotten the connection`);
   }
 
   get nowMicros(): Micros {
-    return this.#guest.clock.eventMicros;
+    return this.#owner.clock.eventMicros;
   }
 
   /** Returns where to cut off this segment, or undefined if no fault breaks its connection. */
@@ -211,8 +226,8 @@ export class TcpStack {
     const how = this.#nextBreak;
     if (how === undefined) return undefined;
     this.#nextBreak = undefined;
-    const length = this.#guest.randomUint32() % segmentBytes;
-    this.#guest.note(() => `the connection breaks after ${length} of ${segmentBytes} bytes of a packet`);
+    const length = this.#owner.randomUint32() % segmentBytes;
+    this.#owner.note(() => `the connection breaks after ${length} of ${segmentBytes} bytes of a packet`);
     return { length, how };
   }
 
@@ -227,20 +242,20 @@ export class TcpStack {
   }
 
   send(to: NodeId, segment: Segment): void {
-    this.#guest.send(to, segment);
+    this.#owner.send(to, segment);
   }
 
   setTimer(connection: TcpConnection, purpose: ConnectionTimer, delay: Micros): TimerId {
     const timer: TcpTimer = { type: 'tcp', connection: connection.key, purpose };
-    return this.#guest.use((host) => host.after(delay, timer));
+    return this.#owner.use((host) => host.after(delay, timer));
   }
 
   cancelTimer(timer: TimerId): void {
-    this.#guest.use((host) => host.cancelTimer(timer));
+    this.#owner.use((host) => host.cancelTimer(timer));
   }
 
   /** Calls code of the process. */
   enter(callback: () => void): void {
-    this.#guest.enter(callback);
+    this.#owner.enter(callback);
   }
 }

@@ -7,9 +7,9 @@
  * 3. The timeout passes, as if the other threads had been too slow. Without a timeout, the call is refused.
  */
 import type { Micros } from '@barksim/sim-core';
+import { notSimulated, reportRefusal } from '../errors/not-simulated.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated, reportRefusal } from '../guest/not-simulated.ts';
 import { Pause, takePermissionToPause } from './pauses.ts';
 
 type WaitArguments = [array: Int32Array, index: number, value: number, timeoutMillis?: number];

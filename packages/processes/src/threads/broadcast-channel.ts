@@ -1,8 +1,8 @@
 /** `BroadcastChannel`, between the threads of one process. */
+import { codedError } from '../errors/argument-errors.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { Mailbox } from '../machine/mailbox.ts';
-import { codedError } from '../modules/argument-errors.ts';
+import { Mailbox } from '../guest/ipc/mailbox.ts';
 import { createMessageEvent, inboxes, pack, type Envelope } from './message-port.ts';
 
 /** The open channels, by the main thread of their process. */

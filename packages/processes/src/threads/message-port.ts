@@ -1,10 +1,10 @@
 /** `MessagePort` and `MessageChannel`. Node's own ports deliver messages only after the run. */
 import { EventEmitter } from 'node:events';
+import { codedError, invalidType } from '../errors/argument-errors.ts';
+import { cloneInPlace } from '../globals/event-loop-work.ts';
 import { currentGuest } from '../guest/current-guest.ts';
+import { createChannel, type ChannelEnd, type Mailbox } from '../guest/ipc/mailbox.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
-import { createChannel, type ChannelEnd, type Mailbox } from '../machine/mailbox.ts';
-import { codedError, invalidType } from '../modules/argument-errors.ts';
-import { cloneInPlace } from '../realm/event-loop-work.ts';
 
 /** A copy of a value on its way to another thread, with the ports that move there. */
 export interface Envelope {

@@ -4,10 +4,10 @@ import { copyModule } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
 import { BroadcastChannel } from './broadcast-channel.ts';
 import { MessageChannel, MessagePort, openPort, receiveMessageOnPort, unpack } from './message-port.ts';
-import { Worker as BaseWorker } from './worker.ts';
+import { findThreadOptions, Worker as BaseWorker } from './worker.ts';
 
 export function createWorkerThreads(guest: Guest): object {
-  const thread = guest.options.child?.thread;
+  const thread = findThreadOptions(guest);
   const environmentData = thread?.environmentData ?? new Map<unknown, unknown>();
   // Each life has a class of its own, because programs change it.
   class Worker extends BaseWorker {

@@ -6,16 +6,15 @@ import type { Readable, Writable } from 'node:stream';
 import { inspect } from 'node:util';
 import { SHARE_ENV } from 'node:worker_threads';
 import { DiskError } from '@barksim/sim-core';
-import { entryOfCode } from '../children/command-line.ts';
+import { checkOptionTypes, checkType, codedError, invalidType, invalidValue } from '../errors/argument-errors.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { notSimulated } from '../guest/not-simulated.ts';
-import { stdioOf } from '../guest/standard-streams.ts';
-import { launch, type Entry } from '../machine/launch.ts';
-import { createChannel } from '../machine/mailbox.ts';
-import { Pipe, readPipe, writePipe } from '../machine/pipe.ts';
-import { checkOptionTypes, checkType, codedError, invalidType, invalidValue } from '../modules/argument-errors.ts';
-import { textOf } from '../modules/fs/paths.ts';
+import { entryOfCode, launch, type Entry } from '../guest/ipc/launch.ts';
+import { createChannel } from '../guest/ipc/mailbox.ts';
+import { Pipe, readPipe, writePipe } from '../guest/ipc/pipe.ts';
+import { stdioOf } from '../guest/process/standard-streams.ts';
+import { textOf } from '../paths/paths.ts';
 import { listTransfers, pack, unpack, type Envelope, type PortEnd } from './message-port.ts';
 
 /** A thread gets these from the one that has started it. */
@@ -26,6 +25,13 @@ export interface ThreadOptions {
   readonly workerData: Envelope;
   readonly environmentData: Map<unknown, unknown>;
   readonly resourceLimits: object;
+}
+
+const optionsByThread = new WeakMap<Guest, ThreadOptions>();
+
+/** Returns undefined for a main thread. */
+export function findThreadOptions(guest: Guest): ThreadOptions | undefined {
+  return optionsByThread.get(guest);
 }
 
 /** They are reported, but have no effect. */
@@ -86,16 +92,17 @@ export class Worker extends EventEmitter {
     this.#thread = launch({
       parent,
       entry,
-      thread: this.#options,
+      threadId: this.#options.id,
       stdio: [input, options['stdout'] ? output : ownOutput, options['stderr'] ? errors : ownErrors],
       env: Object.fromEntries(variables.map(([key, value]) => [key, String(value)])),
       args: (argv as unknown[]).map(String),
       nodeOptions: execArgv ?? parent.process.execArgv,
-      prepare: ({ guest }, builtins) => {
+      prepare: ({ guest }, getBuiltin) => {
+        optionsByThread.set(guest, this.#options);
         for (const member of MAIN_THREAD_ONLY) Object.assign(guest.process, { [member]: unsupportedInWorkers(member) });
         if (env === SHARE_ENV) Object.assign(guest.process, { env: parent.process.env });
         // Opens the ports, so that they close with the thread.
-        builtins.get('worker_threads');
+        getBuiltin('worker_threads');
         this.#state = 'started';
         parent.machine.tasks.wake(parent, () => parent.enter(() => this.#goOnline()));
       },

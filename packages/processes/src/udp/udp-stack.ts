@@ -1,6 +1,5 @@
 /** The UDP sockets of one life of a process. */
 import type { NodeId, Typed } from '@barksim/sim-core';
-import type { Guest } from '../guest/guest.ts';
 
 /** A datagram. Like the segments of TCP, it carries one character per byte. */
 export interface Datagram extends Typed {
@@ -21,17 +20,25 @@ export interface UdpSocket {
   receive(from: NodeId, datagram: Datagram): void;
 }
 
+/** The process, as its UDP needs it. */
+export interface UdpOwner {
+  readonly machine: { readonly lives: readonly { readonly udp: UdpStack }[] };
+  readonly listener: { onDatagram?(to: NodeId, bytes: string): void };
+  send(to: NodeId, datagram: Datagram): void;
+  enter(body: () => void): void;
+}
+
 export class UdpStack {
-  readonly #guest: Guest;
+  readonly #owner: UdpOwner;
   readonly #sockets = new Set<UdpSocket>();
 
-  constructor(guest: Guest) {
-    this.#guest = guest;
+  constructor(owner: UdpOwner) {
+    this.#owner = owner;
   }
 
   /** Whether a process of the machine has a socket on the port. Sockets with this `sharedBy` do not count. */
   isBound(port: number, sharedBy?: object): boolean {
-    const sockets = this.#guest.machine.lives.flatMap(({ udp }) => [...udp.#sockets]);
+    const sockets = this.#owner.machine.lives.flatMap(({ udp }) => [...udp.#sockets]);
     return sockets.some((socket) => socket.port === port && (sharedBy === undefined || socket.sharedBy !== sharedBy));
   }
 
@@ -48,8 +55,8 @@ export class UdpStack {
   }
 
   send(to: NodeId, datagram: Datagram): void {
-    this.#guest.send(to, datagram);
-    this.#guest.listener.onDatagram?.(to, datagram.bytes);
+    this.#owner.send(to, datagram);
+    this.#owner.listener.onDatagram?.(to, datagram.bytes);
   }
 
   receive(from: NodeId, datagram: Datagram): void {
@@ -59,6 +66,6 @@ export class UdpStack {
     );
     // Sockets may share a port. Only a multicast group reaches all of them.
     for (const socket of group === undefined ? receivers.slice(0, 1) : receivers)
-      this.#guest.enter(() => socket.receive(from, datagram));
+      this.#owner.enter(() => socket.receive(from, datagram));
   }
 }

@@ -1,6 +1,6 @@
 /** Large integers that are not negative. Their bytes are big-endian. */
 import { checkPrimeSync } from 'node:crypto';
-import { drawBytes } from '../../realm/randomness.ts';
+import { drawBytes } from '../../globals/randomness.ts';
 
 export const bitLength = (value: bigint): number => value.toString(2).length;
 

@@ -1,6 +1,6 @@
 /** The classes for Diffie-Hellman, with secrets from the seed. */
 import crypto from 'node:crypto';
-import { callableClass } from '../callable-class.ts';
+import { callableClass } from '../../bindings/callable-class.ts';
 import { drawScalar } from './elliptic-curves.ts';
 import { bitLength, drawBelow, findPrime, fromBytes, toBytes } from './integers.ts';
 

@@ -3,9 +3,9 @@
  * is that model with another secret.
  */
 import crypto, { type KeyObject } from 'node:crypto';
-import { notSimulated } from '../../guest/not-simulated.ts';
+import { notSimulated } from '../../errors/not-simulated.ts';
+import { drawBytes } from '../../globals/randomness.ts';
 import { bytesOf } from '../../native/helper-messages.ts';
-import { drawBytes } from '../../realm/randomness.ts';
 import { contentOf, encode, encodeInteger, OCTET_STRING, partAt, SEQUENCE } from './der.ts';
 import { drawCurveKey } from './elliptic-curves.ts';
 import { findPrime, fromBytes, toBytes } from './integers.ts';

@@ -2,8 +2,8 @@
 import crypto, { KeyObject, type webcrypto } from 'node:crypto';
 import process from 'node:process';
 import { types } from 'node:util';
-import { notSimulated } from '../../guest/not-simulated.ts';
-import { drawBytes } from '../../realm/randomness.ts';
+import { notSimulated } from '../../errors/not-simulated.ts';
+import { drawBytes } from '../../globals/randomness.ts';
 import { encode, encodeInteger, OCTET_STRING, partAt, partsOf, SEQUENCE } from './der.ts';
 
 /** Node.js 26 warns about a key that cannot be extracted. The program has not made this call. */

@@ -1,7 +1,7 @@
 /** Keys and paddings of RSA (RFC 8017) from the seed. OpenSSL computes the powers. */
 import crypto, { type KeyObject } from 'node:crypto';
+import { drawBytes, drawInt } from '../../globals/randomness.ts';
 import { currentGuest } from '../../guest/current-guest.ts';
-import { drawBytes, drawInt } from '../../realm/randomness.ts';
 import { contentOf, encode, encodeInteger, partAt, SEQUENCE } from './der.ts';
 import { findPrime, invert, toBytes } from './integers.ts';
 import { toPkcs8 } from './key-objects.ts';

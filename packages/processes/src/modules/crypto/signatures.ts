@@ -1,8 +1,8 @@
 /** Signatures and encryption with public keys. Node's own functions run first, so that a program gets their errors. */
 import crypto, { type KeyObject } from 'node:crypto';
-import { notSimulated } from '../../guest/not-simulated.ts';
+import { callableClass } from '../../bindings/callable-class.ts';
+import { notSimulated } from '../../errors/not-simulated.ts';
 import { bytesOf } from '../../native/helper-messages.ts';
-import { callableClass } from '../callable-class.ts';
 import { signOnCurve } from './elliptic-curves.ts';
 import { readKey } from './key-objects.ts';
 import { encryptWithRsa, signWithPss } from './rsa.ts';

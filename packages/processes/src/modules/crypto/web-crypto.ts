@@ -5,11 +5,11 @@
 import crypto, { webcrypto } from 'node:crypto';
 import { types } from 'node:util';
 import { namesIn } from '../../confinement/classification.ts';
+import { notSimulated } from '../../errors/not-simulated.ts';
+import { drawBytes } from '../../globals/randomness.ts';
 import type { Guest } from '../../guest/guest.ts';
-import { notSimulated } from '../../guest/not-simulated.ts';
 import { bytesOf } from '../../native/helper-messages.ts';
 import { loadInHelper } from '../../native/native-objects.ts';
-import { drawBytes } from '../../realm/randomness.ts';
 import { MODEL_RSA_BITS, redrawKey } from './key-generation.ts';
 import { keyObjectOf, toPkcs8 } from './key-objects.ts';
 import { encryptWithRsa } from './rsa.ts';

@@ -1,11 +1,11 @@
 /** `fs.cp` and `fs.cpSync`. Node's own functions do not use the binding of `file-binding.ts` on every version. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
+import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
+import { checkType, codedError } from '../../errors/argument-errors.ts';
+import { fileError } from '../../errors/system-error.ts';
 import type { Guest } from '../../guest/guest.ts';
-import { runInThreadPool } from '../../node-internals/fs/file-binding.ts';
-import { checkType, codedError } from '../argument-errors.ts';
-import { fileError } from '../system-error.ts';
-import { textOf } from './paths.ts';
+import { textOf } from '../../paths/paths.ts';
 
 type Options = fs.CopyOptions;
 

@@ -4,15 +4,15 @@
  */
 import fs from 'node:fs';
 import { callbackify } from 'node:util';
+import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
+import { functionsWithJobs } from '../../bindings/fs/file-jobs.ts';
+import { openDirectory } from '../../bindings/fs/open-directory.ts';
+import { systemCallsOf } from '../../bindings/fs/system-calls.ts';
 import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
-import { currentStack } from '../../loader/source-positions.ts';
-import { runInThreadPool } from '../../node-internals/fs/file-binding.ts';
-import { functionsWithJobs } from '../../node-internals/fs/file-jobs.ts';
-import { openDirectory } from '../../node-internals/fs/open-directory.ts';
-import { systemCallsOf } from '../../node-internals/fs/system-calls.ts';
+import { isPath } from '../../paths/paths.ts';
+import { currentStack } from '../../source-positions.ts';
 import { copyTree, copyTreeLater } from './copy-tree.ts';
-import { isPath } from './paths.ts';
 import { createStatWatching } from './status-watching.ts';
 
 export function createFs(guest: Guest): typeof fs {

@@ -3,9 +3,9 @@ import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import process from 'node:process';
-import type { Guest } from '../../guest/guest.ts';
 import type { Timeout } from '../../guest/guest-timers.ts';
-import { isPath, textOf } from './paths.ts';
+import type { Guest } from '../../guest/guest.ts';
+import { isPath, textOf } from '../../paths/paths.ts';
 
 type Status = fs.Stats | fs.BigIntStats;
 type Listener = (current: Status, previous: Status) => void;

@@ -1,0 +1,49 @@
+/** Loads the `.node` files of a process. An addon that no table names is never loaded, because it could do anything. */
+import path from 'node:path/posix';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+import type { Guest } from '../guest/guest.ts';
+import { loadInHelper } from '../native/native-objects.ts';
+import { packageOf } from '../source-positions.ts';
+import { toHostBinary } from './host-binaries.ts';
+import { KNOWN_ADDONS } from './known-addons.ts';
+
+/** Returns the exports of an addon. `file` is a path inside the simulation. */
+export function loadAddon(guest: Guest, file: string): unknown {
+  const name = packageOf(file)?.replace(/-(?:linux|darwin|win32)\w*-.*/, '') ?? path.basename(file);
+  const entry = { ...KNOWN_ADDONS, ...guest.options.addons }[name];
+  if (entry === undefined) return refuseMembers({}, name);
+  if (entry === 'hide')
+    throw Object.assign(new Error(`the native addon ${name} is hidden in the simulation`), {
+      code: 'ERR_DLOPEN_FAILED',
+    });
+  if (entry !== 'run' && 'imitate' in entry) return entry.imitate(guest);
+  const real = outsideOfGuests(() => toHostBinary(guest.project.toHost(file)));
+  const exports = loadInHelper(guest, real);
+  for (const [member, adapter] of Object.entries(entry === 'run' ? {} : entry.adapters)) {
+    const original = exports[member];
+    exports[member] = (...args: unknown[]) => adapter(original, ...args);
+  }
+  return exports;
+}
+
+/** Programs look for these members on any object. */
+const PROBED_MEMBERS: ReadonlySet<string> = new Set(['then', 'default', '__esModule', 'toJSON']);
+
+/** Gives `target` any member that the program reads: a function or class that throws when it is called. */
+function refuseMembers(target: object, addon: string, prefix = ''): object {
+  const wayOut =
+    `if it only computes, add \`addons: { '${addon}': 'run' }\` to the options of nodeProcess. ` +
+    'Otherwise, replace its package with the option `substitutes`';
+  const isMade = (key: string | symbol): key is string => typeof key === 'string' && !PROBED_MEMBERS.has(key);
+  return new Proxy(target, {
+    has: (members, key) => key in members || isMade(key),
+    get(members: any, key) {
+      if (!(key in members) && isMade(key)) {
+        const refuse = notSimulated(`${prefix}${key} of the native addon ${addon}`, wayOut);
+        members[key] = refuseMembers(refuse, addon, `${prefix}${key}.`);
+      }
+      return members[key];
+    },
+  });
+}

@@ -1,0 +1,74 @@
+/** The native addons that barksim knows. The option `addons` of `nodeProcess` adds to this table. */
+import fs from 'node:fs';
+import { namesIn } from '../confinement/classification.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { drawBytes } from '../globals/randomness.ts';
+import type { AddonUse } from '../guest/guest-options.ts';
+import type { Guest } from '../guest/guest.ts';
+import { createSqliteAddon } from '../sqlite/addon-database.ts';
+
+/** Takes the place of a function of an addon. */
+type Adapter = (original: (...args: any[]) => any, ...args: any[]) => unknown;
+
+export type AddonEntry =
+  | AddonUse
+  /** The addon runs, except for what these functions would take from the real machine. */
+  | { readonly adapters: Readonly<Record<string, Adapter>> }
+  /** The addon is not loaded. */
+  | { readonly imitate: (guest: Guest) => object };
+
+const drawSalt = (): Buffer => drawBytes(16);
+
+const withSaltOption: Adapter = (hash, password, options, ...rest) =>
+  hash(password, { ...options, salt: options?.salt ?? drawSalt() }, ...rest);
+
+const withSaltArgument: Adapter = (hash, password, cost, salt, ...rest) =>
+  hash(password, cost, salt ?? drawSalt(), ...rest);
+
+const BCRYPT_DIGITS = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
+
+/** A salt such as `$2b$12$…` ends with 22 digits. The last one has only two bits. */
+function redrawBcryptSalt(salt: string): string {
+  const digits = [...drawBytes(22)].map((byte, at) => BCRYPT_DIGITS[byte & (at < 21 ? 63 : 48)]);
+  return salt.replace(/[^$]+$/, digits.join(''));
+}
+
+/** Options of images that lead to real files, fonts or randomness. */
+const REFUSED_IMAGE_OPTIONS = namesIn('fileOut textValue createNoiseType');
+
+/** Returns the options with the content of each simulated file in place of its name. */
+function withImagesInMemory(options: any): unknown {
+  if (Array.isArray(options)) return options.map(withImagesInMemory);
+  if (Object(options) !== options || Object.getPrototypeOf(options) !== Object.prototype) return options;
+  const { file, ...others } = options;
+  const refused = REFUSED_IMAGE_OPTIONS.find((name) => Boolean(others[name]));
+  if (refused !== undefined || !/^(?:|srgb|p3|cmyk)$/.test(others.withIccProfile ?? ''))
+    notSimulated(`an image with the option ${refused ?? 'withIccProfile'}`, 'convert from and to buffers')();
+  const copy = Object.fromEntries(Object.entries(others).map(([name, value]) => [name, withImagesInMemory(value)]));
+  return file === undefined ? copy : { ...copy, buffer: fs.readFileSync(file) };
+}
+
+const withoutRealFiles: Adapter = (work, options, ...rest) => work(withImagesInMemory(options), ...rest);
+
+const each = (names: string, entry: AddonEntry): Record<string, AddonEntry> =>
+  Object.fromEntries(namesIn(names).map((name) => [name, entry]));
+
+/** By the name of the package, without a suffix for the platform. */
+export const KNOWN_ADDONS: Readonly<Record<string, AddonEntry>> = {
+  ...each('argon2 bcrypt @node-rs/crc32 @node-rs/xxhash', 'run'),
+  ...each('bufferutil cbor-extract @cbor-extract/cbor-extract cpu-features keccak secp256k1 ssh2', 'hide'),
+  ...each('msgpackr-extract @msgpackr-extract/msgpackr-extract utf-8-validate', 'hide'),
+  '@node-rs/argon2': {
+    adapters: { hash: withSaltOption, hashSync: withSaltOption, hashRaw: withSaltOption, hashRawSync: withSaltOption },
+  },
+  '@node-rs/bcrypt': {
+    adapters: {
+      hash: withSaltArgument,
+      hashSync: withSaltArgument,
+      genSalt: (generate, ...args) => generate(...args).then(redrawBcryptSalt),
+      genSaltSync: (generate, ...args) => redrawBcryptSalt(generate(...args)),
+    },
+  },
+  'better-sqlite3': { imitate: createSqliteAddon },
+  '@img/sharp': { adapters: { metadata: withoutRealFiles, pipeline: withoutRealFiles, stats: withoutRealFiles } },
+};

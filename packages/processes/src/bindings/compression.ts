@@ -1,0 +1,54 @@
+/**
+ * Node's own `zlib` compresses in its thread pool, whose work would end after the run. During a run, its native objects do
+ * the work at once, and call back later.
+ *
+ * Assumes that `write` and `writeSync` take the same arguments, and that the only function passed to `init` is the callback.
+ */
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import { callBackLater } from '../guest/thread-pool.ts';
+import { binding } from '../node-internals/private-parts.ts';
+
+type Method = (this: Compressor, ...args: unknown[]) => void;
+
+interface Compressor {
+  init: Method;
+  write: Method;
+  writeSync: Method;
+  /** Set by Node.js. */
+  onerror: Method;
+}
+
+/** The functions of Node.js that the native objects call after each write. */
+const callbacks = new WeakMap<Compressor, Method>();
+
+function simulate({ init, write }: Compressor): Pick<Compressor, 'init' | 'write'> {
+  return {
+    init(...args) {
+      callbacks.set(this, args.find((each) => typeof each === 'function') as Method);
+      init.apply(this, args);
+    },
+    write(...args) {
+      const guest = findCurrentGuest();
+      if (guest === null) {
+        write.apply(this, args);
+        return;
+      }
+      const { onerror } = this;
+      let finish = (): void => callbacks.get(this)!.call(this);
+      this.onerror = (...error) => (finish = () => onerror.apply(this, error));
+      callBackLater(
+        guest,
+        () => finish(),
+        () => this.writeSync(...args),
+      );
+      this.onerror = onerror;
+    },
+  };
+}
+
+/** The prototypes of the native classes, with the methods that take the place of their own. */
+export const SIMULATED_COMPRESSORS = Object.values(
+  binding<Record<string, { prototype?: Compressor }>>('zlib', 'Zlib'),
+).flatMap(({ prototype }) =>
+  prototype === undefined || !('writeSync' in prototype) ? [] : [[prototype, simulate(prototype)] as const],
+);

@@ -1,0 +1,55 @@
+/**
+ * `node:dgram`: Node's own sockets, over simulated handles. Assumes that a socket has its handle in an object under the
+ * symbol `state symbol`, and reads it from there for each call.
+ */
+import dgram from 'node:dgram';
+import { findSymbol } from '../node-internals/private-parts.ts';
+import { callableClass } from './callable-class.ts';
+import type { HandleContext } from './handles/base-handle.ts';
+import { UdpHandle } from './handles/udp-handle.ts';
+
+interface SocketState {
+  handle: (Record<PropertyKey, unknown> & { close(): void }) | null;
+}
+
+function stateOf(socket: dgram.Socket): SocketState {
+  return (socket as unknown as Record<symbol, SocketState>)[findSymbol(socket, 'state symbol')]!;
+}
+
+export function createDgram(context: HandleContext): typeof dgram {
+  const member = context.guest.options.child?.member;
+
+  /** Takes the place of the handle that Node has created, which has not opened a real socket yet. */
+  function replaceHandle(socket: dgram.Socket): void {
+    const state = stateOf(socket);
+    const { handle: native } = state;
+    // An aborted signal has already closed the socket.
+    if (native === null) return;
+    const handle = new UdpHandle(context) as unknown as NonNullable<SocketState['handle']>;
+    // The owner and the function that looks up host names.
+    for (const key of Reflect.ownKeys(native)) if (!(key in handle)) handle[key] = native[key];
+    native.close();
+    state.handle = handle;
+  }
+
+  const NodeSocket = dgram.Socket as unknown as new (...args: any[]) => dgram.Socket;
+  class Socket extends NodeSocket {
+    constructor(...args: any[]) {
+      super(...args);
+      replaceHandle(this);
+    }
+
+    override bind(...args: any[]): this {
+      const { handle } = stateOf(this);
+      if (member !== undefined && handle instanceof UdpHandle && !args[0]?.exclusive) {
+        const addressType = Reflect.get(this, 'type') as string;
+        handle.sharedBy = member.ports;
+        handle.share = (address, port) =>
+          member.share(this, { addressType, address, port }, () => context.tcp.choosePort());
+      }
+      return super.bind(...args);
+    }
+  }
+  const module = { Socket: callableClass(Socket), createSocket: (...args: any[]) => new Socket(...args) };
+  return module as unknown as typeof dgram;
+}

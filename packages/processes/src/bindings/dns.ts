@@ -1,0 +1,57 @@
+/** `node:dns`: Node's own functions, which `name-binding.ts` connects to the simulated network. */
+import dns from 'node:dns';
+import { promisify } from 'node:util';
+import { denyMembers } from '../confinement/modules.ts';
+import { required } from '../node-internals/private-parts.ts';
+
+type Functions = Record<string, (...args: any[]) => any>;
+
+/** Assumes that a resolver sends each query to its `_handle`, so that two resolvers can share one. */
+type Resolver = (dns.Resolver | dns.promises.Resolver) & { _handle: unknown };
+
+/** Returns the functions of a resolver, such as `resolve4`, so that they work without it. */
+function functionsOf(resolver: Resolver): Functions {
+  const functions: Functions = {};
+  for (let each = Object.getPrototypeOf(resolver); each !== Object.prototype; each = Object.getPrototypeOf(each))
+    for (const name of Object.getOwnPropertyNames(each))
+      if (name !== 'constructor') functions[name] ??= (resolver as unknown as Functions)[name]!.bind(resolver);
+  return functions;
+}
+
+export function createDns(): typeof dns {
+  // Node's own module has a default resolver for the whole process.
+  const resolver = new dns.Resolver() as Resolver;
+  const promised = new dns.promises.Resolver() as Resolver;
+  promised._handle = required('_handle of dns.Resolver', resolver._handle);
+  let order = 'verbatim';
+  const shared = {
+    /** A new resolver, because queries in progress keep their servers. */
+    setServers(servers: readonly string[]) {
+      const next = new dns.Resolver() as Resolver;
+      next.setServers(servers);
+      resolver._handle = promised._handle = next._handle;
+    },
+    // No name has addresses of both families, so the order changes no result.
+    setDefaultResultOrder(given: Parameters<typeof dns.setDefaultResultOrder>[0]) {
+      // Node's own function reports an invalid order.
+      if (!['verbatim', 'ipv4first', 'ipv6first'].includes(given)) dns.setDefaultResultOrder(given);
+      order = given;
+    },
+    getDefaultResultOrder: () => order,
+  };
+  // Node's own functions may have kept the binding from before the run.
+  const lookup = promisify(dns.lookup);
+  const promises = {
+    ...dns.promises,
+    ...functionsOf(promised),
+    ...shared,
+    lookup,
+    lookupService: promisify(dns.lookupService),
+  };
+  return {
+    ...dns,
+    ...functionsOf(resolver),
+    ...shared,
+    promises: denyMembers('dns/promises', promises),
+  } as unknown as typeof dns;
+}

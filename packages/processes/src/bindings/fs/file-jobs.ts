@@ -1,0 +1,120 @@
+/**
+ * Node.js 26 reads or writes a whole file in one native job. During a run, a job makes the separate system calls of earlier
+ * versions instead, so that a seed gives the same run on all of them.
+ *
+ * Assumes that Node.js creates a job, sets its `ondone`, and calls `run` before the function of `fs` returns.
+ */
+import fs from 'node:fs';
+import { notSimulated } from '../../errors/not-simulated.ts';
+import { currentGuest } from '../../guest/current-guest.ts';
+import { fileBinding, findFileOwner, finishReadFile, type ReadFileContext } from './file-binding.ts';
+
+type AnyFunction = (...args: any[]) => any;
+
+interface Job {
+  ondone(error: unknown, ...results: unknown[]): void;
+  /** Only the job of `fs.readFile` has it. */
+  readonly context: ReadFileContext;
+}
+
+/** The call of `fs.readFile`, `fs.writeFile` or `fs.appendFile` that is starting a job. Native jobs hide their arguments. */
+let starting: { readonly file: string; readonly data: any; readonly options: any } | undefined;
+
+/** Returns the functions of `node:fs` that start a native job. They keep their arguments for it. */
+export function functionsWithJobs(): object {
+  if (!('WriteFileJob' in fileBinding)) return {};
+  const keep = (original: AnyFunction, flag: string, optionsAt: number): AnyFunction =>
+    new Proxy(original, {
+      apply(target, self, args) {
+        const given = args[optionsAt];
+        const options = typeof given === 'string' ? { encoding: given } : typeof given === 'object' ? given : {};
+        starting = { file: args[0], data: args[1], options: { ...options, flag: options?.flag || flag } };
+        try {
+          return Reflect.apply(target, self, args);
+        } finally {
+          starting = undefined;
+        }
+      },
+    });
+  return {
+    readFile: keep(fs.readFile, 'r', 1),
+    writeFile: keep(fs.writeFile, 'w', 2),
+    appendFile: keep(fs.appendFile, 'a', 2),
+  };
+}
+
+function runRead(job: Job, { file, options }: NonNullable<typeof starting>): void {
+  finishReadFile(currentGuest(), [file, options.flag], job.context);
+}
+
+function runWrite(job: Job, { file, data, options }: NonNullable<typeof starting>): void {
+  fs.open(file, options.flag, options.mode, (openError, descriptor) => {
+    if (openError !== null) return job.ondone(openError);
+    fs.writeFile(descriptor, data, options, (error) =>
+      fs.close(descriptor, (closeError) => job.ondone(error ?? closeError)),
+    );
+  });
+}
+
+/** `use` gets the open file, and the further arguments of the job. It returns the results of the job. */
+function promiseJob(use: (...args: any[]) => Promise<readonly unknown[]>): (...args: unknown[]) => object {
+  return (...args) => ({
+    run(this: Job) {
+      use(...args).then(
+        (results) => this.ondone(null, ...results),
+        (error: unknown) => this.ondone(error),
+      );
+    },
+  });
+}
+
+async function withFile<Result>(
+  opening: Promise<fs.promises.FileHandle>,
+  use: (handle: fs.promises.FileHandle) => Promise<Result>,
+): Promise<Result> {
+  const handle = await opening;
+  try {
+    return await use(handle);
+  } finally {
+    await handle.close();
+  }
+}
+
+const JOBS = [
+  {
+    name: 'ReadFileJob',
+    run: runRead,
+    // The descriptor -1 says that the file is closed.
+    create: promiseJob((file, flags) =>
+      withFile(fs.promises.open(file, flags), async (handle) => [await handle.readFile(), -1]),
+    ),
+  },
+  {
+    name: 'WriteFileJob',
+    run: runWrite,
+    create: promiseJob((file, flags, mode, data) =>
+      withFile(fs.promises.open(file, flags, mode), async (handle) => [await handle.writeFile(data)]),
+    ),
+  },
+];
+
+/**
+ * Replacements by owner. `node:fs/promises` looks the classes up in the binding. `node:fs` has kept them from before the
+ * run, so their method `run` is replaced too.
+ */
+export const SIMULATED_FILE_JOBS = JOBS.flatMap(({ name, run, create }) => {
+  const Native = fileBinding[name] as any;
+  if (Native === undefined) return [];
+  const nativeRun = Native.prototype.run as AnyFunction;
+  const Simulated = new Proxy(Native, {
+    construct: (target, args) => (findFileOwner() === null ? new target(...args) : create(...args)),
+  });
+  const methods = {
+    // Earlier releases of Node.js 26 pass the file here too.
+    run(this: Job, ...args: unknown[]): unknown {
+      if (findFileOwner() === null) return nativeRun.apply(this, args);
+      return starting === undefined ? notSimulated(`Node's native ${name}`)() : run(this, starting);
+    },
+  };
+  return [[fileBinding as object, { [name]: Simulated }] as const, [Native.prototype as object, methods] as const];
+});

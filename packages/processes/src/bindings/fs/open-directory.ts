@@ -1,0 +1,51 @@
+/** Assumes that the constructor of `fs.Dir` takes a handle, whose `read` returns names and types in turns. */
+import fs from 'node:fs';
+import { textOf } from '../../paths/paths.ts';
+import { ENTRY_TYPES } from './system-calls.ts';
+
+type Callback = (error: Error | null, result?: unknown) => void;
+
+/** Like `fs.opendirSync`. */
+export function openDirectory(name: fs.PathLike, options?: any): fs.Dir {
+  const given = typeof options === 'string' ? { encoding: options } : options;
+  const { encoding = 'utf8', recursive = false } = given ?? {};
+  const entries = fs.readdirSync(name, { withFileTypes: true, recursive });
+  const encode = (text: string): string | Buffer =>
+    encoding === 'buffer' ? Buffer.from(text) : Buffer.from(text).toString(encoding);
+  let rest: unknown[] | null = entries.flatMap((entry) => [encode(entry.name), typeOf(entry)]);
+  const finish = (request: { oncomplete: Callback } | undefined, result: unknown): unknown => {
+    if (request !== undefined) setImmediate(() => request.oncomplete(null, result));
+    return result;
+  };
+  const handle = {
+    read(_encoding: string, _count: number, request?: { oncomplete: Callback }) {
+      const result = rest === null || rest.length === 0 ? null : rest;
+      rest = null;
+      return finish(request, result);
+    },
+    close: (request?: { oncomplete: Callback }) => finish(request, undefined),
+  };
+  const Dir = fs.Dir as unknown as new (handle: object, path: string, options: object) => fs.Dir;
+  const directory = new Dir(handle, textOf(name), { ...given, encoding, recursive: false });
+  return recursive === true ? withEntries(directory, entries) : directory;
+}
+
+/** Node.js would open the inner directories itself. So the directory gives these entries, which know their parents. */
+function withEntries(directory: fs.Dir, entries: fs.Dirent[]): fs.Dir {
+  const withParent = (entry: fs.Dirent | null): fs.Dirent | null => entry && entries.shift()!;
+  const [read, readSync] = [directory.read.bind(directory), directory.readSync.bind(directory)];
+  const iterate = directory[Symbol.asyncIterator].bind(directory);
+  return Object.assign(directory, {
+    readSync: () => withParent(readSync()),
+    read: (callback?: Callback) =>
+      callback === undefined ? read().then(withParent) : read((error, entry) => callback(error, withParent(entry))),
+    async *[Symbol.asyncIterator]() {
+      for await (const entry of iterate()) yield withParent(entry);
+    },
+  });
+}
+
+function typeOf(entry: fs.Dirent): number {
+  if (entry.isDirectory()) return ENTRY_TYPES.directory;
+  return entry.isSymbolicLink() ? ENTRY_TYPES.link : ENTRY_TYPES.file;
+}

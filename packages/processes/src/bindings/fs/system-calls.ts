@@ -1,0 +1,622 @@
+/**
+ * The system calls on files of one process. The methods have the names and parameters of the functions in Node's internal
+ * `fs` binding, which `file-binding.ts` replaces by them.
+ */
+import { constants, type ReadStream, type WriteStream } from 'node:fs';
+import path from 'node:path/posix';
+import { DiskError } from '@barksim/sim-core';
+import { fileError } from '../../errors/system-error.ts';
+import type { ChangeType, FileChange } from '../../files/file-changes.ts';
+import { BLOCK_BYTES, sharedFileStateOf, Volume, type Inode } from '../../files/volume.ts';
+import { RESERVED_DESCRIPTORS } from '../../guest/descriptors.ts';
+import type { FileCall, OpenFileListener } from '../../guest/guest-listener.ts';
+import type { Guest } from '../../guest/guest.ts';
+import { ProcessEnded } from '../../guest/process-ended.ts';
+import { USER_ID } from '../../guest/process/process-credentials.ts';
+import { readInput, writeOutput } from '../../guest/process/standard-streams.ts';
+import { textOf } from '../../paths/paths.ts';
+
+/** Receives the parts of a file that is read at once. */
+const SCRATCH = new Uint8Array(BLOCK_BYTES * 16);
+
+type Path = string | Uint8Array;
+type Encoding = BufferEncoding | 'buffer' | undefined;
+
+interface OpenFile {
+  readonly path: string;
+  readonly number: number;
+  /** As it was when the file was opened. It may have no name any more. */
+  readonly inode: Inode;
+  readonly flags: number;
+  position: number;
+  listener?: OpenFileListener | undefined;
+}
+
+/** The numbers that programs see for real files start here, above those of simulated files. */
+const FIRST_REAL_INODE = 2 ** 31;
+const EXT4_TYPE = 0xef53;
+const MAX_TEMPORARY_NAMES = 36 ** 6;
+
+const { O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_RDONLY, O_WRONLY, O_DIRECTORY, O_NOFOLLOW } = constants;
+const { COPYFILE_EXCL, COPYFILE_FICLONE_FORCE, O_DSYNC, O_SYNC, W_OK, R_OK } = constants;
+const ACCESS_MODES = 3;
+const TYPE_BITS = {
+  file: constants.S_IFREG,
+  directory: constants.S_IFDIR,
+  link: constants.S_IFLNK,
+  device: constants.S_IFCHR,
+  socket: constants.S_IFSOCK,
+};
+/** The types of directory entries in Node's binding. */
+export const ENTRY_TYPES = { file: 1, directory: 2, link: 3, socket: 5, device: 6 } as const;
+
+/** Standard input, which is empty, and both outputs. */
+const STANDARD_STREAMS: ReadonlySet<number> = new Set([0, 1, 2]);
+const STANDARD_STREAM: Inode = {
+  type: 'device',
+  mode: 0o620,
+  accessedMillis: 0,
+  modifiedMillis: 0,
+  changedMillis: 0,
+  createdMillis: 0,
+};
+
+function encode(text: string, encoding: Encoding): string | Buffer {
+  const bytes = Buffer.from(text);
+  return encoding === 'buffer' ? bytes : bytes.toString(encoding);
+}
+
+function bytesOf(view: ArrayBufferView): Uint8Array {
+  return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+}
+
+const callsByGuest = new WeakMap<Guest, SystemCalls>();
+
+export function systemCallsOf(guest: Guest): SystemCalls {
+  let calls = callsByGuest.get(guest);
+  if (calls === undefined) callsByGuest.set(guest, (calls = new SystemCalls(guest)));
+  return calls;
+}
+
+export class SystemCalls {
+  readonly #guest: Guest;
+  readonly #volume: Volume;
+  readonly #files: Map<number, OpenFile>;
+  #nextDescriptor = RESERVED_DESCRIPTORS;
+
+  /** The threads of a process share its descriptors. */
+  constructor(guest: Guest) {
+    const ofMainThread = guest.mainThread === guest ? undefined : systemCallsOf(guest.mainThread);
+    this.#guest = guest;
+    this.#volume = new Volume(guest, ofMainThread && ofMainThread.#volume);
+    this.#files = ofMainThread === undefined ? new Map() : ofMainThread.#files;
+    guest.descriptors.files = this.#files;
+  }
+
+  /** Starts a system call. Throws its error if a fault affects it. Returns the number of bytes that a write may write. */
+  #begin(
+    syscall: string,
+    name: Path,
+    details: Pick<FileCall, 'dest' | 'bytes' | 'isWriting'> = {},
+    written?: Uint8Array,
+  ): number {
+    if (this.#guest.isDead) throw new ProcessEnded();
+    const call = { syscall, path: textOf(name), ...details };
+    const fault = this.#guest.listener.onFileCall?.(call, written);
+    if (fault === undefined) return call.bytes ?? 0;
+    if (fault.fittingBytes !== undefined && fault.fittingBytes > 0) return fault.fittingBytes;
+    const { bytes: _bytes, syscall: _syscall, isWriting: _isWriting, ...paths } = call;
+    throw fileError(fault.code, syscall, paths, new DiskError(fault.code, 'write', call.path));
+  }
+
+  /** Starts a system call on an open file. Throws EBADF if the descriptor is not open. */
+  #beginOn(syscall: string, descriptor: number): OpenFile {
+    const file = this.#files.get(descriptor);
+    if (file === undefined) throw fileError('EBADF', syscall);
+    this.#begin(syscall, file.path);
+    if (syscall !== 'close') file.listener?.onUse();
+    return file;
+  }
+
+  // Opening and closing.
+
+  open(name: Path, flags: number, mode = 0o666): number {
+    const text = textOf(name);
+    const isWriting = (flags & ACCESS_MODES) !== O_RDONLY;
+    this.#begin('open', text, { isWriting });
+    const fail = (code: string): Error => fileError(code, 'open', { path: text });
+    if (this.#guest.descriptors.areUsedUp) throw fail('EMFILE');
+    const followsLinks = (flags & O_NOFOLLOW) === 0 && (flags & O_EXCL) === 0;
+    let number = this.#volume.find('open', text, followsLinks);
+    if (number === undefined) {
+      if ((flags & O_CREAT) === 0) throw fail('ENOENT');
+      number = this.#volume.create('open', text, 'file', mode & ~this.#guest.mainThread.umask);
+    } else {
+      const { type, mode: permissions } = this.#volume.inode(number)!;
+      if ((flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0) throw fail('EEXIST');
+      if (type === 'link') throw fail('ELOOP');
+      if (type === 'socket') throw fail('ENXIO');
+      if (type === 'directory' && isWriting) throw fail('EISDIR');
+      if (type !== 'directory' && (flags & O_DIRECTORY) !== 0) throw fail('ENOTDIR');
+      if (number < 0 && isWriting) number = this.#volume.own('open', text);
+      if (number < 0 && isWriting) throw fail('EROFS');
+      const needed = (isWriting ? W_OK : 0) | ((flags & ACCESS_MODES) === O_WRONLY ? 0 : R_OK);
+      if (((permissions >> 6) & needed) !== needed) throw fail('EACCES');
+      if ((flags & O_TRUNC) !== 0 && isWriting && this.#volume.length(number) > 0) {
+        this.#volume.truncate(number, 0);
+        this.#guest.listener.files?.onTruncated();
+      }
+    }
+    do this.#nextDescriptor += 1;
+    while (this.#files.has(this.#nextDescriptor));
+    const inode = this.#volume.inode(number)!;
+    this.#files.set(this.#nextDescriptor, { path: text, number, inode, flags, position: 0 });
+    return this.#nextDescriptor;
+  }
+
+  /** Tells the listener which call of the program has opened a file. */
+  announceOpen(descriptor: number, stack: string, stream?: ReadStream | WriteStream): void {
+    const file = this.#files.get(descriptor);
+    if (file === undefined) return;
+    file.listener?.onReplaced();
+    file.listener = this.#guest.listener.onFileOpen?.(file.path, stack, stream);
+  }
+
+  /** False for standard streams that are not files. */
+  isOpen(descriptor: number): boolean {
+    return this.#files.has(descriptor);
+  }
+
+  /** Gives this process a file that its parent has open, if there is one. Both have the same position in it. */
+  inherit(descriptor: number, parent: SystemCalls, ofParent: number): void {
+    const file = parent.#files.get(ofParent);
+    if (file !== undefined) this.#files.set(descriptor, file);
+  }
+
+  /** Returns what the class `FileHandle` of Node.js needs. */
+  openFileHandle(name: Path, flags: number, mode: number): object {
+    const fd = this.open(name, flags, mode);
+    return {
+      fd,
+      getAsyncId: () => 0,
+      close: async () => this.close(fd),
+      closeSync: () => this.close(fd),
+      releaseFD: () => fd,
+    };
+  }
+
+  close(descriptor: number): void {
+    this.#beginOn('close', descriptor).listener?.onClose();
+    this.#files.delete(descriptor);
+  }
+
+  // Reading and writing.
+
+  #read(descriptor: number, target: Uint8Array, position: number | bigint | null): number {
+    if (descriptor === 0) return readInput(this.#guest, target);
+    const file = this.#beginOn('read', descriptor);
+    if ((file.flags & ACCESS_MODES) === O_WRONLY) throw fileError('EBADF', 'read');
+    if (file.inode.type === 'directory') throw fileError('EISDIR', 'read');
+    const isPositioned = position !== null && position >= 0;
+    const offset = isPositioned ? Number(position) : file.position;
+    const bytes = this.#volume.read(file.number, offset, target.length);
+    // Real files, which have negative numbers, are the code of the project.
+    if (file.number >= 0) this.#guest.listener.files?.onRead(bytes, offset);
+    target.set(bytes);
+    if (!isPositioned) file.position += bytes.length;
+    return bytes.length;
+  }
+
+  #write(descriptor: number, bytes: Uint8Array, position: number | bigint | null): number {
+    if ((descriptor === 1 || descriptor === 2) && !this.isOpen(descriptor)) {
+      writeOutput(this.#guest, descriptor, bytes, this.#guest.mainThread);
+      return bytes.length;
+    }
+    const file = this.#files.get(descriptor);
+    if (file === undefined || (file.flags & ACCESS_MODES) === O_RDONLY) throw fileError('EBADF', 'write');
+    const fitting = this.#begin('write', file.path, { bytes: bytes.length }, bytes);
+    file.listener?.onUse();
+    const isAppending = (file.flags & O_APPEND) !== 0;
+    const isPositioned = typeof position === 'number' && position >= 0 && !isAppending;
+    if (isAppending) file.position = this.#volume.length(file.number);
+    const offset = isPositioned ? position : file.position;
+    const length = this.#volume.write(file.number, offset, bytes.subarray(0, fitting));
+    this.#guest.listener.files?.onWritten(length);
+    if (!isPositioned) file.position += length;
+    if ((file.flags & (O_SYNC | O_DSYNC)) !== 0) this.fsync(descriptor);
+    return length;
+  }
+
+  read(descriptor: number, buffer: ArrayBufferView, offset: number, length: number, position: number | bigint): number {
+    return this.#read(descriptor, bytesOf(buffer).subarray(offset, offset + length), position);
+  }
+
+  readBuffers(descriptor: number, buffers: readonly ArrayBufferView[], position: number | null): number {
+    const all = new Uint8Array(buffers.reduce((sum, { byteLength }) => sum + byteLength, 0));
+    const length = this.#read(descriptor, all, position);
+    let start = 0;
+    for (const buffer of buffers) {
+      bytesOf(buffer).set(all.subarray(start, Math.min(length, start + buffer.byteLength)));
+      start = Math.min(length, start + buffer.byteLength);
+    }
+    return length;
+  }
+
+  writeBuffer(
+    descriptor: number,
+    buffer: ArrayBufferView,
+    offset: number,
+    length: number,
+    position: number | null,
+  ): number {
+    return this.#write(descriptor, bytesOf(buffer).subarray(offset, offset + length), position);
+  }
+
+  writeBuffers(descriptor: number, buffers: readonly ArrayBufferView[], position: number | null): number {
+    return this.#write(descriptor, Buffer.concat(buffers.map(bytesOf)), position);
+  }
+
+  writeString(descriptor: number, text: string, position: number | null, encoding?: BufferEncoding): number {
+    return this.#write(descriptor, Buffer.from(text, encoding), position);
+  }
+
+  /** Like in Node.js, several system calls. */
+  readFileUtf8(file: Path | number, flags: number): string {
+    return this.#withFile(file, flags, 0o666, (descriptor) => this.#readAll(descriptor).toString());
+  }
+
+  writeFileUtf8(file: Path | number, text: string, flags: number, mode: number): void {
+    this.#withFile(file, flags, mode, (descriptor) => this.#writeAll(descriptor, Buffer.from(text)));
+  }
+
+  #withFile<Result>(file: Path | number, flags: number, mode: number, use: (descriptor: number) => Result): Result {
+    if (typeof file === 'number') return use(file);
+    const descriptor = this.open(file, flags, mode);
+    try {
+      return use(descriptor);
+    } finally {
+      this.close(descriptor);
+    }
+  }
+
+  #readAll(descriptor: number): Buffer {
+    const parts: Uint8Array[] = [];
+    for (;;) {
+      const length = this.#read(descriptor, SCRATCH, null);
+      if (length === 0) return Buffer.concat(parts);
+      parts.push(SCRATCH.slice(0, length));
+    }
+  }
+
+  #writeAll(descriptor: number, bytes: Uint8Array): void {
+    for (let at = 0; at < bytes.length;) at += this.#write(descriptor, bytes.subarray(at), null);
+  }
+
+  copyFile(from: Path, to: Path, mode: number): void {
+    const flags = O_WRONLY | O_CREAT | O_TRUNC | ((mode & COPYFILE_EXCL) === 0 ? 0 : O_EXCL);
+    try {
+      const bytes = this.#withFile(from, O_RDONLY, 0, (descriptor) => this.#readAll(descriptor));
+      const source = this.#volume.inodeOf('stat', textOf(from));
+      // Files of packages only seem to be read-only.
+      const permissions = source < 0 ? 0o644 : this.#volume.inode(source)!.mode;
+      // As on ext4.
+      if ((mode & COPYFILE_FICLONE_FORCE) !== 0) throw fileError('ENOTSUP', 'copyfile');
+      this.#withFile(to, flags, permissions, (descriptor) => {
+        if (this.#files.get(descriptor)!.inode.mode !== permissions) this.fchmod(descriptor, permissions);
+        this.#writeAll(descriptor, bytes);
+      });
+    } catch (error) {
+      const { code, cause } = error as NodeJS.ErrnoException;
+      if (code === undefined) throw error;
+      throw fileError(code, 'copyfile', { path: textOf(from), dest: textOf(to) }, cause as DiskError | undefined);
+    }
+  }
+
+  ftruncate(descriptor: number, length = 0): void {
+    const file = this.#beginOn('ftruncate', descriptor);
+    if ((file.flags & ACCESS_MODES) === O_RDONLY) throw fileError('EINVAL', 'ftruncate');
+    this.#volume.truncate(file.number, length);
+  }
+
+  /** Returns before the data is durable, because time does not pass during a call. Until then, nothing is sent. */
+  fsync(descriptor: number): void {
+    this.#beginOn('fsync', descriptor);
+    this.#guest.syncs.syncWithoutWaiting();
+  }
+
+  fdatasync(descriptor: number): void {
+    this.fsync(descriptor);
+  }
+
+  /** Like `fsync`, but calls back once the data is durable, or with an error. */
+  syncLater(descriptor: number, callBack: (error: Error | null) => void): void {
+    this.#beginOn('fsync', descriptor);
+    const isOpen = (number: number): boolean =>
+      this.#guest.machine.lives.some(({ guest }) =>
+        [...systemCallsOf(guest).#files.values()].some((file) => file.number === number),
+      );
+    const onSynced = this.#guest.listener.files?.onPostponed();
+    this.#volume.sync(isOpen, (error) => {
+      onSynced?.(error !== undefined);
+      callBack(error === undefined ? null : fileError('EIO', 'fsync', {}, error));
+    });
+  }
+
+  // Status.
+
+  #statusOf(number: number, inode: Inode, isBig: boolean): Float64Array | BigInt64Array {
+    const size = inode.type === 'file' ? this.#volume.length(number) : (inode.target?.length ?? BLOCK_BYTES);
+    const { accessedMillis, modifiedMillis, changedMillis, createdMillis } = inode;
+    const values = [
+      1, // The device.
+      TYPE_BITS[inode.type] | inode.mode,
+      this.#volume.countNames(number),
+      USER_ID, // The user and the group.
+      USER_ID,
+      0,
+      BLOCK_BYTES,
+      number < 0 ? FIRST_REAL_INODE - number : number,
+      size,
+      Math.ceil(size / BLOCK_BYTES) * (BLOCK_BYTES / 512),
+      ...[accessedMillis, modifiedMillis, changedMillis, createdMillis].flatMap((millis) => {
+        const seconds = Math.floor(millis / 1_000);
+        return [seconds, Math.round((millis - seconds * 1_000) * 1e6)];
+      }),
+    ];
+    return isBig ? BigInt64Array.from(values, BigInt) : Float64Array.from(values);
+  }
+
+  #status(syscall: 'stat' | 'lstat', name: Path, isBig: boolean, throwsIfNone: boolean): object | undefined {
+    const text = textOf(name);
+    this.#begin(syscall, text);
+    try {
+      const number = this.#volume.inodeOf(syscall, text, syscall === 'stat');
+      return this.#statusOf(number, this.#volume.inode(number)!, isBig);
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (!throwsIfNone && (code === 'ENOENT' || code === 'ENOTDIR')) return undefined;
+      throw error;
+    }
+  }
+
+  stat(name: Path, isBig: boolean, _request?: undefined, throwsIfNone = true): object | undefined {
+    return this.#status('stat', name, isBig, throwsIfNone);
+  }
+
+  lstat(name: Path, isBig: boolean, _request?: undefined, throwsIfNone = true): object | undefined {
+    return this.#status('lstat', name, isBig, throwsIfNone);
+  }
+
+  fstat(descriptor: number, isBig: boolean, _request?: undefined, returnsIfNone = false): object | undefined {
+    if (STANDARD_STREAMS.has(descriptor)) return this.#statusOf(0, STANDARD_STREAM, isBig);
+    if (returnsIfNone && !this.#files.has(descriptor)) return undefined;
+    const { number, inode } = this.#beginOn('fstat', descriptor);
+    return this.#statusOf(number, this.#volume.inode(number) ?? inode, isBig);
+  }
+
+  /** Returns the status of a disk of a terabyte, which only a fault fills. `binding.statfs` has one more value since Node.js 24. */
+  statfs(name: Path, isBig: boolean): Float64Array | BigInt64Array {
+    this.#begin('statfs', name);
+    this.#volume.inodeOf('statfs', textOf(name));
+    const blocks = 2 ** 40 / BLOCK_BYTES;
+    const sizes = Number(process.versions.node.split('.')[0]) < 24 ? [BLOCK_BYTES] : [BLOCK_BYTES, BLOCK_BYTES];
+    const free = Math.min(blocks, Math.floor(this.#guest.use(({ disk }) => disk.freeBytes()) / BLOCK_BYTES));
+    const values = [EXT4_TYPE, ...sizes, blocks, free, free, blocks, blocks];
+    return isBig ? BigInt64Array.from(values, BigInt) : Float64Array.from(values);
+  }
+
+  /** Returns 1 for directories, 0 for files and a negative number if there is nothing. */
+  internalModuleStat(...args: unknown[]): number {
+    const number = this.#volume.find('stat', textOf(args.at(-1) as Path));
+    if (number === undefined) return -2;
+    return this.#volume.inode(number)?.type === 'directory' ? 1 : 0;
+  }
+
+  existsSync(name: Path): boolean {
+    return this.#status('stat', name, false, false) !== undefined;
+  }
+
+  access(name: Path, given: number | null | undefined): void {
+    const mode = given ?? 0;
+    const text = textOf(name);
+    this.#begin('access', text);
+    const inode = this.#volume.inode(this.#volume.inodeOf('access', text))!;
+    if (((inode.mode >> 6) & mode) !== mode) throw fileError('EACCES', 'access', { path: text });
+  }
+
+  // Names.
+
+  rename(from: Path, to: Path): void {
+    this.#begin('rename', from, { dest: textOf(to) });
+    this.#volume.rename(textOf(from), textOf(to));
+  }
+
+  link(from: Path, to: Path): void {
+    this.#begin('link', from, { dest: textOf(to) });
+    this.#volume.link(textOf(from), textOf(to));
+  }
+
+  symlink(target: Path, name: Path): void {
+    this.#begin('symlink', name);
+    this.#volume.create('symlink', textOf(name), 'link', 0o777, textOf(target));
+  }
+
+  /** Creates the file of a Unix socket. */
+  bind(name: string): undefined {
+    this.#begin('bind', name);
+    this.#volume.create('bind', name, 'socket', 0o777 & ~this.#guest.mainThread.umask);
+  }
+
+  readlink(name: Path, encoding?: Encoding): string | Buffer {
+    this.#begin('readlink', name);
+    const inode = this.#volume.inode(this.#volume.inodeOf('readlink', textOf(name), false));
+    if (inode?.target === undefined) throw fileError('EINVAL', 'readlink', { path: textOf(name) });
+    return encode(inode.target, encoding);
+  }
+
+  realpath(name: Path, encoding?: Encoding): string | Buffer {
+    this.#begin('realpath', name);
+    return encode(this.#volume.realPath(textOf(name)), encoding);
+  }
+
+  unlink(name: Path): void {
+    this.#begin('unlink', name);
+    this.#volume.remove('unlink', textOf(name));
+  }
+
+  rmdir(name: Path): void {
+    this.#begin('rmdir', name);
+    this.#volume.remove('rmdir', textOf(name));
+  }
+
+  /** Removes a file, or a directory with everything in it. */
+  rmSync(name: Path, _maxRetries: number, isRecursive: boolean): void {
+    const text = textOf(name);
+    const number = this.#volume.find('rm', text, false);
+    if (number === undefined) return;
+    if (this.#volume.inode(number)?.type !== 'directory') return this.unlink(text);
+    if (!isRecursive) {
+      const error = new Error(`Path is a directory: rm returned EISDIR (is a directory) ${text}`);
+      throw Object.assign(error, { name: 'SystemError', code: 'ERR_FS_EISDIR', path: text, syscall: 'rm' });
+    }
+    for (const child of this.#volume.list(text)) this.rmSync(path.join(text, child), 0, true);
+    this.rmdir(text);
+  }
+
+  /** Returns the first directory that it has created. */
+  mkdir(name: Path, mode: number, isRecursive: boolean): string | undefined {
+    const text = textOf(name);
+    this.#begin('mkdir', text);
+    if (!isRecursive) {
+      this.#volume.create('mkdir', text, 'directory', mode & ~this.#guest.mainThread.umask);
+      return undefined;
+    }
+    const number = this.#volume.find('mkdir', text);
+    if (number !== undefined) {
+      if (this.#volume.inode(number)?.type === 'directory') return undefined;
+      throw fileError('EEXIST', 'mkdir', { path: text });
+    }
+    const parent = path.dirname(text);
+    // The working directory was removed.
+    if (parent === text) throw fileError('ENOENT', 'mkdir', { path: text });
+    const first = this.mkdir(parent, mode, true);
+    this.#volume.create('mkdir', text, 'directory', mode & ~this.#guest.mainThread.umask);
+    return first ?? text;
+  }
+
+  mkdtemp(prefix: Path, encoding?: Encoding): string | Buffer {
+    const end = ((this.#guest.randomUint32() % MAX_TEMPORARY_NAMES) + MAX_TEMPORARY_NAMES).toString(36).slice(-6);
+    const name = textOf(prefix) + end;
+    this.#begin('mkdtemp', name);
+    this.#volume.create('mkdtemp', name, 'directory', 0o700);
+    return encode(name, encoding);
+  }
+
+  /** Returns the names, and also their types if `withTypes` is true. */
+  readdir(name: Path, encoding: Encoding, withTypes: boolean): unknown[] {
+    const text = textOf(name);
+    this.#begin('scandir', text);
+    const children = this.#volume.list(text);
+    const names = children.map((child) => encode(child, encoding));
+    if (!withTypes) return names;
+    const types = children.map((child) => {
+      const number = this.#volume.inodeOf('lstat', path.join(text, child), false);
+      return ENTRY_TYPES[this.#volume.inode(number)!.type];
+    });
+    return [names, types];
+  }
+
+  /** Node.js 26: lists a whole tree. With types, it also returns the directories, and the number of entries in each. */
+  readdirRecursive(name: Path, encoding: Encoding, withTypes: boolean): unknown[] {
+    const [names, types, counts, directories]: [unknown[], number[], number[], string[]] = [[], [], [], ['']];
+    for (const directory of directories) {
+      const text = directory === '' ? textOf(name) : path.join(textOf(name), directory);
+      const [children, childTypes] = this.readdir(text, 'utf8', true) as [string[], number[]];
+      for (const [at, child] of children.entries()) {
+        const relative = path.join(directory, child);
+        names.push(encode(withTypes ? child : relative, encoding));
+        types.push(childTypes[at]!);
+        if (this.internalModuleStat(path.join(text, child)) === 1) directories.push(relative);
+      }
+      counts.push(children.length);
+    }
+    return withTypes ? [names, types, counts, directories.map((each) => encode(each, encoding))] : names;
+  }
+
+  /**
+   * Reports changes of a file or directory, until the returned function is called. `changed` is the name of the changed
+   * entry of a directory.
+   */
+  watch(name: Path, report: (type: ChangeType, changed?: string) => void): () => void {
+    const text = textOf(name);
+    this.#begin('watch', text);
+    let watched = this.#volume.inodeOf('watch', text);
+    const listener = ({ type, directory, name: changed, inode }: FileChange): void => {
+      if (this.#guest.isDead) return;
+      // The first change of a file of the project gives it an inode on the disk.
+      if (watched < 0) watched = this.#volume.find('watch', text) ?? watched;
+      if (inode === watched) report(type);
+      else if (directory === watched) report(type, changed);
+    };
+    const { listeners } = sharedFileStateOf(this.#guest.machine);
+    const stop = (): void => void listeners.delete(listener);
+    listeners.add(listener);
+    this.#guest.onEnd.push(stop);
+    return stop;
+  }
+
+  // Attributes. The owner of a file cannot change.
+
+  #setAttributes(syscall: string, name: Path, attributes: Partial<Inode>, followsLinks = true): void {
+    this.#begin(syscall, name);
+    this.#volume.setAttributes(syscall, this.#volume.own(syscall, textOf(name), followsLinks), attributes);
+  }
+
+  chmod(name: Path, mode: number): void {
+    this.#setAttributes('chmod', name, { mode: mode & 0o7777 });
+  }
+
+  fchmod(descriptor: number, mode: number): void {
+    const { number } = this.#beginOn('fchmod', descriptor);
+    this.#volume.setAttributes('fchmod', number, { mode: mode & 0o7777 });
+  }
+
+  utimes(name: Path, accessedSeconds: number, modifiedSeconds: number): void {
+    this.#setAttributes('utime', name, timesOf(accessedSeconds, modifiedSeconds));
+  }
+
+  lutimes(name: Path, accessedSeconds: number, modifiedSeconds: number): void {
+    this.#setAttributes('lutime', name, timesOf(accessedSeconds, modifiedSeconds), false);
+  }
+
+  futimes(descriptor: number, accessedSeconds: number, modifiedSeconds: number): void {
+    const { number } = this.#beginOn('futime', descriptor);
+    this.#volume.setAttributes('futime', number, timesOf(accessedSeconds, modifiedSeconds));
+  }
+
+  chown(name: Path, user: number, group: number): void {
+    this.#begin('chown', name);
+    this.#volume.inodeOf('chown', textOf(name));
+    if (!keepsOwner(user, group)) throw fileError('EPERM', 'chown', { path: textOf(name) });
+  }
+
+  lchown(name: Path, user: number, group: number): void {
+    this.#begin('lchown', name);
+    this.#volume.inodeOf('lchown', textOf(name), false);
+    if (!keepsOwner(user, group)) throw fileError('EPERM', 'lchown', { path: textOf(name) });
+  }
+
+  fchown(descriptor: number, user: number, group: number): void {
+    this.#beginOn('fchown', descriptor);
+    if (!keepsOwner(user, group)) throw fileError('EPERM', 'fchown');
+  }
+}
+
+/** -1 means no change. */
+function keepsOwner(...ids: readonly number[]): boolean {
+  return ids.every((id) => id === USER_ID || (id | 0) === -1);
+}
+
+function timesOf(accessedSeconds: number, modifiedSeconds: number): Partial<Inode> {
+  return { accessedMillis: accessedSeconds * 1_000, modifiedMillis: modifiedSeconds * 1_000 };
+}

@@ -1,0 +1,298 @@
+/** The handle of a TCP connection, or of a connection to a Unix socket. */
+import { errnoOf } from '../../errors/system-error.ts';
+import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
+import type { GuestHandle } from '../../guest/guest.ts';
+import { keepAliveSettings } from '../../tcp/keep-alive.ts';
+import type { Port } from '../../tcp/segment.ts';
+import type { TcpConnection } from '../../tcp/tcp-connection.ts';
+import type { AddressOutput, HandleContext } from './base-handle.ts';
+import { findSocketFile } from './socket-files.ts';
+import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';
+
+export class ConnectionHandle extends StreamHandle implements GuestHandle {
+  readonly resource = 'TCPSocketWrap';
+  readonly hasDescriptor = true;
+  /** Undefined before it connects. */
+  listener: SocketListener | undefined = undefined;
+  /** The stack of the call of `connect`. */
+  stack = '';
+  readonly #context: HandleContext;
+  #connection: TcpConnection | undefined;
+  #localPort: number | undefined = undefined;
+  #connectRequest: PendingRequest | undefined = undefined;
+  readonly #pendingRequests = new Set<PendingRequest>();
+  /** Data that arrived while the process did not read. */
+  #unread = Buffer.alloc(0);
+  /** The end of the data or an error. The process learns it after everything else. */
+  #lastRead: string | undefined = undefined;
+  #hasReadAll = false;
+  /** Where the process wants its data, if it has provided a buffer. */
+  #userBuffer: Uint8Array | undefined = undefined;
+  #typeOfService = 0;
+  #isClosed = false;
+
+  constructor(context: HandleContext, accepted?: TcpConnection, onAccept?: AcceptListener) {
+    super();
+    this.#context = context;
+    this.#connection = accepted;
+    if (accepted === undefined) return;
+    accepted.events = this.#events;
+    context.guest.handles.add(this);
+    this.listener = onAccept?.(accepted);
+  }
+
+  /** Undefined after `process.exit`: the `catch` and `finally` blocks that still run must not change the connection. */
+  get #liveConnection(): TcpConnection | undefined {
+    return this.#context.guest.isDead ? undefined : this.#connection;
+  }
+
+  /** As in libuv, an idle connection that nobody reads does not count. */
+  get keepsRunning(): boolean {
+    const isReading = this.reading && !this.#hasReadAll;
+    return this.hasRef() && (isReading || this.#connectRequest !== undefined || this.#pendingRequests.size > 0);
+  }
+
+  get #events(): NonNullable<TcpConnection['events']> {
+    return {
+      onOpen: () => {
+        this.listener?.onOpen();
+        this.#completeConnect(0);
+      },
+      onData: (bytes) => {
+        this.listener?.onData(bytes.length);
+        this.#unread = Buffer.concat([this.#unread, Buffer.from(bytes, 'latin1')]);
+        this.#passOn();
+      },
+      onEnd: () => {
+        this.listener?.onBreak('EOF');
+        this.#endReading('EOF');
+      },
+      onError: (code) => {
+        this.listener?.onBreak(code);
+        if (this.#connectRequest !== undefined) {
+          this.#completeConnect(errnoOf(code));
+          return;
+        }
+        this.#completeRequests(errnoOf(code));
+        this.#endReading(code);
+      },
+    };
+  }
+
+  #completeConnect(status: number): void {
+    const request = this.#connectRequest;
+    this.#connectRequest = undefined;
+    if (!this.#isClosed) request?.oncomplete(status, this, request, status === 0, status === 0);
+  }
+
+  #completeRequests(status: number): void {
+    const requests = [...this.#pendingRequests];
+    this.#pendingRequests.clear();
+    for (const request of requests) request.oncomplete(status, this, undefined);
+  }
+
+  /** Passes on what has arrived, as long as the process reads. */
+  #passOn(): void {
+    while (this.#canPassOn && this.#unread.length > 0) {
+      const part = this.#unread.subarray(0, this.#userBuffer?.length ?? this.#unread.length);
+      this.#unread = this.#unread.subarray(part.length);
+      if (this.#userBuffer === undefined) this.passOnData(part);
+      else this.#passOnInUserBuffer(part, this.#userBuffer);
+    }
+    if (!this.#canPassOn || this.#lastRead === undefined) return;
+    this.#hasReadAll = true;
+    this.callOnRead(errnoOf(this.#lastRead));
+  }
+
+  get #canPassOn(): boolean {
+    return this.reading && !this.#isClosed && !this.#hasReadAll;
+  }
+
+  #passOnInUserBuffer(bytes: Buffer, buffer: Uint8Array): void {
+    this.bytesRead += bytes.length;
+    buffer.set(bytes);
+    this.#userBuffer = this.callOnRead(bytes.length) ?? buffer;
+  }
+
+  useUserBuffer(buffer: Uint8Array): void {
+    this.#userBuffer = buffer;
+  }
+
+  #endReading(code: string): void {
+    this.#lastRead = code;
+    this.#passOn();
+  }
+
+  /** Binds to a local port. As in libuv, a port that is in use only shows in `getsockname`. */
+  bind(address: string, port: number): number {
+    const { guest, tcp, hostNames } = this.#context;
+    if (hostNames.nodeAt(address) !== guest.nodeId) return errnoOf('EADDRNOTAVAIL');
+    this.#localPort = port === 0 || tcp.isListening(port) ? tcp.choosePort() : port;
+    return 0;
+  }
+
+  bind6(address: string, port: number): number {
+    return this.bind(address, port);
+  }
+
+  /** Connects to an address, or to the path of a Unix socket. */
+  connect(request: PendingRequest, address: string, given: Port = address): number {
+    const { guest, tcp, hostNames } = this.#context;
+    if (!guest.handles.has(this) && guest.descriptors.areUsedUp) return errnoOf('EMFILE');
+    guest.handles.add(this);
+    // An earlier attempt, to another address of the name.
+    this.#connection?.reset();
+    this.#connection = undefined;
+    this.#connectRequest = request;
+    const isPath = typeof given === 'string';
+    const port = isPath ? findSocketFile(guest, given) : given;
+    if (isPath && (typeof port === 'number' || !tcp.isListening(port))) {
+      this.#later(() => this.#completeConnect(typeof port === 'number' ? port : errnoOf('ECONNREFUSED')));
+      return 0;
+    }
+    const peer = isPath ? guest.nodeId : hostNames.nodeAt(address);
+    if (peer === undefined) {
+      guest.listener.onUnknownHost?.(address);
+      const giveUp = (): unknown => this.#connectRequest === request && this.#completeConnect(errnoOf('EHOSTUNREACH'));
+      guest.timers.setTimer(giveUp, 3_000, []);
+      return 0;
+    }
+    this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
+    this.listener?.onReplaced();
+    this.listener = guest.listener.onConnect?.(this.#connection, this.stack);
+    return 0;
+  }
+
+  connect6(request: PendingRequest, address: string, port: number): number {
+    return this.connect(request, address, port);
+  }
+
+  setNoDelay(isSet: boolean): number {
+    this.#connection?.setNoDelay(isSet);
+    return 0;
+  }
+
+  /** Node.js calls this again when the connection opens. */
+  setKeepAlive(isOn: boolean, idleSeconds: number, intervalSeconds?: number, maxProbes?: number): number {
+    const connection = this.#connection;
+    // Within a machine, no peer vanishes unnoticed.
+    if (connection?.endpoints.peer === this.#context.guest.nodeId) return 0;
+    connection?.setKeepAlive(isOn ? keepAliveSettings(idleSeconds, intervalSeconds, maxProbes) : undefined);
+    return 0;
+  }
+
+  /** The network has no classes of traffic. */
+  setTypeOfService(type: number): number {
+    this.#typeOfService = type;
+    return 0;
+  }
+
+  getTypeOfService(): number {
+    return this.#typeOfService;
+  }
+
+  readStart(): number {
+    this.reading = true;
+    this.#connection?.startReading();
+    if (this.#unread.length > 0 || this.#lastRead !== undefined) this.#later(() => this.#passOn());
+    return 0;
+  }
+
+  readStop(): number {
+    this.reading = false;
+    this.#connection?.stopReading();
+    return 0;
+  }
+
+  transmit(bytes: Buffer, request: PendingRequest): WriteOutcome {
+    const connection = this.#liveConnection;
+    if (this.#isClosed) return errnoOf('EBADF');
+    if (connection === undefined || !connection.canWrite) return errnoOf('EPIPE');
+    this.bytesWritten += bytes.length;
+    let isAccepted = false;
+    const text = bytes.toString('latin1');
+    this.listener?.onTransmit(text);
+    connection.write(text, () => {
+      isAccepted = true;
+      if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
+    });
+    if (isAccepted) return 0;
+    this.#pendingRequests.add(request);
+    return 'pending';
+  }
+
+  /** Number of bytes that the operating system has not accepted. */
+  get writeQueueSize(): number {
+    return this.#connection?.pendingBytes ?? 0;
+  }
+
+  shutdown(request: PendingRequest): number {
+    const connection = this.#connection;
+    if (connection === undefined || !connection.canWrite) return errnoOf('ENOTCONN');
+    this.#pendingRequests.add(request);
+    const complete = (): void => {
+      if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
+    };
+    // At the end of this event, like libuv.
+    process.nextTick(() => !this.#isClosed && this.#liveConnection?.end(complete));
+    return 0;
+  }
+
+  /** Passes the connection to another process. Returns its handle there, or undefined if it is not open. */
+  moveTo(context: HandleContext): ConnectionHandle | undefined {
+    const connection = this.#connection;
+    if (connection?.isOpen !== true || connection.isClosed) return undefined;
+    this.#connection = undefined;
+    connection.moveTo(context.tcp);
+    const handle = new ConnectionHandle(context, connection, context.guest.listener.onListen?.(''));
+    handle.#unread = this.#unread;
+    handle.#lastRead = this.#lastRead;
+    return handle;
+  }
+
+  reset(callback?: () => void): number {
+    this.#liveConnection?.reset();
+    return this.close(callback);
+  }
+
+  close(callback?: () => void): number {
+    if (this.#isClosed) return 0;
+    this.#isClosed = true;
+    this.#context.guest.handles.delete(this);
+    this.listener?.onClose();
+    this.#liveConnection?.interceptor?.onClose();
+    this.#liveConnection?.close();
+    this.#later(() => {
+      this.#completeRequests(errnoOf('ECANCELED'));
+      callback?.call(this);
+    });
+    return 0;
+  }
+
+  #later(callback: () => void): void {
+    this.#context.guest.timers.setImmediate(callback, []);
+  }
+
+  getsockname(output: AddressOutput): number {
+    const localPort = this.#connection?.endpoints.localPort ?? this.#localPort;
+    return this.#describe(output, this.#context.guest.nodeId, localPort);
+  }
+
+  getpeername(output: AddressOutput): number {
+    const { peer, remotePort } = this.#connection?.endpoints ?? {};
+    return this.#describe(output, peer, this.#isClosed ? undefined : remotePort);
+  }
+
+  #describe(output: AddressOutput, node: number | undefined, port: Port | undefined): number {
+    if (node === undefined || port === undefined) return errnoOf('ENOTCONN');
+    // Unix sockets have no address.
+    if (typeof port === 'string' || typeof this.#connection?.endpoints.localPort === 'string') return 0;
+    const isLoopback = this.#connection?.endpoints.peer === this.#context.guest.nodeId;
+    Object.assign(output, {
+      address: isLoopback ? '127.0.0.1' : this.#context.hostNames.addressOf(node),
+      port,
+      family: 'IPv4',
+    });
+    return 0;
+  }
+}

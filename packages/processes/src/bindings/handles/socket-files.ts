@@ -1,0 +1,38 @@
+/** The files of Unix sockets. A server removes its file when it closes, but not when its process is killed. */
+import { errnoOf } from '../../errors/system-error.ts';
+import type { Guest } from '../../guest/guest.ts';
+import { systemCallsOf } from '../fs/system-calls.ts';
+
+/** libuv reports a missing directory as `EACCES`. */
+const BIND_ERRORS: Readonly<Record<string, string>> = { EEXIST: 'EADDRINUSE', ENOENT: 'EACCES' };
+
+/** Returns the name under which the socket listens, or an errno. */
+export function createSocketFile(guest: Guest, path: string): string | number {
+  const errno = isAbstract(path) ? undefined : errnoFrom(() => systemCallsOf(guest).bind(path), BIND_ERRORS);
+  return errno ?? findSocketFile(guest, path);
+}
+
+/** Returns the name under which a socket with this path would listen, or an errno. */
+export function findSocketFile(guest: Guest, path: string): string | number {
+  return isAbstract(path) ? path : errnoFrom(() => systemCallsOf(guest).realpath(path) as string);
+}
+
+export function removeSocketFile(guest: Guest, path: string): void {
+  if (!isAbstract(path)) errnoFrom(() => systemCallsOf(guest).unlink(path));
+}
+
+/** Such sockets of Linux have no file. */
+function isAbstract(path: string): boolean {
+  return path.startsWith('\0');
+}
+
+/** Returns the result of a system call, or its errno. */
+function errnoFrom<Result>(call: () => Result, renamed: typeof BIND_ERRORS = {}): Result | number {
+  try {
+    return call();
+  } catch (error) {
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (syscall === undefined) throw error;
+    return errnoOf(renamed[code!] ?? code!);
+  }
+}

@@ -1,0 +1,102 @@
+/** The methods with which Node's stream code writes to the handle of a byte stream, and reads from it. */
+import { binding } from '../../node-internals/private-parts.ts';
+import { BaseHandle } from './base-handle.ts';
+
+interface StreamBinding {
+  /** Assumes that Node's stream code takes the outcome of the last read or write from here, at the indexes below. */
+  readonly streamBaseState: Int32Array;
+  readonly kReadBytesOrError: number;
+  readonly kArrayBufferOffset: number;
+  readonly kBytesWritten: number;
+  readonly kLastWriteWasAsync: number;
+}
+
+const { streamBaseState, kReadBytesOrError, kArrayBufferOffset, kBytesWritten, kLastWriteWasAsync } =
+  binding<StreamBinding>(
+    'stream_wrap',
+    'streamBaseState',
+    'kReadBytesOrError',
+    'kArrayBufferOffset',
+    'kBytesWritten',
+    'kLastWriteWasAsync',
+  );
+
+/** A request of Node's stream code, which is completed later. */
+export interface PendingRequest {
+  oncomplete(status: number, handle: unknown, request: unknown, ...rest: unknown[]): void;
+}
+
+/** 0 if a write is complete, or the number of an error. `pending`: the request completes later. */
+export type WriteOutcome = number | 'pending';
+
+export abstract class StreamHandle extends BaseHandle {
+  // Node's stream code reads and sets these. They hide native accessors.
+  onread: ((buffer: ArrayBuffer | undefined) => Uint8Array | undefined) | null = null;
+  reading = false;
+  bytesRead = 0;
+  bytesWritten = 0;
+  fd = -1;
+  isStreamBase = false;
+  _externalStream = undefined;
+
+  /** Gets the data instead of `onread`, as a session of HTTP/2 does. */
+  consumer: ((bytes: Buffer) => void) | undefined = undefined;
+
+  abstract transmit(bytes: Buffer, request: PendingRequest): WriteOutcome;
+
+  passOnData(bytes: Buffer): void {
+    this.bytesRead += bytes.length;
+    if (this.consumer === undefined) this.callOnRead(bytes.length, new Uint8Array(bytes).buffer);
+    else this.consumer(bytes);
+  }
+
+  callOnRead(bytesOrError: number, buffer?: ArrayBuffer): Uint8Array | undefined {
+    streamBaseState[kReadBytesOrError] = bytesOrError;
+    streamBaseState[kArrayBufferOffset] = 0;
+    return this.onread?.(buffer);
+  }
+
+  writeBuffer(request: PendingRequest | null, bytes: Uint8Array): unknown {
+    return this.#write(request, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
+  }
+
+  writeUtf8String(request: PendingRequest | null, text: string): unknown {
+    return this.#write(request, Buffer.from(text, 'utf8'));
+  }
+
+  writeAsciiString(request: PendingRequest | null, text: string): unknown {
+    return this.#write(request, Buffer.from(text, 'latin1'));
+  }
+
+  writeLatin1String(request: PendingRequest | null, text: string): unknown {
+    return this.#write(request, Buffer.from(text, 'latin1'));
+  }
+
+  writeUcs2String(request: PendingRequest | null, text: string): unknown {
+    return this.#write(request, Buffer.from(text, 'utf16le'));
+  }
+
+  /** `chunks` has buffers, or pairs of a chunk and its encoding. */
+  writev(request: PendingRequest | null, chunks: readonly any[], areBuffers: boolean): unknown {
+    const buffers = areBuffers
+      ? (chunks as Uint8Array[])
+      : chunks.flatMap((chunk, at) => {
+          if (at % 2 === 1) return [];
+          return [typeof chunk === 'string' ? Buffer.from(chunk, chunks[at + 1] as BufferEncoding) : (chunk as Buffer)];
+        });
+    return this.#write(request, Buffer.concat(buffers));
+  }
+
+  /**
+   * Node.js 20 and 22 pass a request, and read from the shared state whether the write continues. Node.js 24 passes null,
+   * and expects a request if the write continues.
+   */
+  #write(given: PendingRequest | null, bytes: Buffer): unknown {
+    const request = given ?? ({ writeStatus: null } as unknown as PendingRequest);
+    const outcome = this.transmit(bytes, request);
+    streamBaseState[kBytesWritten] = bytes.length;
+    streamBaseState[kLastWriteWasAsync] = outcome === 'pending' ? 1 : 0;
+    if (outcome !== 'pending') return outcome;
+    return given === null ? request : 0;
+  }
+}

@@ -1,0 +1,211 @@
+/** The handle of a UDP socket. */
+import { isIP } from 'node:net';
+import type { NodeId } from '@barksim/sim-core';
+import { notSimulated } from '../../errors/not-simulated.ts';
+import { errnoOf } from '../../errors/system-error.ts';
+import type { GuestHandle } from '../../guest/guest.ts';
+import { binding } from '../../node-internals/private-parts.ts';
+import type { Datagram, UdpSocket } from '../../udp/udp-stack.ts';
+import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
+
+const MAX_BYTES = 65_507;
+const BUFFER_BYTES = 212_992;
+const { UV_UDP_REUSEADDR, UV_UDP_REUSEPORT = 0 } = binding('udp_wrap', 'constants').constants;
+
+const MULTICAST = /^2(?:2[4-9]|3\d)\./;
+const BROADCAST = /^(?:255\.255\.255\.255|10\.0\.255\.255)$/;
+
+export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
+  /** Set by Node's `dgram`. */
+  onmessage: ((size: number, handle: this, bytes: Buffer, from: object) => void) | null = null;
+  fd = -1;
+  port = 0;
+  readonly hasDescriptor = true;
+  readonly groups = new Set<string>();
+  /** Set for a port that the workers of a cluster share. `share` returns the port. */
+  sharedBy: object | undefined = undefined;
+  share: ((address: string, port: number) => number) | undefined = undefined;
+  readonly #context: HandleContext;
+  #address = '0.0.0.0';
+  #peer: { readonly address: string; readonly port: number } | undefined = undefined;
+  #isReceiving = false;
+  #canBroadcast = false;
+  /** Whether its multicast datagrams reach its own machine, and others. */
+  readonly #multicast = { isLooped: true, leaves: true };
+  readonly #bufferBytes = new Map<boolean, number>();
+
+  constructor(context: HandleContext) {
+    super();
+    this.#context = context;
+  }
+
+  get keepsRunning(): boolean {
+    return this.hasRef() && this.#isReceiving;
+  }
+
+  /** Node passes on whatever the program gave as the port. */
+  bind(address: string, givenPort: unknown, flags: number): number {
+    const port = Number(givenPort) >>> 0;
+    const { guest, tcp, udp, hostNames } = this.#context;
+    if (hostNames.nodeAt(address) !== guest.nodeId && !MULTICAST.test(address)) return errnoOf('EADDRNOTAVAIL');
+    if (guest.descriptors.areUsedUp) return errnoOf('EMFILE');
+    if (udp.isBound(port, this.sharedBy) && (flags & (UV_UDP_REUSEADDR | UV_UDP_REUSEPORT)) === 0)
+      return errnoOf('EADDRINUSE');
+    this.#address = address;
+    this.port = this.share?.(address, port) ?? (port === 0 ? tcp.choosePort() : port);
+    return 0;
+  }
+
+  bind6(address: string, port: unknown, flags: number): number {
+    return this.bind(address, port, flags);
+  }
+
+  recvStart(): number {
+    this.#isReceiving = true;
+    this.#context.udp.add(this);
+    this.#context.guest.handles.add(this);
+    return 0;
+  }
+
+  recvStop(): number {
+    this.#isReceiving = false;
+    this.#context.udp.delete(this);
+    this.#context.guest.handles.delete(this);
+    return 0;
+  }
+
+  receive(from: NodeId, { fromPort, bytes }: Datagram): void {
+    const address = from === this.#context.guest.nodeId ? '127.0.0.1' : this.#context.hostNames.addressOf(from);
+    if (address !== '127.0.0.1' && this.#context.hostNames.isLoopback(this.#address)) return;
+    if (this.#peer !== undefined && (this.#peer.address !== address || this.#peer.port !== fromPort)) return;
+    const data = Buffer.from(bytes, 'latin1');
+    this.onmessage?.(data.length, this, data, { address, family: 'IPv4', port: fromPort });
+  }
+
+  connect(address: string, port: number): number {
+    this.#peer = { address, port };
+    return 0;
+  }
+
+  connect6(address: string, port: number): number {
+    return this.connect(address, port);
+  }
+
+  disconnect(): number {
+    this.#peer = undefined;
+    return 0;
+  }
+
+  /** A connected socket passes no address. Returns the number of bytes plus one: the datagram is sent at once. */
+  send(
+    _request: object,
+    chunks: readonly Uint8Array[],
+    _count: number,
+    port: number | boolean,
+    address?: string,
+  ): number {
+    const { guest, udp, hostNames } = this.#context;
+    const target = typeof port === 'number' ? { port, address: address! } : this.#peer!;
+    const bytes = chunks
+      .map(({ buffer, byteOffset, byteLength }) => Buffer.from(buffer, byteOffset, byteLength).toString('latin1'))
+      .join('');
+    if (bytes.length > MAX_BYTES) return errnoOf('EMSGSIZE');
+    const isBroadcast = BROADCAST.test(target.address);
+    if (isBroadcast && !this.#canBroadcast) return errnoOf('EACCES');
+    const group = MULTICAST.test(target.address) ? { group: target.address } : {};
+    const datagram: Datagram = { type: 'udp', port: target.port, fromPort: this.port, ...group, bytes };
+    const peer = hostNames.nodeAt(target.address);
+    const { isLooped, leaves } = this.#multicast;
+    const reaches = (node: NodeId): boolean =>
+      'group' in group ? (node === guest.nodeId ? isLooped : leaves) : isBroadcast || node === peer;
+    for (const node of guest.options.hostNames.keys()) if (reaches(node)) udp.send(node, datagram);
+    return bytes.length + 1;
+  }
+
+  send6(request: object, chunks: readonly Uint8Array[], count: number, port: number, address: string): number {
+    return this.send(request, chunks, count, port, address);
+  }
+
+  close(callback?: () => void): void {
+    this.recvStop();
+    if (callback !== undefined) this.#context.guest.timers.setImmediate(() => callback.call(this), []);
+  }
+
+  getsockname(output: AddressOutput): number {
+    if (this.port === 0) return errnoOf('EBADF');
+    Object.assign(output, {
+      address: this.#address,
+      port: this.port,
+      family: this.#address.includes(':') ? 'IPv6' : 'IPv4',
+    });
+    return 0;
+  }
+
+  getpeername(output: AddressOutput): number {
+    if (this.#peer === undefined) return errnoOf('ENOTCONN');
+    Object.assign(output, { ...this.#peer, family: 'IPv4' });
+    return 0;
+  }
+
+  addMembership(group: string): number {
+    if (!MULTICAST.test(group)) return errnoOf('EINVAL');
+    this.groups.add(group);
+    return 0;
+  }
+
+  dropMembership(group: string): number {
+    return this.groups.delete(group) ? 0 : errnoOf(MULTICAST.test(group) ? 'EADDRNOTAVAIL' : 'EINVAL');
+  }
+
+  addSourceSpecificMembership(): never {
+    return notSimulated('addSourceSpecificMembership of a UDP socket', 'use addMembership')();
+  }
+
+  dropSourceSpecificMembership(): number {
+    return errnoOf('EADDRNOTAVAIL');
+  }
+
+  setBroadcast(isOn: boolean): number {
+    this.#canBroadcast = isOn;
+    return this.#checkOption(true);
+  }
+
+  setTTL(hops: number): number {
+    return this.#checkOption(hops >= 1 && hops <= 255);
+  }
+
+  setMulticastTTL(hops: number): number {
+    const status = this.#checkOption(hops >= 0 && hops <= 255);
+    if (status === 0) this.#multicast.leaves = hops > 0;
+    return status;
+  }
+
+  setMulticastLoopback(isOn: boolean): number {
+    this.#multicast.isLooped = isOn;
+    return this.#checkOption(true);
+  }
+
+  setMulticastInterface(address: string): number {
+    return this.#checkOption(isIP(address) !== 0 && !MULTICAST.test(address));
+  }
+
+  /** Only bound sockets have options. */
+  #checkOption(isValid: boolean): number {
+    if (this.port === 0) return errnoOf('EBADF');
+    return isValid ? 0 : errnoOf('EINVAL');
+  }
+
+  /** Returns the size of a buffer. Like Linux, doubles the size that a program sets. */
+  bufferSize(size: number, isReceiving: boolean): number {
+    if (size > 0) this.#bufferBytes.set(isReceiving, 2 * size);
+    return this.#bufferBytes.get(isReceiving) ?? BUFFER_BYTES;
+  }
+
+  getSendQueueSize(): number {
+    return 0;
+  }
+
+  getSendQueueCount(): number {
+    return 0;
+  }
+}

@@ -1,0 +1,59 @@
+/**
+ * Gives each life its own HTTP parsers, and closes them at its end. Native code keeps a parser alive until it is closed,
+ * and with it the socket, the process and the whole run.
+ *
+ * Assumes that Node.js gets each parser from `alloc` of its free list, and returns it with `free`.
+ */
+import { realModule } from '../confinement/modules.ts';
+import { currentGuest } from '../guest/current-guest.ts';
+import type { Guest, GuestHandle } from '../guest/guest.ts';
+import { assumeMembers } from '../node-internals/private-parts.ts';
+
+interface Parser {
+  close(): void;
+}
+
+interface FreeList {
+  ctor(): Parser;
+  alloc(): Parser;
+  /** Returns whether the list has taken the parser. */
+  free(parser: Parser): boolean;
+}
+
+export const parserList: FreeList = realModule('_http_common').parsers;
+assumeMembers('the free list of HTTP parsers', parserList, 'ctor', 'alloc', 'free');
+
+const poolsByGuest = new WeakMap<Guest, ParserPool>();
+const poolsByParser = new WeakMap<Parser, ParserPool>();
+
+class ParserPool implements GuestHandle {
+  readonly keepsRunning = false;
+  readonly unused: Parser[] = [];
+  readonly #all: Parser[] = [];
+
+  constructor(guest: Guest) {
+    guest.handles.add(this);
+  }
+
+  create(): Parser {
+    const parser = parserList.ctor();
+    this.#all.push(parser);
+    poolsByParser.set(parser, this);
+    return parser;
+  }
+
+  dispose(): void {
+    for (const parser of this.#all) parser.close();
+  }
+}
+
+/** Replaces these methods of `parserList` during a run. */
+export const SIMULATED_PARSER_LIST: Pick<FreeList, 'alloc' | 'free'> = {
+  alloc() {
+    const guest = currentGuest();
+    if (!poolsByGuest.has(guest)) poolsByGuest.set(guest, new ParserPool(guest));
+    const pool = poolsByGuest.get(guest)!;
+    return pool.unused.pop() ?? pool.create();
+  },
+  free: (parser) => poolsByParser.get(parser)?.unused.push(parser) !== undefined,
+};

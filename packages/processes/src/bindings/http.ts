@@ -1,0 +1,240 @@
+/**
+ * `node:http`: Node's own client, server and parser, over simulated sockets. Assumes that:
+ *
+ * - `_storeHeader` writes the text of all headers to `_header`;
+ * - a request without an agent uses the option `_defaultAgent`;
+ * - a listening server keeps its parsers and its real interval under the symbols that `findInternal` gets;
+ * - it lists these parsers only with `all`, `idle` and `active`;
+ * - the listener of a socket that answers errors is named `socketOnError`.
+ */
+import http from 'node:http';
+import type net from 'node:net';
+import type { Micros } from '@barksim/sim-core';
+import { readHeader } from '@barksim/wire';
+import { realModule } from '../confinement/modules.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { findCurrentGuest } from '../guest/current-guest.ts';
+import type { ClientRequestListener, ResponseListener } from '../guest/guest-listener.ts';
+import type { Guest } from '../guest/guest.ts';
+import { assumeMembers, findSymbol } from '../node-internals/private-parts.ts';
+import { callableClass } from './callable-class.ts';
+import type { SimulatedNet } from './net.ts';
+
+const KEEP_ALIVE_MILLIS = 5_000;
+
+assumeMembers('http.OutgoingMessage', new http.OutgoingMessage(), '_header', '_storeHeader');
+assumeMembers('HTTPParser', realModule('_http_common').HTTPParser, 'kOnMessageBegin');
+
+interface Parser {
+  readonly constructor: { readonly kOnMessageBegin: number };
+  readonly socket: net.Socket | null;
+  readonly incoming: http.IncomingMessage | null;
+}
+/** The parsers of the connections of a server. Node's own list of expired ones uses real time. */
+type ConnectionsList = Record<'all' | 'idle' | 'active', () => Parser[]>;
+interface ServerInternals {
+  readonly connectionsCheckingInterval: number;
+  [internal: symbol]: unknown;
+}
+
+/** The position of the connection of each parser, among all that servers have accepted. */
+const positions = new WeakMap<object, number>();
+let acceptedCount = 0;
+
+/** When a parser has started to wait for a request, or for the rest of it. */
+const waitingSince = new WeakMap<object, Micros>();
+
+/** Shared by all parsers, because Node uses them again for other connections. */
+function noteMessageBegin(this: Parser): void {
+  const guest = findCurrentGuest();
+  if (guest !== null) waitingSince.set(this, guest.clock.uptimeMicros);
+}
+
+const DATE = '\r\nDate: ';
+
+/** `headers` is an object, a list of pairs, or a list of names and values in turns. */
+function hasDate(headers: unknown): boolean {
+  const names = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
+  return names.some((name) => String(name).toLowerCase() === 'date');
+}
+
+const isChunk = (chunk: unknown): chunk is string | Uint8Array =>
+  typeof chunk === 'string' || chunk instanceof Uint8Array;
+
+/** Not a member of the response, because programs may call the methods below on other objects. */
+const responseListeners = new WeakMap<object, ResponseListener>();
+const requestListeners = new WeakMap<object, ClientRequestListener>();
+
+class ServerResponse extends http.ServerResponse {
+  constructor(...args: ConstructorParameters<typeof http.ServerResponse>) {
+    super(...args);
+    const [message] = args;
+    const listener = findCurrentGuest()?.listener.onRequest?.({
+      name: `${message.method} ${message.url}`,
+      awaitsBody: () => message.complete === false && message.readableLength < message.readableHighWaterMark,
+    });
+    if (listener !== undefined) responseListeners.set(this, listener);
+  }
+
+  override write(...args: [any, any?, any?]): boolean {
+    if (isChunk(args[0])) responseListeners.get(this)?.onWrite(args[0], false);
+    return super.write(...args);
+  }
+
+  override end(...args: [any?, any?, any?]): this {
+    const listener = responseListeners.get(this);
+    super.end(...args);
+    if (isChunk(args[0])) listener?.onWrite(args[0], true);
+    listener?.onEnd();
+    return this;
+  }
+
+  override emit(event: string | symbol, ...args: any[]): boolean {
+    if (event === 'close') responseListeners.get(this)?.onClose('connection');
+    return super.emit(event, ...args);
+  }
+
+  /** Node caches the `Date` header in real time. Replaces it in the text of the headers, so that their order remains. */
+  _storeHeader(firstLine: string, headers: unknown): void {
+    const internals = http.ServerResponse.prototype as unknown as { _storeHeader(first: string, all: unknown): void };
+    internals._storeHeader.call(this, firstLine, headers);
+    const message = this as unknown as { _header: string };
+    responseListeners.get(this)?.onHead(this.statusCode, readHeader(message._header, 'content-length'));
+    const start = this.sendDate && !hasDate(headers) ? message._header.indexOf(DATE) + DATE.length : 0;
+    if (start < DATE.length) return;
+    const date = new Date().toUTCString();
+    message._header = message._header.slice(0, start) + date + message._header.slice(start + date.length);
+  }
+}
+
+/** The class `ServerResponse` of all processes. */
+export const SimulatedResponse = callableClass(ServerResponse);
+
+/** Closes connections whose requests do not arrive within `headersTimeout` and `requestTimeout`, in virtual time. */
+function checkTimeouts(server: http.Server, guest: Guest): void {
+  const connections = findInternal(server, 'http.server.connections') as ConnectionsList;
+  const now = guest.clock.uptimeMicros;
+  for (const parser of connections.active()) {
+    const { socket, incoming } = parser;
+    const waitedMillis = (now - (waitingSince.get(parser) ?? now)) / 1_000;
+    const hasHeaders = incoming !== null && !incoming.complete;
+    const limits = [server.requestTimeout, hasHeaders ? 0 : server.headersTimeout];
+    if (socket === null || !limits.some((limit) => limit > 0 && waitedMillis > limit)) continue;
+    const error = Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' });
+    // Node's listener answers with status 408, or emits `clientError`.
+    const handleError = socket.listeners('error').find(({ name }) => name === 'socketOnError');
+    handleError?.call(socket, error);
+  }
+}
+
+/** Lists the oldest connection first. Node.js sorts idle ones by their address in memory, and closes them in that order. */
+function sortConnections(connections: ConnectionsList): void {
+  const unsorted: ConnectionsList = Object.getPrototypeOf(connections);
+  const byPosition = (left: Parser, right: Parser): number => positions.get(left)! - positions.get(right)!;
+  for (const list of ['all', 'idle', 'active'] as const)
+    Object.defineProperty(connections, list, {
+      configurable: true,
+      value: () => unsorted[list].call(connections).sort(byPosition),
+    });
+}
+
+/** Call this when a server listens. Replaces the real interval that Node.js starts, and the order of its connections. */
+export function replaceConnectionTracking(server: http.Server, guest: Guest): void {
+  sortConnections(findInternal(server, 'http.server.connections') as ConnectionsList);
+  (findInternal(server, 'http.server.connectionsCheckingInterval') as NodeJS.Timeout).close();
+  const { connectionsCheckingInterval } = server as unknown as ServerInternals;
+  const check = (): void => checkTimeouts(server, guest);
+  const interval = guest.timers.setTimer(check, connectionsCheckingInterval, [], true).unref();
+  server.once('close', () => interval.close());
+}
+
+/** Records the position of a new connection, and when requests begin on it. */
+export function watchParser({ parser }: { parser?: Parser & Record<number, unknown> }): void {
+  if (parser === undefined) return;
+  acceptedCount += 1;
+  positions.set(parser, acceptedCount);
+  parser[parser.constructor.kOnMessageBegin] = noteMessageBegin;
+  noteMessageBegin.call(parser);
+}
+
+function findInternal(server: http.Server, description: string): unknown {
+  return (server as unknown as ServerInternals)[findSymbol(server, description)];
+}
+
+export function createHttp(guest: Guest, { module: simulatedNet, simulateServer }: SimulatedNet): typeof http {
+  /** Returns the arguments of the constructor of a server, with our class of responses. */
+  const withResponseClass = ([options, listener]: readonly any[]): [any, any] => {
+    if (typeof options === 'function') return [{ ServerResponse }, options];
+    const isValid = options === undefined || (typeof options === 'object' && !Array.isArray(options));
+    return [isValid ? { ServerResponse, ...options } : options, listener];
+  };
+
+  function simulateTimeouts(server: http.Server): void {
+    server.on('listening', () => replaceConnectionTracking(server, guest));
+    server.on('connection', watchParser);
+  }
+
+  class Server extends simulateServer(http.Server as new (...args: any[]) => http.Server) {
+    constructor(...args: any[]) {
+      super(...withResponseClass(args));
+      simulateTimeouts(this);
+    }
+  }
+
+  /** For older subclasses, which call the constructor on their own object. */
+  function initializeServer(this: http.Server, ...args: any[]): void {
+    Reflect.apply(http.Server, this, withResponseClass(args));
+    simulateTimeouts(this);
+  }
+
+  class Agent extends http.Agent {
+    constructor(options?: http.AgentOptions) {
+      super(options);
+      // Node.js connects to the proxy in its own `createConnection`.
+      const variables = Object.entries((options as { proxyEnv?: object } | undefined)?.proxyEnv ?? {});
+      if (variables.some(([name, value]) => /^https?_proxy$/i.test(name) && value))
+        notSimulated('the option proxyEnv of an agent', 'set no proxy in the simulation')();
+    }
+
+    override createConnection(...args: any[]): net.Socket {
+      return (simulatedNet.createConnection as (...args: any[]) => net.Socket)(...args);
+    }
+  }
+
+  class ClientRequest extends (http.ClientRequest as new (...args: any[]) => http.ClientRequest) {
+    constructor(input: any, options?: any, callback?: any) {
+      const { globalAgent: _defaultAgent } = module;
+      if (typeof input !== 'string' && !(input instanceof URL)) super({ _defaultAgent, ...input }, options);
+      else if (typeof options === 'function') super(input, { _defaultAgent }, options);
+      else super(input, { _defaultAgent, ...options }, callback);
+      guest.print(`sends ${this.method} http://${String(this.getHeader('host'))}${this.path}`, true);
+      const listener = guest.listener.onClientRequest?.(this.method, String(this.getHeader('host')), this.path);
+      if (listener !== undefined) requestListeners.set(this, listener);
+    }
+
+    override emit(event: string | symbol, ...args: any[]): boolean {
+      if (event === 'error') requestListeners.get(this)?.onError(args[0]);
+      else if (event === 'close') requestListeners.get(this)?.onClose();
+      return super.emit(event, ...args);
+    }
+  }
+
+  const request = (...args: [any, any?, any?]): http.ClientRequest => new ClientRequest(...args);
+  const module = {
+    ...http,
+    Agent: callableClass(Agent),
+    /** Programs may replace it. */
+    globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: KEEP_ALIVE_MILLIS }) as http.Agent,
+    Server: callableClass(Server, initializeServer),
+    ServerResponse: SimulatedResponse,
+    ClientRequest: callableClass(ClientRequest),
+    createServer: (...args: any[]) => new Server(...args),
+    request,
+    get(...args: [any, any?, any?]) {
+      const sent = request(...args);
+      sent.end();
+      return sent;
+    },
+  };
+  return module as unknown as typeof http;
+}

@@ -1,0 +1,229 @@
+/** The handle of an HTTP/2 stream, in place of the native `Http2Stream`. */
+import { AsyncResource } from 'node:async_hooks';
+import { ERROR, FRAME, type Field } from '@barksim/wire/http2';
+import { errnoOf } from '../../errors/system-error.ts';
+import type { ResponseListener } from '../../guest/guest-listener.ts';
+import type { AfterFields } from '../../http2/frame-sender.ts';
+import { encodeWords } from '../../http2/frames.ts';
+import { valueOf } from '../../http2/incoming-message.ts';
+import type { Stream } from '../../http2/stream.ts';
+import { StreamHandle, type PendingRequest, type WriteOutcome } from '../handles/stream-handle.ts';
+import type { SessionDriver } from './session-driver.ts';
+
+/** Assumes that Node.js passes fields as one text. Each has a name, a zero, a value, a zero, and a byte with flags. */
+export type PackedFields = readonly [text: string, count: number];
+
+/** Bits in the options of requests and responses. */
+const HAS_NO_BODY = 1;
+const EXPECTS_TRAILERS = 2;
+
+/** The errors of nghttp2 that Node.js turns into its own. */
+export const NO_STREAM_ID = -509;
+const STREAM_CLOSED = -510;
+/** What `shutdown` returns if it is complete. */
+const IS_COMPLETE = 1;
+const DEFAULT_WEIGHT = 16;
+
+export function unpackFields([text, count]: PackedFields): Field[] {
+  // oxlint-disable-next-line no-control-regex -- The format is binary.
+  const matches = [...text.matchAll(/([^\0]*)\0([^\0]*)\0([^])/g)];
+  // A zero in a value makes the whole message invalid.
+  if (matches.length !== count || matches.some((match) => match[3]! > '\x01')) return [{ name: '\0', value: '\0' }];
+  return matches.map(([, name, value, flags]) => ({ name: name!, value: value!, isSensitive: flags !== '\0' }));
+}
+
+export class Http2StreamHandle extends StreamHandle {
+  readonly #driver: SessionDriver;
+  readonly #stream: Stream;
+  /** Those of the session that are not destroyed. */
+  readonly #handles: Map<Stream, Http2StreamHandle>;
+  readonly #pendingWrites = new Set<PendingRequest>();
+  /** Gives the listeners of the stream the asynchronous context of its start. */
+  readonly #context = new AsyncResource('HTTP2STREAM');
+  #isReading = false;
+  /** Received while the program did not read. They keep their part of the window. */
+  #unreadBytes = 0;
+  /** Only at a server, until the request ends or gets an answer. */
+  #requestFields: readonly Field[] | undefined = undefined;
+  #listener: ResponseListener | undefined = undefined;
+  /** Whether the listener has got the head of the response. */
+  #hasAnswered = false;
+
+  constructor(driver: SessionDriver, stream: Stream, handles: Map<Stream, Http2StreamHandle>) {
+    super();
+    this.#driver = driver;
+    this.#stream = stream;
+    this.#handles = handles.set(stream, this);
+  }
+
+  id(): number {
+    return this.#stream.id;
+  }
+
+  // Events for the listener.
+
+  noteRequest(fields: readonly Field[]): void {
+    this.#requestFields = fields;
+  }
+
+  /** A server may wait for the end of a request as long as its client streams. */
+  noteRequestEnd(): void {
+    const fields = this.#requestFields;
+    if (fields === undefined) return;
+    this.#requestFields = undefined;
+    const name = `${valueOf(fields, ':method')} ${valueOf(fields, ':path')}`;
+    this.#listener = this.#driver.guest.listener.onRequest?.({ name, isBlocked: () => this.#pendingWrites.size > 0 });
+  }
+
+  #noteAnswer(fields: readonly Field[]): void {
+    this.#requestFields = undefined;
+    this.#hasAnswered = this.#listener !== undefined;
+    this.#listener?.onHead(Number(valueOf(fields, ':status')), valueOf(fields, 'content-length'));
+  }
+
+  #noteEnd(): void {
+    this.#requestFields = undefined;
+    this.#listener?.onEnd();
+  }
+
+  // Reading.
+
+  receive(bytes: Buffer): void {
+    this.#driver.call(() => this.passOnData(bytes));
+    if (this.#isReading) this.#driver.sender.consume(this.#stream, bytes.length);
+    else this.#unreadBytes += bytes.length;
+  }
+
+  override callOnRead(bytesOrError: number, buffer?: ArrayBuffer): Uint8Array | undefined {
+    return this.#context.runInAsyncScope(() => super.callOnRead(bytesOrError, buffer));
+  }
+
+  readStart(): number {
+    this.#isReading = true;
+    this.#driver.sender.consume(this.#stream, this.#unreadBytes);
+    this.#unreadBytes = 0;
+    return this.#scheduleFlush();
+  }
+
+  readStop(): number {
+    this.#isReading = false;
+    return 0;
+  }
+
+  /** Node.js 24 reports here what it has buffered. The limit of memory does not count that. */
+  consumeInbound(): void {}
+
+  // Writing.
+
+  #scheduleFlush(): 0 {
+    this.#driver.scheduleFlush();
+    return 0;
+  }
+
+  /** Applies the options of a request or a response. Returns what follows its fields. */
+  applyOptions(options: number): AfterFields {
+    const stream = this.#stream;
+    stream.expectsTrailers = (options & EXPECTS_TRAILERS) !== 0;
+    stream.isWritable &&= (options & HAS_NO_BODY) === 0;
+    return stream.isWritable ? 'body' : 'end';
+  }
+
+  respond(fields: PackedFields, options: number): number {
+    const unpacked = unpackFields(fields);
+    this.#driver.sender.queueFields(this.#stream, unpacked, this.applyOptions(options));
+    this.#noteAnswer(unpacked);
+    if (!this.#stream.isWritable) this.#noteEnd();
+    return this.#scheduleFlush();
+  }
+
+  info(fields: PackedFields): number {
+    this.#driver.sender.queueFields(this.#stream, unpackFields(fields), 'more');
+    return this.#scheduleFlush();
+  }
+
+  trailers(fields: PackedFields): number {
+    const { sender } = this.#driver;
+    // Without fields, an empty DATA frame ends the stream.
+    if (fields[1] === 0) sender.startBody(this.#stream);
+    else sender.queueFields(this.#stream, unpackFields(fields), 'end');
+    return this.#scheduleFlush();
+  }
+
+  pushPromise(fields: PackedFields, options: number): Http2StreamHandle | number {
+    if (this.#stream.phase === 'closed') return STREAM_CLOSED;
+    const promised = this.#driver.session.createStream();
+    if (promised === undefined) return NO_STREAM_ID;
+    const handle = new Http2StreamHandle(this.#driver, promised, this.#handles);
+    handle.applyOptions(options);
+    this.#driver.sender.queuePromise(this.#stream, promised, unpackFields(fields));
+    this.#scheduleFlush();
+    return handle;
+  }
+
+  /** Only Node.js 20 calls this. */
+  priority(parent: number, weight: number, isExclusive: boolean, isSilent: boolean): void {
+    const payload = Buffer.concat([encodeWords(parent + (isExclusive ? 2 ** 31 : 0)), Buffer.of(weight - 1)]);
+    if (!isSilent) this.#driver.sender.queue(FRAME.priority, payload, this.#stream.id);
+    this.#scheduleFlush();
+  }
+
+  transmit(bytes: Buffer, request: PendingRequest): WriteOutcome {
+    if (!this.#stream.isWritable || !this.#handles.has(this.#stream)) return errnoOf('EOF');
+    this.bytesWritten += bytes.length;
+    this.#listener?.onWrite(bytes, false);
+    this.#pendingWrites.add(request);
+    this.#stream.writes.push({ bytes, onSent: () => this.#completeWrite(request, 0) });
+    this.#scheduleFlush();
+    return 'pending';
+  }
+
+  #completeWrite(request: PendingRequest, status: number): void {
+    if (this.#pendingWrites.delete(request)) request.oncomplete(status, this, undefined);
+  }
+
+  shutdown(): number {
+    if (!this.#handles.has(this.#stream)) return errnoOf('EPIPE');
+    this.#stream.isWritable = false;
+    if (this.#hasAnswered) this.#noteEnd();
+    this.#scheduleFlush();
+    return IS_COMPLETE;
+  }
+
+  // Closing.
+
+  rstStream(code: number): void {
+    // Node.js also cancels all streams of a closed socket.
+    if (code !== ERROR.cancel) this.#noteEnd();
+    this.#driver.reset(this.#stream, code);
+  }
+
+  destroy(): void {
+    const [driver, stream] = [this.#driver, this.#stream];
+    if (!this.#handles.delete(stream)) return;
+    this.#listener?.onClose('stream');
+    driver.queuePostponedReset(stream);
+    if (this.#pendingWrites.size === 0) return;
+    driver.callLater(() => {
+      // The peer must not take a part of the body for all of it.
+      if (stream.writes.splice(0).length > 0) driver.sender.queueReset(stream, ERROR.internal);
+      this.#scheduleFlush();
+      for (const request of this.#pendingWrites) this.#completeWrite(request, errnoOf('ECANCELED'));
+    });
+  }
+
+  /** Returns `stream.state`. */
+  describeState(): object {
+    const { phase, hasSentEnd, hasReceivedEnd, receiveWindow } = this.#stream;
+    const isKnown = phase === 'open' || phase === 'reserved';
+    // The values of `NGHTTP2_STREAM_STATE_…`.
+    const ofOpen = hasSentEnd ? 5 : hasReceivedEnd ? 6 : 2;
+    return {
+      state: { idle: 1, open: ofOpen, reserved: this.#driver.session.isServer ? 3 : 4, closed: 7 }[phase],
+      weight: isKnown ? DEFAULT_WEIGHT : 0,
+      sumDependencyWeight: 0,
+      localClose: Number(hasSentEnd),
+      remoteClose: Number(hasReceivedEnd),
+      localWindowSize: isKnown ? receiveWindow.freeBytes : 0,
+    };
+  }
+}

@@ -1,0 +1,58 @@
+/** `node:https`: the simulated `http`, on connections that only look encrypted. Assumes `_defaultAgent`, like `http.ts`. */
+import type http from 'node:http';
+import type https from 'node:https';
+import type net from 'node:net';
+import type tls from 'node:tls';
+import { urlToHttpOptions } from 'node:url';
+import { callableClass } from './callable-class.ts';
+import { acceptTls, SECURE_SERVER } from './tls.ts';
+
+const PORT = 443;
+
+export function createHttps(simulatedHttp: typeof http, simulatedTls: typeof tls): typeof https {
+  class Agent extends simulatedHttp.Agent {
+    readonly defaultPort = PORT;
+    readonly protocol = 'https:';
+
+    override createConnection(...args: any[]): net.Socket {
+      return (simulatedTls.connect as (...args: any[]) => net.Socket)(...args);
+    }
+  }
+
+  class Server extends simulatedHttp.Server {
+    constructor(...args: any[]) {
+      super(...args);
+      // The HTTP parser starts after the handshake.
+      for (const listener of this.listeners('connection')) this.on('secureConnection', listener as () => void);
+      this.removeAllListeners('connection');
+      const options = typeof args[0] === 'object' ? args[0] : {};
+      acceptTls(this, { ...(options?.ALPNCallback === undefined && { ALPNProtocols: ['http/1.1'] }), ...options });
+      this.on('tlsClientError', (error, socket) => this.emit('clientError', error, socket));
+    }
+  }
+
+  Object.assign(Server.prototype, SECURE_SERVER);
+
+  const request = (...args: any[]): http.ClientRequest => {
+    const callback = args.find((each) => typeof each === 'function');
+    const [options = {}] = args.filter((each) => typeof each === 'object' && !(each instanceof URL));
+    const [url] = args;
+    const target = typeof url === 'string' || url instanceof URL ? urlToHttpOptions(new URL(url)) : {};
+    return simulatedHttp.request({ ...target, _defaultAgent: module.globalAgent, ...options }, callback);
+  };
+
+  const module = {
+    Agent: callableClass(Agent),
+    /** Programs may replace it. */
+    globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
+    Server: callableClass(Server),
+    createServer: (...args: any[]) => new Server(...args),
+    request,
+    get(...args: any[]) {
+      const sent = request(...args);
+      sent.end();
+      return sent;
+    },
+  };
+  return module as unknown as typeof https;
+}

@@ -1,0 +1,91 @@
+/**
+ * Node's internal modules, and copies of them that run on other modules and bindings.
+ *
+ * No function gives access to these. Assumes that `process._linkedBinding` is a closure of Node's internal loader, whose
+ * variables the inspector can read. That opens no port and enables no debugger. `process.binding` is such a closure too,
+ * but traps, guards and `--pending-deprecation` wrap it.
+ */
+import process from 'node:process';
+import vm from 'node:vm';
+import { realModule } from '../confinement/modules.ts';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+import { binding, required } from '../node-internals/private-parts.ts';
+
+interface InternalLoader {
+  readonly requireBuiltin: (id: string) => any;
+  readonly internalBinding: (name: string) => any;
+  readonly primordials: object;
+}
+
+/** The inspector returns no objects, so it stores its result in this member of `process` for a moment. */
+const RESULT = 'barksimScopes';
+
+function readScopes(): readonly { readonly object: object }[] {
+  const session = new (realModule('inspector').Session)();
+  const post = (method: string, parameters: object): any => {
+    let reply: unknown;
+    // The reply comes at once.
+    session.post(method, parameters, (_error: unknown, result: unknown) => (reply = result));
+    return required(`${method} of the inspector`, reply);
+  };
+  session.connect();
+  try {
+    const { objectId } = post('Runtime.evaluate', { expression: 'process._linkedBinding' }).result;
+    const { internalProperties } = post('Runtime.getProperties', { objectId, ownProperties: true });
+    const scopes = internalProperties.find(({ name }: { name: string }) => name === '[[Scopes]]');
+    const functionDeclaration = `function () { process.${RESULT} = this; }`;
+    post('Runtime.callFunctionOn', { objectId: required('[[Scopes]]', scopes).value.objectId, functionDeclaration });
+    return Array.from(Reflect.get(process, RESULT));
+  } finally {
+    Reflect.deleteProperty(process, RESULT);
+    session.disconnect();
+  }
+}
+
+let loader: InternalLoader | undefined;
+
+function findLoader(): InternalLoader {
+  if (loader !== undefined) return loader;
+  const scopes = outsideOfGuests(readScopes);
+  const find = (name: keyof InternalLoader): any =>
+    required(name, (scopes.find(({ object }) => name in object)?.object as InternalLoader | undefined)?.[name]);
+  loader = {
+    requireBuiltin: find('requireBuiltin'),
+    internalBinding: find('internalBinding'),
+    primordials: find('primordials'),
+  };
+  return loader;
+}
+
+/** `id` is such as `internal/timers`. */
+export function internalModule(id: string): any {
+  const { requireBuiltin } = findLoader();
+  return outsideOfGuests(() => requireBuiltin(id));
+}
+
+export function internalBinding(name: string): any {
+  return findLoader().internalBinding(name);
+}
+
+/** The modules and bindings that a copy gets instead of Node's own, by name. */
+interface Replacements {
+  readonly modules: Readonly<Record<string, unknown>>;
+  readonly bindings: Readonly<Record<string, unknown>>;
+}
+
+const PARAMETERS = ['exports', 'require', 'module', 'process', 'internalBinding', 'primordials'];
+const compiled = new Map<string, Function>();
+
+/** Evaluates the source of a module of the running Node.js again, and returns its exports. */
+export function copyInternalModule(id: string, { modules, bindings }: Replacements): any {
+  if (!compiled.has(id)) {
+    const compile = (): Function =>
+      vm.compileFunction(binding('natives', id)[id], PARAMETERS, { filename: `node:${id}` });
+    compiled.set(id, outsideOfGuests(compile));
+  }
+  const module = { exports: {} };
+  const require = (name: string): unknown => modules[name] ?? internalModule(name);
+  const getBinding = (name: string): unknown => bindings[name] ?? internalBinding(name);
+  compiled.get(id)!(module.exports, require, module, process, getBinding, findLoader().primordials);
+  return module.exports;
+}

@@ -1,0 +1,139 @@
+/**
+ * Node's own `dns` module runs on the functions of an internal binding. During a run, these functions use the names of the
+ * simulated network instead. Node's `net` and `dgram` look names up in this way too.
+ *
+ * Assumes that Node.js looks these functions up in the binding for each call, and waits for `oncomplete` of its request.
+ */
+import { V4MAPPED } from 'node:dns';
+import { isIP } from 'node:net';
+import process from 'node:process';
+import { errnoOf } from '../errors/system-error.ts';
+import { currentGuest } from '../guest/current-guest.ts';
+import { HostNames } from '../guest/host-names.ts';
+import { binding } from '../node-internals/private-parts.ts';
+
+interface Request {
+  oncomplete(error: string | number | null, ...results: unknown[]): void;
+}
+
+type Server = readonly [address: string, port: number];
+
+export const nameBinding = binding<{ ChannelWrap: { prototype: object } }>(
+  'cares_wrap',
+  'ChannelWrap',
+  'getaddrinfo',
+  'getnameinfo',
+);
+
+/** As in glibc. */
+const RESOLVER_TIMEOUT_MILLIS = 5_000;
+/** Short, so that a cache that respects it follows a deploy within a run. */
+const TTL_SECONDS = 1;
+const DEFAULT_SERVER: Server = ['10.0.0.0', 53];
+/** The error number of `setServers` during a query. */
+const PENDING_QUERIES = -1_000;
+
+/** Completes a request in a tick, or with `failure` after a timeout if a fault prevents the node from looking up names. */
+function answer(request: Request, failure: string | number, results: readonly unknown[], timeoutMillis: number): void {
+  const guest = currentGuest();
+  if (!guest.resolvesNames) guest.timers.setTimer(() => request.oncomplete(failure), timeoutMillis, []);
+  else process.nextTick(() => request.oncomplete(...(results as [null])));
+}
+
+function getaddrinfo(request: Request, name: string, family: number, hints: number): number {
+  const all = family === 6 && name === 'localhost' ? ['::1'] : new HostNames(currentGuest()).find(name);
+  if (all.length === 0) currentGuest().listener.onUnknownHost?.(name);
+  const isMapped = family === 6 && (hints & V4MAPPED) !== 0;
+  const addresses = all
+    .map((address) => (isMapped && isIP(address) === 4 ? `::ffff:${address}` : address))
+    .filter((address) => family === 0 || isIP(address) === family);
+  const results = addresses.length > 0 ? [null, addresses] : [errnoOf('ENOTFOUND')];
+  if (name === 'localhost') process.nextTick(() => request.oncomplete(...(results as [null])));
+  else answer(request, errnoOf('EAI_AGAIN'), results, RESOLVER_TIMEOUT_MILLIS);
+  return 0;
+}
+
+function getnameinfo(request: Request, address: string, port: number): number {
+  const name = new HostNames(currentGuest()).nameOf(address);
+  const results = name === undefined ? [errnoOf('ENOTFOUND')] : [null, name, String(port)];
+  answer(request, errnoOf('EAI_AGAIN'), results, RESOLVER_TIMEOUT_MILLIS);
+  return 0;
+}
+
+/** Answers the queries of a `Resolver`. Names have IPv4 addresses, and no other records. */
+class Channel {
+  readonly #hostNames = new HostNames(currentGuest());
+  readonly #timeoutMillis: number;
+  readonly #pending = new Set<Request>();
+  #servers: readonly Server[] = [DEFAULT_SERVER];
+
+  constructor(timeoutMillis: number, tries: number) {
+    this.#timeoutMillis = tries * (timeoutMillis < 0 ? RESOLVER_TIMEOUT_MILLIS : timeoutMillis);
+  }
+
+  #answer(request: Request, ...results: unknown[]): number {
+    this.#pending.add(request);
+    const oncomplete = (...outcome: unknown[]): void => {
+      // A cancelled request is complete already.
+      if (this.#pending.delete(request)) request.oncomplete(...(outcome as [null]));
+    };
+    answer({ oncomplete }, 'ETIMEOUT', results, this.#timeoutMillis);
+    return 0;
+  }
+
+  /** Answers with what `describe` returns for the addresses of the name. */
+  #find(request: Request, name: string, describe: (addresses: string[]) => readonly unknown[] | undefined): number {
+    const addresses = this.#hostNames.find(name);
+    if (addresses.length === 0) return this.#answer(request, 'ENOTFOUND');
+    const results = describe(addresses);
+    return results === undefined ? this.#answer(request, 'ENODATA') : this.#answer(request, null, ...results);
+  }
+
+  query(request: Request, name: string): number {
+    return this.#find(request, name, () => undefined);
+  }
+
+  queryA(request: Request, name: string): number {
+    return this.#find(request, name, (addresses) => [addresses, addresses.map(() => TTL_SECONDS)]);
+  }
+
+  queryAny(request: Request, name: string): number {
+    return this.#find(request, name, (addresses) => [
+      addresses.map((address) => ({ type: 'A', address, ttl: TTL_SECONDS })),
+    ]);
+  }
+
+  getHostByAddr(request: Request, address: string): number {
+    if (isIP(address) === 0) return errnoOf('EINVAL');
+    const name = this.#hostNames.nameOf(address);
+    return name === undefined ? this.#answer(request, 'ENOTFOUND') : this.#answer(request, null, [name]);
+  }
+
+  cancel(): void {
+    const cancelled = [...this.#pending];
+    this.#pending.clear();
+    for (const request of cancelled) request.oncomplete('ECANCELLED');
+  }
+
+  getServers(): Server[] {
+    return this.#servers.map(([address, port]) => [address, port]);
+  }
+
+  setServers(servers: readonly (readonly [family: number, ...server: Server])[]): number {
+    if (this.#pending.size > 0) return PENDING_QUERIES;
+    this.#servers = servers.map(([, address, port]) => [address, port]);
+    return 0;
+  }
+
+  setLocalAddress(...addresses: readonly (string | undefined)[]): void {
+    const families = addresses.filter((address) => address !== undefined).map((address) => isIP(address));
+    if (families.includes(0) || new Set(families).size < families.length) throw new Error('Invalid IP address.');
+  }
+}
+
+// Queries for other records, such as `queryMx`.
+for (const name of Object.getOwnPropertyNames(nameBinding.ChannelWrap.prototype))
+  if (name.startsWith('query') && !(name in Channel.prototype))
+    Object.defineProperty(Channel.prototype, name, { value: Channel.prototype.query });
+
+export const SIMULATED_NAME_CALLS = { getaddrinfo, getnameinfo, ChannelWrap: Channel };

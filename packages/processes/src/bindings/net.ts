@@ -1,0 +1,245 @@
+/**
+ * `node:net`: Node's own sockets and servers, over simulated handles. Assumes that `connect` and `_listen2` create a real
+ * handle only if `_handle` is empty, and that `connect` resets a destroyed socket as `renewHandle` does.
+ */
+import net from 'node:net';
+import { errnoOf } from '../errors/system-error.ts';
+import type { Timeout } from '../guest/guest-timers.ts';
+import type { SharedAddress } from '../guest/ipc/cluster-member.ts';
+import { assumeMembers, binding, findSymbol, required } from '../node-internals/private-parts.ts';
+import { currentStack } from '../source-positions.ts';
+import { callableClass } from './callable-class.ts';
+import type { HandleContext } from './handles/base-handle.ts';
+import { ConnectionHandle } from './handles/connection-handle.ts';
+import { ListeningHandle } from './handles/listening-handle.ts';
+import { lookUpAll } from './several-addresses.ts';
+
+assumeMembers('net.Socket', new net.Socket(), '_handle', '_onTimeout', '_undestroy');
+assumeMembers('net.Server', net.Server.prototype, '_listen2');
+
+interface SocketInternals {
+  _handle: any;
+  _onTimeout(): void;
+  _undestroy(): void;
+  _peername: unknown;
+  _sockname: unknown;
+}
+type NormalizedArgs = [options: any, callback: (() => void) | null];
+/** Turns the arguments of `connect` into options and a callback. Assumes that it marks the result with one symbol. */
+const normalize: (args: readonly unknown[]) => NormalizedArgs = required(
+  'net._normalizeArgs',
+  Reflect.get(net, '_normalizeArgs'),
+);
+const IS_NORMALIZED = required('the symbol of normalized arguments', Object.getOwnPropertySymbols(normalize([]))[0]);
+
+/** Node passes on arguments that it has already normalized. */
+function normalizeArgs(args: readonly any[]): NormalizedArgs {
+  return Array.isArray(args[0]) && IS_NORMALIZED in args[0] ? (args[0] as NormalizedArgs) : normalize(args);
+}
+
+/** Node's `net` keeps the timer of a socket under this symbol, and refreshes it after each read and write. */
+const TIMEOUT = findSymbol(new net.Socket(), 'timeout');
+/** The buffer of the option `onread`, and the function that returns the next one. */
+const BUFFER = findSymbol(new net.Socket(), 'kBuffer');
+const NEXT_BUFFER = findSymbol(new net.Socket(), 'kBufferGen');
+
+/** Node.js 20 ignores the option `reusePort`. */
+const HAS_REUSE_PORT = 'UV_TCP_REUSEPORT' in binding('tcp_wrap', 'constants').constants;
+
+const MAX_TIMEOUT_MILLIS = 2 ** 31 - 1;
+
+type AnyServer = new (...args: any[]) => net.Server;
+
+export interface SimulatedNet {
+  /** The module, as programs see it. */
+  readonly module: typeof net;
+  /** Lets a server class of Node.js, of `net` or `http`, listen in the simulation. */
+  simulateServer<Base extends AnyServer>(base: Base): Base;
+}
+
+/** Returns a function that connects a handle to its socket, as the constructor does for a handle that it is given. */
+function findAdoption(context: HandleContext): (socket: net.Socket) => void {
+  const handle = new ConnectionHandle(context) as any;
+  const socket = new net.Socket({ handle } as object);
+  const owner = Object.getOwnPropertySymbols(handle).find((symbol) => handle[symbol] === socket)!;
+  const { onread } = handle;
+  return (adopted) => {
+    const internals = adopted as any;
+    Object.assign(internals._handle, { [owner]: adopted, onread });
+    if (!internals[BUFFER]) return;
+    internals[BUFFER] = internals[NEXT_BUFFER]?.() ?? internals[BUFFER];
+    internals._handle.useUserBuffer(internals[BUFFER]);
+  };
+}
+
+export function createNet(context: HandleContext): SimulatedNet {
+  const { guest } = context;
+  const adoptHandle = findAdoption(context);
+  const settings = createSettings();
+
+  /** Without a handle, Node would create a real one. */
+  function renewHandle(socket: net.Socket): void {
+    const internals = socket as unknown as SocketInternals;
+    if (socket.destroyed) {
+      internals._undestroy();
+      internals._handle = null;
+      internals._peername = undefined;
+      internals._sockname = undefined;
+    }
+    if (internals._handle) return;
+    internals._handle = new ConnectionHandle(context);
+    internals._handle.stack = currentStack();
+    adoptHandle(socket);
+  }
+
+  function chooseLookup(socket: net.Socket, options: any, isAutomatic: boolean): unknown {
+    const { family, localAddress, lookup, autoSelectFamilyAttemptTimeout: millis } = options;
+    const hasOneFamily = [4, 6, 'IPv4', 'IPv6'].includes(family) || Boolean(localAddress);
+    if (!isAutomatic || hasOneFamily || typeof (lookup ?? lookUpAll) !== 'function') return lookup;
+    const attemptMillis = Math.max(10, millis ?? settings.getDefaultAutoSelectFamilyAttemptTimeout!());
+    return lookUpAll({ guest, socket, attemptMillis }, lookup ?? undefined);
+  }
+
+  // Without private members, because accepted sockets only get the prototype of this class.
+  class Socket extends net.Socket {
+    override connect(...args: any[]): this {
+      const normalized = normalizeArgs(args);
+      const [options] = normalized;
+      if (options.autoSelectFamilyAttemptTimeout !== undefined)
+        checkAttemptTimeout(options.autoSelectFamilyAttemptTimeout);
+      const isAutomatic = options.autoSelectFamily ?? settings.getDefaultAutoSelectFamily!();
+      // Node.js reports other values.
+      if (typeof isAutomatic === 'boolean')
+        normalized[0] = { ...options, autoSelectFamily: false, lookup: chooseLookup(this, options, isAutomatic) };
+      if (options.port !== undefined || options.path) renewHandle(this);
+      return super.connect(normalized as any);
+    }
+
+    override write(...args: [any, any?, any?]): boolean {
+      const { listener } = ((this as unknown as SocketInternals)._handle ?? {}) as Partial<ConnectionHandle>;
+      listener?.onWriteCall(this);
+      return super.write(...args);
+    }
+
+    /** Node's own implementation uses a real timer. */
+    override setTimeout(delayMillis: number, callback?: () => void): this {
+      const isValid = Number.isFinite(delayMillis) && delayMillis >= 0;
+      const internals = this as any;
+      if (isValid) internals[TIMEOUT]?.close();
+      // Node's implementation reports invalid arguments, and removes the callback.
+      if (delayMillis === 0 || !isValid) return super.setTimeout(delayMillis, callback);
+      if (callback !== undefined) super.setTimeout(0, callback);
+      if (this.destroyed) return this;
+      const expire = (): void => internals._onTimeout();
+      const timer: Timeout = guest.timers.setTimer(expire, Math.min(delayMillis, MAX_TIMEOUT_MILLIS), []);
+      internals[TIMEOUT] = timer.unref();
+      internals.timeout = delayMillis;
+      if (callback !== undefined) this.once('timeout', callback);
+      return this;
+    }
+
+    override _destroy(error: Error | null, callback: (error?: Error | null) => void): void {
+      (this as any)[TIMEOUT]?.close();
+      super._destroy(error, callback);
+    }
+  }
+
+  /** Servers that do not share their port with the other workers of a cluster. */
+  const exclusiveServers = new WeakSet<net.Server>();
+  /** Servers with `reusePort`, which share it with any process of the machine that has this option too. */
+  const reusingServers = new WeakSet<net.Server>();
+  const listenStacks = new WeakMap<net.Server, string>();
+
+  function createListener(server: net.Server, wanted: SharedAddress): ListeningHandle {
+    const member = exclusiveServers.has(server) ? undefined : guest.options.child?.member;
+    const port = member?.share(server, wanted, () => context.tcp.choosePort()) ?? wanted.port;
+    const { address } = wanted;
+    const handle =
+      port < 0 ? new ListeningHandle(context, '::', address!) : new ListeningHandle(context, address ?? '::', port);
+    handle.sharedBy = reusingServers.has(server) ? guest.machine : member?.ports;
+    handle.stack = listenStacks.get(server) ?? '';
+    return handle;
+  }
+
+  function simulateServer<Base extends AnyServer>(base: Base): Base {
+    return class extends (base as AnyServer) {
+      override listen(...args: any[]): this {
+        if (args[0]?.exclusive || args[0]?.reusePort) exclusiveServers.add(this);
+        else exclusiveServers.delete(this);
+        if (args[0]?.reusePort && HAS_REUSE_PORT) reusingServers.add(this);
+        else reusingServers.delete(this);
+        listenStacks.set(this, currentStack());
+        return super.listen(...args);
+      }
+
+      /** Node calls this to create the handle, unless there is one. */
+      _listen2(address: string | null, port: number, type: number, backlog: number, fd?: number, flags?: number): void {
+        const server = this as any;
+        const listen = (...args: unknown[]): void => (base.prototype as any)._listen2.apply(this, args);
+        if (server._handle) {
+          listen(address, port, type, backlog, fd, flags);
+        } else if (typeof fd === 'number' && fd >= 0) {
+          // No descriptor of a simulated process is a socket.
+          server._handle = { listen: () => errnoOf('EINVAL'), close() {} };
+          listen(address, port, type, backlog, fd, flags);
+        } else if (port < 0) {
+          server._handle = createListener(this, { addressType: type, address, port });
+          listen(address, port, type, backlog, fd, flags);
+        } else {
+          server._handle = createListener(this, { addressType: type, address, port });
+          listen(address ?? '::', port, address === null ? 6 : type, backlog, fd, flags);
+        }
+      }
+
+      override emit(event: any, ...args: any[]): boolean {
+        // Node creates accepted sockets with its own class.
+        const [socket] = args;
+        if (event === 'connection' && socket instanceof net.Socket && !(socket instanceof Socket))
+          Object.setPrototypeOf(socket, Socket.prototype);
+        return super.emit(event, ...args);
+      }
+    } as unknown as Base;
+  }
+
+  const connect = (...args: any[]): Socket => {
+    const normalized = normalizeArgs(args);
+    const [options] = normalized;
+    const socket = new Socket(options);
+    if (options.timeout) socket.setTimeout(options.timeout);
+    return socket.connect(normalized);
+  };
+  const Server = simulateServer(net.Server);
+  const module = {
+    ...net,
+    Socket: callableClass(Socket),
+    Stream: callableClass(Socket),
+    Server: callableClass(Server, net.Server),
+    createServer: (...args: any[]) => new Server(...args),
+    connect,
+    createConnection: connect,
+    ...settings,
+  };
+  return { module: module as unknown as typeof net, simulateServer };
+}
+
+/** Settings that Node keeps for the whole process. Each simulated process has its own. */
+function createSettings(): Partial<typeof net> {
+  let [isAutomatic, attemptMillis] = [true, 250];
+  return {
+    getDefaultAutoSelectFamily: () => isAutomatic,
+    setDefaultAutoSelectFamily(value) {
+      if (typeof value !== 'boolean') net.setDefaultAutoSelectFamily(value);
+      isAutomatic = value;
+    },
+    getDefaultAutoSelectFamilyAttemptTimeout: () => attemptMillis,
+    setDefaultAutoSelectFamilyAttemptTimeout(value) {
+      checkAttemptTimeout(value);
+      attemptMillis = Math.max(10, value);
+    },
+  };
+}
+
+/** Lets Node throw its error if the value is invalid. */
+function checkAttemptTimeout(millis: number): void {
+  if (!Number.isInteger(millis) || millis < 1) net.setDefaultAutoSelectFamilyAttemptTimeout(millis);
+}

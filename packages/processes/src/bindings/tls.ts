@@ -1,0 +1,249 @@
+/**
+ * `node:tls` without encryption, so that traces stay readable. A handshake takes one round trip, in which both sides agree
+ * on a protocol and exchange their certificates. Nobody verifies these.
+ */
+import { X509Certificate } from 'node:crypto';
+import type net from 'node:net';
+import type { Duplex } from 'node:stream';
+import tls from 'node:tls';
+import { copyModule } from '../confinement/modules.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { currentGuest } from '../guest/current-guest.ts';
+import { callableClass } from './callable-class.ts';
+import { holdWrites, receiveHello, sendHello, sslError, type Hello } from './tls-handshake.ts';
+
+type Options = tls.TlsOptions & tls.ConnectionOptions;
+
+const HANDSHAKE_TIMEOUT_MILLIS = 120_000;
+
+/** Options whose whole purpose needs real TLS. */
+const REFUSED_OPTIONS = ['onread', 'pskCallback', 'requestOCSP', 'enableTrace'];
+
+const refused = (owner: string, names: string): object =>
+  Object.fromEntries(names.split(' ').map((name) => [name, notSimulated(`${name} of ${owner}`)]));
+
+/** The members of an encrypted connection. */
+const SECURE_SOCKET: Readonly<Record<string, unknown>> = {
+  encrypted: true,
+  authorized: true,
+  authorizationError: null,
+  alpnProtocol: null,
+  getCipher: () => ({ name: 'TLS_AES_256_GCM_SHA384', standardName: 'TLS_AES_256_GCM_SHA384', version: 'TLSv1.3' }),
+  getPeerCertificate: () => ({}),
+  getProtocol: () => 'TLSv1.3',
+  getSession: () => undefined,
+  isSessionReused: () => false,
+  setServername() {},
+  disableRenegotiation() {},
+  ...refused('a TLS socket', 'exportKeyingMaterial getFinished getPeerFinished renegotiate'),
+};
+
+/** The certificates of secure contexts. */
+const certificates = new WeakMap<object, string | undefined>();
+
+function certificateOf({ secureContext, cert }: Options): string | undefined {
+  if (secureContext !== undefined) return certificates.get(secureContext);
+  const [first] = [cert].flat();
+  return /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(String(first))?.[0];
+}
+
+function createSecureContext(options: Options = {}): tls.SecureContext {
+  const context = { context: {} };
+  certificates.set(context, certificateOf(options));
+  return context;
+}
+
+/** Returns the names in the option `ALPNProtocols`, which may be in the format of the wire. */
+function protocolsOf({ ALPNProtocols: given }: Options): string[] | undefined {
+  if (!ArrayBuffer.isView(given)) return given?.map(String);
+  const bytes = Buffer.from(given.buffer, given.byteOffset, given.byteLength);
+  const names: string[] = [];
+  for (let at = 0; at < bytes.length; at += 1 + bytes[at]!)
+    names.push(bytes.toString('latin1', at + 1, at + 1 + bytes[at]!));
+  return names;
+}
+
+function checkOptions(options: Options): void {
+  for (const name of REFUSED_OPTIONS) if (Reflect.get(options, name)) notSimulated(`the option ${name} of TLS`)();
+  // Node's own class reports this mistake.
+  const { ALPNCallback, ALPNProtocols } = options;
+  if (ALPNCallback && ALPNProtocols) tls.createServer({ ALPNCallback, ALPNProtocols });
+}
+
+/** Shows the outcome of the handshake to the program. `own` has its own certificate. */
+function finishHandshake(socket: Duplex, own: Hello, peerCertificate: string | undefined): void {
+  const parse = (text?: string) => (text === undefined ? undefined : new X509Certificate(text));
+  Object.assign(socket, {
+    secureConnecting: false,
+    servername: own.servername ?? false,
+    alpnProtocol: own.protocols?.[0] ?? false,
+    getX509Certificate: () => parse(own.certificate),
+    getCertificate: () => parse(own.certificate)?.toLegacyObject() ?? {},
+    getPeerX509Certificate: () => parse(peerCertificate),
+    getPeerCertificate: () => parse(peerCertificate)?.toLegacyObject() ?? {},
+  });
+}
+
+function connectionReset(message: string): Error {
+  return Object.assign(new Error(message), { code: 'ECONNRESET' });
+}
+
+function startClient(socket: Duplex, options: Options): void {
+  const servername = options.servername || undefined;
+  const certificate = certificateOf(options);
+  Object.assign(socket, SECURE_SOCKET, { secureConnecting: true });
+  receiveHello(socket, (hello, release) => {
+    if (hello === undefined) {
+      socket.destroy(
+        connectionReset('Client network socket disconnected before secure TLS connection was established'),
+      );
+    } else if (hello instanceof Error || hello.alert !== undefined) {
+      socket.destroy(hello instanceof Error ? hello : sslError(hello.alert!));
+    } else {
+      finishHandshake(socket, { servername, protocols: hello.protocols, certificate }, hello.certificate);
+      socket.emit('secure');
+      socket.emit('secureConnect');
+      release();
+    }
+  });
+  sendHello(socket, { servername, protocols: protocolsOf(options), certificate });
+}
+
+/** Returns the protocol for a client, in a list. Returns undefined if the server must refuse the client. */
+function chooseProtocol(socket: Duplex, options: Options, { servername, protocols = [] }: Hello): string[] | undefined {
+  const own = protocolsOf(options) ?? [];
+  if (protocols.length === 0 || (own.length === 0 && options.ALPNCallback === undefined)) return [];
+  const chosen =
+    options.ALPNCallback?.call(socket as never, { servername: servername!, protocols: [...protocols] }) ??
+    own.find((each) => protocols.includes(each));
+  return chosen === undefined ? undefined : [chosen];
+}
+
+/** Calls `onSecure` after the handshake. If that fails, the socket emits an error. */
+function startServer(socket: Duplex, options: Options, onSecure?: () => void): void {
+  Object.assign(socket, SECURE_SOCKET, { secureConnecting: true });
+  const writes = holdWrites(socket);
+  receiveHello(socket, (hello, release) => {
+    if (hello === undefined || hello instanceof Error)
+      return void socket.destroy(hello ?? connectionReset('socket hang up'));
+    const { servername } = hello;
+    const answer = (error: Error | null, secureContext?: tls.SecureContext): void => {
+      if (error || socket.destroyed) return void socket.destroy(error ?? undefined);
+      const protocols = chooseProtocol(socket, options, hello);
+      writes.stop();
+      if (protocols === undefined) {
+        sendHello(socket, { alert: 'tlsv1 alert no application protocol' });
+        return void socket.destroy(sslError('no application protocol'));
+      }
+      const certificate = certificateOf(secureContext ? { secureContext } : options);
+      sendHello(socket, { protocols, certificate });
+      writes.replay();
+      finishHandshake(
+        socket,
+        { servername, protocols, certificate },
+        options.requestCert === true ? hello.certificate : undefined,
+      );
+      socket.emit('secure');
+      onSecure?.();
+      release();
+    };
+    if (servername === undefined || options.SNICallback === undefined) answer(null);
+    else options.SNICallback(servername, answer);
+  });
+}
+
+/** The options of each server, and its secure contexts by host name. */
+const servers = new WeakMap<object, { options: Options; readonly contexts: Map<string, tls.SecureContext> }>();
+
+/** The methods of the servers that `acceptTls` gets. */
+export const SECURE_SERVER = {
+  addContext(this: object, name: string, context: Options & tls.SecureContext): void {
+    servers.get(this)!.contexts.set(name, certificates.has(context) ? context : createSecureContext(context));
+  },
+  setSecureContext(this: object, options: Options): void {
+    const server = servers.get(this)!;
+    server.options = { ...server.options, secureContext: createSecureContext(options) };
+  },
+  ...refused('a TLS server', 'getTicketKeys setTicketKeys'),
+};
+
+/** Lets a server emit `secureConnection` or `tlsClientError` for each connection. */
+export function acceptTls(server: net.Server, given: Options): void {
+  checkOptions(given);
+  const contexts = new Map<string, tls.SecureContext>();
+  const SNICallback: Options['SNICallback'] = (name, callback) =>
+    callback(null, contexts.get(name) ?? contexts.get(name.replace(/^[^.]+/, '*')));
+  servers.set(server, { options: { ...given, SNICallback: given.SNICallback ?? SNICallback }, contexts });
+  server.on('connection', (socket) => {
+    const onError = (error: Error): void => void server.emit('tlsClientError', error, socket);
+    const expire = (): void =>
+      void socket.destroy(Object.assign(new Error('TLS handshake timeout'), { code: 'ERR_TLS_HANDSHAKE_TIMEOUT' }));
+    const timer = currentGuest().timers.setTimer(expire, given.handshakeTimeout ?? HANDSHAKE_TIMEOUT_MILLIS, []);
+    socket.on('error', onError).once('close', () => timer.close());
+    timer.unref();
+    startServer(socket, servers.get(server)!.options, () => {
+      timer.close();
+      socket.off('error', onError);
+      server.emit('secureConnection', socket);
+    });
+  });
+}
+
+/** Merges the arguments of `tls.connect`: a port, a host or a path, options and a callback, all of them optional. */
+function mergeArguments(args: readonly unknown[]): any {
+  const [first, host] = args.filter((each) => typeof each === 'number' || typeof each === 'string');
+  const target = first === undefined ? {} : Number(first) >= 0 ? { port: first } : { path: first };
+  return Object.assign(target, host !== undefined && { host }, ...args.filter((each) => typeof each === 'object'));
+}
+
+export function createTls(simulatedNet: typeof net): typeof tls {
+  class TLSSocket extends simulatedNet.Socket {
+    static override [Symbol.hasInstance](value: unknown): boolean {
+      return value instanceof simulatedNet.Socket && 'encrypted' in value;
+    }
+
+    constructor(socket?: net.Socket, options: tls.TLSSocketOptions = {}) {
+      super();
+      // Packages find private classes of Node.js in a TLS socket over another stream.
+      if (socket && !(socket instanceof simulatedNet.Socket)) return new tls.TLSSocket(socket) as unknown as this;
+      checkOptions(options);
+      // A connection that becomes encrypted stays the same one.
+      const secure = Object.assign(socket ?? this, SECURE_SOCKET) as this;
+      if (options.isServer === true) startServer(secure, options);
+      else if (socket) startClient(socket, options);
+      else this.once('connect', () => startClient(this, options));
+      return secure;
+    }
+  }
+
+  const connect = (...args: unknown[]): Duplex => {
+    const options = mergeArguments(args);
+    checkOptions(options);
+    const socket: Duplex = options.socket ?? simulatedNet.connect(options);
+    const callback = args.find((each) => typeof each === 'function');
+    if (callback !== undefined) socket.once('secureConnect', callback as () => void);
+    startClient(socket, options);
+    return socket;
+  };
+
+  class Server extends simulatedNet.Server {
+    constructor(...args: any[]) {
+      const options = (typeof args[0] === 'object' && args[0]) || {};
+      super(options);
+      const listener = args.find((each) => typeof each === 'function');
+      if (listener !== undefined) this.on('secureConnection', listener);
+      acceptTls(this, options);
+    }
+  }
+  Object.assign(Server.prototype, SECURE_SERVER);
+
+  return copyModule(tls, {
+    TLSSocket: callableClass(TLSSocket),
+    Server: callableClass(Server),
+    connect,
+    createServer: (...args: any[]) => new Server(...args),
+    createSecureContext,
+    // Node's own function also reads the certificates of the machine.
+    getCACertificates: (type = 'default') => (type === 'default' || type === 'bundled' ? tls.rootCertificates : []),
+  });
+}

@@ -1,0 +1,534 @@
+/**
+ * The files of a simulated machine, on the disk of its node. Data and names survive a power failure only if they were
+ * synced before it.
+ *
+ * All names are in one cell of the disk, whose writes are atomic. So a rename has happened completely or not at all. A
+ * disk fault can make a name durable before the data of its file, like the journal of a file system.
+ *
+ * The real files of `project.ts` lie below the disk. A process that changes one of them gets a copy on its disk.
+ */
+import path from 'node:path';
+import { DiskError, REFUSED, type Cell, type Disk, type File } from '@barksim/sim-core';
+import { fileError } from '../errors/system-error.ts';
+import type { GuestMachine } from '../guest/guest-machine.ts';
+import type { Guest } from '../guest/guest.ts';
+import { WORKING_DIRECTORY } from '../guest/project.ts';
+import { isInside } from '../paths/paths.ts';
+import { findChangedEntries, type FileChange } from './file-changes.ts';
+
+/** Files occupy whole blocks. */
+export const BLOCK_BYTES = 4_096;
+/** Maximum number of symbolic links in a path, as in Linux. */
+const MAX_LINKS = 40;
+/** Copies of real files have their own numbers, so that no new file gets the data of a copy that a crash has undone. */
+const FIRST_COPY_INODE = 2 ** 29;
+
+type FileType = 'file' | 'directory' | 'link' | 'device' | 'socket';
+
+export interface FileTimes {
+  readonly accessedMillis: number;
+  readonly modifiedMillis: number;
+}
+
+export interface Inode extends FileTimes {
+  readonly type: FileType;
+  /** The permission bits, such as `0o644`. */
+  readonly mode: number;
+  readonly changedMillis: number;
+  readonly createdMillis: number;
+  /** Of a symbolic link. */
+  readonly target?: string;
+}
+
+/** The names of all files, in a cell of the disk. The contents of a file are in the disk's file `inode <number>`. */
+export interface Table {
+  readonly nextInode: number;
+  readonly inodes: Readonly<Record<number, Inode>>;
+  /** The numbers of the inodes, by absolute path. */
+  readonly names: Readonly<Record<string, number>>;
+  /** Real files and directories that the process no longer sees. */
+  readonly removed?: readonly string[];
+}
+
+/** A path without symbolic links, and the number of its inode if it exists. */
+interface Place {
+  readonly path: string;
+  readonly inode: number | undefined;
+}
+
+/** The age of the real files at the start of a run. Their real times differ between checkouts. */
+const PROJECT_AGE_MILLIS = 24 * 60 * 60 * 1_000;
+
+function timesAt(millis: number): Omit<Inode, 'type' | 'mode'> {
+  return { accessedMillis: millis, modifiedMillis: millis, changedMillis: millis, createdMillis: millis };
+}
+
+function createTable(millis: number): Table {
+  const directory: Inode = { type: 'directory', mode: 0o755, ...timesAt(millis) };
+  return {
+    nextInode: 4,
+    inodes: { 1: directory, 2: directory, 3: directory },
+    names: { '/': 1, [WORKING_DIRECTORY]: 2, '/tmp': 3 },
+  };
+}
+
+/** Faults of the disk do not affect the search for modules, as they do not affect real files. */
+type SimulatedCell = Cell<unknown> & { peek(): Table | undefined };
+
+function isRemoved(file: string, { removed }: Table): boolean {
+  return removed?.some((each) => isInside(file, each)) === true;
+}
+
+function peekTable(guest: Guest): Table | undefined {
+  return guest.use(({ disk }) => {
+    try {
+      return disk.cellNames().includes('names') ? (disk.cell('names') as SimulatedCell).peek() : undefined;
+    } catch (error) {
+      // The program still starts, and gets the error from its first system call.
+      if (error instanceof DiskError) return undefined;
+      throw error;
+    }
+  });
+}
+
+/** Tells the loader whether `findChange` can find anything. */
+export function hasChanges(guest: Guest): boolean {
+  return peekTable(guest) !== undefined;
+}
+
+/** Tells the loader whether a file is on the disk, or is a real file that was removed. This is not a system call. */
+export function findChange(guest: Guest, file: string): 'written' | 'removed' | undefined {
+  const table = peekTable(guest);
+  if (table === undefined) return undefined;
+  if (table.inodes[table.names[file] ?? 0]?.type === 'file') return 'written';
+  return isRemoved(file, table) ? 'removed' : undefined;
+}
+
+/** The state of the files that all processes of a machine share, besides the disk. */
+class SharedFileState {
+  /** When processes have written to files. The disk gets these times with the next change of its names. */
+  readonly writtenMillis = new Map<number, number>();
+  /** Files on the disk that may have no name any more. Unknown until the first sync. */
+  unnamed: Set<number> | undefined = undefined;
+  /** They get every change of a file or name. */
+  readonly listeners = new Set<(change: FileChange) => void>();
+}
+
+const sharedStates = new WeakMap<GuestMachine, SharedFileState>();
+
+export function sharedFileStateOf(machine: GuestMachine): SharedFileState {
+  if (!sharedStates.has(machine)) sharedStates.set(machine, new SharedFileState());
+  return sharedStates.get(machine)!;
+}
+
+export class Volume {
+  readonly #guest: Guest;
+  readonly #shared: SharedFileState;
+  /** The real files that the process has used. Their inodes are -1, -2 and so on. */
+  readonly #packageFiles: string[];
+  /** The hidden files that the process has looked for. */
+  readonly #hinted = new Set<string>();
+  /** The time of the real files and of the first directories. */
+  readonly #installedMillis: number;
+  readonly #firstTable: Table;
+
+  /** A worker thread passes the volume of its main thread. */
+  constructor(guest: Guest, ofMainThread?: Volume) {
+    this.#guest = guest;
+    this.#shared = sharedFileStateOf(guest.machine);
+    this.#packageFiles = ofMainThread === undefined ? [] : ofMainThread.#packageFiles;
+    this.#installedMillis = Math.max(0, guest.clock.startMillis - PROJECT_AGE_MILLIS);
+    this.#firstTable = createTable(this.#installedMillis);
+  }
+
+  /** Uses the disk. The program gets a disk error as an error of the system call, like from Linux. */
+  #use<Result>(syscall: string, name: string | undefined, call: (disk: Disk) => Result): Result {
+    const outcome = this.#guest.use(({ disk }) => {
+      try {
+        return { result: call(disk) };
+      } catch (error) {
+        if (error instanceof DiskError) return { error };
+        throw error;
+      }
+    });
+    if ('result' in outcome) return outcome.result;
+    const code = outcome.error.code === 'ENOSPC' ? 'ENOSPC' : 'EIO';
+    throw fileError(code, syscall, name === undefined ? {} : { path: name }, outcome.error);
+  }
+
+  #table(syscall: string, name?: string): Table {
+    return this.#use(syscall, name, (disk) => disk.cell<Table>('names').read() ?? this.#firstTable);
+  }
+
+  #save(syscall: string, name: string, table: Table): void {
+    const inodes = { ...table.inodes };
+    for (const [inode, modifiedMillis] of this.#shared.writtenMillis)
+      if (inodes[inode] !== undefined)
+        inodes[inode] = { ...inodes[inode], modifiedMillis, changedMillis: modifiedMillis };
+    const { names } = this.#table(syscall, name);
+    this.#use(syscall, name, (disk) => disk.cell<Table>('names').write({ ...table, inodes }));
+    this.#shared.writtenMillis.clear();
+    if (this.#shared.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
+  }
+
+  /** The inode has lost a name. Without another one, it is gone. */
+  #saveWithout(syscall: string, name: string, table: Table, inode: number | undefined): void {
+    if (inode === undefined || Object.values(table.names).includes(inode)) {
+      this.#save(syscall, name, table);
+      return;
+    }
+    this.#shared.unnamed?.add(inode);
+    const { [inode]: _removed, ...inodes } = table.inodes;
+    this.#save(syscall, name, { ...table, inodes });
+  }
+
+  #report(changes: readonly FileChange[]): void {
+    for (const change of changes) for (const listener of this.#shared.listeners) listener(change);
+  }
+
+  #reportContent(inode: number): void {
+    if (this.#shared.listeners.size === 0) return;
+    const { names } = this.#table('stat');
+    const own = Object.entries(names).filter(([, each]) => each === inode);
+    this.#report(
+      own.map(([name]) => {
+        const directory = names[path.posix.dirname(name)]!;
+        return { type: 'change', name: path.posix.basename(name), directory, inode };
+      }),
+    );
+  }
+
+  #nowMillis(): number {
+    return this.#guest.clock.wallMicros() / 1_000;
+  }
+
+  // Names.
+
+  /** Follows the symbolic links in a path. Throws ENOTDIR if it leads through a file. */
+  #locate(syscall: string, name: string, table: Table, followsLast = true): Place {
+    const { names, inodes } = table;
+    let at = '/';
+    let linkCount = 0;
+    const rest = path.posix.resolve(this.#guest.workingDirectory, name).split('/').filter(Boolean);
+    for (let part = rest.shift(); part !== undefined; part = rest.shift()) {
+      const next = at === '/' ? `/${part}` : `${at}/${part}`;
+      const inode = inodes[names[next] ?? 0];
+      const isLast = rest.length === 0;
+      if (inode?.target !== undefined && (!isLast || followsLast)) {
+        linkCount += 1;
+        if (linkCount > MAX_LINKS) throw fileError('ELOOP', syscall, { path: name });
+        rest.unshift(...path.posix.resolve(at, inode.target).split('/').filter(Boolean));
+        at = '/';
+        continue;
+      }
+      if (inode?.type === 'file' && !isLast) throw fileError('ENOTDIR', syscall, { path: name });
+      at = next;
+    }
+    return { path: at, inode: names[at] ?? this.#findPackageFile(at, table) };
+  }
+
+  #findPackageFile(file: string, table: Table): number | undefined {
+    if (isRemoved(file, table)) return undefined;
+    const known = this.#packageFiles.indexOf(file);
+    if (known >= 0) return -1 - known;
+    if (this.#guest.project.has(file)) return -this.#packageFiles.push(file);
+    if (this.#guest.project.hides(file) && !this.#hinted.has(file)) {
+      this.#hinted.add(file);
+      const hint = `reading ${file} (name it in the option visibleFiles of nodeProcess)`;
+      this.#guest.note(() => `barksim refused ${hint}`);
+      this.#guest.probe.sometimes(REFUSED + hint);
+    }
+    return undefined;
+  }
+
+  /** Like `inodeOf`, but first copies a file of the project to the disk. Other real files stay read-only. */
+  own(syscall: string, name: string, followsLast = true): number {
+    const table = this.#table(syscall, name);
+    const { path: file, inode } = this.#locate(syscall, name, table, followsLast);
+    if (inode === undefined) throw fileError('ENOENT', syscall, { path: name });
+    if (inode > 0 || !this.#guest.project.isWritable(file)) return inode;
+    const original = this.inode(inode)!;
+    const copy = FIRST_COPY_INODE + table.nextInode;
+    const bytes = original.type === 'file' ? this.read(inode, 0, Infinity) : undefined;
+    this.#use(syscall, name, (disk) => {
+      if (bytes !== undefined) {
+        disk.file(`inode ${copy}`).truncate(0);
+        disk.file(`inode ${copy}`).write(0, bytes);
+        // The original is durable, so no crash may leave the name of the copy without its data.
+        disk.barrier();
+      }
+      disk.cell<Table>('names').write({
+        ...table,
+        nextInode: table.nextInode + 1,
+        inodes: { ...table.inodes, [copy]: original },
+        names: { ...table.names, [file]: copy },
+      });
+    });
+    return copy;
+  }
+
+  /** Replaces a file or a whole directory of the project by a copy, so that its name can go away. */
+  #detach(syscall: string, name: string): void {
+    const { project } = this.#guest;
+    const before = this.#table(syscall, name);
+    const { path: file } = this.#locate(syscall, name, before, false);
+    if (!project.isWritable(file) || isRemoved(file, before) || !project.has(file)) return;
+    this.own(syscall, file, false);
+    for (const child of project.list(file)) this.#detach(syscall, `${file}/${child}`);
+    const table = this.#table(syscall, name);
+    this.#save(syscall, name, { ...table, removed: [...(table.removed ?? []), file] });
+  }
+
+  /** Prepares a directory of the project for a change of its entries. */
+  #ownParent(syscall: string, name: string): void {
+    const table = this.#table(syscall, name);
+    const parent = path.posix.dirname(this.#locate(syscall, name, table, false).path);
+    if (table.names[parent] === undefined && this.#findPackageFile(parent, table) !== undefined)
+      this.own(syscall, parent);
+  }
+
+  /** Returns undefined if there is no such file or directory. */
+  find(syscall: string, name: string, followsLast = true): number | undefined {
+    return this.#locate(syscall, name, this.#table(syscall, name), followsLast).inode;
+  }
+
+  /** Throws ENOENT if there is no such file or directory. */
+  inodeOf(syscall: string, name: string, followsLast = true): number {
+    const inode = this.find(syscall, name, followsLast);
+    if (inode === undefined) throw fileError('ENOENT', syscall, { path: name });
+    return inode;
+  }
+
+  /** Returns the path without symbolic links. */
+  realPath(name: string): string {
+    const place = this.#locate('realpath', name, this.#table('realpath', name));
+    if (place.inode === undefined) throw fileError('ENOENT', 'realpath', { path: name });
+    return place.path;
+  }
+
+  /** Returns undefined if the inode has no name any more. */
+  inode(number: number): Inode | undefined {
+    const packageFile = this.#packageFiles[-1 - number];
+    if (packageFile !== undefined) {
+      const isDirectory = this.#guest.project.statusOf(packageFile)!.isDirectory();
+      const fileMode = this.#guest.project.isWritable(packageFile) ? 0o644 : 0o444;
+      const times = timesAt(this.#installedMillis);
+      return { type: isDirectory ? 'directory' : 'file', mode: isDirectory ? 0o755 : fileMode, ...times };
+    }
+    const inode = this.#table('stat').inodes[number];
+    const modifiedMillis = this.#shared.writtenMillis.get(number);
+    if (inode === undefined || modifiedMillis === undefined) return inode;
+    return { ...inode, modifiedMillis, changedMillis: modifiedMillis };
+  }
+
+  countNames(number: number): number {
+    return Math.max(1, Object.values(this.#table('stat').names).filter((inode) => inode === number).length);
+  }
+
+  /** Creates a file, directory or symbolic link. Returns the number of its inode. */
+  create(syscall: string, name: string, type: FileType, mode: number, target?: string): number {
+    this.#ownParent(syscall, name);
+    const table = this.#table(syscall, name);
+    const place = this.#locate(syscall, name, table, type === 'file');
+    if (place.inode !== undefined)
+      throw fileError('EEXIST', syscall, target === undefined ? { path: name } : { path: target, dest: name });
+    this.#checkParent(syscall, name, place.path, table);
+    const inode = { type, mode, ...timesAt(this.#nowMillis()), ...(target === undefined ? {} : { target }) };
+    const { nextInode } = table;
+    this.#save(syscall, name, {
+      ...table,
+      nextInode: nextInode + 1,
+      inodes: { ...table.inodes, [nextInode]: inode },
+      names: { ...table.names, [place.path]: nextInode },
+    });
+    return nextInode;
+  }
+
+  #checkParent(syscall: string, name: string, target: string, table: Table): void {
+    const parent = this.#locate(syscall, path.posix.dirname(target), table).inode;
+    if (parent === undefined) throw fileError('ENOENT', syscall, { path: name });
+    const { type, mode } = this.inode(parent)!;
+    if (type !== 'directory') throw fileError('ENOTDIR', syscall, { path: name });
+    if ((mode & 0o200) === 0) throw fileError('EACCES', syscall, { path: name });
+  }
+
+  link(from: string, to: string): void {
+    this.#detach('link', from);
+    this.#ownParent('link', to);
+    const table = this.#table('link', from);
+    const { inode } = this.#locate('link', from, table, false);
+    const target = this.#locate('link', to, table, false);
+    if (inode === undefined) throw fileError('ENOENT', 'link', { path: from, dest: to });
+    if (inode < 0) throw fileError('EROFS', 'link', { path: from, dest: to });
+    if (table.inodes[inode]?.type === 'directory') throw fileError('EPERM', 'link', { path: from, dest: to });
+    if (target.inode !== undefined) throw fileError('EEXIST', 'link', { path: from, dest: to });
+    this.#checkParent('link', to, target.path, table);
+    this.#save('link', from, { ...table, names: { ...table.names, [target.path]: inode } });
+  }
+
+  rename(from: string, to: string): void {
+    this.#detach('rename', from);
+    this.#detach('rename', to);
+    this.#ownParent('rename', from);
+    this.#ownParent('rename', to);
+    const table = this.#table('rename', from);
+    const source = this.#locate('rename', from, table, false);
+    const target = this.#locate('rename', to, table, false);
+    const fail = (code: string): Error => fileError(code, 'rename', { path: from, dest: to });
+    if (source.inode === undefined) throw fail('ENOENT');
+    if (source.inode < 0 || (target.inode !== undefined && target.inode < 0)) throw fail('EROFS');
+    if (source.inode === target.inode) return;
+    const isDirectory = table.inodes[source.inode]?.type === 'directory';
+    if (isDirectory && target.path.startsWith(`${source.path}/`)) throw fail('EINVAL');
+    if (target.inode !== undefined) {
+      const replacesDirectory = table.inodes[target.inode]?.type === 'directory';
+      if (isDirectory !== replacesDirectory) throw fail(isDirectory ? 'ENOTDIR' : 'EISDIR');
+      if (replacesDirectory && childrenOf(target.path, table.names).length > 0) throw fail('ENOTEMPTY');
+    }
+    this.#checkParent('rename', to, target.path, table);
+    const names: Record<string, number> = {};
+    for (const [name, inode] of Object.entries(table.names)) {
+      const isMoved = name === source.path || name.startsWith(`${source.path}/`);
+      if (isMoved) names[target.path + name.slice(source.path.length)] = inode;
+      else if (name !== target.path) names[name] = inode;
+    }
+    this.#saveWithout('rename', from, { ...table, names }, target.inode);
+  }
+
+  /** Removes the name of a file, or an empty directory. */
+  remove(syscall: 'unlink' | 'rmdir', name: string): void {
+    const found = this.find(syscall, name, false);
+    // Before `#detach`, which would copy all of it.
+    if (found !== undefined && this.inode(found)?.type === 'directory' && this.list(name).length > 0)
+      throw fileError(syscall === 'rmdir' ? 'ENOTEMPTY' : 'EISDIR', syscall, { path: name });
+    this.#detach(syscall, name);
+    this.#ownParent(syscall, name);
+    const table = this.#table(syscall, name);
+    const { path: target, inode } = this.#locate(syscall, name, table, false);
+    if (inode === undefined) throw fileError('ENOENT', syscall, { path: name });
+    if (inode < 0) throw fileError('EROFS', syscall, { path: name });
+    const isDirectory = table.inodes[inode]?.type === 'directory';
+    if (isDirectory !== (syscall === 'rmdir'))
+      throw fileError(isDirectory ? 'EISDIR' : 'ENOTDIR', syscall, { path: name });
+    const { [target]: _removed, ...names } = table.names;
+    this.#saveWithout(syscall, name, { ...table, names }, inode);
+  }
+
+  /** Returns the names in a directory, sorted. */
+  list(name: string): string[] {
+    const table = this.#table('scandir', name);
+    const { path: directory, inode } = this.#locate('scandir', name, table);
+    if (inode === undefined) throw fileError('ENOENT', 'scandir', { path: name });
+    if (this.inode(inode)?.type !== 'directory') throw fileError('ENOTDIR', 'scandir', { path: name });
+    const packageNames = this.#guest.project
+      .list(directory)
+      .filter((child) => !isRemoved(path.posix.join(directory, child), table));
+    const names = childrenOf(directory, table.names).map((child) => path.posix.basename(child));
+    return [...new Set([...packageNames, ...names])].sort();
+  }
+
+  /** Changes the permissions or times of a file. */
+  setAttributes(syscall: string, number: number, attributes: Partial<Inode>): void {
+    if (number < 0) throw fileError('EROFS', syscall);
+    const table = this.#table(syscall);
+    const inode = table.inodes[number];
+    if (inode === undefined) return;
+    if (attributes.modifiedMillis !== undefined) this.#shared.writtenMillis.delete(number);
+    const changed = { ...inode, ...attributes, changedMillis: this.#nowMillis() };
+    this.#save(syscall, `inode ${number}`, { ...table, inodes: { ...table.inodes, [number]: changed } });
+    this.#reportContent(number);
+  }
+
+  // Contents.
+
+  #file<Result>(syscall: string, inode: number, call: (file: File) => Result): Result {
+    if (inode < 0) throw fileError('EROFS', syscall);
+    return this.#use(syscall, undefined, (disk) => call(disk.file(`inode ${inode}`)));
+  }
+
+  length(inode: number): number {
+    const packageFile = this.#packageFiles[-1 - inode];
+    if (packageFile !== undefined) return this.#guest.project.statusOf(packageFile)!.size;
+    return this.#file('fstat', inode, (file) => file.length);
+  }
+
+  read(inode: number, offset: number, length: number): Uint8Array {
+    const packageFile = this.#packageFiles[-1 - inode];
+    if (packageFile !== undefined) return this.#guest.project.read(packageFile, offset, length);
+    return this.#file('read', inode, (file) => file.read(offset, length));
+  }
+
+  /** Returns the number of bytes written, which is smaller if the disk is nearly full. */
+  write(inode: number, offset: number, bytes: Uint8Array): number {
+    const length = this.#file('write', inode, (file) => writeWhatFits(file, offset, bytes));
+    if (length < bytes.length)
+      this.#guest.note(() => `the disk is full: a write stores only ${length} of ${bytes.length} bytes`);
+    this.#noteWrite(inode);
+    return length;
+  }
+
+  truncate(inode: number, length: number): void {
+    this.#file('ftruncate', inode, (file) => file.truncate(length));
+    this.#noteWrite(inode);
+  }
+
+  #noteWrite(inode: number): void {
+    this.#shared.writtenMillis.set(inode, this.#nowMillis());
+    this.#reportContent(inode);
+  }
+
+  /**
+   * Calls back once all earlier changes are durable, or with an error. Then frees the space of deleted files, unless they
+   * are open. Earlier, a power failure could have restored their names.
+   */
+  sync(isOpen: (inode: number) => boolean, callback: (error?: DiskError) => void): void {
+    const { inodes } = this.#table('fsync');
+    this.#shared.unnamed ??= new Set(this.#use('fsync', undefined, (disk) => disk.fileNames()).map(inodeOfFile));
+    const deleted = [...this.#shared.unnamed].filter((inode) => inodes[inode] === undefined);
+    this.#guest.syncs.whenDurable((error) => {
+      if (error === undefined) this.#free(deleted, isOpen);
+      // The disk may have lost changes of names.
+      else this.#shared.unnamed = undefined;
+      callback(error);
+    });
+  }
+
+  #free(deleted: readonly number[], isOpen: (inode: number) => boolean): void {
+    const { inodes } = this.#table('fsync');
+    this.#use('fsync', undefined, (disk) => {
+      for (const inode of deleted) {
+        // A new file may have got the number of a deleted one.
+        const isInUse = inodes[inode] !== undefined || isOpen(inode);
+        if (isInUse || this.#shared.unnamed?.delete(inode) !== true) continue;
+        disk.file(`inode ${inode}`).remove();
+      }
+    });
+  }
+}
+
+function inodeOfFile(name: string): number {
+  return Number(name.slice('inode '.length));
+}
+
+function childrenOf(directory: string, names: Table['names']): string[] {
+  return Object.keys(names).filter((name) => name !== '/' && path.posix.dirname(name) === directory);
+}
+
+/** Like Linux, writes as many whole blocks as fit on a full disk. Returns the number of bytes written. */
+function writeWhatFits(file: File, offset: number, bytes: Uint8Array): number {
+  try {
+    file.write(offset, bytes);
+    return bytes.length;
+  } catch (error) {
+    if (!(error instanceof DiskError) || error.code !== 'ENOSPC') throw error;
+    const length = wholeBlocks(offset, file.length + error.freeBytes - offset);
+    if (length <= 0) throw error;
+    file.write(offset, bytes.subarray(0, length));
+    return length;
+  }
+}
+
+/** Returns how many of the bytes from `offset` end with a whole block. */
+export function wholeBlocks(offset: number, length: number): number {
+  return Math.floor((offset + length) / BLOCK_BYTES) * BLOCK_BYTES - offset;
+}

@@ -1,0 +1,70 @@
+/**
+ * The time zone of the running process, from its variable `TZ`. All threads share the real time zone, so it stays UTC, and
+ * this file computes local times from the data of `Intl`.
+ */
+import { notSimulated } from '../errors/not-simulated.ts';
+import { findCurrentGlobals, findCurrentGuest } from '../guest/current-guest.ts';
+import type { GuestProcess } from '../guest/process/process-object.ts';
+
+const { DateTimeFormat } = Intl;
+const DAY_MILLIS = 86_400_000;
+/** The range of `Date`. */
+const MAX_MILLIS = 8.64e15;
+
+export class TimeZone {
+  readonly id: string;
+  readonly #offsets: Intl.DateTimeFormat;
+  readonly #names: Intl.DateTimeFormat;
+
+  /** Throws RangeError if there is no such zone. */
+  constructor(timeZone: string) {
+    this.#offsets = new DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
+    this.#names = new DateTimeFormat('en-US', { timeZone, timeZoneName: 'long' });
+    this.id = this.#offsets.resolvedOptions().timeZone;
+  }
+
+  /** Returns by how much the local time is ahead of UTC. */
+  offsetMillisAt(millis: number): number {
+    if (!(Math.abs(millis) <= MAX_MILLIS)) return 0;
+    const [, sign = '+', hours = 0, minutes = 0, seconds = 0] =
+      /GMT(.)(\d+):(\d+)(?::(\d+))?$/.exec(this.#offsets.format(millis)) ?? [];
+    return (sign === '+' ? 1_000 : -1_000) * (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds));
+  }
+
+  /** A local time that is skipped or repeated has the offset from before the change. */
+  fromLocal(localMillis: number): number {
+    const [before, after] = [-DAY_MILLIS, DAY_MILLIS].map((shift) => this.offsetMillisAt(localMillis + shift));
+    const fits = (offset: number): boolean => this.offsetMillisAt(localMillis - offset) === offset;
+    return localMillis - (fits(before!) || !fits(after!) ? before! : after!);
+  }
+
+  /** Returns a name such as `Central European Summer Time`. */
+  nameAt(millis: number): string {
+    return this.#names.formatToParts(millis).at(-1)!.value;
+  }
+}
+
+/** By the value of `TZ`. */
+const zones = new Map<string, TimeZone | undefined>();
+
+function readZone(variable: string): TimeZone | undefined {
+  try {
+    const zone = new TimeZone(variable.replace(/^:/, ''));
+    return zone.id === 'UTC' ? undefined : zone;
+  } catch {
+    if (/[1-9]/.test(variable)) notSimulated(`the time zone rule TZ=${variable}`, 'use a name such as Europe/Paris')();
+    // As in Node.js, an unknown name means UTC.
+    return undefined;
+  }
+}
+
+/** Returns undefined for UTC. */
+export function findTimeZone(): TimeZone | undefined {
+  // A worker thread has a copy of the environment, but the zone of its process.
+  const process =
+    findCurrentGuest()?.mainThread.process ?? (findCurrentGlobals()?.['process'] as GuestProcess | undefined);
+  const variable = process?.env['TZ'];
+  if (variable === undefined) return undefined;
+  if (!zones.has(variable)) zones.set(variable, readZone(String(variable)));
+  return zones.get(variable);
+}

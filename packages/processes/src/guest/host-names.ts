@@ -1,0 +1,64 @@
+/** The names and addresses of a simulated network. Host names are the names of the nodes and of their groups. */
+import { isIP } from 'node:net';
+import type { NodeId } from '@barksim/sim-core';
+import type { Guest } from './guest.ts';
+
+const LOOPBACK = /^(?:127\.|::1$|::ffff:127\.)/;
+/** Stands for all addresses of a host. */
+const UNSPECIFIED = /^(?:0\.0\.0\.0|::)$/;
+
+export class HostNames {
+  readonly #guest: Guest;
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+  }
+
+  get ownAddress(): string {
+    return this.addressOf(this.#guest.nodeId);
+  }
+
+  /** The second number counts how often a deploy has given the node a new address. */
+  addressOf(id: NodeId): string {
+    return `10.${this.#guest.probe.lookUp(id).addressChanges & 255}.${(id + 1) >> 8}.${(id + 1) & 255}`;
+  }
+
+  /**
+   * Returns the addresses of a name. Like many DNS servers, starts those of a group at a random one. Like Kubernetes, leaves
+   * out an instance that a deploy is replacing, unless it is the only one.
+   */
+  find(name: string): string[] {
+    if (name.toLowerCase() === 'localhost') return ['127.0.0.1'];
+    if (isIP(name) !== 0) return [name];
+    const { hostNames, groups = {} } = this.#guest.options;
+    const isWanted = (each: string): boolean => each.toLowerCase() === name.toLowerCase().replace(/\.$/, '');
+    const id = hostNames.findIndex(isWanted);
+    const all = id >= 0 ? [id] : (Object.entries(groups).find(([group]) => isWanted(group))?.[1] ?? []);
+    const inRotation = all.filter((each) => this.#guest.probe.lookUp(each).isInRotation);
+    const ids = inRotation.length > 0 ? inRotation : all;
+    const first = ids.length > 1 ? this.#guest.randomUint32() % ids.length : 0;
+    return [...ids.slice(first), ...ids.slice(0, first)].map((each) => this.addressOf(each));
+  }
+
+  /** Returns the host name of an address, or undefined if there is no such host. */
+  nameOf(address: string): string | undefined {
+    return LOOPBACK.test(address) ? 'localhost' : this.#guest.options.hostNames[this.nodeAt(address) ?? -1];
+  }
+
+  isLoopback(address: string): boolean {
+    return LOOPBACK.test(address);
+  }
+
+  /** Returns the node with this address, or undefined if there is none. */
+  nodeAt(address: string): NodeId | undefined {
+    if (LOOPBACK.test(address) || UNSPECIFIED.test(address)) return this.#guest.nodeId;
+    const [, plain, changes, network, host] = /^(?:::ffff:)?(10\.(\d+)\.(\d+)\.(\d+))$/.exec(address) ?? [];
+    const id = Number(network) * 256 + Number(host) - 1;
+    const name = this.#guest.options.hostNames[id];
+    if (name === undefined) return undefined;
+    if (this.addressOf(id) === plain) return id;
+    const isOld = Number(changes) < this.#guest.probe.lookUp(id).addressChanges;
+    if (isOld) this.#guest.note(() => `uses the address ${plain}, which ${name} had before a deploy`);
+    return undefined;
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * A queue from one thread or process to another one: a pipe, or one direction of a channel. An item is in the queue at
+ * once. The event loop of the reader notices it after a delay from the seed. The queue has no limit.
+ */
+import type { Guest } from '../guest.ts';
+
+export interface Reader<Item> {
+  readonly guest: Guest;
+  /** Default: always. Call `wakeReader` when it starts to read. */
+  isReading?(): boolean;
+  onItem(item: Item): void;
+  /** Follows the last item. */
+  onEnd?(): void;
+}
+
+export class Mailbox<Item> {
+  readonly #items: Item[] = [];
+  #hasEnded = false;
+  #reader: Reader<Item> | undefined = undefined;
+  /** The reader that has an event coming. */
+  #woken: Reader<Item> | undefined = undefined;
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  put(item: Item): void {
+    if (this.#hasEnded || this.#reader?.guest.isDead === true) return;
+    this.#items.push(item);
+    this.wakeReader();
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    this.wakeReader();
+  }
+
+  /** Returns the next item without waiting for an event, or undefined if there is none. */
+  take(): Item | undefined {
+    return this.#items.shift();
+  }
+
+  putBack(item: Item): void {
+    this.#items.unshift(item);
+  }
+
+  setReader(reader: Reader<Item> | undefined): void {
+    this.#reader = reader;
+    this.wakeReader();
+  }
+
+  wakeReader(): void {
+    const reader = this.#reader;
+    if (reader === undefined || reader === this.#woken || (this.#items.length === 0 && !this.#hasEnded)) return;
+    this.#woken = reader;
+    reader.guest.machine.tasks.wake(reader.guest, () => {
+      if (this.#woken === reader) this.#woken = undefined;
+      if (this.#reader === reader) this.deliver();
+    });
+  }
+
+  /** Passes on the items that are there now. Call this in an event of the reader. */
+  deliver(): void {
+    const reader = this.#reader;
+    if (reader === undefined) return;
+    const { guest } = reader;
+    for (let count = this.#items.length; count > 0 && this.#items.length > 0; count -= 1) {
+      if (this.#reader !== reader || reader.isReading?.() === false) return;
+      if (guest.blocking.isBlocked) return this.wakeReader();
+      const item = this.#items.shift()!;
+      guest.enter(() => reader.onItem(item));
+    }
+    if (this.#reader !== reader || !this.#hasEnded || this.#items.length > 0) return;
+    this.#reader = undefined;
+    guest.enter(() => reader.onEnd?.());
+  }
+}
+
+/** One end of a channel in both directions. */
+export interface ChannelEnd<Item> {
+  readonly inbox: Mailbox<Item>;
+  readonly outbox: Mailbox<Item>;
+}
+
+export function createChannel<Item>(): readonly [ChannelEnd<Item>, ChannelEnd<Item>] {
+  const [one, other] = [new Mailbox<Item>(), new Mailbox<Item>()];
+  return [
+    { inbox: one, outbox: other },
+    { inbox: other, outbox: one },
+  ];
+}

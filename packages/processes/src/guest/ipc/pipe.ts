@@ -1,0 +1,59 @@
+/** Pipes for the standard streams of child processes and worker threads. */
+import { Readable, Writable } from 'node:stream';
+import type { Guest } from '../guest.ts';
+import { Mailbox } from './mailbox.ts';
+
+export class Pipe extends Mailbox<Buffer> {
+  #writerCount = 0;
+
+  /** The pipe ends after the last guest that may write to it. */
+  addWriter(guest: Guest): void {
+    this.#writerCount += 1;
+    guest.onEnd.push(() => {
+      this.#writerCount -= 1;
+      if (this.#writerCount === 0) this.end();
+    });
+  }
+}
+
+/** The stream keeps the guest running while it is read, unless `isReferenced` is false. */
+export function readPipe(guest: Guest, pipe: Pipe, isReferenced = true): Readable {
+  let isOpen = false;
+  const handle = {
+    get keepsRunning() {
+      return isReferenced && stream.readableFlowing !== false && !stream.destroyed;
+    },
+  };
+  const stream = new Readable({
+    read() {
+      if (isOpen) return;
+      isOpen = true;
+      guest.handles.add(handle);
+      const onEnd = (): void => {
+        guest.handles.delete(handle);
+        stream.push(null);
+      };
+      pipe.setReader({ guest, onItem: (bytes) => stream.destroyed || stream.push(bytes), onEnd });
+    },
+  });
+  const setReferenced = (value: boolean) => (): Readable => {
+    isReferenced = value;
+    return stream;
+  };
+  return Object.assign(stream, { ref: setReferenced(true), unref: setReferenced(false) });
+}
+
+export function writePipe(guest: Guest, pipe: Pipe): Writable {
+  guest.onEnd.push(() => pipe.end());
+  const stream: Writable = new Writable({
+    write(bytes: Buffer, _encoding, callback) {
+      if (!guest.isDead) pipe.put(Buffer.from(bytes));
+      callback();
+    },
+    destroy(error, callback) {
+      pipe.end();
+      callback(error);
+    },
+  });
+  return Object.assign(stream, { ref: () => stream, unref: () => stream });
+}

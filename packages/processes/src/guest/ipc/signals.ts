@@ -1,0 +1,62 @@
+/** Signals between the processes of a machine. */
+import { codedError } from '../../errors/argument-errors.ts';
+import { notSimulated } from '../../errors/not-simulated.ts';
+import type { Guest } from '../guest.ts';
+import { ProcessEnded } from '../process-ended.ts';
+
+/** The signals of Linux, by number. */
+const SIGNALS = `
+  0 HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU
+  XFSZ VTALRM PROF WINCH IO PWR SYS`
+  .trim()
+  .split(/\s+/)
+  .map((name) => `SIG${name}`);
+
+/** Without a listener, all other signals end the process. */
+const IGNORED = /^SIG(?:0|CHLD|CONT|PIPE|URG|WINCH|XFSZ)$/;
+const REFUSED = /^SIG(?:STOP|TSTP|TTIN|TTOU|USR1)$/;
+
+/** Returns the number of a signal, or -1 if there is no such signal. */
+export function findSignal(signal: unknown): number {
+  if (typeof signal === 'number') return signal in SIGNALS ? signal : -1;
+  return typeof signal === 'string' && signal !== 'SIG0' ? SIGNALS.indexOf(signal) : -1;
+}
+
+/** Like `findSignal`, but throws ERR_UNKNOWN_SIGNAL. */
+export function checkSignal(signal: unknown): number {
+  const number = findSignal(signal);
+  if (number < 0) throw codedError('ERR_UNKNOWN_SIGNAL', `Unknown signal: ${String(signal)}`, TypeError);
+  return number;
+}
+
+/** Returns the processes that `kill` reaches with this id. 0 and negative ids stand for process groups. */
+export function findProcesses(sender: Guest, pid: number): Guest[] {
+  const processes = sender.machine.lives.flatMap(({ guest }) =>
+    guest.mainThread === guest && !guest.isDead ? guest : [],
+  );
+  if (pid > 0) return processes.filter((each) => each.pid === pid);
+  return processes.filter((each) => groupOf(each) === (pid === 0 ? groupOf(sender) : -pid));
+}
+
+function groupOf({ pid, options: { child } }: Guest): number {
+  return child === undefined || child.isDetached === true ? pid : groupOf(child.parent);
+}
+
+/** Does not return if the signal ends the process of the sender. */
+export function sendSignal(sender: Guest, targets: readonly Guest[], number: number): void {
+  if (sender.isDead) throw new ProcessEnded();
+  const name = SIGNALS[number]!;
+  for (const target of targets) {
+    if (target.isDead) continue;
+    if (target.process.listenerCount(name) > 0) {
+      sender.machine.tasks.wake(target, () => target.enter(() => target.process.emit(name, name, number)));
+    } else if (REFUSED.test(name)) {
+      notSimulated(`the signal ${name} without a listener`, 'use the fault `pause` to stop a node')();
+    } else if (!IGNORED.test(name)) {
+      target.signal = name;
+      target.exitCode = 128 + number;
+    }
+  }
+  sender.exitCode ??= sender.mainThread.exitCode;
+  if (sender.isDead) throw new ProcessEnded();
+}

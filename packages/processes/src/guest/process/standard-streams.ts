@@ -1,0 +1,55 @@
+/** The standard input and output of a guest. By default, the input is empty and the output goes to the trace. */
+import process from 'node:process';
+import { Readable, Writable } from 'node:stream';
+import { notSimulated } from '../../errors/not-simulated.ts';
+import type { Guest } from '../guest.ts';
+import { readPipe, type Pipe } from '../ipc/pipe.ts';
+
+export interface Output {
+  put(bytes: Buffer): void;
+}
+
+/** By descriptor. Undefined stands for the default. */
+export type Stdio = readonly [input: Pipe | undefined, output: Output | undefined, error: Output | undefined];
+
+export function stdioOf(guest: Guest): Stdio {
+  return guest.options.child?.stdio ?? [undefined, undefined, undefined];
+}
+
+/** Writes as code of `guest` to an output of `owner`. */
+export function writeOutput(guest: Guest, fd: 1 | 2, chunk: string | Uint8Array, owner = guest): void {
+  const output = stdioOf(owner)[fd];
+  if (output === undefined)
+    guest.print((typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString()).replace(/\n$/, ''));
+  else if (!guest.isDead) output.put(Buffer.from(chunk));
+}
+
+/** Like `read` on the descriptor 0. */
+export function readInput(guest: Guest, target: Uint8Array): number {
+  const [pipe] = stdioOf(guest.mainThread);
+  const bytes = pipe?.take();
+  if (bytes === undefined) {
+    if (pipe?.hasEnded === false) notSimulated('waiting for the standard input with `fs`', 'read `process.stdin`')();
+    return 0;
+  }
+  if (bytes.length > target.length) pipe!.putBack(bytes.subarray(target.length));
+  return bytes.copy(target);
+}
+
+export function createInput(guest: Guest): Readable {
+  const [pipe] = stdioOf(guest);
+  return Object.assign(pipe === undefined ? Readable.from([]) : readPipe(guest, pipe), { fd: 0 });
+}
+
+export function createOutput(guest: Guest, fd: 1 | 2): Writable {
+  // Unlike a stream, this prints at once, so that the stack still has the line of the program.
+  const write = (chunk: unknown, encoding?: unknown, callback?: unknown): boolean => {
+    const isEncoded = typeof chunk === 'string' && Buffer.isEncoding(encoding as string);
+    const bytes = isEncoded ? Buffer.from(chunk, encoding as BufferEncoding) : chunk;
+    writeOutput(guest, fd, bytes instanceof Uint8Array ? bytes : String(bytes));
+    const done = typeof encoding === 'function' ? encoding : callback;
+    if (typeof done === 'function') process.nextTick(done as () => void);
+    return true;
+  };
+  return Object.assign(new Writable({ decodeStrings: false, write }), { fd, isTTY: false, columns: 80, write });
+}

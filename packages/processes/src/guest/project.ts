@@ -1,0 +1,142 @@
+/**
+ * The real files that a process can see, and their paths inside the simulation. The package of the program is at `/app`,
+ * and the repository around it at `/workspace`, wherever they are checked out.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import { Mounts, type Mount } from '../paths/mounts.ts';
+import { isInside, toSimulatedPath } from '../paths/paths.ts';
+import { findProjectRoot } from '../paths/project-boundary.ts';
+import { outsideOfGuests } from './current-guest.ts';
+
+/** The first working directory of a simulated process. */
+export const WORKING_DIRECTORY = '/app';
+const WORKSPACE = '/workspace';
+
+/** Settings of one machine, which may have secrets. Templates such as `.env.example` have none. */
+const SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
+/** Directories whose contents differ between checkouts of one commit. */
+const LOCAL_DIRECTORIES = /(?:^|\/)(?:\.git|\.barksim|barksim-failures)(?:\/|$)/;
+
+export interface ProjectOptions {
+  /** The directory of the program's `package.json`. */
+  readonly packageDirectory: string;
+  /** Shows the package in the working directory. Otherwise that is empty, and the package has its real path. */
+  readonly isMounted?: boolean;
+  /** Files with settings that the process may see, relative to the package. */
+  readonly visibleFiles?: readonly string[];
+}
+
+const NO_MOUNTS = new Mounts([]);
+const mountsByDirectory = new Map<string, Mounts>();
+
+function mountsOf(packageDirectory: string): Mounts {
+  let mounts = mountsByDirectory.get(packageDirectory);
+  if (mounts !== undefined) return mounts;
+  const real = outsideOfGuests(() => fs.realpathSync(packageDirectory));
+  const root = outsideOfGuests(() => findProjectRoot(real));
+  const all: Mount[] = [[toSimulatedPath(real), WORKING_DIRECTORY]];
+  if (root !== undefined) all.push([toSimulatedPath(root), WORKSPACE]);
+  mounts = new Mounts(all);
+  mountsByDirectory.set(packageDirectory, mounts);
+  return mounts;
+}
+
+/** The project of one life of a process. Real files are assumed not to change during that life. */
+export class Project {
+  readonly #options: ProjectOptions;
+  readonly #statuses = new Map<string, fs.Stats | undefined>();
+  readonly #targets = new Map<string, string>();
+  /** Programs read a file in many parts. */
+  #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
+
+  constructor(options: ProjectOptions) {
+    this.#options = options;
+  }
+
+  get #mounts(): Mounts {
+    return this.#options.isMounted === true ? mountsOf(this.#options.packageDirectory) : NO_MOUNTS;
+  }
+
+  get #directory(): string {
+    return this.#mounts.all[0]?.[0] ?? toSimulatedPath(this.#options.packageDirectory);
+  }
+
+  /** Returns the path that a real file has for the process. */
+  toInside(hostFile: string): string {
+    return this.#mounts.toInside(hostFile);
+  }
+
+  /** Undoes `toInside`. */
+  toHost(file: string): string {
+    return this.#mounts.toHost(file);
+  }
+
+  /** Returns the status of the real file at this path, also of a hidden one. Undefined if there is none. */
+  statusOf(file: string): fs.Stats | undefined {
+    if (!this.#statuses.has(file)) {
+      const host = this.toHost(file);
+      const status = outsideOfGuests(() => (fs.existsSync(host) ? fs.statSync(host) : undefined));
+      this.#statuses.set(file, status);
+    }
+    return this.#statuses.get(file);
+  }
+
+  /** Returns a part of a real file. The caller must not change it. */
+  read(file: string, offset: number, length: number): Uint8Array {
+    if (this.#lastRead?.file !== file)
+      this.#lastRead = { file, bytes: outsideOfGuests(() => fs.readFileSync(this.toHost(file))) };
+    return this.#lastRead.bytes.subarray(offset, offset + length);
+  }
+
+  /** Whether the process may change a real file. It then gets a copy. */
+  isWritable(file: string): boolean {
+    return this.#options.isMounted === true && isInside(file, WORKING_DIRECTORY);
+  }
+
+  /** Whether the process sees a real file or directory at this path. */
+  has(file: string): boolean {
+    const real = toSimulatedPath(this.toHost(file));
+    const isVisible = isInside(real, this.#directory)
+      ? !this.#isLocal(real)
+      : `${file}/`.includes('/node_modules/') || this.#leadsToPackage(file);
+    return isVisible && this.#exists(file) && !this.#isLocal(this.#targetOf(file)) && !this.hides(file);
+  }
+
+  /** Whether a real file with settings exists at this path, but the scenario has not named it or a link to it. */
+  hides(file: string): boolean {
+    const real = toSimulatedPath(this.toHost(file));
+    if (!(isInside(real, this.#directory) || real.includes('/node_modules/')) || !this.#exists(file)) return false;
+    const names = [real, this.#targetOf(file)].map((each) => path.posix.relative(this.#directory, each));
+    if (names.some((name) => this.#options.visibleFiles?.includes(name) === true)) return false;
+    return names.some((name) => SETTINGS.test(name) && !name.includes('node_modules/'));
+  }
+
+  /** Returns the names of the real files that the process sees in a directory. */
+  list(directory: string): string[] {
+    if (!this.has(directory)) return [];
+    const host = this.toHost(directory);
+    const names = outsideOfGuests(() => (fs.statSync(host).isDirectory() ? fs.readdirSync(host) : []));
+    return names.filter((name) => this.has(path.posix.join(directory, name)));
+  }
+
+  #leadsToPackage(file: string): boolean {
+    if (this.#options.isMounted !== true) return isInside(this.#directory, file);
+    return file === WORKSPACE && this.#mounts.all.length > 1;
+  }
+
+  #isLocal(real: string): boolean {
+    return isInside(real, this.#directory) && LOCAL_DIRECTORIES.test(real.slice(this.#directory.length));
+  }
+
+  /** Returns the real path of an existing file, without symbolic links. */
+  #targetOf(file: string): string {
+    if (!this.#targets.has(file))
+      this.#targets.set(file, toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.toHost(file)))));
+    return this.#targets.get(file)!;
+  }
+
+  #exists(file: string): boolean {
+    return this.statusOf(file) !== undefined;
+  }
+}

@@ -1,0 +1,125 @@
+/** Describes processes for the debugger. */
+import path from 'node:path';
+import type { NodeInspector, ProcessStatus } from '@barksim/sim-core/internal';
+import { maskVariable, shownBytes, summarizePacket } from '@barksim/wire';
+import { filesOf } from '../files/named-files.ts';
+import type { GuestTimers } from '../guest/guest-timers.ts';
+import type { Guest } from '../guest/guest.ts';
+import type { Life, ProcessTimer } from '../guest/life.ts';
+import { PROJECT_DIRECTORY } from '../source-positions.ts';
+import type { Segment } from '../tcp/segment.ts';
+import type { TcpConnection } from '../tcp/tcp-connection.ts';
+import type { Datagram } from '../udp/udp-stack.ts';
+import type { Machine } from './machine.ts';
+import type { ProcessState } from './process-program.ts';
+
+export function createInspector(machineOf: (state: ProcessState) => Machine | undefined): NodeInspector<ProcessState> {
+  return {
+    stateOf(state) {
+      const machine = machineOf(state);
+      if (machine === undefined) return state;
+      const { main, lives } = machine;
+      return main.guest.mask({
+        ...describeLife(main),
+        ...(lives.length > 1 && {
+          others: lives.slice(1).map((life) => life.guest.mask(describeLife(life))),
+        }),
+        ...(Object.keys(state.exposed).length > 0 && { exposed: state.exposed }),
+      });
+    },
+    describe: (payload) => describe(payload as Segment | Datagram | ProcessTimer),
+    textOf(payload) {
+      const { bytes } = payload as Partial<Datagram>;
+      return bytes?.includes('\0') === true ? describe(payload as Segment | Datagram) : bytes;
+    },
+    isRoutine: ({ type }) => type !== 'data' && type !== 'udp' && type !== 'setTimeout',
+    whenSet: (state, timer) =>
+      timer.type === 'setTimeout' && !('task' in timer)
+        ? machineOf(state)?.main.guest.timers.list()[0]?.setAtMicros
+        : undefined,
+    filesOf,
+    showFile: shownBytes,
+    statusOf(state) {
+      const machine = machineOf(state)!;
+      const { main, lives } = machine;
+      const {
+        waitsFor,
+        isLoading,
+        process: { exitCode = 0 },
+      } = main.guest;
+      const ports = new Set(lives.flatMap(({ tcp }) => tcp.listeningAddresses));
+      return {
+        waitsFor,
+        isLoading,
+        exitCode: Number(exitCode),
+        ports: [...ports],
+        idleMicros: idleMicrosOf(machine),
+        timeZones: timeZonesOf(machine),
+      };
+    },
+  };
+}
+
+function idleMicrosOf({ main, lives }: Machine): ProcessStatus['idleMicros'] {
+  const longestFirst = lives.flatMap(({ tcp }) => tcp.idleTimes).toSorted(([, left], [, right]) => right - left);
+  // The last entry of a host counts.
+  return Object.fromEntries(longestFirst.map(([peer, micros]) => [main.guest.options.hostNames[peer]!, micros]));
+}
+
+/** A program that lists all zones does not depend on each of them. */
+const MAX_NAMED_ZONES = 4;
+
+function timeZonesOf({ lives, dates }: Machine): string[] {
+  if (!dates.areRead) return [];
+  const own = lives.map(({ guest }) => String(guest.mainThread.process.env['TZ'] ?? 'UTC').replace(/^:/, ''));
+  return [...new Set([...own, ...[...dates.namedZones].slice(0, MAX_NAMED_ZONES)])];
+}
+
+function describeLife({ guest, tcp }: Life): object {
+  const { file, args, env, hostNames, child } = guest.options;
+  return {
+    program: [child?.entry.path ?? path.relative(PROJECT_DIRECTORY, file), ...args].join(' '),
+    ...(child?.threadId !== undefined && { thread: child.threadId }),
+    env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
+    listening: tcp.listeningPorts,
+    connections: tcp.connections.map((connection) => describeConnection(connection, hostNames, guest.mask)),
+    timers: describeTimers(guest.timers),
+  };
+}
+
+function describe(payload: Segment | Datagram | ProcessTimer): string {
+  switch (payload.type) {
+    case 'syn':
+      return `connects to port ${payload.port}`;
+    case 'syn-ack':
+      return 'accepts the connection';
+    case 'rst':
+      return payload.isRefused ? 'refuses the connection' : 'resets the connection';
+    case 'data':
+      return summarizePacket(payload.bytes, payload.to);
+    case 'udp':
+      return summarizePacket(payload.bytes);
+    case 'tcp':
+      return payload.purpose;
+    default:
+      return '';
+  }
+}
+
+function describeConnection(connection: TcpConnection, hostNames: readonly string[], mask: Guest['mask']): object {
+  const { endpoints, isOpen, lastSent, lastReceived } = connection;
+  const { peer, side, localPort, remotePort } = endpoints;
+  return {
+    [side === 'client' ? 'to' : 'from']: `${hostNames[peer]}:${remotePort}`,
+    port: localPort,
+    ...(!isOpen && { status: 'connecting' }),
+    ...(lastSent && { sent: describe(mask(lastSent)) }),
+    ...(lastReceived && { received: describe(mask(lastReceived)) }),
+  };
+}
+
+function describeTimers(timers: GuestTimers): string[] {
+  return timers
+    .list()
+    .map(({ isInterval, delayMicros }) => `${isInterval ? 'interval' : 'timeout'} of ${delayMicros / 1_000} ms`);
+}

@@ -1,0 +1,126 @@
+/** The node program of all simulated processes. It passes messages and timers on to the machine of the node. */
+import type { Host, NodeKind, NodeProgram } from '@barksim/sim-core';
+import { findDateChanges } from '../globals/date-changes.ts';
+import type { Device } from '../guest/device.ts';
+import type { GuestOptions } from '../guest/guest-options.ts';
+import type { TaskTimer } from '../guest/ipc/tasks.ts';
+import type { Life, ProcessTimer } from '../guest/life.ts';
+import { findShownChanges } from '../isolation/own-changes.ts';
+import { processRealm } from '../realm/realm.ts';
+import { replyWithoutConnection, SEGMENT_TYPES, type Segment } from '../tcp/segment.ts';
+import type { Datagram } from '../udp/udp-stack.ts';
+import { createInspector } from './inspector.ts';
+import { Machine } from './machine.ts';
+import { startPrograms } from './programs.ts';
+
+/** What properties see of a process. The memory of the process itself is opaque. */
+export interface ProcessState {
+  /** The values that the process shows with `expose`, by name. */
+  exposed: Readonly<Record<string, unknown>>;
+}
+
+const machines = new WeakMap<ProcessState, Machine>();
+
+export const MESSAGE_TYPES = [...SEGMENT_TYPES, 'udp'] as const;
+
+export const NODE_PROCESS: NodeKind<ProcessState> = {
+  name: 'Node.js process',
+  canCheckpoint: false,
+  runsOn: [],
+  eventCost: 50,
+  features: ['dns', 'connections', 'signals', 'dates', 'partial-writes', 'long-timeouts'],
+  protocolAdvice:
+    'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
+  countsActions: true,
+  realm: processRealm,
+  inspector: createInspector(findMachine),
+  onProcessEnd: (state, host) => machines.get(state)?.closeAll(host),
+  onMessageAfterEnd(message, from, host) {
+    const reply = message.type === 'udp' ? undefined : replyWithoutConnection(message as Segment);
+    if (reply !== undefined) host.send(from, reply);
+  },
+  onMessageDuringPause(state, message, from, host) {
+    const [machine, segment] = [machines.get(state), message as Segment];
+    if (machine === undefined || message.type === 'udp') return;
+    const isFor = ({ tcp }: Life): boolean =>
+      segment.type === 'syn' ? tcp.accepts(from, segment.port) : tcp.hasConnection(from, segment);
+    const { tcp } = machine.lives.find(isFor) ?? machine.main;
+    const reply = tcp.replyDuringPause(from, segment);
+    if (reply !== undefined) host.send(from, reply);
+  },
+  breakConnection: (state, how) => machines.get(state)?.lives.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
+  resetAcceptedConnections(state) {
+    const machine = machines.get(state);
+    for (const { guest, tcp } of machine?.lives ?? []) machine!.tasks.wake(guest, () => tcp.resetAccepted());
+  },
+  dropIdleConnections: (state, idle) =>
+    (machines.get(state)?.lives ?? []).map(({ tcp }) => tcp.dropIdleConnections(idle)).includes(true),
+  findDateChanges,
+  askToStop: (state) => machines.get(state)?.askToStop(),
+  dispose: (state) => machines.get(state)?.dispose(),
+};
+
+/** Returns undefined for the state of another kind of node. */
+export function findMachine(state: ProcessState): Machine | undefined {
+  return machines.get(state);
+}
+
+/** Returns the device of the last life of a node, if it has one. */
+export function findDevice(state: ProcessState): Device | undefined {
+  return machines.get(state)?.main.guest.device;
+}
+
+/** Lets the `process` object of a running node emit an event, a moment later. */
+export function emitInProcess(state: ProcessState, event: string): void {
+  const { tasks, main } = machines.get(state)!;
+  tasks.wake(main.guest, () => main.guest.enter(() => main.guest.process.emit(event)));
+}
+
+/** Lets the machine handle an event. Then ends the program if the main process has ended. */
+function handle(state: ProcessState, host: Host, body: (machine: Machine) => void): void {
+  const machine = machines.get(state)!;
+  try {
+    machine.handleEvent(host, () => body(machine));
+    for (const { guest } of machine.lives)
+      if (guest.exposed.size > 0) state.exposed = { ...state.exposed, ...guest.readExposed() };
+  } finally {
+    // Comes first, because a process may have replaced the iterator of arrays.
+    findShownChanges()?.hide();
+    for (const { guest } of machine.lives) {
+      guest.changes.endEvent();
+      guest.topLevelCalls.isWatching = false;
+    }
+  }
+  const { guest } = machine.main;
+  if (guest.exitCode === undefined) return;
+  machine.closeAll(host);
+  guest.listener.onEnd?.();
+  host.exit(guest.exitCode);
+}
+
+export function createProcessProgram(
+  kind: string,
+  options: GuestOptions,
+): NodeProgram<ProcessState, Segment | Datagram, ProcessTimer | TaskTimer, unknown> {
+  return {
+    kind,
+    messageTypes: MESSAGE_TYPES,
+    timerTypes: ['setTimeout', 'setImmediate', 'system-call', 'durable', 'tcp', 'ipc'],
+    start(host) {
+      const machine = new Machine(host as Host, options);
+      const state: ProcessState = { exposed: {} };
+      machines.set(state, machine);
+      try {
+        handle(state, host as Host, startPrograms);
+      } catch (error) {
+        machine.dispose();
+        throw error;
+      }
+      return state;
+    },
+    onMessage: (state, message, from, host) => handle(state, host as Host, (machine) => machine.receive(from, message)),
+    onTimer: (state, timer, host) => handle(state, host as Host, (machine) => machine.onTimer(timer)),
+    onSyncFailed: (state, error, host) => handle(state, host as Host, (machine) => machine.onSyncFailed(error)),
+    nodeKind: NODE_PROCESS,
+  };
+}

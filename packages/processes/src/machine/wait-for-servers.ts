@@ -1,0 +1,34 @@
+/** Lets a process start only when others accept connections, like `depends_on` with a health check in Docker Compose. */
+import type { Guest } from '../guest/guest.ts';
+import { HostNames } from '../guest/host-names.ts';
+import type { TcpStack } from '../tcp/tcp-stack.ts';
+
+const RETRY_MILLIS = 10;
+
+/** Calls `start` once a connection to each server has succeeded. `servers` has texts such as `server1:8080`. */
+export function waitForServers(guest: Guest, tcp: TcpStack, servers: readonly string[], start: () => void): void {
+  const [server, ...others] = servers;
+  guest.waitsFor = server;
+  if (server === undefined) {
+    start();
+    return;
+  }
+  const [name, port] = server.split(':');
+  const peer = new HostNames(guest).nodeAt(new HostNames(guest).find(name!)[0] ?? '');
+  if (peer === undefined) throw new Error(`cannot wait for ${server}: expected the name of a node and a port`);
+  const waiting = { keepsRunning: true };
+  guest.handles.add(waiting);
+  const connection = tcp.connect(peer, Number(port), {
+    onOpen() {
+      guest.handles.delete(waiting);
+      connection.close();
+      waitForServers(guest, tcp, others, start);
+    },
+    onError() {
+      guest.handles.delete(waiting);
+      guest.timers.setTimer(() => waitForServers(guest, tcp, servers, start), RETRY_MILLIS, []);
+    },
+    onData() {},
+    onEnd() {},
+  });
+}

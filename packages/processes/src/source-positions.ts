@@ -1,0 +1,272 @@
+/** Maps positions in compiled code back to the files of the user. */
+import fs from 'node:fs';
+import { SourceMap, type SourceMapPayload } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { SourcePlace } from '@barksim/sim-core';
+import { columnWithoutCounters, isCounting } from './code-coverage/counting.ts';
+import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
+import { isOfPromiseHooks } from './node-internals/ticks.ts';
+
+/** The source maps of each loaded file. The first one belongs to the code that runs. Empty for unchanged files. */
+const mapsByFile = new Map<string, readonly SourceMap[]>();
+
+export function registerSource(file: string, maps: readonly SourceMapPayload[]): void {
+  mapsByFile.set(
+    file,
+    maps.map((map) => new SourceMap(map)),
+  );
+}
+
+/** Whether a process has loaded this file. */
+export function isProgramFile(file: string): boolean {
+  return mapsByFile.has(file);
+}
+
+/** Counted from 0. */
+export interface Position {
+  readonly line: number;
+  readonly column: number;
+}
+
+/** Returns the position in the original file. */
+export function locateOriginal(file: string, compiled: Position): Position {
+  let position = compiled;
+  for (const map of mapsByFile.get(file) ?? []) {
+    const entry = map.findEntry(position.line, position.column);
+    if ('originalLine' in entry) position = { line: entry.originalLine, column: entry.originalColumn };
+  }
+  return position;
+}
+
+/** Matches `(/path/server.ts:12:7)` and `at /path/server.ts:12:7`. */
+const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/[^():]+):(\d+):(\d+)/g;
+
+/** Processes see another working directory. */
+export const PROJECT_DIRECTORY = process.cwd();
+
+/** Replaces the positions in a stack trace by those in the original files. */
+export function mapStack(stack: string): string {
+  return stack.replace(PLACE, (place, file: string, line: string, column: string) => {
+    const maps = mapsByFile.get(file);
+    if (maps === undefined || maps.length === 0) return place;
+    const position = locateOriginal(file, { line: Number(line) - 1, column: Number(column) - 1 });
+    return `${file}:${position.line + 1}:${position.column + 1}`;
+  });
+}
+
+/** Replaces the files in the frames of stack traces. Processes see other paths than barksim. */
+export function mapFiles(text: string, map: (file: string) => string): string {
+  return text.replace(PLACE, (place, file: string) => place.replace(file, () => map(file)));
+}
+
+/** Moves the positions in a new stack trace to where they are without the counters of code coverage. */
+export function hideCounters(stack: string): string {
+  if (!isCounting()) return stack;
+  return stack.replace(
+    PLACE,
+    (place, file: string, line: string, column: string) =>
+      place.slice(0, -column.length) + columnWithoutCounters(file, Number(line), Number(column)),
+  );
+}
+
+const MAX_FRAMES = 50;
+
+/** Node.js would look up each frame in source maps, if they are enabled. That is slow, and only maps the frames of barksim. */
+const formatCalls = (_error: Error, calls: NodeJS.CallSite[]): string => ['Error', ...calls].join('\n    at ');
+
+/** Returns the stack trace of the call of `callee`, even if the program has changed how Node.js writes them. */
+export function currentStack(callee: Function = currentStack): string {
+  const { stackTraceLimit, prepareStackTrace } = Error;
+  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: formatCalls });
+  const trace: { stack?: string } = {};
+  Error.captureStackTrace(trace, callee);
+  const { stack } = trace;
+  Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  return hideCounters(stack ?? '');
+}
+
+/** The frames of barksim come before those of asynchronous callers. */
+const MAX_CALLS = 100;
+
+const listCalls = (_error: Error, calls: NodeJS.CallSite[]): NodeJS.CallSite[] => calls;
+
+/** Returns the calls of the running process that are on the stack, innermost first, and then those that await them. */
+export function currentCalls(): NodeJS.CallSite[] {
+  const { stackTraceLimit, prepareStackTrace } = Error;
+  Object.assign(Error, { stackTraceLimit: MAX_CALLS, prepareStackTrace: listCalls });
+  const trace = { stack: [] as NodeJS.CallSite[] };
+  Error.captureStackTrace(trace, currentCalls);
+  const { stack } = trace;
+  Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  // `Guest.enter` starts all code of a process.
+  const entry = stack.findIndex((call) => call.getFunctionName() === 'enter' && ownerOfCall(call) === undefined);
+  return stack.filter((call, at) => entry < 0 || at < entry || call.isAsync());
+}
+
+function fileOfCall(call: NodeJS.CallSite): string {
+  const file = call.getFileName() ?? '';
+  return file.startsWith('file:') ? fileURLToPath(file) : file;
+}
+
+/** Returns undefined for code of Node.js and barksim. */
+export function ownerOfCall(call: NodeJS.CallSite): 'user' | 'package' | undefined {
+  const file = fileOfCall(call);
+  return !mapsByFile.has(file)
+    ? undefined
+    : isInPackage(file) || file.startsWith(BARKSIM_DIRECTORY)
+      ? 'package'
+      : 'user';
+}
+
+/** Returns the line in the original file, from 1. */
+export function lineOfCall(call: NodeJS.CallSite): number {
+  const compiled = { line: call.getLineNumber()! - 1, column: call.getColumnNumber()! - 1 };
+  return locateOriginal(fileOfCall(call), compiled).line + 1;
+}
+
+export function placeOfCall(call: NodeJS.CallSite): SourcePlace {
+  return { file: path.relative(PROJECT_DIRECTORY, fileOfCall(call)).replaceAll(path.sep, '/'), line: lineOfCall(call) };
+}
+
+/** Shortens a text that a program has printed. Omits the frames of Node.js and barksim in the stack traces of errors. */
+export function inOneLine(text: string): string {
+  return withProgramFrames(text).replace(/\s*\n\s*/g, ' ');
+}
+
+/** Returns a text that a program has printed, with only its own frames in stack traces. */
+export function withProgramFrames(text: string): string {
+  const describe = (frame: string): string =>
+    programFrames(frame).length === 0
+      ? ''
+      : frame.replace(PLACE, (_place, file: string, line: string) => describePlace(file, line));
+  return text.replace(/\n +at .*/g, describe);
+}
+
+/** Node's own message asks for a callback, which the program cannot give. */
+const IMPORT_IN_EVAL =
+  'import() in code from node:vm, or in computed code of eval or new Function: not available in a simulated process; call import() in a module';
+
+/** Adds the cause and the line of the program to the message of an error, and names the real files in its stack. */
+export function withPlace(error: Error, toHost: (file: string) => string): Error {
+  const stack = mapFiles(String(error.stack), toHost);
+  const place = locateError(stack);
+  const hasCause = error.cause instanceof Error && error.cause.message !== error.message;
+  const cause = hasCause ? `: ${(error.cause as Error).message}` : '';
+  const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
+  const message = (isImport ? IMPORT_IN_EVAL : error.message) + cause + (place === undefined ? '' : ` (${place})`);
+  // The getters of a DOMException refuse any other object.
+  const { name, code } = error as NodeJS.ErrnoException;
+  const inherited = error instanceof DOMException ? { name: { value: name }, code: { value: code } } : {};
+  return Object.create(error, { ...inherited, message: { value: message }, stack: { value: stack } }) as Error;
+}
+
+const isInPackage = (file: string): boolean => file.includes('/node_modules/');
+
+/** Returns the innermost line of the program in a `currentStack`, such as `src/server.ts:12`. */
+export function locateCaller(stack: string): string | undefined {
+  return describeFrame(findCaller(stack));
+}
+
+/** The same for the stack of an error, which already has the original lines. */
+export function locateError(stack: string): string | undefined {
+  return describeFrame(findCaller(stack), (text) => text);
+}
+
+/** Prefers frames outside of packages. */
+function findCaller(stack: string): Frame | undefined {
+  const frames = programFrames(stack);
+  return frames.find(({ file }) => !isInPackage(file)) ?? frames[0];
+}
+
+/** Returns a text that is the same for all stacks with the same lines of the program. */
+export function identifyCaller(stack: string): string {
+  return programFrames(stack)
+    .map(({ text }) => text.slice(text.lastIndexOf('/')))
+    .join();
+}
+
+/** Returns the innermost line of the program, also if it belongs to a package. */
+export function locateCall(stack: string): string | undefined {
+  return describeFrame(programFrames(stack)[0]);
+}
+
+/** Given the stack of a new promise: returns the line at the top level of `main` that has called an async function. */
+export function locateTopLevelCall(stack: string, main: string): string | undefined {
+  const [called, caller, ...others] = programFrames(stack);
+  if (caller?.file !== main || others.length > 0 || isInPackage(called!.file)) return undefined;
+  // Otherwise the function has only created the promise, for example with `new Promise` or `fetch`.
+  const [, creator] = stack.split('\n').filter((line) => !isOfPromiseHooks(line));
+  return creator === called!.text ? describeFrame(caller) : undefined;
+}
+
+/** Returns the package that has the innermost line of the program, or undefined if that line is not in a package. */
+export function findCallingPackage(stack: string): string | undefined {
+  return packageOf(programFrames(stack)[0]?.file ?? '');
+}
+
+/** Returns the name of the installed package that has this file. */
+export function packageOf(file: string): string | undefined {
+  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
+}
+
+interface Frame {
+  readonly file: string;
+  readonly text: string;
+}
+
+/** The frames of loaded modules, without those of Node.js and barksim. */
+function programFrames(stack: string): Frame[] {
+  return stack.split('\n').flatMap((text) => {
+    const [, file] = new RegExp(PLACE).exec(text) ?? [];
+    return file !== undefined && mapsByFile.has(file) ? [{ file, text }] : [];
+  });
+}
+
+function describeFrame(frame: Frame | undefined, toOriginal = mapStack): string | undefined {
+  if (frame === undefined) return undefined;
+  const [, file, line] = new RegExp(PLACE).exec(toOriginal(frame.text))!;
+  return describePlace(file!, line!);
+}
+
+function describePlace(file: string, line: number | string): string {
+  // The paths of pnpm fill a whole line. The name of the package is enough.
+  const name = path.relative(PROJECT_DIRECTORY, file).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
+  return `${name}:${line}`;
+}
+
+/** Positions as debuggers give them. Line numbers start at 0. */
+type DebuggerPosition = readonly [
+  url: string,
+  position: { readonly lineNumber: number; readonly columnNumber?: number },
+];
+
+/** The fuzzer calls this through the inspector, to name the function in which a thread hangs. */
+function placesOf(positions: readonly DebuggerPosition[]): (string | null)[] {
+  return positions.map(([url, { lineNumber, columnNumber = 0 }]) => {
+    const file = url.startsWith('file:') ? fileURLToPath(url) : url;
+    if (!mapsByFile.has(file)) return null;
+    return describePlace(file, locateOriginal(file, { line: lineNumber, column: columnNumber }).line + 1);
+  });
+}
+
+Object.defineProperty(globalThis, Symbol.for('barksim.placesOf'), { value: placesOf, configurable: true });
+
+/** Returns the line of a loaded module that assigns to this property, or that mentions it. */
+export function findAssignment(name: string): string | undefined {
+  const escaped = name.replace(/\W/g, String.raw`\$&`);
+  const mention = new RegExp(`(?<![\\w$])${escaped}(?![\\w$])`);
+  const assignment = new RegExp(`${mention.source}['"]?\\]?\\s*(?:[-+*/|&?]*=(?!=)|\\+\\+)`);
+  for (const pattern of [assignment, mention]) {
+    for (const file of mapsByFile.keys()) {
+      // A process may have written the module to its simulated disk.
+      if (!fs.existsSync(file)) continue;
+      const at = fs
+        .readFileSync(file, 'utf8')
+        .split('\n')
+        .findIndex((line) => pattern.test(line));
+      if (at >= 0) return describePlace(file, at + 1);
+    }
+  }
+  return undefined;
+}
