@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { toHostBinary, toHostPackage } from '../src/native/host-binaries.ts';
+import { toHostBinary, toHostPackage } from '../src/addons/host-binaries.ts';
 import { runPrograms } from './support/run-programs.ts';
 
 const BCRYPT = path.dirname(createRequire(import.meta.url).resolve('bcrypt'));

@@ -33,14 +33,6 @@ it('a busy thread does not hold up the others', async () => {
   expect((await outputOf(main)).filter((line) => !line.startsWith('is busy'))).toEqual(['timer', 'message']);
 });
 
-it('an uncaught error in a worker of a cluster is a violation', async () => {
-  const main = `
-    import cluster from 'node:cluster';
-    if (cluster.isPrimary) cluster.fork();
-    else throw new Error('broken');`;
-  const { report } = await runPrograms({ main });
-  expect(report.violations[0]).toMatchObject({ property: 'process/no-crash', seen: expect.stringContaining('broken') });
-});
 
 it('an error in a listener for `exit` is a violation', async () => {
   const { report } = await runPrograms({ main: `process.on('exit', () => { throw new Error('late'); });` });

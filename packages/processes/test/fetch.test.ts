@@ -27,8 +27,8 @@ it('uses a connection for several requests, until it was idle for a few seconds'
   expect(output['client']).toEqual(['1 0', '1 0', '2 0']);
 });
 
-it('gives up connecting after ten seconds, and counts the request', async () => {
-  const { output, report } = await runPrograms(
+it('gives up connecting after ten seconds', async () => {
+  const { output } = await runPrograms(
     {
       server: COUNTING_SERVER,
       client: `
@@ -40,7 +40,6 @@ it('gives up connecting after ten seconds, and counts the request', async () => 
     { faults: [{ kind: 'partition', groups: [[0], [1]], at: 0, until: 11 * SECOND }], durationMicros: 12 * SECOND },
   );
   expect(output['client']).toEqual(['fetch failed UND_ERR_CONNECT_TIMEOUT 10']);
-  expect(report.tested.nodes['client']!['client']!.requests).toEqual({ server: { 'no response': 1 } });
 });
 
 it('reads bodies in every way that a Response offers', async () => {

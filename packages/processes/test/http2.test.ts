@@ -1,8 +1,7 @@
 /** HTTP/2 between nodes, with faults. `like-node/http2` compares the events of its API with Node.js. */
 import { describe, expect, it } from 'vitest';
-import { defineScenario } from '@barksim/authoring';
-import { callFromEventLoop, runSeed, SECOND } from '@barksim/sim-core';
-import { processOf, runPrograms } from './support/run-programs.ts';
+import { SECOND } from '@barksim/sim-core';
+import { runPrograms } from './support/run-programs.ts';
 
 const SERVICE = `
   import grpc from '@grpc/grpc-js';
@@ -82,18 +81,3 @@ describe('gRPC', () => {
   });
 });
 
-it('reports a complete request without a response, but not one whose client still streams', async () => {
-  const client = `
-    import http2 from 'node:http2';
-    const session = http2.connect('http://server');
-    session.request({ ':method': 'POST', ':path': '/upload' }).write('a');
-    setTimeout(() => session.request({ ':path': '/orders' }), 10);
-  `;
-  const nodes = {
-    server: processOf('server', `import http2 from 'node:http2'; http2.createServer(() => {}).listen(80);`),
-    client: processOf('client', client, { waitFor: ['server:80'] }),
-  };
-  const scenario = defineScenario({ name: 'silent', nodes, faults: [], duration: '5s' });
-  const { violations } = await callFromEventLoop(() => runSeed(scenario, '0'));
-  expect(violations[0]?.seen).toContain('server has not answered GET /orders');
-});

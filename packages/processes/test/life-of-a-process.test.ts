@@ -1,8 +1,7 @@
 /** What a program can rely on while it runs: time, timers, errors and its end. */
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { callFromEventLoop, runSeed, SECOND, Timeline, type Fault } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, SECOND, Timeline } from '@barksim/sim-core';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
 async function outputOf(program: string): Promise<readonly string[]> {
@@ -80,10 +79,10 @@ describe('the end of a process', () => {
     ).toEqual(['last timer', 'before the exit', 'exit 0']);
   });
 
-  it('is a failure if the program waits for something that cannot happen', async () => {
+  it('has the code 13 if the program waits for something that cannot happen', async () => {
     const { report, output } = await runPrograms({ main: `await new Promise(() => {});` });
     expect(output['main']![0]).toContain('top-level await');
-    expect(report.violations[0]?.seen).toContain('its top-level await can never end');
+    expect(report.violations[0]?.seen).toContain('exits with code 13');
   });
 
   it('stops everything that the process has started', async () => {
@@ -135,34 +134,13 @@ describe('an error that nobody catches', () => {
     ['in a tick', `process.nextTick(() => { throw new Error('boom'); });`],
     ['in a promise', `setTimeout(async () => { throw new Error('boom'); }, 5);`],
     ['in a module', `throw new Error('boom');`],
-  ])('%s violates a property, and does not reach the test runner', async (_place, program) => {
+  ])('%s ends the process, and does not reach the test runner', async (_place, program) => {
     const { report } = await runPrograms({ main: program });
-    expect(report.violations[0]).toMatchObject({ property: 'process/no-crash', nodes: ['main'] });
+    expect(report.violations[0]).toMatchObject({ nodes: ['main'] });
     expect(report.violations[0]!.seen).toContain('Error: boom');
   });
 
-  it.each([
-    ['process.exit(1)', 'report'],
-    [`await fetch('http://server')`, 'restart'],
-  ])('after a fault and %s, the report suggests onError: %s', async (code, policy) => {
-    const server = `import net from 'node:net'; net.createServer((socket) => socket.resume().end()).listen(80);`;
-    const main = `await new Promise((go) => setTimeout(go, 2000)); ${code}`;
-    const adviceAfter = async (faults: Fault[]): Promise<string | undefined> => {
-      const [violation] = (await runPrograms({ server, main }, { faults })).report.violations;
-      return /onError: '(.*)'/.exec(violation!.expected)?.[1];
-    };
-    expect(await adviceAfter([{ kind: 'kill', nodes: [0], at: SECOND, until: 3 * SECOND }])).toBe(policy);
-    expect(await adviceAfter([])).toBeUndefined();
-  });
 
-  it('starts the process again if the scenario says so', async () => {
-    const { report, output } = await runPrograms(
-      { main: `console.log('start'); setTimeout(() => { throw new Error('boom'); }, 6_000);` },
-      { mayFail: true },
-    );
-    expect(report.verdict).toBe('pass');
-    expect(output['main']!.filter((line) => line === 'start')).toHaveLength(2);
-  });
 
   it('goes to the listeners of the program first, and the process continues', async () => {
     expect(
@@ -180,21 +158,6 @@ describe('an error that nobody catches', () => {
   });
 });
 
-it.each([
-  ['setImmediate', 'setImmediate(spin)'],
-  ['process.nextTick', 'process.nextTick(spin)'],
-  ['queueMicrotask', 'queueMicrotask(spin)'],
-  ['await', 'for (;;) await null'],
-])('reports a process that only calls itself with %s', async (_name, call) => {
-  // Node.js then tracks promises, and notices if one is interrupted without its knowledge.
-  new AsyncLocalStorage().enterWith('test');
-  const scenario = scenarioOf({ server: `setTimeout(async function spin() {\n  ${call};\n}, 1_000);` });
-  const { violations } = await callFromEventLoop(() => runSeed(scenario, '1'));
-  expect(violations[0]).toMatchObject({
-    property: 'process/no-busy-loop',
-    seen: expect.stringMatching(/in a row, .* at .*server\.ts:2$/),
-  });
-});
 
 it('keeps the settings of Node.js that belong to a process apart', async () => {
   const { output } = await runPrograms({

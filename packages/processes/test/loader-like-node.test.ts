@@ -195,7 +195,7 @@ describe('the project', () => {
 
   it('hides local files, with one hint for settings', async () => {
     expect(await simulate(writeProject(files))).toEqual([
-      'barksim refused reading /app/.env (name it in the option visibleFiles of testProcess)',
+      'barksim refused reading /app/.env (name it in the option visibleFiles of nodeProcess)',
       'main.cjs,package.json false false',
     ]);
   });

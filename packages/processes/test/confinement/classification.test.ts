@@ -3,11 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { builtinModules, isBuiltin } from 'node:module';
 import { expect, it, onTestFinished } from 'vitest';
 import { withGuards } from '@barksim/sim-core/internal';
-import { listSharedObjects } from '../../src/node-internals/classified-bindings.ts';
+import { listSharedObjects } from '../../src/bindings/classified-bindings.ts';
 import { findUnclassified, namesIn } from '../../src/confinement/classification.ts';
 import { GLOBALS } from '../../src/confinement/globals.ts';
 import { MODULE_ALIASES, MODULES, realModule, REFUSED_MODULES } from '../../src/confinement/modules.ts';
-import { checkNodeVersion } from '../../src/confinement/node-version.ts';
+import { checkNodeVersion } from '../../src/node-internals/node-version.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
 const AVAILABLE = Object.entries(MODULES).filter(([name]) => isBuiltin(`node:${name}`));

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { skipForMissing } from '../../../../test-kit.ts';
-import { toHostPath, toSimulatedPath } from '../../src/modules/fs/paths.ts';
+import { toHostPath, toSimulatedPath } from '../../src/paths/paths.ts';
 import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 import { ATTACKS, programOf } from './attacks.ts';
 

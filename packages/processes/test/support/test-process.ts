@@ -1,4 +1,4 @@
-/** The runtime as a node of a scenario, with a listener that only tells tests of failed processes. */
+/** The runtime as a node of a scenario, with a listener that only ends busy processes and reports failed ones. */
 import type { NodeKind } from '@barksim/sim-core';
 import {
   baseDirectoryOf,
@@ -28,6 +28,10 @@ export interface TestProcessOptions extends ProgramOptions {
 export function testProcess(file: string, options: TestProcessOptions = {}): TestProcess {
   const place = describeProgram(file, options, baseDirectoryOf(testProcess));
   const createListener = (guest: Guest): GuestListener => ({
+    onBusy() {
+      guest.exitCode = 1;
+      return true;
+    },
     ...(options.mayFail !== true && { onEnd: () => reportFailure(guest) }),
     ...options.listen?.(guest),
   });

@@ -1,6 +1,8 @@
 /** An endless loop of a program is a violation. Other loops run as in Node.js. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { runPrograms } from '../support/run-programs.ts';
+import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 
 it.each([
   ['while', 'while (true);'],
@@ -54,3 +56,20 @@ it.each([
   );
   expect(output['main']).toEqual([result]);
 });
+
+it.each([
+  ['setImmediate', 'setImmediate(spin)'],
+  ['process.nextTick', 'process.nextTick(spin)'],
+  ['queueMicrotask', 'queueMicrotask(spin)'],
+  ['await', 'for (;;) await null'],
+])('reports a process that only calls itself with %s', async (_name, call) => {
+  // Node.js then tracks promises, and notices if one is interrupted without its knowledge.
+  new AsyncLocalStorage().enterWith('test');
+  const scenario = scenarioOf({ server: `setTimeout(async function spin() {\n  ${call};\n}, 1_000);` });
+  const { violations } = await callFromEventLoop(() => runSeed(scenario, '1'));
+  expect(violations[0]).toMatchObject({
+    property: 'process/no-busy-loop',
+    seen: expect.stringMatching(/in a row, .* at .*server\.ts:2$/),
+  });
+});
+
