@@ -10,7 +10,6 @@
  * | `console` | runs the line after `$`, which must print the rest of the block; types what follows a prompt `(42)` |
  * | `screen` | runs the line after `$` on a terminal, which must show the rest of the block |
  * | `stack` | must be the call stack that an editor shows with `.vscode/launch.json` |
- * | `mermaid` | must be what the last command printed |
  * | `text`, `shell` | nothing: a picture, an excerpt, or commands that need the reader's own project |
  *
  * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
@@ -113,9 +112,6 @@ function excerpt(output: string): string {
     .replace(/, in [\d.]+m?s: .*$/m, '');
 }
 
-/** The output of the last command of an `sh` block. */
-let lastOutput = '';
-
 /** Returns the block as the page should have it. */
 function followBlock(block: string, language: string, file: string | undefined, content: string): string {
   if (file !== undefined) {
@@ -131,7 +127,6 @@ function followBlock(block: string, language: string, file: string | undefined, 
       .split('\n')
       .map((line) => ({ line, ...run(line) }));
     expect(ended.filter(({ status }) => status !== 0)).toEqual([]);
-    lastOutput = ended.at(-1)?.output ?? '';
     return block;
   }
   if (language === 'screen') {
@@ -144,7 +139,6 @@ function followBlock(block: string, language: string, file: string | undefined, 
     const { stdout } = spawnSync(process.execPath, [CALL_STACK], { cwd: workingDirectory(), encoding: 'utf8' });
     return `\`\`\`stack\n${stdout}\`\`\``;
   }
-  if (language === 'mermaid') return `\`\`\`mermaid\n${lastOutput}\`\`\``;
   if (language === 'console') {
     const [command] = content.split('\n') as [string];
     const typed = Array.from(content.matchAll(PROMPT), ([, line]) => line).join('');
