@@ -33,7 +33,6 @@ it('a busy thread does not hold up the others', async () => {
   expect((await outputOf(main)).filter((line) => !line.startsWith('is busy'))).toEqual(['timer', 'message']);
 });
 
-
 it('an error in a listener for `exit` is a violation', async () => {
   const { report } = await runPrograms({ main: `process.on('exit', () => { throw new Error('late'); });` });
   expect(report.violations[0]?.seen).toContain('late');

@@ -26,9 +26,6 @@ it('refuses a time zone that is given as a rule', async () => {
   expect(output['main']).toEqual(['barksim refused the time zone rule TZ=CET-1CEST']);
 });
 
-
-
-
 it('knows the midnights and the changes of summer time of a zone', () => {
   const changes = findDateChanges('America/New_York');
   expect(changes.map(({ millis, name }) => `${new Date(millis).toISOString().slice(0, 16)} ${name}`)).toEqual(

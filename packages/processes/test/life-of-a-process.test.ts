@@ -140,8 +140,6 @@ describe('an error that nobody catches', () => {
     expect(report.violations[0]!.seen).toContain('Error: boom');
   });
 
-
-
   it('goes to the listeners of the program first, and the process continues', async () => {
     expect(
       await outputOf(`
@@ -157,7 +155,6 @@ describe('an error that nobody catches', () => {
     ).toEqual(['caught boom', 'context', 'caught again']);
   });
 });
-
 
 it('keeps the settings of Node.js that belong to a process apart', async () => {
   const { output } = await runPrograms({

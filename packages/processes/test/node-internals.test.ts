@@ -7,11 +7,11 @@ import { binding, findSymbol } from '../src/node-internals/private-parts.ts';
 /** Members with an underscore, native bindings, symbols that are found by their description, and internal modules. */
 const PRIVATE = /[\w)\]?!]\._[a-z]|\(\w+, '_[a-z]|\bbinding[(<]|\bfindSymbol\b|\bdescription ===|node:internal/;
 
-it('uses private parts of Node.js only in the folder node-internals', () => {
+it('uses private parts of Node.js only in the folders bindings and node-internals', () => {
   const files = ['src', '../sim-core/src'].flatMap((root) =>
     fs.readdirSync(root, { recursive: true, encoding: 'utf8' }).map((name) => path.join(root, name)),
   );
-  const outside = files.filter((file) => file.endsWith('.ts') && !file.includes('node-internals'));
+  const outside = files.filter((file) => file.endsWith('.ts') && !/^src.(?:bindings|node-internals)\b/.test(file));
   expect(outside.filter((file) => PRIVATE.test(fs.readFileSync(file, 'utf8')))).toEqual([]);
 });
 

@@ -58,4 +58,3 @@ describe('default faults', () => {
     expect(await runsWith('start-date', checking('', 'true'), 1)).toEqual([]);
   });
 });
-

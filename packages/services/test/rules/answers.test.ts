@@ -18,4 +18,3 @@ it('reports a complete HTTP/2 request without a response, but not one whose clie
   const { violations } = await callFromEventLoop(() => runSeed(scenario, '0'));
   expect(violations[0]?.seen).toContain('server has not answered GET /orders');
 });
-

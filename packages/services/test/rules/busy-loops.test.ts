@@ -72,4 +72,3 @@ it.each([
     seen: expect.stringMatching(/in a row, .* at .*server\.ts:2$/),
   });
 });
-

@@ -36,7 +36,6 @@ describe('an error that nobody catches', () => {
     expect(report.verdict).toBe('pass');
     expect(output['main']!.filter((line) => line === 'start')).toHaveLength(2);
   });
-
 });
 
 it('an uncaught error in a worker of a cluster is a violation', async () => {
