@@ -26,7 +26,7 @@ const options: SwarmOptions = {
   dateChanges: [{ millis: 86_400_000, name: 'midnight' }],
   nodeKinds: Array(7).fill({
     ...STATE_MACHINE,
-    features: ['dns', 'connections', 'signals', 'dates', 'partial-writes', 'long-timeouts', 'database'],
+    features: ['dns', 'connections', 'signals', 'dates', 'partial-writes', 'long-timeouts'],
   }),
   exceptions: Object.fromEntries(FAULT_KINDS.map((kind) => [kind, { frequency: 'often' }])) as SwarmExceptions,
 };

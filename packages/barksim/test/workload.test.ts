@@ -62,7 +62,7 @@ describe('a workload', () => {
   it('goes on without a step that hangs, and reports it in the end', async () => {
     const { violations, tested } = await run(scenarios.hanging);
     expect(violations).toMatchObject([{ property: 'the workload ends', seen: expect.stringContaining('maybeHang') }]);
-    expect(tested.steps['maybeHang']!.outcomes!['ok']).toBeGreaterThan(0);
+    expect(tested.steps!['maybeHang']!.outcomes!['ok']).toBeGreaterThan(0);
   });
 
   it('is no pass if a step never succeeds without faults', async () => {
@@ -131,7 +131,7 @@ describe('a step', () => {
 
   it('that returns is ok, whatever its result', async () => {
     const { verdict, tested } = await run(scenarios.falseStep);
-    expect([verdict, Object.keys(tested.steps['add']!.outcomes!)]).toEqual(['pass', ['ok']]);
+    expect([verdict, Object.keys(tested.steps!['add']!.outcomes!)]).toEqual(['pass', ['ok']]);
   });
 
   it.each([
@@ -139,7 +139,7 @@ describe('a step', () => {
     ['a rejection inside attempt', scenarios.wrapped, 'Error: connect ECONNREFUSED *'],
   ])('that ends with %s is unknown, and the run lists the error', async (_what, scenario, error) => {
     const { verdict, tested } = await runInOutage(scenario);
-    expect([verdict, tested.steps['add']]).toEqual(['pass', { outcomes: { unknown: 1 }, errors: { [error]: 1 } }]);
+    expect([verdict, tested.steps!['add']]).toEqual(['pass', { outcomes: { unknown: 1 }, errors: { [error]: 1 } }]);
   });
 
   it('gets a warning if attempt excuses a status 4xx', async () => {
@@ -149,7 +149,7 @@ describe('a step', () => {
 
   it('that ends with the timeout of its signal is unknown', async () => {
     const { verdict, tested } = await runInOutage(scenarios.impatientFetch, 'pause');
-    expect([verdict, tested.steps['add']!.outcomes]).toEqual(['pass', { unknown: 1 }]);
+    expect([verdict, tested.steps!['add']!.outcomes]).toEqual(['pass', { unknown: 1 }]);
   });
 
   it.each([

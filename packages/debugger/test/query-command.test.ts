@@ -1,11 +1,10 @@
 /** The command `query` finds its database. `barksim/test/postgres.long.test.ts` queries a real one. */
 import { expect, it } from 'vitest';
-import type { QueryLanguage } from '@barksim/sim-core';
 import type { CommandContext } from '../src/session/command.ts';
 import { query } from '../src/session/commands/query.ts';
 
 /** Each database replies with its name and the text that it has got. */
-function ask(databases: Readonly<Record<string, QueryLanguage>>, text: string): unknown {
+function ask(databases: Readonly<Record<string, string>>, text: string): unknown {
   const nodes = Object.entries(databases).map(([name, queryLanguage]) => {
     const inspector = { queryLanguage, query: (_state: unknown, asked: string) => [`${name}: ${asked}`] };
     return { name, isUp: true, nodeKind: { inspector } };

@@ -1,21 +1,26 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import {
   failureFileName,
   failureOf,
   FAULT_DEFINITIONS,
   LAST_EVENTS_KEPT,
+  NODES_FIELD,
   runSeed,
+  type Extension,
   type Failure,
   type Fault,
   type FaultDefinition,
   type FaultField,
+  type Scenario,
 } from '@barksim/sim-core';
+import { json } from '@barksim/sim-core/internal';
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { checkFailure } from '../src/failure/adapt-failure.ts';
 import { readFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
-import { InputFileError } from '../src/failure/versioned-file.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
+import { InputFileError } from '../src/failure/versioned-file.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 let failure: Failure;
@@ -259,11 +264,6 @@ describe('faults in a failure file', () => {
   });
 
   const wrong: [string, unknown, string | RegExp][] = [
-    [
-      'an unknown kind',
-      { kind: 'meteor', at: 1 },
-      /plan\.faults\[0\]\.kind is "meteor"; expected one of bridge-partition, .*, crash, /,
-    ],
     ['no kind', { at: 1 }, /plan\.faults\[0\] has no kind; expected one of/],
     ['a number instead of an object', 7, /plan\.faults\[0\] has no kind/],
     [
@@ -291,5 +291,40 @@ describe('faults in a failure file', () => {
     const said = errorFor(edited((content) => (content.plan.faults = [fault])));
     if (typeof expected === 'string') expect(said).toBe(`FILE is broken: ${expected}`);
     else expect(said).toMatch(expected);
+  });
+});
+
+describe('the parts of a plan that only the scenario knows', () => {
+  const check = (change: (plan: any) => void, scenario: Scenario = tokenRing): void => {
+    const file = path.join(directory, 'given.json');
+    fs.writeFileSync(
+      file,
+      edited((content) => change(content.plan)),
+    );
+    checkFailure(scenario, readFailureFile(file));
+  };
+  const extension = {
+    faultKinds: [{ kind: 'meteor', family: 'load', summary: '', source: '', fields: [NODES_FIELD], draw: () => [] }],
+    planFields: { orbit: json.count },
+    rules: [],
+    runGapRules: [],
+    findCampaignGaps: () => [],
+  } satisfies Extension;
+  const extended = { ...tokenRing, extension };
+  const meteor = { kind: 'meteor', at: 1, nodes: [0] };
+
+  it('are refused if the scenario has no such field or kind of fault', () => {
+    expect(() => check((plan) => (plan.orbit = 1))).toThrow(/^plan\.orbit is not a known field; expected settings, /);
+    expect(() => check((plan) => (plan.faults = [meteor]))).toThrow(
+      /plan\.faults\[0\]\.kind is "meteor"; expected one of bridge-partition, .*, crash, /,
+    );
+  });
+
+  it('are checked by its extension', () => {
+    check((plan) => Object.assign(plan, { orbit: 1, faults: [meteor] }), extended);
+    expect(() => check((plan) => (plan.orbit = 'low'), extended)).toThrow('plan.orbit is "low"; expected an integer');
+    expect(() => check((plan) => (plan.faults = [{ ...meteor, nodes: 0 }]), extended)).toThrow(
+      'plan.faults[0].nodes is 0; expected a list',
+    );
   });
 });

@@ -83,6 +83,7 @@ export {
   type FieldType,
   type Target,
 } from './fault-data.ts';
+export type { ProgramFaultKind } from './faults/program-faults.ts';
 export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
 export { canAffect, stopsCaller, type Call, type CallAction, type CallMedium, type Interference } from './calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';

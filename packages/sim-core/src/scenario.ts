@@ -8,8 +8,8 @@
  */
 import type { Reseed, WorldSpec } from './engine/world-spec.ts';
 import type { AddedPlanFields } from './extension-types.ts';
-import type { FaultDefinition } from './faults/fault-definition.ts';
 import type { Fault } from './faults/fault.ts';
+import type { ProgramFaultKind } from './faults/program-faults.ts';
 import type { NodeId } from './ids.ts';
 import type { Intervention } from './interventions/intervention.ts';
 import type { NodeKind } from './node-kind.ts';
@@ -185,8 +185,8 @@ export function withoutTapes({ tapes: _tapes, ...plan }: Plan): Plan {
 export interface Extension {
   /** The names of its built-in rules. */
   readonly rules: readonly Rule[];
-  /** Its kinds of faults. They name their targets in `nodes`. */
-  readonly faultKinds: readonly FaultDefinition[];
+  /** Its kinds of faults. */
+  readonly faultKinds: readonly ProgramFaultKind[];
   /** Checks its fields of a plan that comes from a file, by their names. */
   readonly planFields: Readonly<Record<string, JsonCheck>>;
   /** Examine the run without faults, in this order. The first one that finds gaps decides. */

@@ -1,14 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { damagedBy, isWithinBudget } from '../src/engine/faults/fault-budget.ts';
 import {
   FAULT_DEFINITIONS,
+  findFaultDefinition,
   runSeed,
   type Fault,
   type FaultBudget,
   type FaultKind,
   type RunReport,
 } from '../src/index.ts';
-import { damagedBy, isWithinBudget } from '../src/engine/faults/fault-budget.ts';
 import { ringScenario } from './support/ring.ts';
 
 /** Allows damage to two of the nodes 0 to 2, and none to node 3. Node 4 is unlimited. */
@@ -123,8 +124,11 @@ describe('a budget', () => {
       ({ kind }) => kind,
     );
     expect([...counted].sort()).toEqual([...DAMAGING].sort());
-    expect(damagedBy({ kind: 'torn-write', at: 0, nodes: [1] })).toEqual([]);
-    expect(damagedBy({ kind: 'torn-write', at: 0, nodes: [1], tearsCells: true })).toEqual([1]);
-    expect(isWithinBudget(budget, [], { kind: 'torn-write', at: 0, nodes: [3] }, undefined as never)).toBe(true);
+    const resolved = (fault: Fault) => ({ fault, effect: findFaultDefinition(fault.kind)! });
+    expect(damagedBy(resolved({ kind: 'torn-write', at: 0, nodes: [1] }))).toEqual([]);
+    expect(damagedBy(resolved({ kind: 'torn-write', at: 0, nodes: [1], tearsCells: true }))).toEqual([1]);
+    expect(isWithinBudget(budget, [], resolved({ kind: 'torn-write', at: 0, nodes: [3] }), undefined as never)).toBe(
+      true,
+    );
   });
 });

@@ -66,10 +66,6 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   // In `processes`: dates.test.ts
   'clock-correction',
   'start-date',
-  // In `servers`: real-redis.test.ts
-  'slow-commits',
-  'terminated-sessions',
-  'too-many-connections',
   // capacity.test.ts
   'slow-service',
   'lost-workers',

@@ -13,6 +13,14 @@ import {
   type ProgramOptions,
 } from '../../src/index.ts';
 
+declare global {
+  namespace Barksim {
+    interface Rules {
+      'process/no-crash': true;
+    }
+  }
+}
+
 export interface TestProcess {
   readonly nodeKind: NodeKind<ProcessState>;
   readonly messageTypes: readonly string[];

@@ -15,7 +15,16 @@ import {
   type RaftState,
   type Snapshot,
 } from '@barksim/barkfs-nodes/raft';
-import type { Disk, DurableView, NodeId, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
+import type {
+  Disk,
+  DurableView,
+  Fault,
+  NodeId,
+  Observer,
+  OperationRecord,
+  Reporter,
+  WorldView,
+} from '@barksim/sim-core';
 import { ExtensionObserver } from '../../src/raft/properties/extension-observer.ts';
 
 const FIRST: LoggedConfiguration = {
@@ -194,7 +203,7 @@ class FakeView implements WorldView {
   }
 
   /** Tests damage disks by hand. This fault stands for that. */
-  startedFaults: WorldView['startedFaults'] = [{ kind: 'wipe-disk', nodes: [0, 1, 2, 3, 4, 5, 6], at: 0 }];
+  startedFaults: readonly Fault[] = [{ kind: 'wipe-disk', nodes: [0, 1, 2, 3, 4, 5, 6], at: 0 }];
 
   bootCountOf(): number {
     return 1;

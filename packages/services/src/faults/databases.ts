@@ -5,12 +5,11 @@ import {
   MILLISECOND,
   NODES_FIELD,
   SECOND,
-  type AnyFault,
   type Fault,
-  type FaultDefinition,
   type FaultDrawing,
   type FaultWindow,
   type Micros,
+  type ProgramFaultKind,
   type RuntimeProbe,
   type Target,
 } from '@barksim/sim-core';
@@ -21,7 +20,7 @@ export interface SlowCommitsFault extends FaultWindow {
   readonly extraMicros: Micros;
 }
 
-const slowCommits: FaultDefinition<SlowCommitsFault> = {
+const slowCommits: ProgramFaultKind<SlowCommitsFault> = {
   kind: 'slow-commits',
   family: 'load',
   summary: 'the commits of a database take longer, and hold their locks meanwhile',
@@ -36,7 +35,6 @@ const slowCommits: FaultDefinition<SlowCommitsFault> = {
   },
   inWords: ({ nodes, extraMicros }, namesOf) =>
     `each commit of ${namesOf(nodes)} takes ${formatDuration(extraMicros)} longer`,
-  applyToNode: showToProgram,
 };
 
 export interface TerminatedSessionsFault {
@@ -45,7 +43,7 @@ export interface TerminatedSessionsFault {
   readonly nodes: readonly Target[];
 }
 
-const terminatedSessions: FaultDefinition<TerminatedSessionsFault> = {
+const terminatedSessions: ProgramFaultKind<TerminatedSessionsFault> = {
   kind: 'terminated-sessions',
   family: 'load',
   summary: 'a database ends the sessions of all clients, and rolls back their transactions',
@@ -56,9 +54,6 @@ const terminatedSessions: FaultDefinition<TerminatedSessionsFault> = {
   frequency: 'often',
   draw: (drawing) => [{ kind: 'terminated-sessions', nodes: drawDatabase(drawing), at: drawing.at }],
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} ends the sessions of all clients`,
-  begin(fault, nodes) {
-    for (const { isUp, nodeKind, state } of nodes) if (isUp) nodeKind.onFault?.(state, fault);
-  },
 };
 
 export interface TooManyConnectionsFault extends FaultWindow {
@@ -66,7 +61,7 @@ export interface TooManyConnectionsFault extends FaultWindow {
   readonly nodes: readonly Target[];
 }
 
-const tooManyConnections: FaultDefinition<TooManyConnectionsFault> = {
+const tooManyConnections: ProgramFaultKind<TooManyConnectionsFault> = {
   kind: 'too-many-connections',
   family: 'load',
   summary: 'a database has no free slot, and refuses new sessions with an error',
@@ -79,7 +74,6 @@ const tooManyConnections: FaultDefinition<TooManyConnectionsFault> = {
     return [{ kind: 'too-many-connections', nodes: drawDatabase(drawing), at, until }];
   },
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} refuses new sessions, because it has too many`,
-  applyToNode: showToProgram,
 };
 
 /** Returns no node if the faults of the scenario spare all databases. */
@@ -88,11 +82,7 @@ function drawDatabase({ random, cluster }: FaultDrawing): Target[] {
   return databases.length === 0 ? [] : [random.pick(databases)];
 }
 
-function showToProgram(fault: AnyFault, node: { programFaults: readonly AnyFault[] }): void {
-  node.programFaults = [...node.programFaults, fault];
-}
-
-export const DATABASE_FAULTS: readonly FaultDefinition[] = [slowCommits, terminatedSessions, tooManyConnections];
+export const DATABASE_FAULTS: readonly ProgramFaultKind[] = [slowCommits, terminatedSessions, tooManyConnections];
 
 declare global {
   namespace Barksim {

@@ -3,6 +3,7 @@ import { shapeProblem } from '../engine/faults/fault-shape.ts';
 import type { AddedFault } from '../extension-types.ts';
 import { NODES_FIELD, targetsIn, type AnyFault, type FaultField, type Target } from '../fault-data.ts';
 import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
+import { withEffect, type ProgramFaultKind } from './program-faults.ts';
 import * as kinds from './kinds/index.ts';
 
 type FaultOf<Definition> = Definition extends FaultDefinition<infer F> ? F : never;
@@ -29,7 +30,7 @@ export const FAULT_KINDS = FAULT_DEFINITIONS.map(({ kind }) => kind) as readonly
 
 /** A scenario, as far as its kinds of faults depend on it. */
 export interface WithFaultKinds {
-  readonly extension?: { readonly faultKinds: readonly FaultDefinition[] } | undefined;
+  readonly extension?: { readonly faultKinds: readonly ProgramFaultKind[] } | undefined;
 }
 
 type DefinitionsByKind = ReadonlyMap<unknown, FaultDefinition>;
@@ -42,7 +43,8 @@ const BUILT_IN = byKind(FAULT_DEFINITIONS);
 
 /** Returns all kinds that the runs of a scenario can have, in the order of `sortFaultKinds`. */
 export function faultKindsOf({ extension }: WithFaultKinds): DefinitionsByKind {
-  return extension === undefined ? BUILT_IN : byKind(sortFaultKinds([...FAULT_DEFINITIONS, ...extension.faultKinds]));
+  if (extension === undefined) return BUILT_IN;
+  return byKind(sortFaultKinds([...FAULT_DEFINITIONS, ...extension.faultKinds.map(withEffect)]));
 }
 
 /**

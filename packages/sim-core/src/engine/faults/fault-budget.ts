@@ -27,7 +27,7 @@ export interface FaultBudget<F extends AnyFault = AnyFault> {
 }
 
 /** The nodes whose durable data a resolved fault may damage. */
-function damagedBy({ fault, effect }: ResolvedFault): readonly NodeId[] {
+export function damagedBy({ fault, effect }: ResolvedFault): readonly NodeId[] {
   return effect.damagesDurable?.(fault) === true ? (targetsIn(fault, effect.fields) as readonly NodeId[]) : [];
 }
 

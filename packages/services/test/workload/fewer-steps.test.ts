@@ -1,0 +1,43 @@
+import type { SimplerItems } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import type { PlannedStep } from '../../src/planned-steps.ts';
+import { STEPS } from '../../src/workload/fewer-steps.ts';
+
+const steps = ['write', 'read', 'write', 'delete'].map((name, at): PlannedStep => ({
+  name,
+  number: at + 1,
+  client: (at % 3) + 1,
+  atMicros: 100 * (at + 1),
+  seed: 0,
+}));
+
+/** Returns the lists that are tried, if the run still fails with those for which `fails` returns true. */
+function tried(lists: SimplerItems<PlannedStep>, fails: (list: readonly PlannedStep[]) => boolean) {
+  const all: (readonly PlannedStep[])[] = [];
+  for (let list = lists.next(); list.done !== true; list = lists.next(fails(list.value))) all.push(list.value);
+  return all;
+}
+
+describe('the steps of a failure', () => {
+  it('lose all steps of one name at a time, and keep those that the failure needs', () => {
+    const lists = tried(STEPS.removeSorts(steps), (list) => list.some(({ name }) => name === 'write'));
+    expect(lists.map((list) => list.map(({ name }) => name).join())).toEqual([
+      'read,delete',
+      'write,write,delete',
+      'write,write',
+    ]);
+  });
+
+  it('go to two clients only if one is not enough', () => {
+    const clients = (fails: boolean): string[] =>
+      tried(STEPS.simplify(steps), () => fails).map((list) => list.map(({ client }) => client).join(''));
+    expect([clients(true), clients(false)]).toEqual([['1111'], ['1111', '1211']]);
+  });
+
+  it('start together with the first one: all of them, and then the last half', () => {
+    const lists = STEPS.overlap(steps).map((list) =>
+      list.map(({ number, atMicros }) => `${number}@${atMicros}`).join(),
+    );
+    expect(lists).toEqual(['1@100,2@100,3@100,4@100', '3@100,4@100']);
+  });
+});

@@ -1,0 +1,27 @@
+/**
+ * The kinds of faults that an extension adds. The engine starts and ends them, and the program of each node carries them
+ * out. The program reads lasting ones from `programFaults` of its probe, and its node kind gets the others in `onFault`.
+ */
+import type { FaultDefinition } from './fault-definition.ts';
+
+type Described = 'kind' | 'family' | 'summary' | 'source' | 'fields' | 'isMomentary' | 'inWords';
+
+/** Its faults name their targets in `nodes`. */
+export type ProgramFaultKind<F = any> = Pick<FaultDefinition<F>, Described | 'needs' | 'frequency' | 'draw'>;
+
+/** Returns the kind with the effect that passes its faults to the programs. */
+export function withEffect(kind: ProgramFaultKind): FaultDefinition {
+  if (kind.isMomentary === true)
+    return {
+      ...kind,
+      begin(fault, nodes) {
+        for (const { isUp, nodeKind, state } of nodes) if (isUp) nodeKind.onFault?.(state, fault);
+      },
+    };
+  return {
+    ...kind,
+    applyToNode(fault, node) {
+      node.programFaults = [...node.programFaults, fault];
+    },
+  };
+}
