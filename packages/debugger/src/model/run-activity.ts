@@ -43,7 +43,7 @@ export interface RunCall extends CallStart {
   readonly parent?: string;
   /** The user's line that the handler of the request has reached up to the violation, and then its callers. */
   readonly handlerPlaces?: readonly SourcePlace[];
-  /** The number of the explicit transaction that a statement belongs to. For PostgreSQL, stories have the same one. */
+  /** The number of the explicit transaction that a statement belongs to. For a real server, stories have the same one. */
   readonly transaction?: number;
   /** The effect of a fault on the call, in words. */
   readonly fault?: string;
