@@ -519,15 +519,9 @@ importers:
       '@node-rs/xxhash':
         specifier: 1.7.8
         version: 1.7.8
-      '@seald-io/nedb':
-        specifier: 4.1.2
-        version: 4.1.2
       aedes:
         specifier: 1.2.0
         version: 1.2.0
-      atomically:
-        specifier: 2.1.1
-        version: 2.1.1
       axios:
         specifier: 1.22.0
         version: 1.22.0
@@ -543,9 +537,6 @@ importers:
       express:
         specifier: 5.3.0
         version: 5.3.0
-      fast-write-atomic:
-        specifier: 0.4.0
-        version: 0.4.0
       fastify:
         specifier: 5.12.10
         version: 5.12.10
@@ -567,9 +558,6 @@ importers:
       wabt:
         specifier: 1.0.39
         version: 1.0.39
-      write-file-atomic:
-        specifier: 7.0.1
-        version: 7.0.1
       ws:
         specifier: 8.23.3
         version: 8.23.3

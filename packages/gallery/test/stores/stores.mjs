@@ -1,0 +1,52 @@
+// Ways to keep a number. `read` returns 0 if there is none.
+import { existsSync } from 'node:fs';
+import fs from 'node:fs/promises';
+
+/** Several blocks, so that a nearly full disk has room for a part. */
+const padding = 'x'.repeat(9_000);
+
+const jsonFile = (save) => ({
+  write: (value) => save('data', JSON.stringify({ value, padding })),
+  read: async () => (existsSync('data') ? JSON.parse(await fs.readFile('data', 'utf8')).value : 0),
+});
+
+async function sync(name, flags, write) {
+  const file = await fs.open(name, flags);
+  try {
+    await write?.(file);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
+/** `method` is `write`, which may write only a part, or `writeFile`. */
+const replacing = ({ method = 'writeFile', syncsDirectory = true }) =>
+  jsonFile(async (name, text) => {
+    await sync('new', 'w', (file) => file[method](text));
+    await fs.rename('new', name);
+    if (syncsDirectory) await sync('.', 'r');
+  });
+
+export const STORES = {
+  correct: () => replacing({}),
+  'no-directory-sync': () => replacing({ syncsDirectory: false }),
+  'short-write': () => replacing({ method: 'write' }),
+  'no-sync': () => jsonFile((name, text) => fs.writeFile('new', text).then(() => fs.rename('new', name))),
+  overwrite: () => jsonFile(fs.writeFile),
+  'write-file-atomic': async () => jsonFile((await import('write-file-atomic')).default),
+  atomically: async () => jsonFile((await import('atomically')).writeFile),
+  async nedb() {
+    const { default: Datastore } = await import('@seald-io/nedb');
+    // By default, NeDB refuses to start after this defect.
+    const documents = new Datastore({ filename: 'data', corruptAlertThreshold: 1 });
+    await documents.loadDatabaseAsync();
+    return {
+      write: (value) => documents.insertAsync({ value, padding }),
+      async read() {
+        await documents.loadDatabaseAsync();
+        return Math.max(0, ...(await documents.findAsync({})).map(({ value }) => value));
+      },
+    };
+  },
+};
