@@ -87,9 +87,17 @@ it('tells the read on which a request bases its write, although it has no identi
   const sql = (start: number, title: string): Fact[] => {
     const fact = call(start, title, '');
     const sentAs = { ...fact.call, protocol: 'sql', node: 'queue', target: 'db', parent: '1' } as const;
+    const step = {
+      type: 'statement',
+      session: { client: 'queue' },
+      batch: { id: '', sql: title },
+      result: '',
+      hasEffect: true,
+      tookMicros: 0,
+    } as const;
     return [
       { ...fact, node: 'queue', call: sentAs },
-      { kind: 'statement', at: at(start + 1), node: 'db', text: `db: queue: ${title}`, sentAs },
+      { kind: 'statement', at: at(start + 1), node: 'db', step, sentAs },
     ];
   };
   const request = call(1, 'POST /leases/job1', 'ok', 9);

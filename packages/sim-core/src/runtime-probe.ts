@@ -12,6 +12,8 @@ import type { TraceFact } from './trace/facts.ts';
 
 /** The probe that the simulator gives to programs. Those that run other code also count what it does. */
 export interface RuntimeProbe extends Probe {
+  /** `about` has the things that `seen` names. Stories read these, and not the words. */
+  always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void;
   /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
   declareCheck(name: string): void;
   /** Adds a note with a fact to the trace. `inWords` writes its text. Both are called only if there is a trace. */

@@ -15,6 +15,8 @@ export interface Call {
   /** Set for a step before a call, such as the preparation of a statement. No further event is about it. */
   readonly isPreparation?: boolean;
   readonly statement?: SqlStatement;
+  /** The id of the batch of a statement. The facts of its server have the same one. */
+  readonly batch?: string;
   /** Set for a request of any version of HTTP. */
   readonly http?: HttpState;
   describe(): ShownRequest;
@@ -41,7 +43,7 @@ export type CallEvent =
   | { readonly type: 'reply' | 'cancel' | 'break'; readonly call: Call; readonly describe: () => ShownReply }
   /** A message of the server replies to no call. */
   | { readonly type: 'push'; readonly describe: () => string }
-  /** The call belongs to an explicit transaction. Client and server compute the same id. */
+  /** The call belongs to an explicit transaction. `id` is that of the batch which has begun it. */
   | { readonly type: 'transaction'; readonly call: Call; readonly id: string }
   /** A statement or a row has this value for a column with a secret name. */
   | { readonly type: 'secret'; readonly value: string };

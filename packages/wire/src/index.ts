@@ -1,5 +1,5 @@
 /** Reads the bytes of HTTP, HTTP/2, PostgreSQL and Redis as typed calls, and masks credentials. */
-export { shownBytes } from './bytes.ts';
+export { isWholeText, shownBytes } from './bytes.ts';
 export { fileKind, httpKind } from './call-kinds.ts';
 export * from './call.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
@@ -10,6 +10,7 @@ export { namePacket, summarizePacket } from './protocols.ts';
 export { keptContent, MAX_KEPT_BYTES, type ShownReply } from './shown.ts';
 export { withNumberedParameters } from './sql/numbered-parameters.ts';
 export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.ts';
+export * from './sql/session-facts.ts';
 export { describeSqlReply, describeSqlRequest, formatSql } from './sql/shown-calls.ts';
 export { looksLikeSql } from './sql/statement-kind.ts';
 export { describeResult, describeRows, describeSqlError, describeStatement } from './sql/statement-text.ts';

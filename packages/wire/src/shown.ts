@@ -36,6 +36,8 @@ export interface ShownRequest {
 export interface ShownReply {
   /** Such as `201 Created`, `1 row`, `error 40001` or `ECONNRESET`. */
   readonly outcome: string;
+  /** The outcome without remarks on its delivery, if that differs. Empty for a success about which nothing is known. */
+  readonly status?: string;
   readonly isFailed: boolean;
   readonly reply?: Content;
 }

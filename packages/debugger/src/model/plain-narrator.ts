@@ -17,7 +17,7 @@ import {
   isWorthTelling,
   type ValueDifference,
 } from './short-texts.ts';
-import { factOf, firstLineOf } from './trace-facts.ts';
+import { factOf, firstLineOf, sessionFactOf, transactionsOf, type TransactionKey } from './trace-facts.ts';
 
 const MAX_CHANGES = 3;
 /** Longer messages are not shown. Their effect tells more. */
@@ -27,6 +27,8 @@ export interface PlainSentence extends Sentence {
   /** Whether a narrator of the scenario has said it, about another event than the boot of its node. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
+  /** As `transactionsOf` returns them. */
+  readonly transactions?: readonly TransactionKey[];
   /** The operation that the sentence is about. */
   readonly startOf?: OperationId;
   readonly endOf?: OperationId;
@@ -118,7 +120,9 @@ interface EndedOperation {
 function describeNote(node: string, note: TraceLine): PlainSentence {
   const fault = factOf(note, 'call-fault');
   if (fault !== undefined) return { text: callFaultInWords(node, fault), importance: 2, isFault: true };
-  return { text: `${node}: ${firstLineOf(String(note.data))}`, importance: 2 };
+  const transactions = transactionsOf(sessionFactOf(note));
+  const text = `${node}: ${firstLineOf(String(note.data))}`;
+  return { text, importance: 2, ...(transactions.length > 0 && { transactions }) };
 }
 
 function describeHandler({ header, node, hasBooted, before, after, lines }: NarratedEvent): Sentence[] {

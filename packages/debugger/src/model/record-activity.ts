@@ -12,6 +12,7 @@ import type {
 } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
 import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash, RunExit } from './run-activity.ts';
+import { factOf } from './trace-facts.ts';
 
 const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'own-exit', 'crash']);
 /** The fraction that each of these lines adds to `position`. Other traces lack them, and count only the ordinary lines. */
@@ -24,9 +25,12 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violat
   const output: OutputLine[] = [];
   const crashes: RunCrash[] = [];
   const exits: RunExit[] = [];
+  /** The numbers that servers have given to transactions, by the server and each of their batches. */
+  const transactions = new Map<string, number>();
   let [lastIndex, position] = [0, 0];
   let holdings: RunActivity['holdings'];
-  const trace = ({ i: eventIndex, atMicros, kind, type, node = '', data }: TraceLine): void => {
+  const trace = (line: TraceLine): void => {
+    const { i: eventIndex, atMicros, kind, type, node = '', data } = line;
     if (eventIndex !== lastIndex) [lastIndex, position] = [eventIndex, 0];
     position = ACTIVITY_KINDS.has(kind) ? position + ACTIVITY_STEP : Math.floor(position) + 1;
     const moment = { eventIndex, atMicros, position };
@@ -34,13 +38,20 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violat
     if (kind === 'own-exit') exits.push({ ...moment, node, ...(data as OwnExit) });
     if (kind === 'crash')
       crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
+    const executed = factOf(line, 'statement');
+    if (executed?.session.transaction !== undefined)
+      transactions.set(`${node} ${executed.batch.id}`, executed.session.transaction);
     if (kind !== 'call') return;
-    const { id, readBodies, ...facts } = data as CallUpdate;
+    const { id, readBodies, firstBatch, ...facts } = data as CallUpdate;
     if (readBodies !== undefined) return void bodies.set(id, readBodies);
     if (facts.handlerPlaces !== undefined && eventIndex > (violation?.eventIndex ?? Infinity)) return;
     if (type === 'start') return void calls.set(id, { ...(data as CallStart), node, start: moment });
     const call = calls.get(id)!;
-    if (type === 'end') calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
+    if (firstBatch !== undefined) {
+      // A proxy gives no numbers.
+      const transaction = transactions.get(`${call.target} ${firstBatch}`);
+      if (transaction !== undefined) calls.set(id, { ...call, transaction });
+    } else if (type === 'end') calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
     else calls.set(id, { ...call, ...facts, ...(type === 'arrival' && { arrival: moment }) });
   };
   timeline.traceActivity(trace, (world) => {

@@ -1,9 +1,10 @@
 /** Reads the facts of trace lines and violations. No code of the debugger reads the words that come with them. */
 import type { EngineFact, ReportedViolation, TraceFact } from '@barksim/sim-core';
+import type { SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
 /** The facts that the debugger knows. It ignores others. */
-export type KnownFact = EngineFact;
+export type KnownFact = EngineFact | SessionFact | SessionSubject;
 
 interface WithFact {
   readonly fact?: TraceFact | undefined;
@@ -20,7 +21,7 @@ export function factOf<Type extends KnownFact['type']>(
 }
 
 /** Returns the things of one type that a violation is about. */
-export function subjectsOf<Type extends KnownFact['type']>(
+function subjectsOf<Type extends KnownFact['type']>(
   { about = [] }: Pick<ReportedViolation, 'about'>,
   type: Type,
 ): FactOfType<Type>[] {
@@ -30,6 +31,29 @@ export function subjectsOf<Type extends KnownFact['type']>(
 /** Whether a violation is about this request. */
 export function isNamedBy(violation: ReportedViolation, { target, title }: RunCall): boolean {
   return violation.nodes.includes(target) && subjectsOf(violation, 'request').some((named) => named.title === title);
+}
+
+export function sessionFactOf(line: WithFact): SessionFact | undefined {
+  return factOf(line, 'statement', 'lock-wait', 'session-end', 'session-lost');
+}
+
+/** Identifies an explicit transaction. */
+export type TransactionKey = `${number} ${string}`;
+
+/** Returns the transaction of a fact, and then those that it waits for. The fact belongs to the first one. */
+export function transactionsOf(fact: SessionFact | undefined): TransactionKey[] {
+  return fact === undefined ? [] : keysOf([fact.session, ...(fact.type === 'lock-wait' ? fact.holders : [])]);
+}
+
+/** Returns the transactions that a violation is about. */
+export function transactionsNamedBy(violation: Pick<ReportedViolation, 'about'>): TransactionKey[] {
+  return keysOf(subjectsOf(violation, 'session'));
+}
+
+function keysOf(sessions: readonly SqlSession[]): TransactionKey[] {
+  return sessions.flatMap(({ client, transaction }) =>
+    transaction === undefined ? [] : (`${transaction} ${client}` as const),
+  );
 }
 
 /** A shorter problem may be in a note by chance. */

@@ -3,8 +3,9 @@
  * `term 3`. Subjects that few sentences mention count more, and so do turning points and recent events.
  */
 import { inWords, withRemark } from '../model/run-event.ts';
+import type { TransactionKey } from '../model/trace-facts.ts';
 import { predicateOf, type MergedSentence } from './merge-sentences.ts';
-import { tellTransactions, transactionsIn } from './transactions.ts';
+import { tellTransactions } from './transactions.ts';
 
 /**
  * Quoted texts, paths, small numbers with the noun before them (`entries 3 to 5`), large numbers, and names with a
@@ -37,6 +38,8 @@ export interface Explained {
   readonly isDeadline: boolean;
   /** The ids of the steps of a workload. If the violation names one, the first sentences about it are always told. */
   readonly stepIds?: readonly string[];
+  /** The transactions that the violation is about. */
+  readonly transactions?: readonly TransactionKey[];
 }
 
 /** Returns the chosen sentences in their order. */
@@ -48,7 +51,7 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
   const chosen = new Map<MergedSentence, MergedSentence>();
   const alike = new Map<string, number>();
   const texts = new Set<string>();
-  const transactions = transactionsIn(explained.violation);
+  const transactions = [...(explained.transactions ?? [])];
   // Other transactions on the same rows do not explain a race that the violation names.
   const isRace = transactions.length > 1;
   let best = 0;
@@ -57,7 +60,7 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
     if (chosen.size === MAX_SENTENCES) break;
     const isTurningPoint = isSpecific && event.importance === 3;
     if (chosen.size >= ALWAYS_CHOSEN && score < MIN_SHARE * best && !isTurningPoint) continue;
-    const [transaction] = transactionsIn(event.text);
+    const [transaction] = event.transactions ?? [];
     if (transaction !== undefined) {
       const isRelated = isRace ? score === Infinity : isSpecific && score >= MIN_SHARE * best;
       if (isRelated || transactions.length === 0) transactions.push(transaction);
@@ -75,7 +78,7 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
     chosen.set(event, isRepeated ? withRemark({ ...event, count: 1 }, remark) : event);
   }
   const statements = tellTransactions(transactions, events);
-  return events.flatMap((event) => chosen.get(event) ?? statements.get(event) ?? []);
+  return events.flatMap((event) => chosen.get(event) ?? statements.get(event)?.reduce(withRemark, event) ?? []);
 }
 
 /** The sentences of a node that differ only in numbers. */

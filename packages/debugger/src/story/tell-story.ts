@@ -5,6 +5,7 @@ import { describeInGeneral } from '../model/describe-event.ts';
 import { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
+import { transactionsNamedBy } from '../model/trace-facts.ts';
 import { chooseSentences } from './choose-sentences.ts';
 import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
@@ -163,6 +164,7 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
     nodeNames,
     evidence,
     isDeadline,
+    transactions: transactionsNamedBy(violation),
     stepIds: work?.itemsOf(plan).map((item) => work.idOf(item)) ?? [],
   });
   // A check at the end of the run is not related to the last event.

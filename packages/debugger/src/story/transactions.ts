@@ -1,38 +1,35 @@
-/** A story tells a transaction whole, or not at all. Sentences name one as `transaction 7 of app1`. */
-import { withRemark } from '../model/run-event.ts';
-import type { MergedSentence } from './merge-sentences.ts';
+/** A story tells a transaction whole, or not at all. */
+import type { TransactionKey } from '../model/trace-facts.ts';
 
-const NAME = /\btransaction \d+ of [\w-]+/g;
 const MAX_TRANSACTIONS = 4;
 /** Of a longer transaction, only the start and the end are told. */
-const MAX_SENTENCES = 12;
+const MAX_STEPS = 12;
 
-/** Returns the transactions that a text names. A sentence belongs to the first one. */
-export function transactionsIn(text: string): string[] {
-  return text.match(NAME) ?? [];
+/** A statement, or something else that happens to a transaction. */
+export interface TransactionStep {
+  readonly eventIndex: number;
+  /** Its own transaction, and then those that it waits for. */
+  readonly transactions?: readonly TransactionKey[];
 }
 
-/** Returns the sentences of the first transactions in `ranked`, and of those that they wait for, as they are told. */
-export function tellTransactions(
-  ranked: readonly string[],
-  all: readonly MergedSentence[],
-): Map<MergedSentence, MergedSentence> {
-  const told = new Map<MergedSentence, MergedSentence>();
-  const names = new Set<string>();
-  const tell = (name: string): void => {
-    if (names.has(name) || names.size === MAX_TRANSACTIONS) return;
-    names.add(name);
-    const sentences = all.filter(({ text }) => transactionsIn(text)[0] === name);
-    const blockers = sentences.flatMap(({ text }) => transactionsIn(text));
-    const omitted = sentences.splice(MAX_SENTENCES / 2, Math.max(0, sentences.length - MAX_SENTENCES));
-    for (const sentence of sentences) told.set(sentence, sentence);
-    const [first] = omitted;
-    if (first !== undefined) {
-      const remark = `${omitted.length - 1} more until #${omitted.at(-1)!.eventIndex}`;
-      told.set(first, omitted.length === 1 ? first : withRemark(first, remark));
-    }
+/** Returns the steps of the first transactions in `ranked`, and of those that they wait for, each with its remarks. */
+export function tellTransactions<Step extends TransactionStep>(
+  ranked: readonly TransactionKey[],
+  all: readonly Step[],
+): Map<Step, string[]> {
+  const told = new Map<Step, string[]>();
+  const keys = new Set<TransactionKey>();
+  const tell = (key: TransactionKey): void => {
+    if (keys.has(key) || keys.size === MAX_TRANSACTIONS) return;
+    keys.add(key);
+    const steps = all.filter(({ transactions }) => transactions?.[0] === key);
+    const blockers = steps.flatMap(({ transactions }) => transactions!);
+    const [first, ...omitted] = steps.splice(MAX_STEPS / 2, Math.max(0, steps.length - MAX_STEPS));
+    for (const step of steps) told.set(step, []);
+    if (first !== undefined)
+      told.set(first, omitted.length === 0 ? [] : [`${omitted.length} more until #${omitted.at(-1)!.eventIndex}`]);
     for (const blocker of blockers) tell(blocker);
   };
-  for (const name of ranked) tell(name);
+  for (const key of ranked) tell(key);
   return told;
 }

@@ -1,7 +1,19 @@
 /** Follows the session of one client, and tells its statements by transaction. */
 import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
-import { describeResult, describeSqlError, describeStatement } from '@barksim/wire';
+import {
+  describeResult,
+  describeSqlError,
+  describeSessionFact,
+  describeStatement,
+  nameSession,
+  type LockHolder,
+  type SentBatch,
+  type SessionFact,
+  type SessionSubject,
+  type SqlSession,
+  type StatementFact,
+} from '@barksim/wire';
 import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
 import type { Session } from '../real/relay.ts';
 
@@ -15,22 +27,26 @@ export interface Transaction {
   isExplicit: boolean;
   hasWrites: boolean;
   lastBatch: SqlBatch;
-  /** The names of the explicit transactions that have committed writes since it began. */
-  readonly overlapping: string[];
+  /** The explicit transactions that have committed writes since it began. */
+  readonly overlapping: SqlSession[];
+}
+
+/** How a transaction has ended, for the violation that follows. */
+export interface TransactionEnd {
+  /** Such as `transaction 7 of app1 commits`. */
+  readonly text: string;
+  readonly about: readonly SessionSubject[];
 }
 
 export interface SessionEvents {
   nextTransactionNumber(): number;
   onStatement(text: string, database: string): void;
   /** Only for explicit transactions. */
-  onCommitOfWrites(name: string): void;
-  /** `description` says how it has ended, such as `transaction 7 of app1 commits`. */
-  onTransactionEnd(description: () => string): void;
+  onCommitOfWrites(session: SqlSession): void;
+  onTransactionEnd(describe: () => TransactionEnd): void;
   onClose(session: ClientSession): void;
 }
 
-/** A shorter statement has not waited for a lock or a sync. */
-const SLOW_MICROS: Micros = MILLISECOND;
 const MAX_OVERLAPPING = 2;
 
 export class ClientSession implements Session {
@@ -41,7 +57,7 @@ export class ClientSession implements Session {
   /** The sessions whose locks the current batch waits for. */
   blockers: readonly ClientSession[] = [];
   /** The batches that have ended since the last `tellBatches`. Those of a lower rank have ended earlier. */
-  readonly untold: { readonly rank: number; readonly describe: () => string; readonly isDetail: boolean }[] = [];
+  readonly untold: { readonly rank: number; readonly fact: () => SessionFact; readonly isDetail: boolean }[] = [];
   readonly #host: DeviceHost;
   readonly #events: SessionEvents;
   readonly #arrivalMicros = new WeakMap<SqlBatch, Micros>();
@@ -68,18 +84,14 @@ export class ClientSession implements Session {
     return batch !== undefined && batch.statements.length > 0 ? batch : undefined;
   }
 
-  /** Such as `transaction 7 of app1`, or `app1` outside of an explicit transaction. */
-  get name(): string {
-    return this.transaction?.isExplicit === true
-      ? `transaction ${this.transaction.number} of ${this.client}`
-      : this.client;
+  get subject(): SqlSession {
+    const { client, transaction } = this;
+    return transaction?.isExplicit === true ? { client, transaction: transaction.number } : { client };
   }
 
-  /** The name, with the running statement if no transaction identifies it. */
-  get nameAsHolder(): string {
-    const { name, running, transaction } = this;
-    if (running === undefined || transaction?.isExplicit === true) return name;
-    return `${name} (which runs \`${running.statements.map(describeStatement).join('; ')}\`)`;
+  get asHolder(): LockHolder {
+    const { subject, running } = this;
+    return running === undefined || subject.transaction !== undefined ? subject : { ...subject, sql: sqlOf(running) };
   }
 
   onInput(bytes: string): void {
@@ -91,27 +103,40 @@ export class ClientSession implements Session {
   }
 
   tellBatches(): void {
-    for (const { describe, isDetail } of this.untold.splice(0)) this.#host.probe.note(describe, isDetail);
+    for (const { fact, isDetail } of this.untold.splice(0)) tell(this.#host, fact, isDetail);
   }
 
   onClose(): void {
     this.tellBatches();
-    const { name, transaction } = this;
-    const [batch] = this.#conversation.pending;
-    const reason = batch?.error === undefined ? '' : ` with ${describeSqlError(batch.error)}`;
-    const description = (): string =>
-      `the session of ${name} ends${reason}${transaction?.isExplicit ? ', and rolls back' : ''}`;
-    if (transaction !== undefined || reason !== '') this.#host.probe.note(description);
+    const { subject: session, transaction } = this;
+    const error = this.#conversation.pending[0]?.error;
+    const fact = (): SessionFact => ({
+      type: 'session-end',
+      session,
+      ...(error && { error: describeSqlError(error) }),
+    });
+    if (transaction !== undefined || error !== undefined) tell(this.#host, fact);
     this.#events.onClose(this);
-    this.#events.onTransactionEnd(description);
+    this.#events.onTransactionEnd(() => describeEnd(fact()));
   }
 
   /** Tells what the server was doing for this session when it crashed. `host` is that of its next life. */
-  tellCrash({ probe }: DeviceHost): void {
-    const { name, transaction, running } = this;
-    if (running !== undefined)
-      probe.note(() => `${name} got no reply before the crash: ${describeBatch({ ...running, results: [] })}`);
-    else if (transaction !== undefined) probe.note(() => `${name} was open at the crash, and is rolled back`);
+  tellCrash(host: DeviceHost): void {
+    const { subject: session, transaction, running } = this;
+    if (running !== undefined || transaction !== undefined)
+      tell(host, () => ({ type: 'session-lost', session, ...(running && { batch: asSent(running) }) }));
+  }
+
+  /** Tells that the running batch has begun to wait for these sessions. */
+  tellWait(blockers: readonly ClientSession[]): void {
+    const { subject: session, running } = this;
+    if (running === undefined) return;
+    tell(this.#host, () => ({
+      type: 'lock-wait',
+      session,
+      batch: asSent(running),
+      holders: blockers.map(({ asHolder }) => asHolder),
+    }));
   }
 
   #onStatement(text: string, batch: SqlBatch): void {
@@ -132,44 +157,88 @@ export class ClientSession implements Session {
     const isOver = this.#conversation.status === 'idle';
     const transaction = (this.transaction ??= this.#begin(batch));
     transaction.lastBatch = batch;
-    if (!isOver && !transaction.isExplicit)
-      this.#host.noteTransaction(this.#conversation.lastBatchId, transaction.number);
     transaction.isExplicit ||= !isOver;
     transaction.hasWrites ||= batch.statements.some(({ kind }) => kind.isWrite);
-    const { name } = this;
-    const tookMicros = this.#host.monotonicMicros() - (this.#arrivalMicros.get(batch) ?? Infinity);
-    const took = tookMicros >= SLOW_MICROS ? ` [after ${formatDuration(tookMicros - (tookMicros % MILLISECOND))}]` : '';
+    const { subject: session } = this;
+    const nowMicros = this.#host.monotonicMicros();
+    const tookMicros = nowMicros - (this.#arrivalMicros.get(batch) ?? nowMicros);
+    const fact = (): StatementFact => factOfBatch(session, batch, tookMicros);
     // One end can unblock other sessions at the same instant. The replies arrive in the order of the connections.
     const freesLocks = isOver || batch.error !== undefined;
     this.untold.push({
       rank: !hasWaited ? 0 : freesLocks ? 1 : 2,
-      describe: () => `${name}: ${describeBatch(batch)}${took}`,
+      fact,
       isDetail: isSessionSetup(batch),
     });
     if (!isOver) return;
     this.transaction = this.running && this.#begin(this.running);
     const isCommit = transaction.isExplicit && batch.error === undefined && batch.results.at(-1)?.tag === 'COMMIT';
-    if (isCommit && transaction.hasWrites) this.#events.onCommitOfWrites(name);
-    this.#events.onTransactionEnd(() =>
-      isCommit ? describeCommit(name, transaction) : `${name}: ${describeBatch(batch)}`,
-    );
+    if (isCommit && transaction.hasWrites) this.#events.onCommitOfWrites(session);
+    this.#events.onTransactionEnd(() => (isCommit ? describeCommit(session, transaction) : describeEnd(fact())));
   }
 }
 
-/** A race needs two transactions. The story of a violation tells those that this sentence names. */
-function describeCommit(name: string, { overlapping }: Transaction): string {
-  const others = overlapping.slice(-MAX_OVERLAPPING).join(' and ');
-  return others === '' ? `${name} commits` : `${name} commits; it overlaps with ${others}`;
+function tell({ probe }: DeviceHost, fact: () => SessionFact, isDetail = false): void {
+  probe.tell(fact, describeWithTime, isDetail);
+}
+
+function describeWithTime(fact: SessionFact): string {
+  const isSlow = fact.type === 'statement' && fact.tookMicros > 0;
+  return describeSessionFact(fact) + (isSlow ? ` [after ${formatDuration(fact.tookMicros)}]` : '');
+}
+
+/** Returns the `about` of a violation that names these sessions. */
+export function aboutSessions(sessions: readonly SqlSession[]): SessionSubject[] {
+  return sessions.map((session) => ({ type: 'session', ...session }));
+}
+
+function describeEnd(fact: SessionFact): TransactionEnd {
+  return { text: describeSessionFact(fact), about: aboutSessions([fact.session]) };
+}
+
+/** A race needs two transactions. The story of a violation tells those that it is about. */
+function describeCommit(session: SqlSession, { overlapping }: Transaction): TransactionEnd {
+  const others = overlapping.slice(-MAX_OVERLAPPING);
+  const overlap = others.length === 0 ? '' : `; it overlaps with ${others.map(nameSession).join(' and ')}`;
+  return { text: `${nameSession(session)} commits${overlap}`, about: aboutSessions([session, ...others]) };
+}
+
+function factOfBatch(session: SqlSession, batch: SqlBatch, tookMicros: Micros): StatementFact {
+  const { statements, results, error } = batch;
+  const result = resultOf(batch);
+  const isIdle = statements.every(({ kind: { verb } }, at) =>
+    verb === 'SELECT' ? results[at]?.rows.length === 0 : (verb === 'BEGIN' || verb === 'COMMIT') && result === '',
+  );
+  return {
+    type: 'statement',
+    session,
+    batch: asSent(batch),
+    result,
+    hasEffect: error !== undefined || !isIdle,
+    // A faster statement has not waited for a lock or a sync.
+    tookMicros: tookMicros - (tookMicros % MILLISECOND),
+  };
+}
+
+function asSent(batch: SqlBatch): SentBatch {
+  return { id: batch.id, sql: sqlOf(batch) };
+}
+
+export function sqlOf({ statements }: SqlBatch): string {
+  return statements.map(describeStatement).join('; ');
+}
+
+function resultOf({ statements, results, error }: SqlBatch): string {
+  if (error !== undefined) return describeSqlError(error);
+  const last = results.at(-1);
+  const isFailedCommit = last?.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
+  return isFailedCommit ? 'rolled back, because of its error' : last === undefined ? '' : describeResult(last);
 }
 
 /** Returns such as `update account set balance = 101 where id = 1 -> 1 row`. */
-export function describeBatch({ statements, results, error }: SqlBatch): string {
-  const text = statements.map(describeStatement).join('; ');
-  if (error !== undefined) return `${text} -> ${describeSqlError(error)}`;
-  const last = results.at(-1);
-  const isFailedCommit = last?.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
-  const outcome = isFailedCommit ? 'rolled back, because of its error' : last === undefined ? '' : describeResult(last);
-  return outcome === '' ? text : `${text} -> ${outcome}`;
+export function describeBatch(batch: SqlBatch): string {
+  const result = resultOf(batch);
+  return result === '' ? sqlOf(batch) : `${sqlOf(batch)} -> ${result}`;
 }
 
 const READS_CATALOG =

@@ -5,7 +5,7 @@ import { describeSqlError, maskRow } from '@barksim/wire';
 import { encodeMessage, type SqlBatch } from '@barksim/wire/postgres';
 import type { Protocol } from '../real/relay.ts';
 import type { ServerLink } from '../real/server-link.ts';
-import { ClientSession, describeBatch, type SessionEvents } from './client-session.ts';
+import { ClientSession, type SessionEvents, type TransactionEnd } from './client-session.ts';
 import { Monitor } from './monitor.ts';
 import { SqlChecks, type CheckedServer } from './sql-checks.ts';
 
@@ -48,8 +48,8 @@ export class PostgresProtocol implements Protocol {
       this.#describeLastEnd = describe;
       this.#mayWait = true;
     },
-    onCommitOfWrites: (name) => {
-      for (const { transaction } of this.sessions) transaction?.overlapping.push(name);
+    onCommitOfWrites: (session) => {
+      for (const { transaction } of this.sessions) transaction?.overlapping.push(session);
     },
     onClose: (session) => void this.sessions.delete(session),
   };
@@ -58,7 +58,7 @@ export class PostgresProtocol implements Protocol {
   /** Whether a session may have begun to wait for another one. */
   #mayWait = false;
   /** Set if a transaction has ended since the last checks. */
-  #describeLastEnd: (() => string) | undefined = undefined;
+  #describeLastEnd: (() => TransactionEnd) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 
   constructor(server: CheckedServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
@@ -123,12 +123,7 @@ export class PostgresProtocol implements Protocol {
       const blockers = rows.flatMap(([pid, other]) => (Number(pid) === session.pid ? this.#sessionsOf(other) : []));
       const added = blockers.filter((blocker) => !session.blockers.includes(blocker));
       session.blockers = blockers;
-      const { running } = session;
-      if (added.length === 0 || running === undefined) continue;
-      const names = [...new Set(added.map(({ nameAsHolder }) => nameAsHolder))].join(' and ');
-      this.#host.probe.note(
-        () => `${session.name} waits for a lock of ${names}: ${describeBatch({ ...running, results: [] })}`,
-      );
+      if (added.length > 0) session.tellWait(added);
     }
   }
 

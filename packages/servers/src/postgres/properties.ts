@@ -1,10 +1,11 @@
 /** The properties of a PostgreSQL server that are judged at the end of a run. */
+import { nameSession, type SessionSubject } from '@barksim/wire';
 import type { Check, NodeView } from '@barksim/authoring';
 import { checkOf, type EndRule } from '@barksim/authoring/internal';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
 import { WARNING_MICROS } from '@barksim/services/internal';
 import { findRelay } from '../real/real-server.ts';
-import { describeBatch, type ClientSession } from './client-session.ts';
+import { aboutSessions, describeBatch, sqlOf, type ClientSession } from './client-session.ts';
 import { PostgresProtocol } from './postgres-protocol.ts';
 import { expectationOf } from './sql-checks.ts';
 
@@ -17,6 +18,7 @@ interface Open {
   /** Follows the name of the group in the title. */
   readonly subject: string;
   readonly seen: string;
+  readonly about?: readonly SessionSubject[];
 }
 
 export const DATABASE_RULES: readonly EndRule[] = [
@@ -74,7 +76,7 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen, isWarning = f
       if (found === undefined) return [];
       const [subject, seen] = [`${group} ${found.subject}`, `in ${view.nameOf(node)}, ${found.seen}`];
       const dueMicros = durationMicros + (isWarning ? WARNING_MICROS : limitMicros);
-      return [{ rule, expected, subject, seen, isWarning, node, dueMicros }];
+      return [{ rule, expected, subject, seen, about: found.about, isWarning, node, dueMicros }];
     },
   };
 }
@@ -84,17 +86,19 @@ function findOpenTransaction({ sessions }: PostgresProtocol, sinceMicros: Micros
   // The cause is a session that waits for no other one.
   const session = open.find(({ blockers }) => blockers.length === 0) ?? open[0];
   if (session === undefined) return undefined;
-  const { name, transaction, running, blockers } = session;
+  const { transaction, running, blockers } = session;
+  const name = nameSession(session.subject);
   const age = formatMicros(nowMicros - transaction!.startedAtMicros);
   const waiters = [...sessions].filter((other) => other.blockers.includes(session));
   const effect = waiters.length === 0 ? '' : `. It holds up ${namesOf(waiters)}`;
+  const about = aboutSessions([session, ...blockers, ...waiters].map(({ subject }) => subject));
   if (running === undefined) {
     const seen = `${name} has been open for ${age}, and is idle after: ${describeBatch(transaction!.lastBatch)}${effect}. End it with COMMIT or ROLLBACK on every path`;
-    return { subject: 'has an idle transaction', seen };
+    return { subject: 'has an idle transaction', seen, about };
   }
   const doing = blockers.length === 0 ? 'still runs' : `waits for a lock of ${namesOf(blockers)}`;
-  const seen = `${name} ${doing} after ${age}: ${describeBatch({ ...running, results: [] })}${effect}`;
-  return { subject: 'has a statement that does not end', seen };
+  const seen = `${name} ${doing} after ${age}: ${sqlOf(running)}${effect}`;
+  return { subject: 'has a statement that does not end', seen, about };
 }
 
 function findHeldLock({ locks }: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
@@ -106,5 +110,5 @@ function findHeldLock({ locks }: PostgresProtocol, sinceMicros: Micros, nowMicro
 }
 
 function namesOf(sessions: readonly ClientSession[]): string {
-  return [...new Set(sessions.map(({ name }) => name))].join(' and ');
+  return [...new Set(sessions.map(({ subject }) => nameSession(subject)))].join(' and ');
 }

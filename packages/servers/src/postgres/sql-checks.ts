@@ -2,6 +2,7 @@
 import { ScenarioError } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
 import { describeRows, describeSqlError, describeStatement } from '@barksim/wire';
+import type { TransactionEnd } from './client-session.ts';
 import type { Monitor } from './monitor.ts';
 import type { PostgresOptions } from './options.ts';
 
@@ -53,13 +54,13 @@ export class SqlChecks {
    * Runs all checks. Those of `eventually` run too, because observers must not change a run, and so cannot query the server.
    * `describeCause` tells the transaction that has just ended.
    */
-  run(describeCause: (() => string) | undefined): void {
+  run(describeCause: (() => TransactionEnd) | undefined): void {
     const { always = {}, eventually = {} } = this.#server;
     for (const [name, sql] of Object.entries(always)) {
       const { problem, isDecided } = this.#ask(name, sql);
-      const seen =
-        problem === undefined || describeCause === undefined ? problem : `${problem} after ${describeCause()}`;
-      if (isDecided) this.#host.probe.always(problem === undefined, name, expectationOf(sql), seen ?? '');
+      const cause = problem === undefined ? undefined : describeCause?.();
+      const seen = cause === undefined ? problem : `${problem} after ${cause.text}`;
+      if (isDecided) this.#host.probe.always(problem === undefined, name, expectationOf(sql), seen ?? '', cause?.about);
     }
     for (const [name, sql] of Object.entries(eventually)) this.problemsAtTheEnd.set(name, this.#ask(name, sql).problem);
   }

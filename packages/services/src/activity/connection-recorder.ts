@@ -74,10 +74,8 @@ export class ConnectionRecorder implements Delivery {
       case 'reply-head':
       case 'reply-body':
         return record.updateBodies(() => event.call.describe());
-      case 'transaction': {
-        const transaction = this.#activity.findTransaction(this.#target, event.id);
-        return transaction === undefined ? undefined : record.update({ transaction });
-      }
+      case 'transaction':
+        return record.update({ firstBatch: event.id });
       case 'reply':
       case 'cancel':
       case 'break':
@@ -90,23 +88,34 @@ export class ConnectionRecorder implements Delivery {
 
   #begin(call: Call, protocol: Protocol): void {
     if (call.isPreparation === true) return;
-    const { kind, http } = call;
+    const { kind, http, batch } = call;
     const shown = call.describe();
     const { title, request } = shown;
     const announced = http && this.#activity.takeAnnounced(title, http.host);
     announced?.update({ target: this.#target, kind, request });
-    const record = announced ?? this.#activity.start({ protocol: protocol.name, kind, ...shown, target: this.#target });
+    const record =
+      announced ??
+      this.#activity.start({
+        protocol: protocol.name,
+        kind,
+        ...shown,
+        ...(batch !== undefined && { batch }),
+        target: this.#target,
+      });
     this.#records.set(call, record);
     this.#inFlight.push({ call: record, offset: this.#sentBytes });
     this.#newest.push({ call: record, kind });
     if (http !== undefined) this.#unhandled.push({ id: record.id, title });
     // A later reply replaces this end.
-    if (protocol.replies === 'unknown') record.end('sent', false);
+    if (protocol.replies === 'unknown') record.endSilently('sent');
   }
 
   #notePushed({ name: protocol }: Protocol, text: string): void {
     const [title, kind] = [`receives ${text}`, `message from ${this.#server}`];
-    const call = this.#activity.start({ protocol, target: this.#target, title, kind, request: { body: '' } }, {});
+    const call = this.#activity.start(
+      { protocol, target: this.#target, title, kind, request: { body: '' }, isPushed: true },
+      {},
+    );
     call.end('pushed', false, { body: text });
   }
 }

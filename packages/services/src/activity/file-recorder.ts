@@ -77,7 +77,7 @@ export class FileRecorder implements FileListener {
   onPostponed(): (isFailed: boolean) => void {
     const recorded = this.#current?.recorded;
     this.#current = undefined;
-    return (isFailed) => recorded?.end(isFailed ? 'EIO' : 'done', isFailed);
+    return (isFailed) => (isFailed ? recorded?.end('EIO', true) : recorded?.endSilently('done'));
   }
 
   /** Returns the call that a fault aims at now. */
@@ -110,7 +110,7 @@ export class FileRecorder implements FileListener {
   #complete(): void {
     const recorded = this.#current?.recorded;
     this.#current = undefined;
-    if (recorded?.hasEnded === false) recorded.end('done', false);
+    if (recorded?.hasEnded === false) recorded.endSilently('done');
   }
 
   #fail(error: unknown): void {

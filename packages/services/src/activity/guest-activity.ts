@@ -34,7 +34,6 @@ interface SharedRecords {
   callCount: number;
   sqliteTransactionCount: number;
   /** The numbers that database servers have given to transactions, by the server and the batch that begins each. */
-  readonly transactions: Map<string, number>;
   /** By the id of the connection. */
   readonly deliveries: Map<number, Delivery>;
 }
@@ -92,7 +91,6 @@ export class GuestActivity {
       sharedByRun.set(trace, {
         callCount: 0,
         sqliteTransactionCount: 0,
-        transactions: new Map(),
         deliveries: new Map(),
       });
     this.#shared = sharedByRun.get(trace)!;
@@ -100,16 +98,6 @@ export class GuestActivity {
 
   get deliveries(): Map<number, Delivery> {
     return this.#shared.deliveries;
-  }
-
-  /** Tells the client of this server the number of the transaction that a batch has begun. */
-  noteTransaction(batchId: string, number: number): void {
-    this.#shared.transactions.set(`${this.trace.nameOf(this.node)} ${batchId}`, number);
-  }
-
-  /** Returns undefined if the server is not a real one, such as a proxy. */
-  findTransaction(server: string, batchId: string): number | undefined {
-    return this.#shared.transactions.get(`${server} ${batchId}`);
   }
 
   nextSqliteTransaction(): number {
@@ -231,7 +219,7 @@ export class GuestActivity {
   noteDatagram(to: NodeId, bytes: string): void {
     const [target, body] = [this.trace.nameOf(to), shownBytes(bytes)];
     const kind = textKind(target, bytes);
-    this.start({ protocol: 'other', target, title: `UDP ${body}`, kind, request: { body } }).end('sent', false);
+    this.start({ protocol: 'other', target, title: `UDP ${body}`, kind, request: { body } }).endSilently('sent');
   }
 
   noteExitCall(): void {

@@ -73,17 +73,22 @@ export class RecordedCall {
   }
 
   end(outcome: string, isFailed: boolean, reply?: CallContent): void {
+    this.endWith({ outcome, isFailed, ...(reply && { reply }) });
+  }
+
+  /** Ends a call that has no result. */
+  endSilently(outcome: 'done' | 'sent'): void {
+    this.endWith({ outcome, status: '', isFailed: false });
+  }
+
+  endWith({ outcome, reply, ...facts }: ShownReply): void {
     this.hasEnded = true;
     this.#activity.trace.addCall(this.#activity.node, 'end', {
       id: this.id,
       outcome: this.#cut(outcome, MAX_TITLE_LENGTH).replace(/\s*\n\s*/g, ' '),
-      isFailed,
+      ...facts,
       ...(reply && { reply: this.#shorten(reply) }),
     });
-  }
-
-  endWith({ outcome, isFailed, reply }: ShownReply): void {
-    this.end(outcome, isFailed, reply);
   }
 
   #shorten({ head, body, wholeBytes }: CallContent): CallContent {

@@ -1,7 +1,6 @@
 /** What the device of a server knows about its node. */
 import { HostNames, type Guest } from '@barksim/processes';
 import type { Micros, RandomStream, RuntimeProbe } from '@barksim/sim-core';
-import { findActivity } from '../activity/guest-activity.ts';
 
 export interface DeviceHost {
   readonly name: string;
@@ -12,8 +11,6 @@ export interface DeviceHost {
   wallMicros(): number;
   /** Returns the name of the node with this IP address. */
   nameOf(address: string): string | undefined;
-  /** Gives the recorded calls of a client the number of the transaction that a batch has begun. */
-  noteTransaction(batchId: string, number: number): void;
 }
 
 export function hostOf(guest: Guest): DeviceHost {
@@ -25,6 +22,5 @@ export function hostOf(guest: Guest): DeviceHost {
     monotonicMicros: () => clock.monotonic(),
     wallMicros: () => guest.clock.startMillis * 1_000 + clock.wall(),
     nameOf: (address) => new HostNames(guest).nameOf(address),
-    noteTransaction: (batchId, number) => findActivity(guest)?.noteTransaction(batchId, number),
   };
 }

@@ -1,4 +1,5 @@
 /** The host that a simulated node program uses. Each node has one. */
+import { type Violation } from '../properties/observer.ts';
 import type { Call, Interference } from '../calls.ts';
 import type { SimClock } from '../clock/sim-clock.ts';
 import type { Disk } from '../disk/disk.ts';
@@ -55,7 +56,13 @@ interface Surroundings {
   transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
   /** Throws ContractError if the node does not exist. */
   checkReceiver(to: NodeId): NodeId;
-  violation(property: string, expected: string, seen: string, nodes: readonly NodeId[]): void;
+  violation(
+    property: string,
+    expected: string,
+    seen: string,
+    nodes: readonly NodeId[],
+    more: Pick<Violation, 'about'>,
+  ): void;
   giveUp(property: string, reason: string): void;
   sometimes(name: string): void;
 }
@@ -232,12 +239,13 @@ class HostProbe implements RuntimeProbe {
     this.#node = node;
   }
 
-  always(condition: boolean, name: string, expected: string, seen: string): void {
+  always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {
     this.#world.tally.countCheck(name);
     if (condition === true && typeof name === 'string') return;
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
     const wrong = readAlways(condition, name, seen, () => rememberCaller(this.always)());
-    if (wrong !== undefined) this.#world.violation(name, expected ?? name, wrong, [this.#node.id]);
+    if (wrong !== undefined)
+      this.#world.violation(name, expected ?? name, wrong, [this.#node.id], about ? { about } : {});
   }
 
   declareCheck(name: string): void {

@@ -30,6 +30,10 @@ export interface CallStart {
   /** As in a `call-fault`, such as `POST shop/orders/*`. */
   readonly kind: string;
   readonly request: CallContent;
+  /** Set for a message of the target that replies to no call. */
+  readonly isPushed?: boolean;
+  /** The id of the requests that the caller has sent together. The facts of the target have the same one. */
+  readonly batch?: string;
   /** Only for the protocol `file`. */
   readonly file?: FileAccess;
   /** Set for a command or a statement. The title is then a short form of the body. */
@@ -62,6 +66,8 @@ export interface CallEnd {
   readonly id: string;
   /** Such as `201 Created`, `1 row`, `error 40001`, `ECONNRESET` or `given up`. */
   readonly outcome: string;
+  /** The outcome without remarks on its delivery, if that differs. Empty for a success about which nothing is known. */
+  readonly status?: string;
   readonly isFailed: boolean;
   readonly reply?: CallContent;
 }
@@ -78,8 +84,10 @@ export interface CallUpdate extends Partial<CallStart> {
   readonly id: string;
   /** The id of the request that the caller was handling. */
   readonly parent?: string;
-  /** The number of the explicit transaction that a statement belongs to. */
+  /** The number of the explicit transaction that a statement belongs to, if the caller counts them. */
   readonly transaction?: number;
+  /** The `batch` that has begun the transaction, if the target counts them. */
+  readonly firstBatch?: string;
   /** The effect of a fault on the call, in words. */
   readonly fault?: string;
   /** Set if a body has grown. Decoding takes time, so a reader calls only the last of these functions, after the run. */

@@ -112,6 +112,7 @@ export class Exchange implements Call, HttpState {
   complete(): void {
     this.#end('reply', () => ({
       outcome: `${this.#statusText}${this.#pieces > 1 ? `, body in ${this.#pieces} pieces` : ''}`,
+      status: this.#statusText,
       isFailed: this.status! >= 400,
       reply: this.#response!.content,
     }));
@@ -124,7 +125,7 @@ export class Exchange implements Call, HttpState {
       const expected = readHeader(head, 'content-length');
       const part = `${length}${expected === undefined ? '' : ` of ${expected}`} bytes`;
       const end = cause === GIVEN_UP ? `${GIVEN_UP} after ${part}` : `cut after ${part}: ${cause}`;
-      return { outcome: `${this.#statusText}, ${end}`, isFailed: true, reply: content };
+      return { outcome: `${this.#statusText}, ${end}`, status: this.#statusText, isFailed: true, reply: content };
     });
   }
 

@@ -5,6 +5,8 @@ import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
 
 /** The statements up to the point at which the server is ready again. Outside of a transaction, they commit together. */
 export interface SqlBatch {
+  /** Identifies it among those of a server's life. Client and server get the same id. */
+  readonly id: string;
   /** Empty for the login. */
   readonly statements: SqlStatement[];
   /** In the order of the statements. */
@@ -50,15 +52,10 @@ export class PostgresConversation {
   #lastPrepared = '';
   #columns: readonly string[] | undefined = undefined;
   #rows: SqlValue[][] = [];
-  #endedBatchCount = 0;
+  #batchCount = 0;
 
   constructor(events: ConversationEvents) {
     this.#events = events;
-  }
-
-  /** Identifies the batch that has ended last among those of a server's life. Client and server get the same id. */
-  get lastBatchId(): string {
-    return `${this.pid}/${this.#endedBatchCount}`;
   }
 
   /** Returns the messages that end in these bytes. */
@@ -107,7 +104,7 @@ export class PostgresConversation {
     body.integer(4);
     for (let name = body.text(); name !== ''; name = body.text()) parameters.set(name, body.text());
     this.database = parameters.get('database') || parameters.get('user');
-    this.pending.push({ statements: [], results: [] });
+    this.#addBatch();
   }
 
   get #isCopying(): boolean {
@@ -132,8 +129,14 @@ export class PostgresConversation {
   }
 
   #openBatch(): SqlBatch {
-    if (this.#unfinished === undefined) this.pending.push((this.#unfinished = { statements: [], results: [] }));
-    return this.#unfinished;
+    return (this.#unfinished ??= this.#addBatch());
+  }
+
+  #addBatch(): SqlBatch {
+    this.#batchCount += 1;
+    const batch = { id: `${this.pid}/${this.#batchCount}`, statements: [], results: [] };
+    this.pending.push(batch);
+    return batch;
   }
 
   #addStatement(statement: SqlStatement): void {
@@ -180,7 +183,6 @@ export class PostgresConversation {
       case 'Z':
         this.status = STATUSES[bytes] ?? 'idle';
         this.pending.shift();
-        this.#endedBatchCount += 1;
         this.#forgetRows();
         this.#events.onBatch?.(batch);
     }

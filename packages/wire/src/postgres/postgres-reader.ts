@@ -13,7 +13,7 @@ export class PostgresReader implements ProtocolReader {
   /** The calls of each batch that has not ended. The login has one, and no statements. */
   readonly #open = new Map<SqlBatch, Call[]>();
   readonly #conversation = new PostgresConversation({
-    onStatement: (statement, batch) => this.#begin(this.#nameNext(statement), batch),
+    onStatement: (statement, batch) => this.#begin(this.#nameNext(statement, batch), batch),
     onBatch: (batch) => this.#onBatch(batch),
     onNotification: (channel, payload) =>
       this.#connection.emit({ type: 'push', describe: () => `NOTIFY ${channel}, ${quoteValue(payload)}` }),
@@ -65,19 +65,19 @@ export class PostgresReader implements ProtocolReader {
     this.#connection.emit({ type: 'call', call: { ...this.#createStep(name, title), isPreparation: true } });
   }
 
-  #createCall(statement: SqlStatement, name: string, isCommit: boolean): Call {
-    return { kind: this.#kindOf(name), isCommit, statement, describe: () => describeSqlRequest(statement) };
+  #createCall(statement: SqlStatement, { id }: SqlBatch, name: string, isCommit: boolean): Call {
+    return { kind: this.#kindOf(name), isCommit, statement, batch: id, describe: () => describeSqlRequest(statement) };
   }
 
   /** Returns the call for the statement that the conversation has just read. */
-  #nameNext(statement: SqlStatement): Call {
+  #nameNext(statement: SqlStatement, batch: SqlBatch): Call {
     const { verb, name, isWrite } = statement.kind;
     const isAlone = this.#conversation.status === 'idle' && this.#conversation.pending.length === 1;
     if (isAlone || verb === 'BEGIN') this.#firstWrite = undefined;
     if (isWrite) this.#firstWrite ??= name;
     return verb === 'COMMIT' && this.#firstWrite !== undefined
-      ? this.#createCall(statement, `COMMIT of ${this.#firstWrite}`, true)
-      : this.#createCall(statement, name, isWrite && isAlone);
+      ? this.#createCall(statement, batch, `COMMIT of ${this.#firstWrite}`, true)
+      : this.#createCall(statement, batch, name, isWrite && isAlone);
   }
 
   #begin(call: Call, batch: SqlBatch): void {
@@ -90,11 +90,11 @@ export class PostgresReader implements ProtocolReader {
     const [first] = batch.statements;
     // The statement could not even be prepared.
     if (first !== undefined && !this.#open.has(batch))
-      this.#begin(this.#createCall(first, first.kind.name, false), batch);
+      this.#begin(this.#createCall(first, batch, first.kind.name, false), batch);
     const calls = this.#open.get(batch) ?? [];
     this.#open.delete(batch);
-    const { status, lastBatchId, pending } = this.#conversation;
-    if (status !== 'idle') this.#transaction ??= lastBatchId;
+    const { status, pending } = this.#conversation;
+    if (status !== 'idle') this.#transaction ??= batch.id;
     this.#addToTransaction(calls);
     if (status === 'idle') this.#transaction = undefined;
     // Only the oldest batch, because it may end the transaction before the later ones.

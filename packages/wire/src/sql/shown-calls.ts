@@ -19,8 +19,12 @@ export function describeSqlRequest(statement: SqlStatement): ShownRequest {
 
 export function describeSqlReply(results: readonly SqlResult[]): ShownReply {
   const counts = results.map(({ tag }) => describeResult({ tag, columns: [], rows: [] }));
-  const outcome = counts.findLast((count) => count !== '') ?? 'done';
-  return { outcome, isFailed: false, reply: { body: results.flatMap(listRows).join('\n') } };
+  const outcome = counts.findLast((count) => count !== '');
+  return {
+    ...(outcome === undefined ? { outcome: 'done', status: '' } : { outcome }),
+    isFailed: false,
+    reply: { body: results.flatMap(listRows).join('\n') },
+  };
 }
 
 /** Returns a line such as `(id 1, balance 100)` for each row. */

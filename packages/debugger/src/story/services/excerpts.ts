@@ -1,4 +1,5 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
+import { isWholeText } from '@barksim/wire';
 import type { CrashedFile } from '../../model/run-activity.ts';
 import type { CrashEffect } from './facts.ts';
 
@@ -40,8 +41,7 @@ export function excerptScriptCall(
     .filter((start) => start < command.length)
     .map((start, at) => command.slice(start, (starts[at + 1] ?? Infinity) - 1));
   const matches = wanted.flatMap((value) => words.filter((word) => indexOfWord(word, value) >= 0));
-  // The dots stand for bytes that are not text.
-  const readable = matches.filter((word) => !word.includes('·') && !word.endsWith("not text)'"));
+  const readable = matches.filter(isWholeText);
   const shown = [...new Set([words[0], ...(readable.length > 0 ? readable : matches)])].slice(0, MAX_SCRIPT_WORDS);
   const parts = words.map((word, at) =>
     shown.includes(word) && words.indexOf(word) === at ? excerpt(word, SCRIPT_WORD_WIDTH, wanted) : '…',

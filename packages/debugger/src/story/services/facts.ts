@@ -13,11 +13,12 @@ import {
   type TraceFact,
   type TraceLine,
 } from '@barksim/sim-core';
+import type { SessionFact } from '@barksim/wire';
 import type { Narration } from '../../model/narration.ts';
 import type { CrashedFile, EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import { inWords } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
-import { factOf, firstLineOf } from '../../model/trace-facts.ts';
+import { factOf, firstLineOf, sessionFactOf } from '../../model/trace-facts.ts';
 import { listExits, type ToldExit } from '../exits.ts';
 import { withOwnPlaces } from './own-places.ts';
 
@@ -68,21 +69,25 @@ export interface LifeFact extends FactBase {
   readonly change: { readonly type: 'restart' } | ProgramEndFact | ToldExit | CrashEffect;
 }
 
+/** A server of SQL executes a statement, or something else happens to a session. */
+export interface StatementFact extends FactBase {
+  readonly kind: 'statement';
+  readonly step: SessionFact;
+  /** The client's side of the statement, if it is known. */
+  readonly sentAs?: RunCall | undefined;
+}
+
 /** A `note` is from barksim, and `output` from the program. A story only searches their texts for identifiers. */
 export interface TextFact extends FactBase {
-  readonly kind: 'note' | 'output' | 'statement' | 'operation';
+  readonly kind: 'note' | 'output' | 'operation';
   readonly text: string;
   /** That of its trace line. */
   readonly fact?: TraceFact | undefined;
-  /** The client's side of a statement, if it is known. */
-  readonly sentAs?: RunCall;
-  /** Whether an equal call may have sent the statement instead. */
-  readonly isAmbiguous?: boolean;
   /** Whether this is a log record below the level of a warning. */
   readonly isRoutine?: boolean;
 }
 
-export type Fact = CallFact | FaultFact | LifeFact | TextFact;
+export type Fact = CallFact | FaultFact | LifeFact | StatementFact | TextFact;
 
 /** The lines of an event are less than one apart in `order`. */
 const LINE_STEP = 2 ** -14;
@@ -93,7 +98,6 @@ const REPLY_MICROS = SECOND;
 /** Returns the facts of the narrated events, in order. */
 export function listFacts(narration: Narration, activity: RunActivity, nodes: RunNodes): Fact[] {
   const { index: lastIndex = 0, atMicros: lastMicros = 0 } = narration.events.at(-1) ?? {};
-  const databases = new Set(activity.calls.filter(({ protocol }) => protocol === 'sql').map(({ target }) => target));
   const printerOf = ({ eventIndex, node }: OutputLine): string => `${eventIndex} ${node}`;
   const printers = new Set(activity.output.map(printerOf));
   const ownPrinters = new Set(activity.output.filter(({ place }) => place !== undefined).map(printerOf));
@@ -110,8 +114,9 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
     for (const [place, line] of [header, ...lines].entries()) {
       const at = { eventIndex, atMicros, order: eventIndex + (place + 1) * LINE_STEP };
       const { kind, type, node = '', data, fact } = line;
-      if (kind === 'note' && type !== 'detail' && !factOf(line, 'call-fault')) {
-        const noteKind = databases.has(node) ? 'statement' : printers.has(`${eventIndex} ${node}`) ? 'output' : 'note';
+      if (kind === 'note' && type === 'detail') continue;
+      if (kind === 'note' && !factOf(line, 'call-fault') && !sessionFactOf(line)) {
+        const noteKind = printers.has(`${eventIndex} ${node}`) ? 'output' : 'note';
         const printed = firstLineOf(String(data));
         const record = readLogRecord(printed);
         // The line of a logging package says nothing.
@@ -198,6 +203,8 @@ function mayBlock({ blocksMicros }: RunCall, waitedMicros: number): boolean {
 function readLine(line: TraceLine, at: Moment, nodes: RunNodes): Fact[] {
   const { kind, type, node = '', data } = line;
   const [hit, end] = [factOf(line, 'call-fault'), factOf(line, 'exit', 'disk-error')];
+  const step = sessionFactOf(line);
+  if (step !== undefined) return [{ kind: 'statement', at, node, step }];
   if (hit !== undefined) return [{ kind: 'fault', at, node, fault: hit, targets: [node] }];
   if (end !== undefined) return [{ kind: 'life', at, node, change: end }];
   if (kind === 'boot') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
@@ -243,28 +250,17 @@ export function placeOf(call: RunCall): string {
   return place === undefined ? '' : ` (${place.file}:${place.line})`;
 }
 
-/** Adds the call and the line of the client to each statement that a database tells. */
+/** Adds the client's call to each statement that a database tells: the first call of its batch. */
 function linkStatements(facts: readonly Fact[]): Fact[] {
-  let sent: RunCall[] = [];
-  const [executed, ambiguous] = [new Set<RunCall>(), new Set<RunCall>()];
+  const sent = new Map<string, RunCall>();
   return facts.map((fact) => {
-    if (isCall(fact) && fact.call.protocol === 'sql') sent.push(fact.call);
-    if (fact.kind !== 'statement') return fact;
-    const { text, at } = fact;
-    sent = sent.filter(({ end }) => (end?.eventIndex ?? Infinity) >= at.eventIndex);
-    const matching = sent.filter(({ title }) => text.includes(`: ${title}`));
-    const places = new Set(matching.map(placeOf));
-    const place = places.size === 1 ? [...places][0]! : '';
-    const placed = { ...fact, text: text.replace(/(?: \[after \w+\])?$/, (took) => place + took) };
-    // Equal statements that run at the same time are paired in the order of their arrival.
-    const running = matching
-      .filter((call) => !executed.has(call) && (call.arrival?.eventIndex ?? Infinity) <= at.eventIndex)
-      .sort((a, b) => a.arrival!.eventIndex - b.arrival!.eventIndex);
-    const [sentAs] = running;
-    if (sentAs === undefined || text.includes(' waits for a lock of ')) return placed;
-    executed.add(sentAs);
-    if (running.length > 1) for (const call of running) ambiguous.add(call);
-    return { ...placed, sentAs, isAmbiguous: ambiguous.has(sentAs) };
+    if (fact.kind === 'statement' && 'batch' in fact.step)
+      return { ...fact, sentAs: sent.get(`${fact.node} ${fact.step.batch.id}`) };
+    if (!isCall(fact) || fact.call.batch === undefined) return fact;
+    const key = `${fact.call.target} ${fact.call.batch}`;
+    // The next life of the server uses the same ids.
+    if (sent.get(key)?.start.eventIndex !== fact.at.eventIndex) sent.set(key, fact.call);
+    return fact;
   });
 }
 
@@ -313,6 +309,8 @@ function contentOf(fact: Fact): unknown {
       const { node, change } = fact;
       return [node, change.type === 'own-exit' ? [change.code, change.reason, change.others] : change];
     }
+    case 'statement':
+      return [fact.node, { ...fact.step, batch: 'batch' in fact.step ? fact.step.batch.sql : '' }];
     default:
       return fact.text;
   }

@@ -84,10 +84,10 @@ function compare(
     };
   if (usual.end === undefined) return undefined;
   const { end } = fact.call;
-  const statusOf = (outcome: string): string => normalize(outcome)!.split(',', 1)[0]!;
+  const statusOf = ({ status, outcome }: NonNullable<RunCall['end']>): string => normalize(status ?? outcome)!;
   const isSame =
     end !== undefined &&
-    statusOf(end.outcome) === statusOf(usual.end.outcome) &&
+    statusOf(end) === statusOf(usual.end) &&
     normalize(end.reply?.body) === normalize(usual.end.reply?.body);
   if (isSame && fact.end !== undefined) return undefined;
   // A call that is in flight at the end may still get the same reply.

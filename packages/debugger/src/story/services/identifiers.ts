@@ -32,6 +32,10 @@ function textsOf(fact: Fact): string[] {
     }
     case 'fault':
       return [];
+    case 'statement': {
+      const { step } = fact;
+      return ['batch' in step ? step.batch.sql : '', step.type === 'statement' ? step.result : ''];
+    }
     case 'life':
       return textsOfLife(fact);
     default:

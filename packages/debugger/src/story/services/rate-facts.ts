@@ -1,8 +1,7 @@
 /** Rates how much each fact explains a violation, from 0 to 1. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
-import { isEchoOf, isNamedBy } from '../../model/trace-facts.ts';
+import { isEchoOf, isNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
-import { transactionsIn } from '../transactions.ts';
 import {
   isCall,
   isFault,
@@ -332,7 +331,7 @@ export class Ratings {
       if (fact.call.isRead === true) lastReads.set(key, fact);
       else if (read !== undefined) {
         const statement = statements.get(read.call.id);
-        if (statement !== undefined && transactionsIn(statement.text).length > 0) continue;
+        if (statement !== undefined && transactionsOf(statement.step).length > 0) continue;
         this.#raise(statement ?? read, Math.min(1, this.of(parent)) * TO_CHECK);
       }
     }

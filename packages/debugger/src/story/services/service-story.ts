@@ -2,9 +2,10 @@
 import { formatMicros, SECOND, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
 import type { PlacedSentence } from '../../model/run-event.ts';
-import { tellTransactions, transactionsIn } from '../transactions.ts';
+import { transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
+import { tellTransactions } from '../transactions.ts';
 import { describeAftermath } from './aftermath.ts';
-import { isCall, patternOf, type Fact, type TextFact } from './facts.ts';
+import { isCall, patternOf, type Fact, type StatementFact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
@@ -105,42 +106,41 @@ export function tellServices(run: ServiceRun): ServiceStory {
 
 /** A database tells each statement that it gets, so the client's side is told only if it waits for long in vain. */
 function isTellable(fact: Fact, facts: readonly Fact[], { atMicros }: ReportedViolation): boolean {
-  if (!isCall(fact)) return fact.kind !== 'statement' || transactionsIn(fact.text).length === 0;
+  if (!isCall(fact)) return fact.kind !== 'statement' || transactionsOf(fact.step).length === 0;
   if (fact.call.protocol !== 'sql') return true;
   const isTold = (other: Fact): boolean =>
-    other.kind === 'statement' && other.at.order > fact.at.order && other.text.includes(fact.call.title);
+    other.kind === 'statement' &&
+    other.node === fact.call.target &&
+    other.at.order > fact.at.order &&
+    other.sentAs?.batch === fact.call.batch &&
+    other.sentAs !== undefined;
   return !fact.end && !fact.orphaned && atMicros - fact.at.atMicros > SECOND && !facts.some(isTold);
 }
-
-const WITHOUT_EFFECT = /: (?:begin|commit)\b(?!.* -> )|: select .* -> no rows/i;
 
 /** Returns the statements of the transactions that the violation names, or else of those with the best ratings. */
 function chooseTransactions(
   facts: readonly Fact[],
   ratings: Ratings,
-  { seen }: ReportedViolation,
+  violation: ReportedViolation,
   teller: Teller,
 ): Fact[] {
-  const statements = facts.filter((fact): fact is TextFact => fact.kind === 'statement');
-  const named = transactionsIn(seen);
+  const statements = facts.filter((fact): fact is StatementFact => fact.kind === 'statement');
+  const named = transactionsNamedBy(violation);
   const ranked = statements.toReversed().sort((a, b) => ratings.of(b) - ratings.of(a));
   // A worker that polls an empty queue explains nothing.
-  const busy = new Set(statements.flatMap(({ text }) => (WITHOUT_EFFECT.test(text) ? [] : transactionsIn(text))));
+  const busy = new Set(
+    statements.flatMap(({ step }) => (step.type === 'statement' && !step.hasEffect ? [] : transactionsOf(step))),
+  );
   const related = ranked
-    .flatMap((fact) => (ratings.of(fact) > 0.7 ? transactionsIn(fact.text) : []))
+    .flatMap((fact) => (ratings.of(fact) > 0.7 ? transactionsOf(fact.step) : []))
     .filter((name) => busy.has(name));
-  const last = statements.flatMap(({ text }) => transactionsIn(text).slice(0, 1)).slice(-1);
+  const last = statements.flatMap(({ step }) => transactionsOf(step).slice(0, 1)).slice(-1);
   // Other transactions on the same rows do not explain a race that the violation names.
   const names = named.length > 1 ? named : [...named, ...related];
-  const sentences = new Map(
-    statements.map((fact) => [{ ...fact.at, node: fact.node, text: fact.text, importance: 2 as const }, fact]),
-  );
-  const told = tellTransactions(names.length === 0 ? last : names, [...sentences.keys()]);
-  return [...sentences].flatMap(([sentence, fact]) => {
-    if (!told.has(sentence)) return [];
-    teller.setRemarks(fact, told.get(sentence)!.remarks ?? []);
-    return [fact];
-  });
+  const steps = statements.map((fact) => ({ ...fact.at, transactions: transactionsOf(fact.step), fact }));
+  const told = tellTransactions(names.length === 0 ? last : names, steps);
+  for (const [{ fact }, remarks] of told) teller.setRemarks(fact, remarks);
+  return steps.filter((step) => told.has(step)).map(({ fact }) => fact);
 }
 
 function addBestFacts(

@@ -42,7 +42,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
     call: call.id,
     place: ownPlaceOf(call),
   });
-  if (isPushed(call)) return [lineOf(at, request, remarks)];
+  if (call.isPushed === true) return [lineOf(at, request, remarks)];
   const name = `${describeTitle(call, wanted)} of #${at.eventIndex}`;
   const lines: ToldLine[] = [];
   const ofRequest = [...fact.cuts, ...remarks];
@@ -73,7 +73,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
 /** Such as `shop calls bank: POST /refunds {"order":7}`. */
 export function describeRequest(call: RunCall, wanted: readonly string[]): string {
   const { node, target, protocol, title, request } = call;
-  if (isPushed(call)) return `${node} ${describeTitle(call, wanted)} from ${target}`;
+  if (call.isPushed === true) return `${node} ${describeTitle(call, wanted)} from ${target}`;
   const caller = protocol === 'file' ? node : `${node} ${protocol === 'other' ? 'to' : 'calls'} ${target}`;
   const isInTitle = call.isCommand === true || title.includes(request.body.trim());
   const body = isInTitle ? '' : ` ${excerpt(request.body, BODY_WIDTH, wanted)}`;
@@ -86,16 +86,11 @@ function describeTitle({ title, request, argumentStarts }: RunCall, wanted: read
   return ofScript ?? excerpt(title, TITLE_WIDTH, wanted);
 }
 
-/** Whether this is a message of the target that replies to no call. */
-function isPushed({ end }: RunCall): boolean {
-  return end?.outcome === 'pushed';
-}
-
 /** Such as `201 Created {"id":7}`. The call must have ended. */
 export function describeReply({ end }: RunCall, wanted: readonly string[]): string {
-  const { outcome, reply } = end!;
+  const { outcome, status, reply } = end!;
   const body = excerpt(reply?.body ?? '', BODY_WIDTH, wanted);
-  if (outcome === 'done' || outcome === 'sent') return '';
+  if (status === '') return '';
   // Express sends the name of a status as its body.
   if (body === '' || outcome === body || outcome.replace(/^\d{3} /, '') === body) return outcome;
   return body.startsWith(outcome.replace(/…$/, '')) ? body : `${outcome} ${body}`;

@@ -1,10 +1,20 @@
 /** Turns the chosen facts into the lines of a story. */
-import { formatMicros, MILLISECOND, type ReportedViolation } from '@barksim/sim-core';
+import { formatDuration, formatMicros, MILLISECOND, type ReportedViolation } from '@barksim/sim-core';
+import { describeSessionFact } from '@barksim/wire';
 import type { EventSentence } from '../../model/run-event.ts';
-import { isEchoOf } from '../../model/trace-facts.ts';
-import { transactionsIn } from '../transactions.ts';
+import { firstLineOf, isEchoOf, transactionsOf } from '../../model/trace-facts.ts';
 import { excerpt } from './excerpts.ts';
-import { isCall, isNetworkCall, patternOf, type CallFact, type Fact, type Moment } from './facts.ts';
+import {
+  isCall,
+  isNetworkCall,
+  ownPlaceOf,
+  patternOf,
+  placeOf,
+  type StatementFact,
+  type CallFact,
+  type Fact,
+  type Moment,
+} from './facts.ts';
 import { momentOf, tellCall, type ToldLine } from './tell-calls.ts';
 import { tellFault, tellLife } from './tell-lives.ts';
 
@@ -107,8 +117,8 @@ export class Teller {
   #sentenceOf(fact: Exclude<Fact, CallFact>): EventSentence {
     if (fact.kind === 'fault') return tellFault(fact, this.#nodeNames);
     if (fact.kind === 'life') return tellLife(fact);
+    if (fact.kind === 'statement') return tellStatement(fact, this.#remarks.get(fact));
     const { text } = fact;
-    if (fact.kind === 'statement') return { text, remarks: this.#remarks.get(fact) ?? [] };
     const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, text, fact);
     return { text: excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH) };
   }
@@ -133,6 +143,15 @@ export class Teller {
         : []),
     ];
   }
+}
+
+function tellStatement({ node, step, sentAs }: StatementFact, remarks: readonly string[] = []): EventSentence {
+  const isSlow = step.type === 'statement' && step.tookMicros > 0;
+  return {
+    text: `${node}: ${firstLineOf(describeSessionFact(step))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
+    remarks: [...(isSlow ? [`after ${formatDuration(step.tookMicros)}`] : []), ...remarks],
+    ...(sentAs && { call: sentAs.id, place: ownPlaceOf(sentAs) }),
+  };
 }
 
 interface Shortcut {
@@ -185,11 +204,11 @@ function describeFailures(earlier: readonly CallFact[], node: string, target: st
 function describeParent(fact: Fact, told: readonly Fact[]): string[] {
   const made = isNetworkCall(fact)
     ? fact.call
-    : fact.kind === 'statement' && !fact.isAmbiguous
+    : fact.kind === 'statement' && fact.step.type === 'statement'
       ? fact.sentAs
       : undefined;
   // The name of a transaction already groups its statements.
-  if (made === undefined || (fact.kind === 'statement' && transactionsIn(fact.text).length > 0)) return [];
+  if (made === undefined || (fact.kind === 'statement' && transactionsOf(fact.step).length > 0)) return [];
   const open = told
     .filter(isNetworkCall)
     .filter(

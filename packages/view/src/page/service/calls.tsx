@@ -40,8 +40,8 @@ export function CallTable({ state }: { state: PageState }): JSX.Element {
   );
 }
 
-function nodesOf({ node, target, end }: RunCall): string {
-  return node === target ? node : `${node} ${end?.outcome === 'pushed' ? '←' : '→'} ${target}`;
+function nodesOf({ node, target, isPushed }: RunCall): string {
+  return node === target ? node : `${node} ${isPushed === true ? '←' : '→'} ${target}`;
 }
 
 function describeFault({ node, fault }: RunCall): string {
