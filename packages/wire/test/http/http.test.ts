@@ -38,6 +38,7 @@ it('has one call with the request and the response', () => {
   expect(last.call.describe()).toMatchObject({ title: 'POST /orders', request: { body: 'GET /in/a HTTP/1.1' } });
   expect(last.describe()).toEqual({
     outcome: '201 Created',
+    status: '201 Created',
     isFailed: false,
     reply: { head: 'Content-Length: 2', body: '{}' },
   });

@@ -54,6 +54,7 @@ describe('a conversation', () => {
       [execute('thé', 'first') + SYNC, row + complete('SELECT 1') + ready('I')],
     );
     expect(batches[1]).toEqual({
+      id: expect.stringMatching(/\/3$/),
       statements: [{ text: 'select $1 as name', values: ['thé'] }],
       results: [{ tag: 'SELECT 1', columns: ['name'], rows: [['thé']] }],
     });

@@ -1,7 +1,7 @@
 /** Follows identifiers, such as `job1`, through calls and output, and on to the identifiers that appear with them. */
 import { nameOf } from '../../rendering/file-text.ts';
 import { excerptChange, excerptContent, shownFilesOf } from './excerpts.ts';
-import { isCall, isFileCall, type Fact, type LifeFact } from './facts.ts';
+import { isCall, isFileCall, patternOf, type Fact, type LifeFact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
 /** Places in the code, the names of scripts, times, and the keys of JSON. */
@@ -52,6 +52,11 @@ function textsOfLife({ change }: LifeFact): string[] {
   ]);
 }
 
+/** Equal statements of different transactions are not polling. */
+function keyOf(fact: Fact, texts: readonly string[]): string {
+  return fact.kind === 'statement' ? patternOf(fact) : texts.join();
+}
+
 export class Identifiers {
   readonly #words = new Map<Fact, ReadonlySet<string>>();
   /** The different facts that contain a word. Polling counts once. */
@@ -69,7 +74,7 @@ export class Identifiers {
       const values = new Set(isCall(fact) || fact.kind === 'statement' ? words : words.filter(isName));
       this.#words.set(fact, values);
       // Lists and files repeat what other calls have said.
-      const key = isFileCall(fact) || this.#isList(fact) ? '' : texts.join();
+      const key = isFileCall(fact) || this.#isList(fact) ? '' : keyOf(fact, texts);
       for (const word of values) this.#mentions.set(word, (this.#mentions.get(word) ?? new Set()).add(key));
     }
   }
