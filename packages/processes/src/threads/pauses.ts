@@ -1,5 +1,5 @@
 /**
- * Lets a function stop in the middle, and continue in a later event. `loader/blocking-calls.ts` compiles the callers of
+ * Lets a function stop in the middle, and continue in a later event. `instrumentation/blocking-calls.ts` compiles the callers of
  * `Atomics.wait` to use this. A function that pauses returns a `Pause`, but only to a caller that has permitted it.
  */
 
