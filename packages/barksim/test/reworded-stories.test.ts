@@ -6,6 +6,7 @@ import { postgresServer } from '@barksim/servers';
 import { callFromEventLoop, SECOND, Timeline, type Fault, type Scenario, type TraceLine } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { defineScenario, nodeProcess } from '../src/index.ts';
 

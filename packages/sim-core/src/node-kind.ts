@@ -100,6 +100,7 @@ export type NodeFeature =
   | 'dates'
   | 'partial-writes'
   | 'long-timeouts'
+  // oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it
   | AddedFeature;
 
 /** The kind of a program that names none: its handlers and its state are all there is. */

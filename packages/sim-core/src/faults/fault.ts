@@ -9,6 +9,7 @@ import * as kinds from './kinds/index.ts';
 type FaultOf<Definition> = Definition extends FaultDefinition<infer F> ? F : never;
 
 /** A fault: its kind, start, end and parameters. */
+// oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it
 export type Fault = FaultOf<(typeof kinds)[keyof typeof kinds]> | AddedFault;
 
 /** Name of a kind of fault, such as `crash`. */
@@ -68,7 +69,7 @@ export function findFaultDefinition(kind: unknown, scenario?: WithFaultKinds): F
  *
  * targetsOf({ kind: 'crash', at: 0, until: 1_000, nodes: [0, 2] }); // [0, 2]
  */
-export function targetsOf(fault: AnyFault): readonly Target[] {
+export function targetsOf(fault: Fault | AnyFault): readonly Target[] {
   return targetsIn(fault, fieldsOf(fault));
 }
 

@@ -11,6 +11,7 @@ export const RULES = [
   'run/complete',
 ] as const;
 
+// oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it
 export type Rule = (typeof RULES)[number] | AddedRule;
 
 /** A rule, or a rule for one group, host or check, such as `operations/succeed:read`. */
