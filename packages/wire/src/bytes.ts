@@ -14,7 +14,7 @@ export function toArray(bytes: string): Uint8Array {
   return array;
 }
 
-export function fromArray(array: Uint8Array): string {
+function fromArray(array: Uint8Array): string {
   let bytes = '';
   for (const byte of array) bytes += String.fromCharCode(byte);
   return bytes;

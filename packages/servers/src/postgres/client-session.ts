@@ -7,6 +7,7 @@ import {
   describeSessionFact,
   describeStatement,
   nameSession,
+  readsCatalog,
   type LockHolder,
   type SentBatch,
   type SessionFact,
@@ -241,12 +242,9 @@ export function describeBatch(batch: SqlBatch): string {
   return result === '' ? sqlOf(batch) : `${sqlOf(batch)} -> ${result}`;
 }
 
-const READS_CATALOG =
-  /^\s*(?:select|with)\b.*\b(?:(?:from|join)\s+"?(?:pg_catalog|information_schema|pg_(?:type|class|namespace|range))\b|version\(\))/is;
-
 /** Stories leave out what drivers send by themselves. */
 function isSessionSetup({ statements, results, error }: SqlBatch): boolean {
   if (error !== undefined) return false;
-  if (statements.every(({ text }) => READS_CATALOG.test(text))) return true;
+  if (statements.every(({ text }) => readsCatalog(text))) return true;
   return results.every(({ tag }) => /^(?:SHOW|DEALLOCATE|DISCARD|RESET|$)/.test(tag));
 }

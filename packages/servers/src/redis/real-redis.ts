@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services';
+import { ValueSplitter, type RedisValue } from '@barksim/wire';
 import { cached, digestOf } from '../real/cache.ts';
 import { nameOfImage, packImage, type Image } from '../real/image.ts';
 import {
@@ -99,22 +100,15 @@ function query(link: ServerLink, text: string): string[] {
   let reply = '';
   const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
   link.send(connection, Buffer.from(`${text}\r\n`).toString('latin1'));
-  return reply === '' ? ['no reply: the server is busy, or the command would wait'] : formatReply(reply);
+  if (reply === '') return ['no reply: the server is busy, or the command would wait'];
+  return new ValueSplitter().add(reply).flatMap(formatValue);
 }
 
-/** Returns a line for each value of a reply in RESP2. */
-function formatReply(reply: string): string[] {
-  const lines: string[] = [];
-  for (let start = 0; start < reply.length;) {
-    const end = reply.indexOf('\r\n', start);
-    const [type, head] = [reply[start], reply.slice(start + 1, end)];
-    const length = type === '$' ? Number(head) : -1;
-    start = end + 2 + (length < 0 ? 0 : length + 2);
-    if (length >= 0) lines.push(JSON.stringify(Buffer.from(reply.slice(end + 2, start - 2), 'latin1').toString()));
-    else if (type !== '$' && type !== '*') lines.push(head);
-    else if (Number(head) <= 0) lines.push(head === '0' ? '(empty)' : '(nil)');
-  }
-  return lines;
+/** Returns a line for a value, or for each item of a list. */
+function formatValue({ type, text, items }: RedisValue): string[] {
+  if (items !== undefined) return items.length === 0 ? ['(empty)'] : items.flatMap(formatValue);
+  if (text === undefined) return ['(nil)'];
+  return [type === '$' ? JSON.stringify(Buffer.from(text, 'latin1').toString()) : text];
 }
 
 /** Sets the fields of INFO to 0 that differ between runs. */

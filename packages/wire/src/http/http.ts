@@ -24,6 +24,8 @@ class HttpReader implements ProtocolReader {
   #newest: Exchange | undefined = undefined;
   /** Whether the newest call has started before the end of its head. */
   #isInHead = false;
+  /** Whether the newest request is incomplete. */
+  #isInRequest = false;
   #readCount = 0;
   /** The head of the response that is being read. */
   #responseHead = '';
@@ -32,7 +34,7 @@ class HttpReader implements ProtocolReader {
     onHead: (_status, head) => this.#onRequest(head),
     onPartialHead: (text) => this.#onPartialHead(text),
     onBody: (bytes) => this.#newest!.addToRequest(bytes),
-    onComplete() {},
+    onComplete: () => void (this.#isInRequest = false),
   });
   readonly #responses: MessageReader = new MessageReader('response', {
     onHead: (_status, head) => this.#onResponse(head),
@@ -46,6 +48,12 @@ class HttpReader implements ProtocolReader {
   }
 
   fromClient(bytes: string): void {
+    // A client may send more bytes than it announces, or leave out the body of a request that the server has refused.
+    const continues = this.#isInRequest && this.#open.length > 0;
+    if (!continues && readStartLine(bytes) !== undefined) {
+      this.#requests.restart();
+      this.#isInHead = false;
+    }
     this.#requests.read(bytes);
   }
 
@@ -71,12 +79,15 @@ class HttpReader implements ProtocolReader {
   }
 
   #onRequest(head: string): boolean {
+    const title = readStartLine(head);
+    if (title === undefined) return false;
     if (this.#isInHead) this.#newest!.completeHead(head);
     else {
-      this.#newest = new Exchange(this.#connection, readStartLine(head) ?? head.split('\r\n')[0]!, head);
+      this.#newest = new Exchange(this.#connection, title, head);
       this.#open.push(this.#newest);
     }
     this.#isInHead = false;
+    this.#isInRequest = true;
     return true;
   }
 

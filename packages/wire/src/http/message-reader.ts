@@ -11,6 +11,9 @@ export interface MessageEvents {
   onComplete(): void;
 }
 
+/** A longer head or line is dropped. Node.js accepts 16 KB. */
+const MAX_TEXT_BYTES = 64 * 1_024;
+
 export class MessageReader {
   readonly #isRequest: boolean;
   readonly #events: MessageEvents;
@@ -38,6 +41,12 @@ export class MessageReader {
     if (this.#part === 'rest') this.#complete();
   }
 
+  /** Forgets the incomplete message, so that the next bytes start a new one. */
+  restart(): void {
+    this.#part = 'head';
+    this.#text = '';
+  }
+
   /** Passes all further bytes to `onRest`. Call it in `onComplete`. */
   stop(): void {
     this.#part = 'rest';
@@ -54,10 +63,12 @@ export class MessageReader {
       else if (this.#bytesLeft === 0) this.#part = 'chunk-size';
       return text.slice(length);
     }
+    // Empty lines may stand between messages.
+    if (this.#part === 'head' && text.startsWith('\r\n')) return text.slice('\r\n'.length);
     const delimiter = this.#part === 'head' ? '\r\n\r\n' : '\r\n';
     const end = text.indexOf(delimiter);
     if (end < 0) {
-      this.#text = text;
+      this.#text = text.length > MAX_TEXT_BYTES ? '' : text;
       if (this.#part === 'head') this.#events.onPartialHead?.(text);
       return undefined;
     }

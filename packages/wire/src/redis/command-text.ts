@@ -7,6 +7,8 @@ import type { RedisValue } from './values.ts';
 
 const MILLISECOND = 1_000;
 const SECOND = 1_000_000;
+/** Lists that are nested deeper are not shown. */
+const MAX_DEPTH = 20;
 /** As in the kind of an `EVALSHA`. */
 const HASH_LENGTH = 7;
 /** Their first argument is not a key. It may be a secret. */
@@ -20,7 +22,7 @@ const SCRIPT_CALL = /^(?:EVAL|EVALSHA|FCALL)(?:_RO)?$/;
 
 /** Returns such as `SET lock:*`. */
 export function nameCommand([name = '', argument]: readonly string[]): string {
-  const command = /^\w+$/.test(name) ? name.toUpperCase() : 'data';
+  const command = /^[\w.]+$/.test(name) ? name.toUpperCase() : 'data';
   if (argument === undefined || WITHOUT_KEY.test(command)) return command;
   const [key] = KEY_START.exec(argument)!;
   return `${command} ${command === 'EVALSHA' ? key.slice(0, HASH_LENGTH) : withoutIds(key)}`;
@@ -90,8 +92,9 @@ function startsOf(words: readonly string[]): number[] {
 }
 
 /** Returns such as `OK`, `nil` or `[a, 1]`. */
-export function describeReply({ type, text, items }: RedisValue): string {
-  if (items !== undefined) return `[${items.map(describeReply).join(', ')}]`;
+export function describeReply({ type, text, items }: RedisValue, depth = 0): string {
+  if (items !== undefined)
+    return depth === MAX_DEPTH ? '[…]' : `[${items.map((item) => describeReply(item, depth + 1)).join(', ')}]`;
   if (text === undefined) return 'nil';
   return type === '$' ? showWord(text) : shownBytes(text);
 }

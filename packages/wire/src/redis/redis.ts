@@ -6,8 +6,8 @@ import { describeCommand, describeReply, nameCommand } from './command-text.ts';
 import { findPasswords } from './credentials.ts';
 import { ValueSplitter, wordsOf, type RedisValue } from './values.ts';
 
-/** A list whose first item is a word. */
-const COMMAND_START = /^\*\d+\r\n\$\d+\r\n\w+\r\n/;
+/** A list whose first item is a word, such as `GET` or `JSON.GET`. */
+const COMMAND_START = /^\*\d+\r\n\$\d+\r\n[\w.]+\r\n/;
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/i;
 /** The types of the values that each side gets. */
 const TYPES: Readonly<Record<Side, string>> = { server: '*', client: '+-:$*_,#%~>=!' };

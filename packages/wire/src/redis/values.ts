@@ -49,9 +49,10 @@ export class ValueSplitter {
 
   /** Adds a value to its list, or else to `values`. */
   #complete(value: RedisValue, values: RedisValue[]): void {
-    const list = this.#lists.at(-1);
-    if (list === undefined) values.push(value);
-    else if (list.items.push(value) === list.count) this.#complete(this.#lists.pop()!, values);
+    let complete = value;
+    for (let list; (list = this.#lists.at(-1)) !== undefined; complete = this.#lists.pop()!)
+      if (list.items.push(complete) < list.count) return;
+    values.push(complete);
   }
 }
 

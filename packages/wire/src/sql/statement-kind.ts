@@ -19,6 +19,9 @@ const SYNONYMS: Readonly<Record<string, string>> = { WITH: 'SELECT', START: 'BEG
 /** The start of a statement. Redis has SELECT too, but it is of no use as a single command. */
 const SQL_START = /^(?:\(|--|\/\*|(?:select|with|table|values|explain|show|begin|insert|update|delete)\b|set\b.*;)/i;
 
+const READS_CATALOG =
+  /^\s*(?:select|with)\b.*\b(?:(?:from|join)\s+"?(?:pg_catalog|information_schema|pg_(?:type|class|namespace|range))\b|version\(\))/is;
+
 export interface StatementKind {
   /** Such as `UPDATE` or `SELECT`. Transactions start with `BEGIN`, and end with `COMMIT` or `ROLLBACK`, however they are spelled. */
   readonly verb: string;
@@ -33,6 +36,11 @@ export interface StatementKind {
 /** Whether a query that a user has typed is SQL. */
 export function looksLikeSql(text: string): boolean {
   return SQL_START.test(text);
+}
+
+/** Whether a statement asks about the schema or the server, as drivers do by themselves. */
+export function readsCatalog(text: string): boolean {
+  return READS_CATALOG.test(text);
 }
 
 /** Statements that differ only in their values and conditions have the same kind. Of several, the first write counts. */

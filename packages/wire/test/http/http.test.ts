@@ -72,3 +72,37 @@ it.each([1, Infinity])('reads the frames of a WebSocket after the upgrade, in pi
     'push the end of the WebSocket: connection closed',
   ]);
 });
+
+it.each<[string, Step[]]>([
+  ['an empty line after a body', [['client', 'POST /a HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}\r\n\r\n']]],
+  ['a body without a length', [['client', 'POST /a HTTP/1.1\r\n\r\n{"token":"abcdefgh"}']]],
+  ['a body without a length that has an empty line', [['client', 'POST /a HTTP/1.1\r\n\r\nDear\r\n\r\nBob']]],
+  [
+    'a body that is never sent',
+    [['client', 'POST /a HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 500\r\n\r\n']],
+  ],
+])('finds the next request after %s', (_, steps) => {
+  const refusal: Step = ['server', 'HTTP/1.1 417 Expectation Failed\r\nContent-Length: 0\r\n\r\n'];
+  expect(linesOf([...steps, refusal, GET])).toEqual([
+    'POST peer/a: POST /a',
+    'reply POST /a -> 417 Expectation Failed!',
+    'GET peer/orders/*: GET /orders/7',
+  ]);
+});
+
+it('takes a request within the body of another one for a part of that body', () => {
+  const upload: Step = ['client', `PUT /a HTTP/1.1\r\nContent-Length: ${GET[1].length}\r\n\r\n`];
+  expect(linesOf([upload, GET])).toEqual(['PUT peer/a: PUT /a']);
+});
+
+it('keeps only a limited part of a head that never ends', () => {
+  let longest = 0;
+  const reader = new MessageReader('request', {
+    onHead: () => true,
+    onPartialHead: ({ length }) => void (longest = Math.max(longest, length)),
+    onBody() {},
+    onComplete() {},
+  });
+  for (let count = 0; count < 1_000; count += 1) reader.read('x'.repeat(1_000));
+  expect(longest).toBeLessThan(100_000);
+});

@@ -54,3 +54,14 @@ it.each([0, 3, 55, 56, 64, 1_000])('computes the SHA-1 of %i bytes as Node.js do
   const bytes = ''.padEnd(length, 'a\xff\0');
   expect(sha1(bytes)).toBe(createHash('sha1').update(bytes, 'latin1').digest('hex'));
 });
+
+it('reads the commands of modules, and replies of any depth', () => {
+  const steps: Step[] = [
+    ['client', list('json.get', 'user:7')],
+    ['server', `${'*1\r\n'.repeat(20_000)}:1\r\n`],
+  ];
+  expect(linesOf(steps)).toEqual([
+    'JSON.GET user:* to peer: JSON.GET user:7',
+    `reply JSON.GET user:7 -> ${'['.repeat(21)}…${']'.repeat(21)}`,
+  ]);
+});
