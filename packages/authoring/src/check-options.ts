@@ -21,7 +21,7 @@ import {
 } from '@barksim/sim-core';
 import { serversOf, type Kit } from './checks/kit.ts';
 import type { ExploreOptions } from './explore-scope.ts';
-import type { DrawnRun, FaultOptions, FaultPlan } from './faults.ts';
+import { WITHOUT_SERVICES, type DrawnRun, type FaultOptions, type FaultPlan } from './faults.ts';
 import type { Cluster, Groups, Programs } from './groups.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
 import { refuseMovedOptions } from './moved-options.ts';
@@ -83,7 +83,6 @@ const LINK: OptionNames<LinkOptions> = {
   fifo: true,
   burstLoss: true,
   corruptPpm: true,
-  checksummed: true,
   bytesPerSecond: true,
   queueLimit: true,
 };
@@ -91,7 +90,6 @@ const LINK: OptionNames<LinkOptions> = {
 const DISK: OptionNames<DiskOptions> = {
   syncMinMicros: true,
   syncMaxMicros: true,
-  syncDelay: true,
   readDelay: true,
   restartMicros: true,
 };
@@ -139,7 +137,8 @@ function checkRules(rules: RuleOptions): void {
 /** Throws ContractError if `rules.disable` names a rule that the scenario does not have. */
 export function checkRuleNames({ rules: { disable = [] } = {} }: Options, extension: Extension | undefined): void {
   const known = [...(extension?.rules ?? []), ...RULES];
-  for (const rule of disable) checkName(String(rule).split(':')[0]!, known, `rule '${rule}' to disable`);
+  const remark = extension === undefined ? WITHOUT_SERVICES : '';
+  for (const rule of disable) checkName(String(rule).split(':')[0]!, known, `rule '${rule}' to disable`, remark);
 }
 
 /** Returns the long form of a result of `faults.draw`. Throws ContractError if it is invalid. */

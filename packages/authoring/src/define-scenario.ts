@@ -41,7 +41,7 @@ import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
-import { extend, type ScenarioExtension, type ScenarioTest } from './extension.ts';
+import { checkNeedsNoExtension, extend, type ScenarioExtension, type ScenarioTest } from './extension.ts';
 import { FaultPlan, readFaultOptions, type DrawnRun, type FaultOptions } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
 import { BugList } from './known-bugs.ts';
@@ -121,6 +121,7 @@ class Definition {
     this.#startDateMillis = readStartDate(options.startDate);
     this.#durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
     this.#faultOptions = readFaultOptions(options.faults);
+    this.#testDefinition = readTestDefinition(options, locate);
     // Drawing faults takes time, and a file may define many scenarios. Those with `draw` are checked at their first use.
     const isLazy = this.#faultOptions.draw !== undefined;
     const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
@@ -128,7 +129,6 @@ class Definition {
       isLazy && !isFixed ? {} : callOptions(locate, () => this.#checksFor(this.#drawSettings(sampleStreams())));
     this.#faults = new FaultPlan(this.#faultOptions, kit?.defaultFaults, () => this.#extension);
     this.#bugs = new BugList(options.bugs ?? {});
-    this.#testDefinition = readTestDefinition(options, locate);
     this.#fixedCluster = isFixed ? new Cluster(options.nodes as Groups, { kit, test: this.#test }) : undefined;
     if (this.#fixedCluster !== undefined) checkGroupNames(options, kit, this.#faults.on, this.#fixedCluster);
     if (!isLazy) this.#sample();
@@ -167,8 +167,7 @@ class Definition {
       checkRunOptions(options, faults, plan);
       checkRuleNames(options, this.#extension);
       this.#faults.checkKinds();
-      if (hasTest) checkSuitsTest(options.duration, faults.until, checks);
-      else checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
+      if (!hasTest) checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
       const cluster = this.#clusterFor(plan);
       if (typeof options.nodes !== 'function') checkGroupNames(options, checks.kit, faults.on, cluster);
       const hasChecks = checks.waits || this.#builtInChecksOf(cluster).waits;
@@ -258,6 +257,7 @@ class Definition {
     if (last !== undefined && (typeof checks !== 'function' || last.settings === settings)) return last.list;
     const list = new CheckList(forRun(checks, settings), this.#locate);
     last?.list.checkIsLike(list);
+    if (this.#testDefinition !== undefined) checkSuitsTest(this.#options.duration, this.#faultOptions.until, list);
     this.#lastChecks = { settings, list };
     return list;
   }
@@ -369,7 +369,10 @@ class Definition {
     const { nodes } = this.#options;
     const { kit } = this.#checksFor(settings);
     const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test };
-    return new Cluster(forRun(nodes, settings), changes);
+    const groups = forRun(nodes, settings);
+    const cluster = new Cluster(groups, changes);
+    if (this.#extension === undefined) checkNeedsNoExtension(groups);
+    return cluster;
   };
 
   #networkFor({ settings }: Plan): NetworkOptions {

@@ -63,10 +63,22 @@ export interface ScenarioTest extends Tester {
 
 /** Returns the extension that the groups bring, if any. Throws ContractError if the scenario needs one for its test. */
 export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExtension | undefined {
-  const programs = programsIn(groups) as (Partial<ExtendingProgram> | undefined)[];
-  const extension = programs.find((program) => program?.extend !== undefined)?.extend!(scenario);
+  const extension = findExtending(groups)?.extend(scenario);
   if (extension !== undefined || scenario.test === undefined) return extension;
   throw new ContractError(
     '`setup`, `workload` and `finalCheck` need a nodeProcess() to talk to: for state machines, expected clients and eventually()',
   );
+}
+
+/** Call this for each run of a scenario without an extension. Otherwise services would run without their rules. */
+export function checkNeedsNoExtension(groups: Groups): void {
+  if (findExtending(groups) === undefined) return;
+  throw new ContractError(
+    '`nodes` has a nodeProcess() only for some settings: expected it in every run; a count of 0 leaves it out',
+  );
+}
+
+function findExtending(groups: Groups): ExtendingProgram | undefined {
+  const programs = programsIn(groups) as (Partial<ExtendingProgram> | undefined)[];
+  return programs.find((program): program is ExtendingProgram => program?.extend !== undefined);
 }

@@ -41,10 +41,10 @@ export type FaultChoice<Name extends string = string, Views = any, Settings = an
 /** Which faults to draw, for which nodes, how many at most, and until when. */
 export interface FaultOptions<Name extends string = string, Views = any, Settings = any> {
   /**
-   * `all`: all kinds that the nodes can have. Default: common faults in production, such as crashes and partitions; with
-   * `draw`, none.
+   * `common`: common faults in production, such as crashes and partitions. `all`: all kinds that the nodes can have.
+   * Default: `common`; with `draw`, none.
    */
-  readonly kinds?: 'all' | readonly (FaultKind | Fault)[];
+  readonly kinds?: 'common' | 'all' | readonly (FaultKind | Fault)[];
   /** Kinds to leave out. */
   readonly except?: readonly FaultKind[];
   /**
@@ -99,6 +99,9 @@ const OPTION_NAMES: OptionNames<FaultOptions> = {
 };
 const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
 
+/** Explains an unknown name, because services have more faults and rules than state machines. */
+export const WITHOUT_SERVICES = '; a scenario with a nodeProcess() has more';
+
 const RECOVERY_MICROS: Micros = SECOND;
 
 /** Partitions lose messages too. */
@@ -116,7 +119,7 @@ export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
     throw new ContractError('invalid `faults.roles`: expected functions by name, such as { leader: (nodes) => … }');
   if (!Array.isArray(simplifications) || !simplifications.every(isFunction))
     throw new ContractError('invalid `faults.simplifications`: expected a list of functions');
-  return draw === undefined ? options : { ...options, kinds: options.kinds ?? [] };
+  return { ...options, kinds: options.kinds ?? (draw === undefined ? 'common' : []) };
 }
 
 function isFunction(value: unknown): boolean {
@@ -160,17 +163,22 @@ export class FaultPlan {
     extension: () => FaultExtension | undefined,
   ) {
     this.#extension = extension;
-    this.#hasCommonFaults = (options.kinds ?? ofKit) === undefined;
-    const { kinds = ofKit ?? DEFAULT_FAULTS, except = [], on, atMost = {}, timeouts } = options;
+    const { kinds: given = 'common', except = [], on, atMost = {}, timeouts } = options;
+    this.isDefault = given === 'common';
+    this.#hasCommonFaults = this.isDefault && ofKit === undefined;
+    const kinds = given === 'common' ? (ofKit ?? DEFAULT_FAULTS) : given;
     checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
     if (on?.length === 0)
       throw new ContractError('`faults.on` is empty: expected at least one group, or no such option');
     if (kinds !== 'all' && !Array.isArray(kinds))
-      throw new ContractError("invalid `faults.kinds`: expected 'all', or a list such as ['crash']");
+      throw new ContractError("invalid `faults.kinds`: expected 'common', 'all', or a list such as ['crash']");
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
     this.#named = listed?.filter((kind) => typeof kind === 'string');
     this.#except = except;
-    this.isDefault = options.kinds === undefined;
+    if (!this.isDrawn && except.length > 0)
+      throw new ContractError(
+        "`faults.except` has no effect, because no kinds are drawn: expected `kinds: 'common'` beside it",
+      );
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
@@ -184,7 +192,8 @@ export class FaultPlan {
   /** Throws ContractError if a kind is unknown. */
   checkKinds(): void {
     const known = this.#definitions.map(({ kind }) => kind);
-    for (const kind of [...(this.#named ?? []), ...this.#except]) checkName(kind, known, `fault '${kind}'`);
+    const remark = this.#extension() === undefined ? WITHOUT_SERVICES : '';
+    for (const kind of [...(this.#named ?? []), ...this.#except]) checkName(kind, known, `fault '${kind}'`, remark);
   }
 
   /** The smallest number of servers for which the limits make sense: a majority is never affected. */

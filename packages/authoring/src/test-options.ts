@@ -147,7 +147,7 @@ export function checkSuitsTest(duration: unknown, faultsUntil: unknown, { phase,
   const outside = checkers.find(({ conditionOf }) => conditionOf !== undefined)?.conditionOf;
   if (outside !== undefined)
     throw new ContractError(
-      `${outside} in \`checks\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program`,
+      `${outside} in \`checks\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program; observer() can watch the nodes`,
     );
 }
 

@@ -290,6 +290,8 @@ it('a search refuses observers, which it would not call for messages', () => {
 
 it.each([
   ['invalid result of `faults.draw`', { faults: { draw: () => ({ faults: [] }) } }],
+  ['`faults.except` has no effect', { faults: { except: ['pause'], draw: () => [] } }],
+  ['a scenario with a nodeProcess() has more', { faults: ['slow-commits'] }],
   ['invalid argument of observer()', { checks: [observer({} as never)] }],
   ['method onsend() of an observer', { checks: [observer(() => ({ ...quiet, onsend() {} }))] }],
   ['atTheEnd() of an observer is async', { checks: [observer(() => ({ ...quiet, atTheEnd: (async () => {}) as never }))] }],
@@ -317,4 +319,15 @@ it.each([
   expect(() =>
     runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], ...(options as object) }), '1'),
   ).toThrow(text);
+});
+
+it("`kinds: 'common'` keeps the default faults beside those of `draw`", () => {
+  const faultsOf = (faults: object): Fault[][] => {
+    const scenario = defineScenario({ name: 'a', nodes: { greeter: [3, greeter] }, faults });
+    return seeds(8).map((seed) => [...scenario.draw(new SeededStreams(seed)).faults]);
+  };
+  const usual = faultsOf({});
+  expect(usual.flat()).not.toEqual([]);
+  expect(faultsOf({ kinds: 'common', draw: () => [crash] })).toEqual(usual.map((faults) => [crash, ...faults]));
+  expect(faultsOf({ draw: () => [crash] })).toEqual(usual.map(() => [crash]));
 });

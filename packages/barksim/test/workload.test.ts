@@ -1,6 +1,6 @@
 /** The options `setup`, `workload` and `finalCheck`, and runs that end by themselves. */
 import { describe, expect, it } from 'vitest';
-import { defineScenario, eventually, program } from '@barksim/authoring';
+import { always, defineScenario, eventually, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { findRunGaps, replayFailure, shrinkFailure } from '@barksim/fuzzer';
 import { nodeProcess } from '@barksim/services';
@@ -11,6 +11,7 @@ import {
   NO_FAULTS,
   runSeed,
   SECOND,
+  SeededStreams,
   Timeline,
   type RunOptions,
   type RunReport,
@@ -243,5 +244,18 @@ describe('defineScenario', () => {
     [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'need a nodeProcess()'],
   ])('refuses mistake %#', (options, message) => {
     expect(() => defineScenario({ name: 'mistake', nodes, ...options } as never)).toThrow(message);
+  });
+
+  it('refuses a condition beside a workload also if only later runs have it', () => {
+    let isDefined = false;
+    const scenario = defineScenario({
+      name: 'mistake',
+      nodes,
+      settings: () => ({ isChecked: isDefined }),
+      workload,
+      checks: ({ isChecked }) => (isChecked ? [always('few', () => seen.length < 5)] : []),
+    });
+    isDefined = true;
+    expect(() => scenario.draw(new SeededStreams('1'))).toThrow('always() in `checks` runs outside of the simulation');
   });
 });

@@ -1,8 +1,9 @@
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import vm from 'node:vm';
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, program } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { afterAll, expect, it } from 'vitest';
 import { nodeProcess, type NodeProcess } from '../src/index.ts';
@@ -55,4 +56,27 @@ it.each([
   [{ visibleFiles: ['.evn'] }, 'unknown visible file .evn'],
 ])('refuses the option %j', (options, message) => {
   expect(() => nodeProcess('src/index.ts', options as object)).toThrow(message);
+});
+
+it('refuses a version of Node.js that lacks a private part', () => {
+  const script = `
+    import { nodeProcess } from './dist/index.js';
+    import { assumeMembers } from '../processes/dist/node-internals/private-parts.js';
+    assumeMembers('net.Server', {}, '_gone');
+    nodeProcess('src/index.ts');`;
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
+  expect(stderr).toContain('lacks (_gone of net.Server)');
+});
+
+it('refuses a scenario that has a process only for some settings, because it would lack the built-in rules', () => {
+  let isDefined = false;
+  const idle = program({ start: () => ({}) });
+  const mixed = defineScenario({
+    name: 'mixed',
+    settings: () => ({ isReal: isDefined }),
+    nodes: ({ isReal }) => ({ server: isReal ? nodeProcess('src/index.ts') : idle }),
+    faults: [],
+  });
+  isDefined = true;
+  expect(() => runSeed(mixed, '1')).toThrow('`nodes` has a nodeProcess() only for some settings');
 });

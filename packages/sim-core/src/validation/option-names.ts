@@ -13,8 +13,11 @@ export function checkOptionNames(options: unknown, known: object, owner: string)
   for (const name of Object.keys(options)) checkName(name, names, `option '${name}' of ${owner}`);
 }
 
-/** Throws ContractError unless `name` is known. `described` is, for example, `group 'a' in bugs`. */
-export function checkName(name: string, known: readonly string[], described: string): void {
+/**
+ * Throws ContractError unless `name` is known. `described` is, for example, `group 'a' in bugs`. `remark` follows the list
+ * of known names.
+ */
+export function checkName(name: string, known: readonly string[], described: string, remark = ''): void {
   if (known.includes(name)) return;
-  throw new ContractError(`unknown ${described}${didYouMean(name, known) || `: expected one of ${known.join(', ')}`}`);
+  throw new ContractError(`unknown ${described}${didYouMean(name, known) || `: expected one of ${known.join(', ')}${remark}`}`);
 }
