@@ -62,7 +62,7 @@ function unexportedTypes(declarations: readonly Declaration[]): Declaration[] {
   const all = new Set(declarations);
   for (const { file, code } of all) {
     for (const [name] of code.matchAll(
-      /\b(?:[A-Z]\w*)?(?:Options|Settings|Details|Functions|Context|Limits|Failures|Migration|Condition|Name)\b/g,
+      /\b(?:[A-Z]\w*)?(?:Options|Settings|Details|Functions|Context|Limits|Failures?|Migration|Condition|Name|Report|Result)\b|\bScripted\w+/g,
     )) {
       const found = PUBLIC_NAMES.has(name) ? undefined : findDeclaration(file, name);
       if (found !== undefined) all.add(found);

@@ -2,14 +2,7 @@
 
 export type Logger = (level: 'info' | 'warn' | 'error', event: string, fields?: object) => void;
 
-/**
- * Returns a logger that writes one JSON object per line to standard error.
- *
- * @example
- * import { jsonLogger } from 'barksim/host';
- *
- * const log = jsonLogger('server');
- */
+/** Returns a logger that writes one JSON object per line to standard error. */
 export function jsonLogger(node: string): Logger {
   return (level, event, fields) => {
     process.stderr.write(`${JSON.stringify({ time: new Date().toISOString(), level, node, event, ...fields })}\n`);

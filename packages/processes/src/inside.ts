@@ -2,14 +2,13 @@
  * For clients and test code that run as simulated processes: `import { history } from 'barksim/inside'`. Outside of a
  * simulation, these functions do nothing.
  */
-import type { Attempt } from '@barksim/authoring/internal';
 import type { OperationRecorder } from '@barksim/sim-core';
 
 /** The functions of a simulated process. The exports below explain each function. */
 export interface Inside {
   readonly history: OperationRecorder;
   readonly always: (condition: boolean | string, name: string, seen?: string) => void;
-  readonly attempt: Attempt;
+  readonly attempt: <Result>(call: () => Result) => Promise<Awaited<Result>>;
   readonly sometimes: (name: string) => void;
   readonly expose: (name: string, read: () => unknown) => void;
 }

@@ -18,11 +18,6 @@ export function registerSource(file: string, maps: readonly SourceMapPayload[]):
   );
 }
 
-/** Whether a process has loaded this file. */
-export function isProgramFile(file: string): boolean {
-  return mapsByFile.has(file);
-}
-
 /** Counted from 0. */
 export interface Position {
   readonly line: number;

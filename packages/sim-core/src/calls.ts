@@ -24,14 +24,14 @@ export const CALL_ACTIONS = [
 /** The effect of a `call-fault` on a call. `pause`, `kill` and `crash` affect the caller, right after the call. */
 export type CallAction = (typeof CALL_ACTIONS)[number];
 
-/** `http` is HTTP/1. `stream` is any other request on a connection. */
-export type CallMedium = 'http' | 'stream' | 'file' | 'message';
+/** `proxied` is a request that a proxy can refuse with a reply of its own. `stream` is any other one on a connection. */
+export type CallMedium = 'proxied' | 'stream' | 'file' | 'message';
 
 export interface Call {
   /** The same for all calls that differ only in their data, such as `POST shop/orders/*` or `append-entries`. */
   readonly kind: string;
   readonly medium: CallMedium;
-  /** Whether it commits writes in a database. */
+  /** Whether it makes earlier calls take effect. Faults prefer it. */
   readonly isCommit?: boolean;
 }
 
@@ -50,7 +50,7 @@ const ON_CONNECTIONS = CALL_ACTIONS.filter((action) => action !== 'cut-write');
 
 /** The actions that can affect some calls of a medium. */
 export const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {
-  http: ON_CONNECTIONS,
+  proxied: ON_CONNECTIONS,
   stream: ON_CONNECTIONS.filter((action) => !action.startsWith('answer')),
   file: ['fail', 'cut-write', 'kill', 'crash'],
   message: ['fail', 'delay', 'hold', 'pause', 'kill', 'crash'],

@@ -45,19 +45,6 @@ export function joinPayloads(parts: readonly Payload[]): Payload {
   return filled.length === 1 ? filled[0]! : Buffer.concat(filled.map(payloadBytes));
 }
 
-/**
- * Whether two payloads have the same bytes.
- *
- * @example
- * import { payloadsAreEqual } from 'barksim/protocols';
- *
- * payloadsAreEqual('hi', Uint8Array.of(104, 105)); // true
- */
-export function payloadsAreEqual(left: Payload, right: Payload): boolean {
-  if (typeof left === 'string' && typeof right === 'string') return left === right;
-  return Buffer.compare(payloadBytes(left), payloadBytes(right)) === 0;
-}
-
 const CRC_POLYNOMIAL = 0xedb88320;
 
 const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {

@@ -284,27 +284,9 @@ describe('damage to a cell', () => {
   });
 });
 
-describe('the latency of syncs', () => {
-  const delaysOf = (options: Partial<DiskOptions>): number[] => {
-    const { disk, delays } = diskOfItsOwn('latency', options);
-    for (let i = 0; i < 500; i += 1) {
-      disk.cell('term').write(i);
-      syncNow(disk);
-    }
-    return delays;
-  };
-
-  it('has the distribution that the disk defines', () => {
-    const delays = delaysOf({ syncDelay: { kind: 'heavy-tailed', minMicros: 1_000, maxMicros: 50_000 } });
-    expect(Math.min(...delays)).toBeLessThan(1_010);
-    expect(delays.filter((delay) => delay > 4_000).length).toBeGreaterThan(10);
-    expect(Math.max(...delays)).toBeLessThanOrEqual(50_000);
-  });
-
-  it('is checked', () => {
-    expect(() => delaysOf({ syncDelay: { kind: 'constant', micros: -1 } })).toThrow(
-      "a disk: syncDelay: a constant delay's micros is -1",
-    );
-    expect(() => delaysOf({ restartMicros: -1 })).toThrow("a disk's restartMicros is -1");
-  });
+it('refuses a negative delay in its options', () => {
+  expect(() => diskOfItsOwn('latency', { readDelay: { kind: 'constant', micros: -1 } })).toThrow(
+    "a disk: readDelay: a constant delay's micros is -1",
+  );
+  expect(() => diskOfItsOwn('latency', { restartMicros: -1 })).toThrow("a disk's restartMicros is -1");
 });

@@ -54,7 +54,7 @@ export function shrinkFurtherLines(terminal: Terminal, file: string, shrunk: Fai
 }
 
 /** A command that reads a failure file. */
-export function fileLine(terminal: Terminal, command: string, file: string): string {
+function fileLine(terminal: Terminal, command: string, file: string): string {
   const named = terminal.namedScenario;
   return commandLine(terminal, [command, file, ...(named === undefined ? [] : [named.option, ...named.words])]);
 }

@@ -18,6 +18,11 @@ type Registers = Readonly<Record<string, unknown>>;
 
 /**
  * Every register has the same initial value.
+ *
+ * @example
+ * import { checkLinearizability, multiRegister, type Operation } from 'barksim/protocols';
+ *
+ * const check = (operations: Operation[]) => checkLinearizability(operations, multiRegister(0));
  */
 export function multiRegister(initial: unknown = null): Specification<Registers> {
   return {

@@ -56,6 +56,12 @@ export interface Inference {
 
 /**
  * Checks transactions that read lists and append to them. Every list is empty at first.
+ *
+ * @example
+ * import { checkListAppend } from 'barksim/protocols';
+ *
+ * const check = (transactions: Parameters<typeof checkListAppend>[0]) =>
+ *   checkListAppend(transactions, { model: 'snapshot-isolation' }).verdict;
  */
 export function checkListAppend(transactions: readonly Transaction[], options: AnomalyOptions = {}): AnomalyReport {
   return findRepeatedWrite(transactions) ?? report(transactions, inferListVersions(transactions), options);
@@ -64,6 +70,12 @@ export function checkListAppend(transactions: readonly Transaction[], options: A
 /**
  * Checks transactions that read and write registers. A value that was never written may have existed before the history.
  * It is reported as a note, not as an anomaly.
+ *
+ * @example
+ * import { checkReadWriteRegister } from 'barksim/protocols';
+ *
+ * const check = (transactions: Parameters<typeof checkReadWriteRegister>[0]) =>
+ *   checkReadWriteRegister(transactions).anomalies;
  */
 export function checkReadWriteRegister(
   transactions: readonly Transaction[],

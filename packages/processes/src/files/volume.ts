@@ -529,6 +529,6 @@ function writeWhatFits(file: File, offset: number, bytes: Uint8Array): number {
 }
 
 /** Returns how many of the bytes from `offset` end with a whole block. */
-export function wholeBlocks(offset: number, length: number): number {
+function wholeBlocks(offset: number, length: number): number {
   return Math.floor((offset + length) / BLOCK_BYTES) * BLOCK_BYTES - offset;
 }

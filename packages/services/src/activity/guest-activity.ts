@@ -33,7 +33,6 @@ export interface Delivery {
 interface SharedRecords {
   callCount: number;
   sqliteTransactionCount: number;
-  /** The numbers that database servers have given to transactions, by the server and the batch that begins each. */
   /** By the id of the connection. */
   readonly deliveries: Map<number, Delivery>;
 }

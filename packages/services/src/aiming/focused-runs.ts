@@ -88,7 +88,7 @@ function drawSlowCalls(random: RandomStream, { rehearsal, groups, endMicros, del
   if (!delaysCalls) return [];
   const sharePpm = random.pick([200_000, 400_000]);
   const calls = rehearsal.calls.filter(
-    ({ medium, group }) => (medium === 'http' || medium === 'stream') && (groups[group] ?? []).length > 0,
+    ({ medium, group }) => (medium === 'proxied' || medium === 'stream') && (groups[group] ?? []).length > 0,
   );
   // A client of the test waits for its slow call, and starts no step that could overtake it.
   const ofServices = calls.filter(({ group }) => group !== TEST_NODE);

@@ -78,7 +78,7 @@ export class OutgoingCalls {
     const aimed = protocol!.replies === 'status' ? this.#beginEach(calls, protocol!) : this.#beginOne(calls, protocol!);
     this.#isUsed = true;
     for (const event of events) if (event.type === 'cancel') this.#onEvent(event);
-    const medium = protocol!.refuse === undefined ? 'stream' : 'http';
+    const medium = protocol!.refuse === undefined ? 'stream' : 'proxied';
     return aimed.map(({ kind, isCommit }) => ({ kind, medium, ...(isCommit !== undefined && { isCommit }) }));
   }
 

@@ -62,7 +62,7 @@ export class UsualBehavior {
 }
 
 function countUsualCalls(calls: readonly RehearsedCall[]): Record<string, number> {
-  const sent = calls.filter(({ medium }) => medium === 'http' || medium === 'stream');
+  const sent = calls.filter(({ medium }) => medium === 'proxied' || medium === 'stream');
   const timesOf = (group: string): Micros[] => sent.flatMap((call) => (call.group === group ? call.times : []));
   const groups = new Set(sent.map(({ group }) => group));
   return Object.fromEntries([...groups].map((group) => [group, countBusiest(timesOf(group))]));

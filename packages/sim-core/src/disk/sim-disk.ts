@@ -16,7 +16,6 @@
  * Writes are numbered. A write is durable once `durableCount` has reached its number.
  */
 import { checkDelay } from '../network/check-link-options.ts';
-import { drawDelay } from '../network/delay.ts';
 import { estimateBytes } from '../network/message-size.ts';
 import type { DelayShape } from '../network/network-options.ts';
 import type { Stream } from '../random/stream.ts';
@@ -80,7 +79,6 @@ export class SimDisk implements Disk {
       options.syncMaxMicros - options.syncMinMicros,
       "what lies between a disk's syncMinMicros and syncMaxMicros",
     );
-    if (options.syncDelay !== undefined) checkDelay(options.syncDelay, 'a disk: syncDelay');
     if (options.readDelay !== undefined) checkDelay(options.readDelay, 'a disk: readDelay');
     if (options.restartMicros !== undefined) checkMicros(options.restartMicros, "a disk's restartMicros");
     this.#owner = owner;
@@ -165,12 +163,8 @@ export class SimDisk implements Disk {
 
   #startSync(): void {
     this.#syncCovers = this.#syncWanted;
-    const { syncMinMicros, syncMaxMicros, syncDelay } = this.#options;
-    const drawn =
-      syncDelay === undefined
-        ? this.#stream.int(syncMinMicros, syncMaxMicros)
-        : drawDelay(syncDelay, this.#stream.next());
-    const latency = drawn + this.extraSyncMicros;
+    const { syncMinMicros, syncMaxMicros } = this.#options;
+    const latency = this.#stream.int(syncMinMicros, syncMaxMicros) + this.extraSyncMicros;
     if (this.extraSyncMicros > 0) this.#owner.hadEffect('slow-disk');
     const tie = this.#stream.next() >>> 12;
     if (this.conditions === null) this.#owner.scheduleSyncEnd(latency, tie);
@@ -442,8 +436,6 @@ export interface DiskOptions {
   /** Duration of a sync, drawn uniformly from this range. */
   readonly syncMinMicros: Micros;
   readonly syncMaxMicros: Micros;
-  /** Distribution of the sync duration, for disks with tail latency. Replaces the uniform range. */
-  readonly syncDelay?: DelayShape;
   /** Duration of `File.prefetch`. Default: 50 to 150 microseconds. Other reads take no time. */
   readonly readDelay?: DelayShape;
   /** Delay before a program restarts after it has exited, or after a disk error that it did not catch. Default: 1 s. */

@@ -45,10 +45,8 @@ export interface LinkOptions {
   readonly fifo: boolean;
   /** Applies in addition to `lossPpm`. */
   readonly burstLoss?: BurstLoss;
-  /** Probability that a message is corrupted. */
+  /** Probability that a message is corrupted. A checksum detects that, so the message is dropped. */
   readonly corruptPpm?: number;
-  /** Whether a checksum detects corrupted messages, so that they are dropped. Default: true. */
-  readonly checksummed?: boolean;
   /** Default: no limit. */
   readonly bytesPerSecond?: number;
   /** Limits the send queue of a link with limited bandwidth. Default: no limit. */

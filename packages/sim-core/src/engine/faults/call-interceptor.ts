@@ -241,7 +241,7 @@ export class CallInterceptor {
 /** Continues a sentence that starts with the name of the caller. */
 export function describeCallFault({ action, kind, medium, durationMicros, awaits }: CallFaultFact): string {
   const duration = formatMicros(durationMicros);
-  const after = `right after ${medium === 'http' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
+  const after = `right after ${medium === 'proxied' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
   switch (action) {
     case 'fail':
       if (medium === 'file') return `gets EIO from ${kind}`;
