@@ -140,9 +140,13 @@ export class ServerTape implements Tape {
   /** Returns a real server that has got no request. */
   #reset(): Instance {
     const known = instances.get(this.#key);
-    return known?.server.isUsable === true
-      ? known.reset()
-      : withoutGuards(() => replaceInstance(this.#key, this.#setup));
+    try {
+      if (known?.server.isUsable === true) return known.reset();
+    } catch (error) {
+      // No run depends on a server that was killed while it was idle.
+      if (!(error instanceof ServerError)) throw error;
+    }
+    return withoutGuards(() => replaceInstance(this.#key, this.#setup));
   }
 
   #staleFor({ name }: Instance): StaleTapeError {

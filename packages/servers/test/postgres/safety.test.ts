@@ -114,3 +114,10 @@ it.each([
   });
   expect(await printedBy("print(await ask(await connect(), 'select 1'))")).toEqual(['1']);
 });
+
+it('replaces a server that was killed between two runs', async () => {
+  const code = "print(await ask(await connect(), 'select 1'))";
+  await printedBy(code);
+  for (const each of listServerProcesses(process.pid)) if (each.parent === process.pid) killAndWait(each);
+  expect(await printedBy(code)).toEqual(['1']);
+});
