@@ -367,9 +367,9 @@ class Definition {
   readonly #clusterFor: ClusterFor = ({ settings, nodeCounts }) => {
     if (nodeCounts === undefined && this.#fixedCluster !== undefined) return this.#fixedCluster;
     const { nodes } = this.#options;
+    const groups = forRun(nodes, settings);
     const { kit } = this.#checksFor(settings);
     const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test };
-    const groups = forRun(nodes, settings);
     const cluster = new Cluster(groups, changes);
     if (this.#extension === undefined) checkNeedsNoExtension(groups);
     return cluster;

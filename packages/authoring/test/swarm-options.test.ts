@@ -294,7 +294,10 @@ it.each([
   ['a scenario with a nodeProcess() has more', { faults: ['slow-commits'] }],
   ['invalid argument of observer()', { checks: [observer({} as never)] }],
   ['method onsend() of an observer', { checks: [observer(() => ({ ...quiet, onsend() {} }))] }],
-  ['atTheEnd() of an observer is async', { checks: [observer(() => ({ ...quiet, atTheEnd: (async () => {}) as never }))] }],
+  [
+    'atTheEnd() of an observer is async',
+    { checks: [observer(() => ({ ...quiet, atTheEnd: (async () => {}) as never }))] },
+  ],
   ["returns the text 'bad'", { checks: [observer(() => ({ ...quiet, atTheEnd: () => 'bad' }))] }],
   ['unknown node -1', { checks: [observer((view: any) => ({ ...quiet, atTheEnd: () => view.stateOf(-1) }))] }],
   [

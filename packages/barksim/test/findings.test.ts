@@ -82,7 +82,7 @@ it('accepts any word for a *, but no other finding of the same rule', async () =
 });
 
 it('fails with a warning if the scenario asks for that', async () => {
-  writeScenario({ ...ACCEPTED, rules: { failOnWarnings: true } });
+  writeScenario({ rules: { ...ACCEPTED.rules, failOnWarnings: true } });
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([PRINTS]);
 });
 

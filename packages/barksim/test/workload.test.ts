@@ -243,14 +243,12 @@ describe('defineScenario', () => {
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
     [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'need a nodeProcess()'],
   ])('refuses mistake %#', (options, message) => {
-    expect(() => defineScenario({ name: 'mistake', nodes, ...options } as never)).toThrow(message);
+    expect(() => scenarios.store('mistake', options as never)).toThrow(message);
   });
 
   it('refuses a condition beside a workload also if only later runs have it', () => {
     let isDefined = false;
-    const scenario = defineScenario({
-      name: 'mistake',
-      nodes,
+    const scenario = scenarios.store('mistake', {
       settings: () => ({ isChecked: isDefined }),
       workload,
       checks: ({ isChecked }) => (isChecked ? [always('few', () => seen.length < 5)] : []),

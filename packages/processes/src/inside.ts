@@ -27,7 +27,7 @@ function outside(): 0 {
 
 const OUTSIDE: Inside = {
   history: { invoke: outside, ok: outside, fail: outside, unknown: outside },
-  always: outside,
+  always: () => void outside(),
   attempt: async (call) => (await call()) as never,
   sometimes: outside,
   expose: outside,

@@ -54,8 +54,10 @@ function run(faults: readonly Fault[], spec: object = { budget }): RunReport {
   return runSeed(ringScenario({ tokens: 4, faults, spec: { roles, ...spec } }), '1', { untilMicros: 1_500_000 });
 }
 
+const resolved = (fault: Fault) => ({ fault, effect: findFaultDefinition(fault.kind)! });
+
 const damagedIn = (report: RunReport): number[] => [
-  ...new Set(report.faultsFired.flatMap((fault) => [...damagedBy(fault)])),
+  ...new Set(report.faultsFired.flatMap((fault) => [...damagedBy(resolved(fault))])),
 ];
 
 describe('a budget', () => {
@@ -124,7 +126,6 @@ describe('a budget', () => {
       ({ kind }) => kind,
     );
     expect([...counted].sort()).toEqual([...DAMAGING].sort());
-    const resolved = (fault: Fault) => ({ fault, effect: findFaultDefinition(fault.kind)! });
     expect(damagedBy(resolved({ kind: 'torn-write', at: 0, nodes: [1] }))).toEqual([]);
     expect(damagedBy(resolved({ kind: 'torn-write', at: 0, nodes: [1], tearsCells: true }))).toEqual([1]);
     expect(isWithinBudget(budget, [], resolved({ kind: 'torn-write', at: 0, nodes: [3] }), undefined as never)).toBe(

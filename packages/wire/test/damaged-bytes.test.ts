@@ -40,7 +40,12 @@ const CONVERSATIONS: Readonly<Record<string, readonly string[]>> = {
     encodeMessage('Q', 'commit\0'),
     encodeMessage('E', 'SERROR\0C40001\0Mno\0\0') + encodeMessage('Z', 'I'),
   ],
-  Redis: ['*2\r\n$3\r\nGET\r\n$1\r\na\r\n', '$-1\r\n', '*2\r\n$9\r\nSUBSCRIBE\r\n$1\r\na\r\n', '*2\r\n:1\r\n%1\r\n+a\r\n_\r\n'],
+  Redis: [
+    '*2\r\n$3\r\nGET\r\n$1\r\na\r\n',
+    '$-1\r\n',
+    '*2\r\n$9\r\nSUBSCRIBE\r\n$1\r\na\r\n',
+    '*2\r\n:1\r\n%1\r\n+a\r\n_\r\n',
+  ],
 };
 
 /** Returns the bytes with each single byte left out or replaced, and cut at each position. */

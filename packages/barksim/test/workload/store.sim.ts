@@ -27,7 +27,7 @@ async function allAreReady(): Promise<void> {
   for (const id of added) assert(ready.includes(id), `${id} is not ready`);
 }
 
-function store(name: string, options: Partial<ScenarioOptions<any, any>>, env: Record<string, string> = {}) {
+export function store(name: string, options: Partial<ScenarioOptions<any, any>>, env: Record<string, string> = {}) {
   const nodes = { store: nodeProcess('test/workload/store.mjs', { env }) };
   return defineScenario({ name, nodes, faults: [], test: { steps: 4 }, workload: { add }, ...options });
 }

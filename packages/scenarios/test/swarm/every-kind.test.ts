@@ -14,11 +14,15 @@ const swarms = scenarios
     return { ...swarm, drawn };
   });
 
-it('at least one swarm draws each kind of fault, except for optional ones and those of Node.js processes', () => {
+it('the swarms draw each common kind of fault for state machines, except three that Raft and BarkFS cannot survive', () => {
   const kinds = FAULT_DEFINITIONS.filter(({ needs, isOptional }) => needs === undefined && isOptional !== true).map(
     ({ kind }) => kind,
   );
-  expect(kinds.filter((kind) => !swarms.some(({ drawn }) => drawn.has(kind)))).toEqual([]);
+  expect(kinds.filter((kind) => !swarms.some(({ drawn }) => drawn.has(kind)))).toEqual([
+    'misdirected-write',
+    'rollback-disk',
+    'sync-lies',
+  ]);
 });
 
 it.each(swarms)('$name expects coverage of every kind that it draws', ({ drawn, expectedCoverage }) => {

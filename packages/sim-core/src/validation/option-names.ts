@@ -19,5 +19,7 @@ export function checkOptionNames(options: unknown, known: object, owner: string)
  */
 export function checkName(name: string, known: readonly string[], described: string, remark = ''): void {
   if (known.includes(name)) return;
-  throw new ContractError(`unknown ${described}${didYouMean(name, known) || `: expected one of ${known.join(', ')}${remark}`}`);
+  throw new ContractError(
+    `unknown ${described}${didYouMean(name, known) || `: expected one of ${known.join(', ')}${remark}`}`,
+  );
 }
