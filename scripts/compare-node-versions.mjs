@@ -74,9 +74,12 @@ for (const major of MAJORS) {
     continue;
   }
   const { output: version } = await runBounded(file, ['--version'], { timeout: RUN_TIMEOUT_MILLIS });
-  if (!(await passesTests(file))) failing.push(version.trim());
-  const ran = await runBounded(file, [PROGRAM], { timeout: RUN_TIMEOUT_MILLIS, cwd: WORKSPACE_ROOT });
-  const example = await runExample(file);
+  const [passes, ran, example] = await Promise.all([
+    passesTests(file),
+    runBounded(file, [PROGRAM], { timeout: RUN_TIMEOUT_MILLIS, cwd: WORKSPACE_ROOT }),
+    runExample(file),
+  ]);
+  if (!passes) failing.push(version.trim());
   const problem = ran.problem ?? example.problem;
   if (problem !== undefined) {
     problems.push(`cannot run the scenarios on Node.js ${version.trim()}: ${problem}`);
