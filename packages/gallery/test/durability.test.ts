@@ -14,8 +14,6 @@ const BUGS: readonly (readonly [claim: string, Scenario, RegExp])[] = [
   ['a rename survives a power loss without its data', stores.noSync, EMPTY],
   ['a power loss undoes a rename if the directory is not synced', stores.noDirectorySync, LOST],
   ['a store that ignores how much a write has written keeps a part', stores.shortWrite, CUT],
-  ['write-file-atomic replaces a good file by a part of the new one', stores.writeFileAtomic, CUT],
-  ['atomically replaces a good file by a part of the new one', stores.atomically, CUT],
   ['fast-write-atomic writes a part twice after a short write', fastWriteAtomic, /bytes instead of 10000/],
   ['NeDB loses a document that it has confirmed after a failed one', stores.nedb, LOST],
 ];

@@ -1,23 +1,21 @@
-// Unpacks an archive every second. This may fail, but after a success the file must be complete.
-import fs from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+// POST unpacks an archive with a file of 50,000 bytes. GET returns the size of the unpacked file.
+import fs from 'node:fs/promises';
+import http from 'node:http';
 import AdmZip from 'adm-zip';
-import { always } from 'barksim/inside';
 
-const BYTES = 50_000;
 const archive = new AdmZip();
-archive.addFile('data', Buffer.alloc(BYTES));
+archive.addFile('report', Buffer.alloc(50_000));
 
-for (let round = 1; round <= 5; round += 1) {
-  await sleep(1000);
-  console.log(`unpacks a file of ${BYTES} bytes`);
-  try {
-    archive.extractAllTo('unpacked', true);
-  } catch (error) {
-    console.log(`adm-zip reports ${error.code}`);
-    continue;
-  }
-  console.log('adm-zip reports success');
-  const { size } = fs.statSync('unpacked/data');
-  always(size === BYTES, 'the file is complete', `the file has ${size} of ${BYTES} bytes`);
+async function handle(request) {
+  if (request.method === 'GET') return String((await fs.stat('unpacked/report')).size);
+  archive.extractAllTo('unpacked', true);
+  return 'unpacked';
 }
+
+const server = http.createServer((request, response) => {
+  handle(request).then(
+    (body) => response.end(body),
+    (error) => response.writeHead(500).end(error.code),
+  );
+});
+server.listen(80);

@@ -1,20 +1,22 @@
-// Stores two values, about 100 ms apart. Once both are confirmed, the file must have them.
-import { setTimeout as sleep } from 'node:timers/promises';
-import { always } from 'barksim/inside';
+// PUT /name stores a value. GET /name opens the file again, as a restart does, and returns the value.
+import http from 'node:http';
+import { text } from 'node:stream/consumers';
 import { KeyvFile } from 'keyv-file';
 
-const store = new KeyvFile({ filename: 'store.json' });
+const open = () => new KeyvFile({ filename: 'store.json' });
+const store = open();
 
-async function save(key) {
-  console.log(`stores the ${key}`);
-  await store.set(key, 'value');
-  console.log(`keyv-file confirms the ${key}`);
+async function handle(request) {
+  const key = request.url.slice(1);
+  if (request.method === 'GET') return (await open().get(key)) ?? 'not found';
+  await store.set(key, await text(request));
+  return 'saved';
 }
 
-await sleep(1000);
-await Promise.all([save('name'), sleep(90 + Math.random() * 20).then(() => save('address'))]);
-await sleep(5000);
-console.log('opens the file again');
-const reopened = new KeyvFile({ filename: 'store.json' });
-for (const key of ['name', 'address'])
-  always(await reopened.has(key), 'confirmed values are in the file', `the ${key} is missing`);
+const server = http.createServer((request, response) => {
+  handle(request).then(
+    (body) => response.end(body),
+    (error) => response.writeHead(500).end(error.code),
+  );
+});
+server.listen(80);

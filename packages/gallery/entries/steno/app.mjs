@@ -1,22 +1,28 @@
-// Saves its database every second. After a restart, the file may be old, but it must be complete.
+// Keeps its database in a file. PUT replaces it, and GET returns it.
 import fs from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { always } from 'barksim/inside';
+import http from 'node:http';
+import { text } from 'node:stream/consumers';
 import { Writer } from 'steno';
 
-const BYTES = 10_000;
-
+// The first version is safely on the disk.
 if (!fs.existsSync('db')) {
-  fs.writeFileSync('first', 'a'.repeat(BYTES), { flush: true });
-  fs.renameSync('first', 'db');
+  fs.writeFileSync('db', 'old', { flush: true });
   fs.fsyncSync(fs.openSync('.'));
 }
-const { size } = fs.statSync('db');
-always(size === BYTES, 'the file is complete', `the file has ${size} of ${BYTES} bytes`);
-
 const writer = new Writer('db');
-for (;;) {
-  await sleep(1000);
-  await writer.write('b'.repeat(BYTES));
-  console.log(`steno has replaced the file with ${BYTES} new bytes`);
+
+async function handle(request) {
+  if (request.method === 'GET') return fs.promises.readFile('db');
+  await writer.write(await text(request));
+  return 'saved';
 }
+
+const server = http.createServer((request, response) => {
+  handle(request).then(
+    (body) => response.end(body),
+    (error) => response.writeHead(500).end(error.code),
+  );
+});
+// Keeps the resets of old connections out of the story.
+server.maxRequestsPerSocket = 1;
+server.listen(80);

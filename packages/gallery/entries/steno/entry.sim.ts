@@ -1,3 +1,5 @@
+// After a power failure, the file may be old, but it must be complete.
+import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
 
 const scenario = (name: string, options?: ProcessOptions): Scenario =>
@@ -5,6 +7,14 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
     name,
     nodes: { app: nodeProcess(new URL('app.mjs', import.meta.url), options) },
     faults: ['crash', 'reordered-writes', 'torn-write'],
+    test: { clients: 1, steps: 6 },
+    workload: {
+      async update() {
+        const text = await (await fetch('http://app/db')).text();
+        assert.ok(text === 'old' || text === 'new', `the file has "${text}" instead of "old" or "new"`);
+        await fetch('http://app/db', { method: 'PUT', body: 'new' });
+      },
+    },
   });
 
 export const published = scenario('steno');

@@ -1,23 +1,26 @@
-// Logs five lines at random times. A file has room for two of them.
+// POST logs its body. A file has room for two lines. GET counts the lines in all log files.
 import fs from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { always } from 'barksim/inside';
+import http from 'node:http';
+import { text } from 'node:stream/consumers';
 import winston from 'winston';
 
-const LINES = 5;
-
-const transport = new winston.transports.File({ filename: 'logs/app.log', maxsize: 1000, lazy: true });
+const transport = new winston.transports.File({ filename: 'logs/app.log', maxsize: 60, lazy: true });
 transport.on('fileclosed', () => console.log('winston closes the full file'));
 const logger = winston.createLogger({ transports: [transport] });
 
-for (let line = 1; line <= LINES; line += 1) {
-  await sleep(100 + Math.random() * 500);
-  console.log(`logs line ${line}`);
-  logger.info('x'.repeat(500));
+async function handle(request) {
+  if (request.method === 'POST') {
+    logger.info(await text(request));
+    return 'logged';
+  }
+  const texts = fs.readdirSync('logs').map((name) => fs.readFileSync(`logs/${name}`, 'utf8'));
+  return String(texts.join('').split('\n').length - 1);
 }
 
-await sleep(5000);
-console.log('counts the lines in all log files');
-const texts = fs.readdirSync('logs').map((name) => fs.readFileSync(`logs/${name}`, 'utf8'));
-const count = texts.join('').split('\n').length - 1;
-always(count === LINES, 'each line is in a file', `the files have ${count} of ${LINES} lines`);
+const server = http.createServer((request, response) => {
+  handle(request).then(
+    (body) => response.end(body),
+    (error) => response.writeHead(500).end(error.code),
+  );
+});
+server.listen(80);

@@ -1,11 +1,26 @@
+// Each logged line must be in a file soon.
+import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
+
+let logged = 0;
 
 const scenario = (name: string, options?: ProcessOptions): Scenario =>
   defineScenario({
     name,
     nodes: { app: nodeProcess(new URL('app.mjs', import.meta.url), options) },
     faults: [],
-    duration: '10s',
+    test: { clients: 1, steps: 6 },
+    workload: {
+      async log() {
+        logged += 1;
+        await fetch('http://app/log', { method: 'POST', body: `line ${logged}` });
+      },
+    },
+    async finalCheck() {
+      const count = Number(await (await fetch('http://app/count')).text());
+      assert.ok(count === logged, `the files have ${count} of ${logged} lines`);
+    },
+    recoversWithin: '2s',
   });
 
 export const published = scenario('winston');

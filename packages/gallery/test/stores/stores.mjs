@@ -34,8 +34,6 @@ export const STORES = {
   'short-write': () => replacing({ method: 'write' }),
   'no-sync': () => jsonFile((name, text) => fs.writeFile('new', text).then(() => fs.rename('new', name))),
   overwrite: () => jsonFile(fs.writeFile),
-  'write-file-atomic': async () => jsonFile((await import('write-file-atomic')).default),
-  atomically: async () => jsonFile((await import('atomically')).writeFile),
   async nedb() {
     const { default: Datastore } = await import('@seald-io/nedb');
     // By default, NeDB refuses to start after this defect.

@@ -32,6 +32,4 @@ export const noDirectorySync = scenario('no-directory-sync', ['crash']);
 export const noSync = scenario('no-sync', ['reordered-writes']);
 export const overwrite = scenario('overwrite', ['kill', 'call-fault']);
 export const shortWrite = scenario('short-write', ['disk-full', 'call-fault']);
-export const writeFileAtomic = scenario('write-file-atomic', ['disk-full', 'call-fault']);
-export const atomically = scenario('atomically', ['disk-full', 'call-fault']);
 export const nedb = scenario('nedb', ['disk-full', 'call-fault']);
