@@ -57,6 +57,6 @@ describe('the trace', () => {
   it('tells an exit with its code', async () => {
     const scenario = defineScenario({ name: 'ends', nodes: { job: processOf('job', '') }, faults: [] });
     const { lastEvents } = await callFromEventLoop(() => runSeed(scenario, '0', { lastEvents: 5 }));
-    expect(lastEvents.find(({ kind }) => kind === 'exit')?.data).toBe('exits with code 0');
+    expect(lastEvents.find(({ kind }) => kind === 'exit')?.fact).toEqual({ type: 'exit', code: 0 });
   });
 });
