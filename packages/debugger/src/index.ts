@@ -7,7 +7,6 @@ export {
   type EventDetails,
   type ExposedValue,
 } from './cursor/event-details.ts';
-export { isLocal, isStatement } from './model/find-calls.ts';
 export { inWords, type EventSentence } from './model/run-event.ts';
 export { RunModel } from './model/run-model.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
@@ -26,7 +25,7 @@ export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts'
 export { formatLatency, shortened } from './rendering/values.ts';
 export { printable, withPrintableTexts } from './rendering/printable.ts';
 export { nameRun } from './report/run-name.ts';
-export { formatStory, storyInLines } from './report/story-text.ts';
+export { storyInLines } from './report/story-text.ts';
 export { describeFailure, type ReportOptions } from './report/violation-report.ts';
 export { wrapped } from './rendering/wrapped.ts';
 

@@ -1,12 +1,14 @@
 /** The command `query` finds its database. `barksim/test/postgres.long.test.ts` queries a real one. */
+import { looksLikeSql } from '@barksim/wire';
 import { expect, it } from 'vitest';
 import type { CommandContext } from '../src/session/command.ts';
 import { query } from '../src/session/commands/query.ts';
 
 /** Each database replies with its name and the text that it has got. */
 function ask(databases: Readonly<Record<string, string>>, text: string): unknown {
-  const nodes = Object.entries(databases).map(([name, queryLanguage]) => {
-    const inspector = { queryLanguage, query: (_state: unknown, asked: string) => [`${name}: ${asked}`] };
+  const nodes = Object.entries(databases).map(([name, language]) => {
+    const isQuery = (asked: string): boolean => looksLikeSql(asked) === (language === 'sql');
+    const inspector = { isQuery, query: (_state: unknown, asked: string) => [`${name}: ${asked}`] };
     return { name, isUp: true, nodeKind: { inspector } };
   });
   const context = { cursor: { world: { nodes, secrets: { mask: String } } } } as unknown as CommandContext;

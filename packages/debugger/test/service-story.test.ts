@@ -84,9 +84,9 @@ it('follows an identifier of the violation, and the identifiers that it leads to
 });
 
 it('tells the read on which a request bases its write, although it has no identifier', () => {
-  const sql = (start: number, title: string): Fact[] => {
+  const sql = (start: number, title: string, isRead = false): Fact[] => {
     const fact = call(start, title, '');
-    const sentAs = { ...fact.call, protocol: 'sql', node: 'queue', target: 'db', parent: '1' } as const;
+    const sentAs = { ...fact.call, isSql: true, isRead, node: 'queue', target: 'db', parent: '1' } as const;
     const step = {
       type: 'statement',
       session: { client: 'queue' },
@@ -101,8 +101,15 @@ it('tells the read on which a request bases its write, although it has no identi
     ];
   };
   const request = call(1, 'POST /leases/job1', 'ok', 9);
-  const facts = [request, ...sql(2, 'select holder from lease'), ...sql(5, 'update lease'), ...others(100)];
+  const facts = [request, ...sql(2, 'select holder from lease', true), ...sql(5, 'update lease'), ...others(100)];
   expect(storyOf('job1 is leased twice', facts)).toContain('#3 db: queue: select holder from lease');
+});
+
+it('tells a statement as a call if its database tells none itself', () => {
+  const fact = call(1, "delete from jobs where id = 'job1'", '');
+  expect(storyOf('job1 is lost', [{ ...fact, call: { ...fact.call, isSql: true } }, ...others(100)])[0]).toMatch(
+    /^#1 worker calls queue: delete from jobs/,
+  );
 });
 
 it('tells a JSON log line by its message', () => {

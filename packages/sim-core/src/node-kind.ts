@@ -151,8 +151,8 @@ export interface NodeInspector<State = any> {
   holdingsOf?(state: State, nowMicros: Micros, stateOf: (node: NodeId) => unknown): readonly Holding[] | undefined;
   /** Runs a query in a copy of the node's data, and returns the lines of its result. The run stays the same. */
   query?(state: State, text: string): readonly string[];
-  /** The language of `query`. */
-  readonly queryLanguage?: string;
+  /** Whether a text looks like the language of `query`. */
+  isQuery?(text: string): boolean;
 }
 
 /** How far a running process has come. */

@@ -12,6 +12,8 @@ export interface Protocol {
    * one. `unknown`: a call may be a one-way message.
    */
   readonly replies: 'status' | 'each' | 'unknown';
+  /** Set if its calls are statements of SQL. */
+  readonly isSql?: boolean;
   /** Set if a connection carries several calls at once, whose replies are mixed. */
   readonly isMultiplexed?: boolean;
   /** Tells the user how to limit the wait for a reply. */

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { formatMicros, type CallContent, type SourcePlace } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
-import { isLocal, type CallStep } from '../model/find-calls.ts';
+import type { CallStep } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { printable } from '../rendering/printable.ts';
 import { inColumns, visibleLength } from '../rendering/columns.ts';
@@ -45,8 +45,8 @@ function describeOutcome({ end }: RunCall, palette: Palette, width = Infinity): 
   return end?.isFailed === false ? text : palette.bad(text);
 }
 
-function describeRoute({ node, target, protocol, isPushed }: RunCall, palette: Palette): string {
-  if (protocol === 'file') return palette.node(node);
+function describeRoute({ node, target, file, isPushed }: RunCall, palette: Palette): string {
+  if (file !== undefined) return palette.node(node);
   return `${palette.node(node)} ${isPushed === true ? '<-' : '->'} ${palette.node(printable(target))}`;
 }
 
@@ -72,13 +72,13 @@ export function tabulateCalls(calls: readonly RunCall[], { palette, width }: Cal
 
 /** Such as `c7  shop calls db: begin (src/shop.ts:9)`. */
 export function describeStep({ call, phase }: CallStep, { palette, width }: CallStyle): string {
-  const { id, node, target, protocol, place, isPushed } = call;
+  const { id, node, target, file, place, isPushed } = call;
   const title = shortened(printable(call.title), Math.max(MIN_TITLE_WIDTH, width / 2));
   const [caller, outcome] = [`${id}  ${palette.node(node)}`, describeOutcome(call, palette, width / 2)];
   if (phase === 'arrival') return `${id}  ${palette.node(target)} receives ${title}`;
   if (phase === 'end') return `${caller}: ${title} -> ${outcome}`;
   if (isPushed === true) return `${caller} ${title}`;
-  const start = protocol === 'file' ? caller : `${caller} calls ${palette.node(printable(target))}`;
+  const start = file ? caller : `${caller} calls ${palette.node(printable(target))}`;
   const where = place === undefined ? '' : palette.faint(` (${describePlace(place)})`);
   return `${start}: ${title}${phase === 'whole' ? ` -> ${outcome}` : ''}${where}`;
 }
@@ -89,7 +89,7 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   const at = (moment: RunCall['start']): string =>
     `#${moment.eventIndex}  ${palette.time(formatMicros(moment.atMicros))}`;
   const parent = activity.calls.find((each) => each.id === call.parent);
-  const [took, isRemote] = [describeDuration(call), !isLocal(call) && call.isPushed !== true];
+  const [took, isRemote] = [describeDuration(call), call.isLocal !== true && call.isPushed !== true];
   const showLine = (each: SourcePlace, room: number): string => {
     const name = describePlace(each);
     return `${name}  ${palette.faint(shortened(readLine(each), Math.max(MIN_TITLE_WIDTH, room - name.length - 2)))}`;

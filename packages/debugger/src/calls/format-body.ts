@@ -1,7 +1,6 @@
 /** Lays out the bodies of calls. Only white space changes, so large numbers and repeated keys stay as they were sent. */
 import type { CallContent } from '@barksim/sim-core';
 import { formatSql } from '@barksim/wire';
-import { isStatement } from '../model/find-calls.ts';
 import type { RunCall } from '../model/run-activity.ts';
 
 /** An object or array up to this length stays on one line. */
@@ -11,7 +10,7 @@ const MAX_DEPTH = 20;
 const JSON_TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g;
 
 export function formatBody(call: RunCall, { body }: CallContent, isRequest: boolean): string {
-  return isRequest && isStatement(call) ? formatSql(body) : formatJson(body);
+  return isRequest && call.isSql ? formatSql(body) : formatJson(body);
 }
 
 /** Returns other texts unchanged. */

@@ -1,4 +1,4 @@
-/** Describes the events in which an HTTP request arrives or ends. */
+/** Describes the events in which a request arrives or ends, if its reply has a status. */
 import type { Sentence } from '@barksim/sim-core';
 import type { RunCall } from './run-activity.ts';
 
@@ -9,8 +9,8 @@ export interface CallSentence extends Sentence {
   readonly call: string;
 }
 
-export function describeCall({ id: call, protocol, node, target, title, arrival, end }: RunCall): CallSentence[] {
-  if (protocol !== 'http') return [];
+export function describeCall({ id: call, replies, node, target, title, arrival, end }: RunCall): CallSentence[] {
+  if (replies !== 'status') return [];
   const sentences: CallSentence[] = [];
   if (arrival !== undefined) {
     const text = `${target} receives ${title} from ${node}`;

@@ -21,26 +21,16 @@ export function findSteps({ calls }: RunActivity, event: number): CallStep[] {
 export function findMainCall(activity: RunActivity, event: number): RunCall | undefined {
   const steps = findSteps(activity, event);
   const starting = steps.filter(({ call }) => call.start.eventIndex === event);
-  return (starting.find(({ call }) => call.protocol !== 'file') ?? starting[0] ?? steps[0])?.call;
+  return (starting.find(({ call }) => call.file === undefined) ?? starting[0] ?? steps[0])?.call;
 }
 
 /** Returns the calls that contain all words, in any case. Without words, returns all but those on files. */
 export function searchCalls({ calls }: RunActivity, words: readonly string[]): RunCall[] {
-  if (words.length === 0) return calls.filter(({ protocol }) => protocol !== 'file');
+  if (words.length === 0) return calls.filter(({ file }) => file === undefined);
   return calls.filter(({ node, target, protocol, title, request, end, partialReply, fault }) => {
     const status = end === undefined ? 'no reply' : `${end.outcome} ${end.isFailed ? 'failed' : ''}`;
     const bodies = [request.body, (end?.reply ?? partialReply)?.body];
     const text = [node, target, protocol, title, status, fault && `fault ${fault}`, ...bodies].join('\n').toLowerCase();
     return words.every((word) => text.includes(word.toLowerCase()));
   });
-}
-
-/** Whether a call stays within its node. */
-export function isLocal({ protocol }: RunCall): boolean {
-  return protocol === 'file' || protocol === 'sqlite';
-}
-
-/** Whether a call is a statement of SQL. */
-export function isStatement({ protocol }: RunCall): boolean {
-  return protocol === 'sql' || protocol === 'sqlite';
 }

@@ -1,6 +1,7 @@
 import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
 import { baseDirectoryOf, findFile } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
+import { looksLikeSql } from '@barksim/wire';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
@@ -44,7 +45,7 @@ export function postgresServerIn(
   const { port = 5432, failures = {}, database = 'postgres', always = {}, eventually = {} } = options;
   const watched: CheckedServer = { database, always, eventually, locate };
   const server = realServer(
-    'sql',
+    looksLikeSql,
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),
     (link, host, previous) => new PostgresProtocol(watched, link, host, previous),

@@ -8,13 +8,14 @@ import { TERMINATE_SESSIONS } from './relay-contract.ts';
 import { Relay, type CreateProtocol, type Protocol } from './relay.ts';
 import type { ServerSetup } from './server-tape.ts';
 
-type QueryLanguage = 'sql' | 'redis';
+/** Whether a text looks like a query for this kind of server. */
+type IsQuery = (text: string) => boolean;
 
-const databaseKinds: Partial<Record<QueryLanguage, NodeKind<ProcessState>>> = {};
+const databaseKinds = new Map<IsQuery, NodeKind<ProcessState>>();
 
 /** `describe` runs before the first run, and so not for commands that only list scenarios. */
 export function realServer(
-  language: QueryLanguage,
+  isQuery: IsQuery,
   options: ListenOptions,
   describe: () => ServerSetup,
   createProtocol: CreateProtocol<Protocol>,
@@ -24,10 +25,11 @@ export function realServer(
   let setup: ServerSetup | undefined;
   const findSetup = (): ServerSetup => (setup ??= preparedOnce(describe()));
   const server = deviceProcess(program, env, (host) => new Relay(host, findSetup(), createProtocol));
+  if (!databaseKinds.has(isQuery)) databaseKinds.set(isQuery, asDatabase(server.nodeKind, isQuery));
   return Object.assign(server, {
     prepare: (): void => void findSetup().prepare(),
     isReadyMade: true,
-    nodeKind: (databaseKinds[language] ??= asDatabase(server.nodeKind, language)),
+    nodeKind: databaseKinds.get(isQuery)!,
   });
 }
 
@@ -43,11 +45,11 @@ export function findRelay(state: ProcessState): Relay | undefined {
   return device instanceof Relay ? device : undefined;
 }
 
-function asDatabase(kind: NodeKind<ProcessState>, queryLanguage: QueryLanguage): NodeKind<ProcessState> {
+function asDatabase(kind: NodeKind<ProcessState>, isQuery: IsQuery): NodeKind<ProcessState> {
   return {
     ...kind,
     features: [...kind.features, 'database'],
-    inspector: { ...kind.inspector, queryLanguage, query: (state, text) => findRelay(state)!.query(text) },
+    inspector: { ...kind.inspector, isQuery, query: (state, text) => findRelay(state)!.query(text) },
     isUnconfined: true,
     onFault(state, { kind: fault }) {
       if (fault === 'terminated-sessions') emitInProcess(state, TERMINATE_SESSIONS);

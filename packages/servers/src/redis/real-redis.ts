@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services';
-import { ValueSplitter, type RedisValue } from '@barksim/wire';
+import { looksLikeSql, ValueSplitter, type RedisValue } from '@barksim/wire';
 import { cached, digestOf } from '../real/cache.ts';
 import { nameOfImage, packImage, type Image } from '../real/image.ts';
 import {
@@ -82,7 +82,7 @@ export function realRedis(
       return { launch, image: EMPTY };
     },
   };
-  return realServer('redis', { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, createProtocol);
+  return realServer(isCommand, { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, createProtocol);
 }
 
 function createProtocol(link: ServerLink): Protocol {
@@ -125,4 +125,9 @@ function cleanInfo(bytes: string): string {
     /^# (?:Server|Clients|Memory|Persistence|Threads|Stats|Replication|CPU|Commandstats|Latencystats)\r/.test(original);
   const body = format + (isInfo ? original.replace(/^([\w.|-]+):[^\r]*/gm, clean) : original);
   return `${bytes.slice(0, found.index)}${type}${body.length}\r\n${body}${cleanInfo(bytes.slice(end))}`;
+}
+
+/** A command may be any word, so only SQL is ruled out. */
+function isCommand(text: string): boolean {
+  return !looksLikeSql(text);
 }

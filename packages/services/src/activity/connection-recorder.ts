@@ -4,7 +4,7 @@ import type { NodeId } from '@barksim/sim-core';
 import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
 import type { Delivery, GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
-import type { RecordedCall } from './recorded-call.ts';
+import { traitsOf, UNKNOWN_PROTOCOL, type RecordedCall } from './recorded-call.ts';
 
 export class ConnectionRecorder implements Delivery {
   /** The group of the node at the other end. */
@@ -44,7 +44,7 @@ export class ConnectionRecorder implements Delivery {
   onConnectFailed(code: string, port: string): void {
     if (this.#activity.awaitsConnection) return;
     const [title, kind] = [`connect to port ${port}`, `connect to ${this.#server}`];
-    const start = { protocol: 'other', target: this.#target, title, kind, request: { body: '' } } as const;
+    const start = { ...UNKNOWN_PROTOCOL, target: this.#target, title, kind, request: { body: '' } } as const;
     this.#activity.start(start, this.#context).end(code, true);
   }
 
@@ -96,7 +96,7 @@ export class ConnectionRecorder implements Delivery {
     const record =
       announced ??
       this.#activity.start({
-        protocol: protocol.name,
+        ...traitsOf(protocol),
         kind,
         ...shown,
         ...(batch !== undefined && { batch }),
@@ -110,10 +110,10 @@ export class ConnectionRecorder implements Delivery {
     if (protocol.replies === 'unknown') record.endSilently('sent');
   }
 
-  #notePushed({ name: protocol }: Protocol, text: string): void {
+  #notePushed(protocol: Protocol, text: string): void {
     const [title, kind] = [`receives ${text}`, `message from ${this.#server}`];
     const call = this.#activity.start(
-      { protocol, target: this.#target, title, kind, request: { body: '' }, isPushed: true },
+      { ...traitsOf(protocol), target: this.#target, title, kind, request: { body: '' }, isPushed: true },
       {},
     );
     call.end('pushed', false, { body: text });

@@ -93,6 +93,7 @@ export class FileRecorder implements FileListener {
     const request = written === undefined ? { body: '' } : contentOf(written);
     const start = {
       protocol: 'file',
+      isLocal: true,
       target: trace.nameOf(node),
       title,
       kind: fileKind(syscall, name),

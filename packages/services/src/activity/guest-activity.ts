@@ -19,7 +19,7 @@ import {
   type Context,
   type Origin,
 } from './origins.ts';
-import { placesOf, RecordedCall } from './recorded-call.ts';
+import { placesOf, RecordedCall, UNKNOWN_PROTOCOL } from './recorded-call.ts';
 
 /** The facts that the server of a connection can learn about its calls. */
 export interface Delivery {
@@ -179,7 +179,14 @@ export class GuestActivity {
   /** Starts an HTTP request before it has a connection. */
   announce(method: string, host: string, path: string): ClientRequestListener {
     const [title, target] = [`${method} ${path}`, withoutPort(host)];
-    const start = { protocol: 'http', target, title, kind: httpKind(target, title), request: { body: '' } } as const;
+    const start = {
+      protocol: 'http',
+      replies: 'status',
+      target,
+      title,
+      kind: httpKind(target, title),
+      request: { body: '' },
+    } as const;
     const announcement = {
       call: this.start({ ...start, ...(method === 'GET' && { isRead: true }) }),
       title,
@@ -218,7 +225,7 @@ export class GuestActivity {
   noteDatagram(to: NodeId, bytes: string): void {
     const [target, body] = [this.trace.nameOf(to), shownBytes(bytes)];
     const kind = textKind(target, bytes);
-    this.start({ protocol: 'other', target, title: `UDP ${body}`, kind, request: { body } }).endSilently('sent');
+    this.start({ ...UNKNOWN_PROTOCOL, target, title: `UDP ${body}`, kind, request: { body } }).endSilently('sent');
   }
 
   noteExitCall(): void {

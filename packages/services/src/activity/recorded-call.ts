@@ -1,7 +1,7 @@
 /** A call in the trace of a run's activity. */
 import type { CallBodies, CallContent, CallStart, CallUpdate, SourcePlace } from '@barksim/sim-core';
 import { placeOfCall } from '@barksim/processes';
-import { MAX_KEPT_BYTES, type ShownReply } from '@barksim/wire';
+import { MAX_KEPT_BYTES, type Protocol, type ShownReply } from '@barksim/wire';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { GuestActivity } from './guest-activity.ts';
 import type { Origin } from './origins.ts';
@@ -9,6 +9,16 @@ import type { Origin } from './origins.ts';
 const MAX_CALLERS = 4;
 const MAX_TITLE_LENGTH = 400;
 const MAX_CONTENT_LENGTH = 32_000;
+
+type Traits = Pick<CallStart, 'protocol' | 'replies' | 'isSql'>;
+
+/** The traits of a datagram, and of a connection on which nothing was sent. */
+export const UNKNOWN_PROTOCOL: Traits = { protocol: 'other', replies: 'unknown' };
+
+/** Returns what all calls of a protocol have in common. */
+export function traitsOf({ name, replies, isSql }: Protocol): Traits {
+  return { protocol: name, replies, ...(isSql && { isSql }) };
+}
 
 /** Returns the line of an origin, and then its nearest callers. */
 export function placesOf(calls: Origin['calls']): SourcePlace[] {

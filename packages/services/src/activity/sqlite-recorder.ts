@@ -49,7 +49,7 @@ export class SqliteRecorder implements DatabaseListener {
     const context = currentContext();
     const isCertain = context.isCertain === true || context.isOnStack === true;
     const call = this.#activity.start(
-      { protocol: 'sqlite', target: this.#target, ...start },
+      { protocol: 'sqlite', isSql: true, isLocal: true, target: this.#target, ...start },
       { ...context, isCertain },
     );
     call.arrive();

@@ -21,8 +21,14 @@ export interface CallContent {
 export interface CallStart {
   /** Unique in the run. */
   readonly id: string;
-  /** Such as `http`. `file` is a system call, and `other` a protocol that has no reader of its own. */
+  /** A name for people, such as `http` or `file`. Code reads the other fields. */
   readonly protocol: string;
+  /** `status`: the reply has a status, as in HTTP. `unknown`: the call may be a one-way message. Default: `each`. */
+  readonly replies?: 'status' | 'each' | 'unknown';
+  /** Whether the target is a database of SQL. */
+  readonly isSql?: boolean;
+  /** Whether the call stays within its node. */
+  readonly isLocal?: boolean;
   /** The node that is called. For a file, it is the caller. For SQLite, it is the name of the database. */
   readonly target: string;
   /** One line, such as `POST /orders`, `SET lock:7 a NX` or `rename jobs.tmp to jobs.json`. */
@@ -34,7 +40,7 @@ export interface CallStart {
   readonly isPushed?: boolean;
   /** The id of the requests that the caller has sent together. The facts of the target have the same one. */
   readonly batch?: string;
-  /** Only for the protocol `file`. */
+  /** Set for a system call on a file. */
   readonly file?: FileAccess;
   /** Set for a command or a statement. The title is then a short form of the body. */
   readonly isCommand?: boolean;

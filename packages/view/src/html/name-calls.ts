@@ -1,5 +1,5 @@
 /** Describes the events of a service by their calls, where they would only speak of packets. */
-import { isLocal, shortened, type EventSentence, type OverviewEvent, type RunOverview } from '@barksim/debugger';
+import { shortened, type EventSentence, type OverviewEvent, type RunOverview } from '@barksim/debugger';
 
 const MAX_TITLE = 100;
 
@@ -12,7 +12,7 @@ export function withCallNames(run: RunOverview): RunOverview {
     const tell = (index: number, teller: string, text: string): void => {
       sentences.set(index, [...(sentences.get(index) ?? []), { node: teller, text, call: call.id }]);
     };
-    if (isLocal(call)) {
+    if (call.isLocal === true) {
       tell(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }

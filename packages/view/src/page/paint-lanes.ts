@@ -71,9 +71,7 @@ class LanePainter {
     this.#scene = scene;
     this.#firstIndex = scene.run.events[0]!.index;
     this.#violation = scene.run.violation?.eventIndex;
-    const faulted = scene.run.activity.calls.filter(
-      ({ fault, protocol }) => fault !== undefined && protocol !== 'file',
-    );
+    const faulted = scene.run.activity.calls.filter(({ fault, file }) => fault !== undefined && file === undefined);
     this.#faultedArrivals = new Set(faulted.flatMap(({ arrival, end }) => [arrival?.eventIndex, end?.eventIndex]));
   }
 

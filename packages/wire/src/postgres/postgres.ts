@@ -11,6 +11,7 @@ const POSTGRES_MESSAGE = /^[A-Za-z123]\0\0/;
 export const POSTGRES: Protocol = {
   name: 'sql',
   replies: 'each',
+  isSql: true,
   timeoutAdvice: 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg',
   isStart: isPostgresStart,
   createReader: (connection) => new PostgresReader(connection),

@@ -1,7 +1,6 @@
 /** Queries a real database as it was at the current event. */
 import { ContractError } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
-import { looksLikeSql } from '@barksim/wire';
 import { CommandError, type Command } from '../command.ts';
 
 export const query: Command = {
@@ -34,8 +33,7 @@ export const query: Command = {
 
 /** Returns the only database, or the only one with the language of the text. */
 function chooseDatabase(databases: World['nodes'], text: string): World['nodes'][number] {
-  const language = looksLikeSql(text) ? 'sql' : 'redis';
-  const fitting = databases.filter(({ nodeKind }) => nodeKind.inspector.queryLanguage === language);
+  const fitting = databases.filter(({ nodeKind }) => nodeKind.inspector.isQuery?.(text));
   const candidates = fitting.length > 0 ? fitting : databases;
   if (candidates.length === 1) return candidates[0]!;
   throw new CommandError(`expected one of the nodes ${candidates.map(({ name }) => name).join(', ')} before the query`);

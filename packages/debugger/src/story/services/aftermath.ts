@@ -33,7 +33,7 @@ export function describeAftermath(
     return `${reply}; ${target} prints: ${excerpt(readLogRecord(printed.text)?.text ?? printed.text, OUTPUT_WIDTH)}`;
   });
   if (before === after) return [];
-  const own = calls.filter((call) => call.node === target && call.protocol !== 'file');
+  const own = calls.filter((call) => call.node === target && call.file === undefined);
   const isSilent = own.length > 0 && own.every(({ start }) => start.eventIndex <= eventIndex);
   const remark = isSilent ? ` [${target} makes no call any more]` : '';
   return [

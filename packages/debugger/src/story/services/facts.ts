@@ -273,7 +273,7 @@ export function isCall(fact: Fact): fact is CallFact {
 }
 
 export function isFileCall(fact: Fact): boolean {
-  return isCall(fact) && fact.call.protocol === 'file';
+  return isCall(fact) && fact.call.file !== undefined;
 }
 
 export function isFault(fact: Fact): fact is FaultFact {

@@ -1,6 +1,5 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
 import { ScenarioError, type Micros, type Timeline } from '@barksim/sim-core';
-import { isStatement } from '../../model/find-calls.ts';
 import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import { excerpt, UUID } from './excerpts.ts';
@@ -55,7 +54,7 @@ export function findFirstDifference(
     unpaired.get(keyOf(fact.call))!.push(fact);
   }
   const differences = healthy
-    .filter(({ protocol }) => protocol !== 'file')
+    .filter(({ file }) => file === undefined)
     .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual, normalize, wanted) ?? []);
   return differences.filter(({ atMicros }) => atMicros >= faultMicros).sort((a, b) => a.atMicros - b.atMicros)[0];
 }
@@ -95,7 +94,7 @@ function compare(
     return undefined;
   return {
     atMicros: Math.max(usual.end.atMicros, fact.at.atMicros),
-    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (isStatement(usual) ? 'success' : 'sent'),
+    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (usual.isSql ? 'success' : 'sent'),
     fact,
   };
 }
@@ -109,7 +108,7 @@ export function describeOmission(
   const normalize = normalizerOf(facts, healthy);
   const made = new Set(facts.filter(isNetworkCall).map(({ call }) => normalize(call.title)));
   const omitted = healthy.find(
-    ({ protocol, title }) => protocol !== 'file' && !made.has(normalize(title)) && identifiers.namesSubject(title),
+    ({ file, title }) => file === undefined && !made.has(normalize(title)) && identifiers.namesSubject(title),
   );
   return omitted && describeRequest(omitted, identifiers.followed) + placeOf(omitted);
 }

@@ -5,7 +5,7 @@ import type { PlacedSentence } from '../../model/run-event.ts';
 import { transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { tellTransactions } from '../transactions.ts';
 import { describeAftermath } from './aftermath.ts';
-import { isCall, patternOf, type Fact, type StatementFact } from './facts.ts';
+import { isCall, patternOf, type CallFact, type Fact, type StatementFact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
@@ -48,8 +48,9 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, identifiers.followed);
   const chosen = new Set(chooseTransactions(facts, ratings, violation, teller));
   const extra: ToldLine[] = [];
-  if (difference?.fact?.call.protocol === 'sql') {
-    // The database tells the statement itself.
+  const databases = new Set(facts.flatMap(({ kind, node }) => (kind === 'statement' ? node : [])));
+  const isToldByTarget = ({ isSql, target }: RunCall): boolean => isSql === true && databases.has(target);
+  if (difference?.fact !== undefined && isToldByTarget(difference.fact.call)) {
     const { call, at, end } = difference.fact;
     const result = end === undefined ? 'no reply' : describeReply(call, []) || 'success';
     const text = `First difference: ${call.node} gets ${result} for ${call.kind}; without faults: ${difference.text}`;
@@ -78,7 +79,11 @@ export function tellServices(run: ServiceRun): ServiceStory {
     const handler = describeHandler(fact.call);
     if (handler !== undefined) teller.addResultRemark(fact, handler);
   }
-  const tellable = facts.filter((fact) => isTellable(fact, facts, violation));
+  const tellable = facts.filter((fact) =>
+    isCall(fact)
+      ? !isToldByTarget(fact.call) || waitsInVain(fact, facts, violation)
+      : fact.kind !== 'statement' || transactionsOf(fact.step).length === 0,
+  );
   addBestFacts(chosen, tellable, ratings, (told) => teller.tell(told).length + extra.length);
   const lines = [...teller.tell(chosen), ...extra].sort((a, b) => a.at.order - b.at.order);
   const toldFaults = new Set([...chosen].map(patternOf));
@@ -104,10 +109,8 @@ export function tellServices(run: ServiceRun): ServiceStory {
   };
 }
 
-/** A database tells each statement that it gets, so the client's side is told only if it waits for long in vain. */
-function isTellable(fact: Fact, facts: readonly Fact[], { atMicros }: ReportedViolation): boolean {
-  if (!isCall(fact)) return fact.kind !== 'statement' || transactionsOf(fact.step).length === 0;
-  if (fact.call.protocol !== 'sql') return true;
+/** Whether a call has waited for long, and its database has not told it. Only then a story needs the client's side. */
+function waitsInVain(fact: CallFact, facts: readonly Fact[], { atMicros }: ReportedViolation): boolean {
   const isTold = (other: Fact): boolean =>
     other.kind === 'statement' &&
     other.node === fact.call.target &&

@@ -54,7 +54,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   }
   const tookMicros = (end?.atMicros ?? endMicros) - fact.at.atMicros;
   const result = end === undefined ? describeWait(fact, tookMicros) : describeReply(call, wanted);
-  const isUndelivered = arrival === undefined && (end === undefined || call.end!.isFailed) && call.protocol !== 'file';
+  const isUndelivered = arrival === undefined && (end === undefined || call.end!.isFailed) && !call.file;
   const ofResult = [
     ...(end !== undefined && tookMicros >= SLOW_MICROS ? [`after ${describeDuration(tookMicros)}`] : []),
     ...(isUndelivered && result !== '' && result !== 'ECONNREFUSED' ? [`has not reached ${target}`] : []),
@@ -72,9 +72,9 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
 
 /** Such as `shop calls bank: POST /refunds {"order":7}`. */
 export function describeRequest(call: RunCall, wanted: readonly string[]): string {
-  const { node, target, protocol, title, request } = call;
+  const { node, target, file, replies, title, request } = call;
   if (call.isPushed === true) return `${node} ${describeTitle(call, wanted)} from ${target}`;
-  const caller = protocol === 'file' ? node : `${node} ${protocol === 'other' ? 'to' : 'calls'} ${target}`;
+  const caller = file ? node : `${node} ${replies === 'unknown' ? 'to' : 'calls'} ${target}`;
   const isInTitle = call.isCommand === true || title.includes(request.body.trim());
   const body = isInTitle ? '' : ` ${excerpt(request.body, BODY_WIDTH, wanted)}`;
   return `${caller}: ${describeTitle(call, wanted)}${body}`;
@@ -100,7 +100,7 @@ function describeWait({ node, orphaned, call, isIdle }: CallFact, waitedMicros: 
   if (isIdle) return 'waits for data';
   if (call.partialReply !== undefined)
     return `a reply that has not ended: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
-  if (orphaned !== undefined) return call.protocol === 'file' ? '' : `${node} ends before it handles a reply`;
+  if (orphaned !== undefined) return call.file ? '' : `${node} ends before it handles a reply`;
   return waitedMicros < 5 * SLOW_MICROS ? '' : `no reply: still waits after ${describeDuration(waitedMicros)}`;
 }
 

@@ -1,6 +1,6 @@
 /** Requests, queries and operations on files: a table of all, and one in detail. */
 import type { JSX } from 'preact';
-import { formatBody, isLocal, isStatement, type RunCall, type RunOverview } from '@barksim/debugger';
+import { formatBody, type RunCall, type RunOverview } from '@barksim/debugger';
 import type { CallContent } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
 import { durationOf, outcomeOf, isFault, isHitIn } from './activity.ts';
@@ -24,7 +24,7 @@ export function CallTable({ state }: { state: PageState }): JSX.Element {
         <>
           <td class="of-nodes">{nodesOf(call)}</td>
           {hasTransactions && <td class="of-transaction">{call.transaction}</td>}
-          <td class={call.protocol === 'file' ? 'minor' : undefined} title={call.title}>
+          <td class={call.file ? 'minor' : undefined} title={call.title}>
             <span class="clamped">
               <Marked text={call.title} words={words.value} />
             </span>
@@ -59,10 +59,10 @@ function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Elemen
 
 export function CallDetails({ state, call }: { state: PageState; call: RunCall }): JSX.Element {
   const { service, words, run } = state;
-  const { protocol, title, request, start, arrival, end, fault, transaction } = call;
+  const { file, title, request, start, arrival, end, fault, transaction } = call;
   const reply = end?.reply ?? call.partialReply;
   const parent = service.items.value.calls.find(({ id }) => id === call.parent);
-  const moments = isLocal(call) ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
+  const moments = call.isLocal ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
   const event = state.event.value;
   const isTold = event !== undefined && isFault(event) && isHitIn(event, call);
   const body = formatBody(call, request, true);
@@ -70,7 +70,7 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   const hasTitle = body === '' || call.isCommand !== true;
   return (
     <section aria-label="Selected request">
-      <h3>{isStatement(call) ? 'Query' : protocol === 'file' ? 'File' : 'Request'}</h3>
+      <h3>{call.isSql ? 'Query' : file ? 'File' : 'Request'}</h3>
       <p class="meta">
         {nodesOf(call)}
         {transaction !== undefined && ` · transaction ${transaction}`}
@@ -97,7 +97,7 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
       {hasTitle && <pre class="title">{title}</pre>}
       <Content content={{ ...request, body }} words={words.value} />
       {fault !== undefined && !isTold && <p class="busy">{describeFault(call)}</p>}
-      <h3>{protocol === 'file' ? 'Result' : 'Reply'}</h3>
+      <h3>{file ? 'Result' : 'Reply'}</h3>
       <pre class="title">
         <Outcome call={call} run={run.value} /> <small>{durationOf(call, run.value)}</small>
       </pre>
