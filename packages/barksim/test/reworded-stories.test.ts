@@ -3,7 +3,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { RunModel, storyOf } from '@barksim/debugger';
 import { postgresServer } from '@barksim/servers';
-import { callFromEventLoop, SECOND, Timeline, type Fault, type Scenario, type TraceLine } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  SECOND,
+  Timeline,
+  type Fault,
+  type PlacedNote,
+  type Scenario,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { temporaryFolder } from '../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
@@ -16,6 +24,10 @@ function garble(text: string): string {
 }
 
 function reword(line: TraceLine): TraceLine {
+  if (line.fact?.type === 'placed-note') {
+    const fact = { ...line.fact, text: garble((line.fact as PlacedNote).text) };
+    return { ...line, data: '', fact };
+  }
   if (line.kind === 'note') return { ...line, data: garble(line.data as string) };
   if (line.kind !== 'call' && line.kind !== 'own-exit') return line;
   const data = { ...(line.data as Record<string, unknown>) };

@@ -113,9 +113,8 @@ it('tells a statement as a call if its database tells none itself', () => {
 });
 
 it('tells a JSON log line by its message', () => {
-  expect(readLogRecord('{"level":30,"time":1,"pid":2,"id":7,"msg":"done"} (a.ts:3)')).toEqual({
+  expect(readLogRecord('{"level":30,"time":1,"pid":2,"id":7,"msg":"done"}')).toEqual({
     text: 'done {"id":7}',
-    place: ' (a.ts:3)',
     isRoutine: true,
   });
   expect(readLogRecord('{"level":"error","message":"lost"}')).toMatchObject({ text: 'lost', isRoutine: false });
@@ -143,7 +142,9 @@ it('tells a deploy as its start, because the signal comes later', () => {
 });
 
 it('never cuts a line number', () => {
-  expect(excerpt('a long message (parser.js:306)', 6)).toBe('a long… (parser.js:306)');
+  const place = { file: 'parser.js', line: 306 };
+  const output: Fact = { kind: 'output', at: at(1), node: 'queue', text: 'long '.repeat(60), place };
+  expect(storyOf('wrong', [output])[0]).toMatch(/… \(parser.js:306\)$/);
   expect(excerpt('at parser.js:306 and more', 14)).toBe('at parser.js:306…');
 });
 
@@ -248,7 +249,7 @@ it('tells the last output of a node that refuses the last call, however many fau
   const last = call(999, 'GET /jobs', '');
   const refused = { ...last, call: { ...last.call, end: { ...at(1000), outcome: 'ECONNREFUSED', isFailed: true } } };
   const faults = Array.from({ length: 12 }, (_, n) => fault(n + 1, 'pause', n + 1));
-  const output: Fact = { kind: 'output', at: at(50), node: 'queue', text: 'queue: waiting for the store' };
+  const output: Fact = { kind: 'output', at: at(50), node: 'queue', text: 'waiting for the store' };
   expect(storyOf('no reply', [...faults, output, ...others(100), refused])).toContain(
     '#50 queue: waiting for the store',
   );

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { SeededStreams } from '@barksim/sim-core';
+import { gistOfText } from '../src/model/gist.ts';
 import type { NodeSentence } from '../src/model/run-event.ts';
 import { chooseSentences } from '../src/story/choose-sentences.ts';
 import { keepOrder, mergeSentences } from '../src/story/merge-sentences.ts';
@@ -12,7 +13,14 @@ function tell(sentences: readonly NodeSentence[]) {
 }
 
 function sentencesOf(texts: readonly string[]): NodeSentence[] {
-  return texts.map((text, n) => ({ text, node: text.slice(0, 2), importance: 2, eventIndex: n, atMicros: n }));
+  return texts.map((text, n) => ({
+    text,
+    gist: gistOfText('narrator', text.slice(2)),
+    node: text.slice(0, 2),
+    importance: 2,
+    eventIndex: n,
+    atMicros: n,
+  }));
 }
 
 it('merges the sentences of several nodes only if they are neighbors', () => {

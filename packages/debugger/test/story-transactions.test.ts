@@ -1,5 +1,6 @@
 import { describeSessionFact, type SessionFact } from '@barksim/wire';
 import { expect, it } from 'vitest';
+import { gistOfSession } from '../src/model/plain-narrator.ts';
 import { inWords } from '../src/model/run-event.ts';
 import { transactionsNamedBy, transactionsOf } from '../src/model/trace-facts.ts';
 import { chooseSentences } from '../src/story/choose-sentences.ts';
@@ -21,6 +22,7 @@ const told = (facts: readonly SessionFact[]): string[] => facts.map(describeSess
 function storyOf(violation: string, named: readonly number[], facts: readonly SessionFact[]): string[] {
   const sentences = facts.map((fact, n) => ({
     text: describeSessionFact(fact),
+    gist: gistOfSession(fact),
     transactions: transactionsOf(fact),
     importance: 2 as const,
     eventIndex: n,

@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario } from '@barksim/sim-core';
+import { PlainNarrator } from '../src/model/plain-narrator.ts';
 import { storyInLines } from '../src/report/story-text.ts';
 import { withStory } from '../src/story/tell-story.ts';
 import { relayScenario } from './support/relay-scenario.ts';
@@ -115,6 +116,51 @@ describe('the story of a failure', () => {
       throw new Error('no words');
     };
     expect(storyOf(relayWith({ event }))).toEqual(['#198 cannot tell the story: Error: no words']);
+  });
+});
+
+describe('the story of a state machine without a narrator', () => {
+  /** Its nodes record no operations and note nothing, so the story has to choose among changes of their states. */
+  const quiet: Scenario = {
+    ...relay,
+    build(plan) {
+      const built = relay.build(plan);
+      const program: AnyProgram = {
+        ...built.nodes[0]!.program,
+        onTimer(state, timer, host) {
+          host.send((host.id + 1) % 3, { type: 'rumor', text: `r${(state.nextRumor += 1)}` });
+          host.after(50_000, timer);
+        },
+      };
+      return { ...built, nodes: built.nodes.map((node) => ({ ...node, program })) };
+    },
+  };
+
+  function choiceOf(scenario: Scenario): unknown {
+    const { lines, nodes } = withStory(scenario, failureOf(scenario, runSeed(scenario, '0'))!).story!;
+    return { events: lines.map(({ eventIndex }) => eventIndex), nodes: nodes.map(({ name }) => name) };
+  }
+
+  it.each([
+    ['says nothing', ' acts'],
+    [
+      'names other nodes and the subjects of the violation',
+      ' tells n1, n2, n3, server and client of 20 rumors, most 19',
+    ],
+  ])('keeps its lines and its nodes if every sentence %s', (_claim, predicate) => {
+    const scenarios = [quiet, relay, forgetful];
+    const usual = scenarios.map(choiceOf);
+    // oxlint-disable-next-line typescript/unbound-method -- It is called with its object.
+    const { event } = PlainNarrator.prototype;
+    const reworded = vi.spyOn(PlainNarrator.prototype, 'event').mockImplementation(function (
+      this: PlainNarrator,
+      told,
+    ) {
+      return event.call(this, told).map((sentence) => ({ ...sentence, text: told.node + predicate }));
+    });
+    onTestFinished(() => reworded.mockRestore());
+    expect(scenarios.map(choiceOf)).toEqual(usual);
+    expect(reworded).toHaveBeenCalled();
   });
 });
 

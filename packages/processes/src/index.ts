@@ -58,8 +58,9 @@ export {
   locateCaller,
   locateError,
   ownerOfCall,
+  partsOfError,
   placeOfCall,
-  withPlace,
+  placeOfCaller,
   withProgramFrames,
 } from './source-positions.ts';
 export { adviseErrorListener } from './node-internals/error-events.ts';

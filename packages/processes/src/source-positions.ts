@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { SourcePlace } from '@barksim/sim-core';
+import { textAt, type SourcePlace } from '@barksim/sim-core';
 import { columnWithoutCounters, isCounting } from './code-coverage/counting.ts';
 import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
 import { isOfPromiseHooks } from './node-internals/ticks.ts';
@@ -142,14 +142,28 @@ export function withProgramFrames(text: string): string {
 const IMPORT_IN_EVAL =
   'import() in code from node:vm, or in computed code of eval or new Function: not available in a simulated process; call import() in a module';
 
-/** Adds the cause and the line of the program to the message of an error, and names the real files in its stack. */
-export function withPlace(error: Error, toHost: (file: string) => string): Error {
+interface ErrorParts {
+  /** With that of the cause. */
+  readonly message: string;
+  /** Names the real files. */
+  readonly stack: string;
+  /** The innermost line of the program. */
+  readonly place: SourcePlace | undefined;
+}
+
+export function partsOfError(error: Error, toHost: (file: string) => string): ErrorParts {
   const stack = mapFiles(String(error.stack), toHost);
-  const place = locateError(stack);
   const hasCause = error.cause instanceof Error && error.cause.message !== error.message;
   const cause = hasCause ? `: ${(error.cause as Error).message}` : '';
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
-  const message = (isImport ? IMPORT_IN_EVAL : error.message) + cause + (place === undefined ? '' : ` (${place})`);
+  const place = placeOfFrame(findCaller(stack), (text) => text);
+  return { message: (isImport ? IMPORT_IN_EVAL : error.message) + cause, stack, place };
+}
+
+/** Adds the cause and the line of the program to the message of an error, and names the real files in its stack. */
+export function withPlace(error: Error, toHost: (file: string) => string): Error {
+  const { message: plain, stack, place } = partsOfError(error, toHost);
+  const message = textAt(plain, place);
   // The getters of a DOMException refuse any other object.
   const { name, code } = error as NodeJS.ErrnoException;
   const inherited = error instanceof DOMException ? { name: { value: name }, code: { value: code } } : {};
@@ -161,6 +175,11 @@ const isInPackage = (file: string): boolean => file.includes('/node_modules/');
 /** Returns the innermost line of the program in a `currentStack`, such as `src/server.ts:12`. */
 export function locateCaller(stack: string): string | undefined {
   return describeFrame(findCaller(stack));
+}
+
+/** The same as data. */
+export function placeOfCaller(stack: string): SourcePlace | undefined {
+  return placeOfFrame(findCaller(stack));
 }
 
 /** The same for the stack of an error, which already has the original lines. */
@@ -219,15 +238,23 @@ function programFrames(stack: string): Frame[] {
 }
 
 function describeFrame(frame: Frame | undefined, toOriginal = mapStack): string | undefined {
+  const place = placeOfFrame(frame, toOriginal);
+  return place && `${place.file}:${place.line}`;
+}
+
+function placeOfFrame(frame: Frame | undefined, toOriginal = mapStack): SourcePlace | undefined {
   if (frame === undefined) return undefined;
   const [, file, line] = new RegExp(PLACE).exec(toOriginal(frame.text))!;
-  return describePlace(file!, line!);
+  return { file: nameFile(file!), line: Number(line) };
 }
 
 function describePlace(file: string, line: number | string): string {
+  return `${nameFile(file)}:${line}`;
+}
+
+function nameFile(file: string): string {
   // The paths of pnpm fill a whole line. The name of the package is enough.
-  const name = path.relative(PROJECT_DIRECTORY, file).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
-  return `${name}:${line}`;
+  return path.relative(PROJECT_DIRECTORY, file).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
 }
 
 /** Positions as debuggers give them. Line numbers start at 0. */

@@ -49,3 +49,18 @@ export interface Sentence {
   /** 3: a turning point, such as an election. 2: explains one. 1: routine. 0: only for short stories. */
   readonly importance: 0 | 1 | 2 | 3;
 }
+
+/** What a sentence of barksim says, as data. Stories choose, count and merge such a sentence by this, not by its words. */
+export interface Gist {
+  /** Equal for sentences that are alike, such as `restart` or `handle vote`. */
+  readonly kind: string;
+  /** The nodes that it names, except for its own node at its start. */
+  readonly nodes?: readonly string[];
+  /** What it quotes from the run: messages, operations, values, and the texts of the scenario. */
+  readonly texts?: readonly string[];
+}
+
+/** A sentence that barksim writes. */
+export interface SentenceWithGist extends Sentence {
+  readonly gist: Gist;
+}

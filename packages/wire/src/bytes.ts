@@ -4,7 +4,6 @@
 const NOT_TEXT = /[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]/g;
 /** A text may have a few other bytes, such as the lengths of its records. */
 const MAX_BINARY_SHARE = 0.25;
-const NO_TEXT_NOTE = 'bytes, not text)';
 
 const NOT_ASCII = /[\x80-\uffff]/;
 
@@ -56,13 +55,13 @@ export function fromHex(hex: string): string {
 export function shownBytes(bytes: string | Uint8Array): string {
   const text = new TextDecoder().decode(typeof bytes === 'string' ? toArray(bytes) : bytes);
   const others = text.length - text.replace(NOT_TEXT, '').length;
-  if (others > text.length * MAX_BINARY_SHARE) return `(${bytes.length} ${NO_TEXT_NOTE}`;
+  if (others > text.length * MAX_BINARY_SHARE) return `(${bytes.length} bytes, not text)`;
   // A replacement character that is in the bytes themselves shows that a program has decoded something wrongly.
   const isValid = new TextEncoder().encode(text).length === bytes.length;
   return text.replace(NOT_TEXT, (other) => (isValid && other === '\ufffd' ? other : '·'));
 }
 
-/** Whether `shownBytes` has replaced nothing in a text. */
-export function isWholeText(shown: string): boolean {
-  return !shown.includes('·') && !shown.includes(NO_TEXT_NOTE);
+/** Whether `shownBytes` replaces none of the bytes. */
+export function isText(bytes: string): boolean {
+  return shownBytes(bytes) === decodeUtf8(bytes);
 }

@@ -1,5 +1,5 @@
 /** Reads the bytes of HTTP, HTTP/2, PostgreSQL and Redis as typed calls, and masks credentials. */
-export { isWholeText, shownBytes } from './bytes.ts';
+export { shownBytes } from './bytes.ts';
 export { fileKind, httpKind } from './call-kinds.ts';
 export * from './call.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';

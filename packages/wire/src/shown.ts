@@ -29,8 +29,10 @@ export interface ShownRequest {
   readonly isHandshake?: boolean;
   /** Set if the server holds the call until it has data, as for `BLPOP`: for how long at most. 0 is without a limit. */
   readonly blocksMicros?: number;
-  /** Set for the call of a script: the position of each key and argument in the body. */
-  readonly argumentStarts?: readonly number[];
+  /** Set if the body names a script: the position after that name. */
+  readonly dataStart?: number;
+  /** Set for the call of a script: the position of each key and argument in the body, and whether it is all text. */
+  readonly scriptArguments?: readonly { readonly start: number; readonly isText: boolean }[];
 }
 
 export interface ShownReply {
@@ -38,6 +40,9 @@ export interface ShownReply {
   readonly outcome: string;
   /** The outcome without remarks on its delivery, if that differs. Empty for a success about which nothing is known. */
   readonly status?: string;
+  /** The two parts of a status of HTTP, such as 201 and `Created`. Only set for a complete reply. */
+  readonly statusCode?: number;
+  readonly statusPhrase?: string;
   readonly isFailed: boolean;
   readonly reply?: Content;
 }

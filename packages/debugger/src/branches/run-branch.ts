@@ -13,6 +13,7 @@ import {
   type ReportedViolation,
   type Timeline,
 } from '@barksim/sim-core';
+import { timelessIdentityOf } from '../model/gist.ts';
 import { inWords, type NodeSentence } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
 import type { BranchChange } from './change.ts';
@@ -90,14 +91,10 @@ function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference:
     const last = Math.min(run.totalEvents, firstDifference + MAX_EVENTS);
     return firstDifference > last ? [] : new RunModel(run).narrate(firstDifference, last).sentences;
   };
-  const known = new Set(tell(timeline).map(withoutTimes));
-  const told = tell(branch).filter((event) => !known.has(withoutTimes(event)));
+  // Times differ a little in every branch.
+  const known = new Set(tell(timeline).map(timelessIdentityOf));
+  const told = tell(branch).filter((event) => !known.has(timelessIdentityOf(event)));
   const importance = Math.max(...told.map((event) => event.importance));
   const turningPoint = told.find((event) => event.importance === importance);
   return turningPoint && inWords(turningPoint);
-}
-
-/** Times differ a little in every branch. */
-function withoutTimes(sentence: NodeSentence): string {
-  return inWords(sentence).replaceAll(/\d+\.\d+s/g, '');
 }

@@ -1,8 +1,8 @@
 /** Describes the events in which a request arrives or ends, if its reply has a status. */
-import type { Sentence } from '@barksim/sim-core';
+import type { SentenceWithGist } from '@barksim/sim-core';
 import type { RunCall } from './run-activity.ts';
 
-export interface CallSentence extends Sentence {
+export interface CallSentence extends SentenceWithGist {
   readonly eventIndex: number;
   readonly node: string;
   /** The id of the call. */
@@ -14,14 +14,17 @@ export function describeCall({ id: call, replies, node, target, title, arrival, 
   const sentences: CallSentence[] = [];
   if (arrival !== undefined) {
     const text = `${target} receives ${title} from ${node}`;
-    sentences.push({ eventIndex: arrival.eventIndex, node: target, text, importance: 2, call });
+    const gist = { kind: `request ${title.split(' ', 1)}`, nodes: [node], texts: [title] };
+    sentences.push({ eventIndex: arrival.eventIndex, node: target, text, gist, importance: 2, call });
   }
   if (end !== undefined) {
     const text =
       end.reply === undefined
         ? `${node} gets no response to ${title} from ${target}: ${end.outcome}`
         : `${node} receives ${end.outcome} from ${target} for ${title}`;
-    sentences.push({ eventIndex: end.eventIndex, node, text, importance: 2, call });
+    const kind = end.reply === undefined ? 'no-reply' : `reply ${end.statusCode ?? 'cut'}`;
+    const gist = { kind, nodes: [target], texts: [title, String(end.statusCode ?? '')] };
+    sentences.push({ eventIndex: end.eventIndex, node, text, gist, importance: 2, call });
   }
   return sentences;
 }

@@ -2,6 +2,7 @@
 import type { World } from '@barksim/sim-core/internal';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
+import { gistOfSent, gistOfText, predicateOf } from './gist.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
 import { recordEvents, type RecordedEvent } from './recorded-events.ts';
@@ -21,7 +22,7 @@ export class Narration {
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
   /** Masks credentials in a text about states. The lines of the events are masked already. */
-  readonly #mask: (text: string) => string;
+  readonly #mask: <Value>(value: Value) => Value;
   readonly #memory = new Map<unknown, unknown>();
 
   /** Tells the events from `first` on. `finalWorld` is the world after the last one. Throws what a narrator throws. */
@@ -56,6 +57,8 @@ export class Narration {
       const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, memory: this.#memory };
       const sentences: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
+          // The narrators of barksim's own kinds of nodes bring a gist.
+          gist: gistOfText('narrator', predicateOf({ node, text: sentence.text })),
           ...sentence,
           isNarrated: !change.hasBooted,
         })),
@@ -63,9 +66,10 @@ export class Narration {
         ...this.#plain.get(node)!.event(narrated),
       ];
       const lost = nodes.listSent(node, losses);
+      const lostGist = gistOfSent(nodes, node, losses);
       // A message that waits for a sync is sent later than its reason is told.
       const tellsOnlyLoss = lost !== '' && sentences.length === 0;
-      if (tellsOnlyLoss) sentences.push({ text: `${node} sends ${lost}`, importance: 1 });
+      if (tellsOnlyLoss) sentences.push({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1 });
       // A process reads the segments of a stream in order, however they arrive.
       const arrival = nodes.narratorOf(node).piece === undefined ? this.#fates.describeArrival(eventIndex) : '';
       const loss = tellsOnlyLoss ? 'lost' : `lost: ${lost}`;
@@ -73,11 +77,13 @@ export class Narration {
       return sentences.map((sentence, place) => ({
         ...sentence,
         text: this.#mask(sentence.text),
+        gist: this.#mask(sentence.gist),
         eventIndex,
         atMicros,
         node,
         ...(remarks.length > 0 && place === 0 && { remarks }),
-        ...(lost !== '' && place === 0 && { loss }),
+        ...(lost !== '' && place === 0 && { loss, lost: lostGist }),
+        ...(arrival !== '' && place === 0 && { arrival }),
       }));
     });
   }

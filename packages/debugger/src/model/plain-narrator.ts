@@ -1,14 +1,17 @@
 /** Describes a node without knowing its protocol: notes, operations, repeated requests, and changes of the state. */
-import { callFaultInWords } from './describe-event.ts';
 import {
   formatMicros,
+  type Gist,
   type Micros,
   type NarratedEvent,
   type Narrator,
   type OperationId,
-  type Sentence,
+  type SentenceWithGist,
   type TraceLine,
 } from '@barksim/sim-core';
+import type { SessionFact } from '@barksim/wire';
+import { callFaultInWords } from './describe-event.ts';
+import { gistOfCallFault, gistOfText } from './gist.ts';
 import {
   changesBetween,
   describeOperand,
@@ -23,7 +26,7 @@ const MAX_CHANGES = 3;
 /** Longer messages are not shown. Their effect tells more. */
 const MAX_CONTENT_LENGTH = 24;
 
-export interface PlainSentence extends Sentence {
+export interface PlainSentence extends SentenceWithGist {
   /** Whether a narrator of the scenario has said it, about another event than the boot of its node. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
@@ -61,8 +64,10 @@ export class PlainNarrator implements Narrator {
     }
     const [oldest] = this.#open.values();
     // With several operations, the request may belong to any of them.
-    if (this.#hasRepeated(lines) && header.kind === 'timer' && this.#open.size === 1)
-      sentences.push({ text: `${node} repeats ${this.#describe(oldest!.operation)}`, importance: 2 });
+    if (this.#hasRepeated(lines) && header.kind === 'timer' && this.#open.size === 1) {
+      const name = this.#describe(oldest!.operation);
+      sentences.push({ text: `${node} repeats ${name}`, gist: gistOfStep('repeat', name), importance: 2 });
+    }
     if (sentences.length === 0 && this.#tellsState) sentences.push(...describeHandler(event));
     return sentences;
   }
@@ -70,7 +75,8 @@ export class PlainNarrator implements Narrator {
   #start(node: string, { id, operation }: StartedOperation, atMicros: Micros): PlainSentence {
     this.#open.set(id, { operation, startedAtMicros: atMicros });
     this.#requests.clear();
-    return { text: `${node} starts ${this.#describe(operation)}`, importance: 2, startOf: id };
+    const name = this.#describe(operation);
+    return { text: `${node} starts ${name}`, gist: gistOfStep('start', name), importance: 2, startOf: id };
   }
 
   /** Like the checkers: `c1: get key "x" -> 3`. */
@@ -80,7 +86,10 @@ export class PlainNarrator implements Narrator {
     this.#open.delete(id);
     const isWrite = (operation as { readonly value?: unknown } | undefined)?.value !== undefined;
     const outcome = type !== 'ok' ? type : isWrite && (result ?? null) === null ? 'ok' : this.#describeResult(result);
-    return [{ text: `${node}: ${this.#describe(operation)} -> ${outcome}`, importance: 2, endOf: id }];
+    const name = this.#describe(operation);
+    return [
+      { text: `${node}: ${name} -> ${outcome}`, gist: gistOfText('end', name, outcome), importance: 2, endOf: id },
+    ];
   }
 
   /** Whether a message was sent again during an operation. */
@@ -117,31 +126,59 @@ interface EndedOperation {
   readonly result: unknown;
 }
 
-function describeNote(node: string, note: TraceLine): PlainSentence {
-  const fault = factOf(note, 'call-fault');
-  if (fault !== undefined) return { text: callFaultInWords(node, fault), importance: 2, isFault: true };
-  const transactions = transactionsOf(sessionFactOf(note));
-  const text = `${node}: ${firstLineOf(String(note.data))}`;
-  return { text, importance: 2, ...(transactions.length > 0 && { transactions }) };
+/** Operations with the same function are alike. */
+function gistOfStep(step: 'start' | 'repeat', operation: string): Gist {
+  return { kind: `${step} ${operation.split(' ', 1)}`, texts: [operation] };
 }
 
-function describeHandler({ header, node, hasBooted, before, after, lines }: NarratedEvent): Sentence[] {
+function describeNote(node: string, note: TraceLine): PlainSentence {
+  const fault = factOf(note, 'call-fault');
+  if (fault !== undefined)
+    return { text: callFaultInWords(node, fault), gist: gistOfCallFault(node, fault), importance: 2, isFault: true };
+  const step = sessionFactOf(note);
+  const transactions = transactionsOf(step);
+  const words = firstLineOf(String(note.data));
+  const gist = step ? gistOfSession(step) : gistOfText('note', factOf(note, 'placed-note')?.text ?? words);
+  return { text: `${node}: ${words}`, gist, importance: 2, ...(transactions.length > 0 && { transactions }) };
+}
+
+export function gistOfSession(step: SessionFact): Gist {
+  const sessions = [step.session, ...('holders' in step ? step.holders : [])];
+  const sql = 'batch' in step ? (step.batch?.sql ?? '') : '';
+  const result = step.type === 'statement' ? step.result : step.type === 'session-end' ? (step.error ?? '') : '';
+  const kind = `${step.type} ${step.session.client} ${sql.split(' ', 1)}`;
+  return { kind, nodes: sessions.map(({ client }) => client), texts: [sql, result] };
+}
+
+function describeHandler({ header, node, hasBooted, before, after, lines }: NarratedEvent): PlainSentence[] {
   const changes = toldChanges(before, after);
-  const texts = changes.slice(0, MAX_CHANGES).map(describeChange);
+  const shown = changes.slice(0, MAX_CHANGES);
+  const texts = shown.map(describeChange);
+  const values = shown.flatMap(nameValues);
   const leftOut = changes.length - MAX_CHANGES;
   if (leftOut > 0) texts.push(leftOut === 1 ? 'one more change' : `${leftOut} more changes`);
   if (hasBooted) {
     const hasLost = texts.length > 0;
-    return [{ text: `${node} restarts${hasLost ? `: ${texts.join(', ')}` : ''}`, importance: hasLost ? 3 : 2 }];
+    const text = `${node} restarts${hasLost ? `: ${texts.join(', ')}` : ''}`;
+    return [{ text, gist: { kind: 'restart', texts: values }, importance: hasLost ? 3 : 2 }];
   }
-  const cause =
-    header.kind === 'message' ? `${describeMessage(header)} from ${header.from}` : (header.type ?? header.kind);
-  if (changes.length === 0) {
-    const [sent] = lines.filter(({ kind, to }) => kind === 'send' && to !== node);
-    const text = sent && `${node} handles ${cause}, and sends ${describeMessage(sent)} to ${sent.to}`;
-    return text === undefined ? [] : [{ text, importance: 0 }];
+  const senders = header.kind === 'message' ? [header.from!] : [];
+  const name = header.kind === 'message' ? describeMessage(header) : (header.type ?? header.kind);
+  const handles = `${node} handles ${[name, ...senders].join(' from ')}`;
+  const kind = `handle ${header.type ?? header.kind}`;
+  if (changes.length > 0) {
+    const gist = { kind, nodes: senders, texts: [name, ...values] };
+    return [{ text: `${handles}: ${texts.join(', ')}`, gist, importance: 2 }];
   }
-  return [{ text: `${node} handles ${cause}: ${texts.join(', ')}`, importance: 2 }];
+  const sent = lines.find((line) => line.kind === 'send' && line.to !== node);
+  if (sent === undefined) return [];
+  const gist = { kind, nodes: [...senders, sent.to!], texts: [name, describeMessage(sent)] };
+  return [{ text: `${handles}, and sends ${describeMessage(sent)} to ${sent.to}`, gist, importance: 0 }];
+}
+
+/** Names the old and the new value as a check would, such as `term 2` and `term 3`. */
+function nameValues({ path, before, after }: ValueDifference): string[] {
+  return (before === undefined ? [after] : [before, after]).map((value) => `${path} ${describeValue(value)}`);
 }
 
 function toldChanges(before: unknown, after: unknown): ValueDifference[] {

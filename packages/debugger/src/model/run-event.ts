@@ -1,5 +1,5 @@
 /** An event as all front ends show it: stories, the terminal, the page, editors and exports. */
-import type { EventLines, Micros, SourcePlace, StoryLine } from '@barksim/sim-core';
+import type { EventLines, Gist, Micros, SourcePlace, StoryLine } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
 
 /** Plain JSON, because a worker or a file passes it to the page. */
@@ -56,6 +56,8 @@ export interface EventSentence {
   readonly call?: string | undefined;
   /** The line of the user's code that the sentence names for this call. */
   readonly place?: SourcePlace | undefined;
+  /** The other lines that it names. */
+  readonly mentions?: readonly SourcePlace[];
 }
 
 /** A sentence with the index and the time of its event. */
@@ -64,6 +66,10 @@ export interface PlacedSentence extends EventSentence, StoryLine {}
 /** A sentence of a narrator. */
 export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
+  /** The gist of the remark `loss`. */
+  readonly lost?: Gist;
+  /** The remark about a message that is late or a copy. It is only compared with others. */
+  readonly arrival?: string;
 }
 
 export function withRemark<Told extends EventSentence>(sentence: Told, remark: string): Told {

@@ -20,7 +20,7 @@ import { recordActivity } from './record-activity.ts';
 import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
-import { isEchoOf } from './trace-facts.ts';
+import { factOf, isProblemOf } from './trace-facts.ts';
 
 /** The earlier events that an event depends on. Lists have the latest event first. */
 export interface EventReasons {
@@ -139,7 +139,7 @@ export class RunModel {
       origin: this.#isFailedCheck(index) ? this.#findLastTry() : earlier?.isRoutine ? earlier.origin : cause?.index,
       isRoutine: this.nodes.isRoutineEvent(header),
       node: header.node,
-      notesProblem: lines.some((line) => line.kind === 'note' && isEchoOf(seen, String(line.data), line)),
+      notesProblem: lines.some((line) => isProblemOf(seen, factOf(line, 'placed-note')?.problem)),
     };
   }
 

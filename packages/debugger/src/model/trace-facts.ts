@@ -56,15 +56,9 @@ function keysOf(sessions: readonly SqlSession[]): TransactionKey[] {
   );
 }
 
-/** A shorter problem may be in a note by chance. */
-const MIN_ECHO_LENGTH = 11;
-
-/** Whether a note tells the problem of a violation: a failed try of its check, or output of the program that has it. */
-export function isEchoOf(seen: string, text: string, note: WithFact): boolean {
-  const check = factOf(note, 'failed-check');
-  if (check !== undefined) return seen.startsWith(firstLineOf(check.problem));
-  const problem = firstLineOf(seen);
-  return problem.length >= MIN_ECHO_LENGTH && text.includes(problem);
+/** Whether the `problem` of a `PlacedNote` has become the violation with this `seen`. */
+export function isProblemOf(seen: string, problem: string | undefined): boolean {
+  return problem !== undefined && seen.startsWith(firstLineOf(problem));
 }
 
 export function firstLineOf(text: string): string {

@@ -2,9 +2,10 @@
  * Chooses the sentences that explain a violation: those about the same subjects, such as `key "x"`, `entry 7` or
  * `term 3`. Subjects that few sentences mention count more, and so do turning points and recent events.
  */
-import { inWords, withRemark } from '../model/run-event.ts';
+import { identityOf, nodesOf, patternOf, textsOf } from '../model/gist.ts';
+import { withRemark } from '../model/run-event.ts';
 import type { TransactionKey } from '../model/trace-facts.ts';
-import { predicateOf, type MergedSentence } from './merge-sentences.ts';
+import type { MergedSentence } from './merge-sentences.ts';
 import { tellTransactions } from './transactions.ts';
 
 /**
@@ -15,7 +16,7 @@ const SUBJECTS =
   /"[^"]*"|(?<!\w)\/[\w./-]+|\b([a-z]+) (\d{1,3})(?: to (\d{1,3}))?\b(?!\.| times)|\b\d{4,}\b|\b[\w-]*[a-z-]\d[\w-]*\b/gi;
 
 const MAX_SENTENCES = 14;
-/** Maximum number of sentences that start the same, such as `commits entry`. */
+/** Maximum number of sentences of one kind. */
 const MAX_ALIKE = 5;
 /** If a node does the same more often, such as starting elections, only the last time is told. */
 const MAX_REPEATS = 2;
@@ -50,7 +51,7 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
   const repeats = findRepeats(events);
   const chosen = new Map<MergedSentence, MergedSentence>();
   const alike = new Map<string, number>();
-  const texts = new Set<string>();
+  const identities = new Set<string>();
   const transactions = [...(explained.transactions ?? [])];
   // Other transactions on the same rows do not explain a race that the violation names.
   const isRace = transactions.length > 1;
@@ -66,14 +67,16 @@ export function chooseSentences(all: readonly MergedSentence[], explained: Expla
       if (isRelated || transactions.length === 0) transactions.push(transaction);
       continue;
     }
-    const repeat = repeats.get(patternOf(event))!;
+    const repeat = repeats.get(patternOf({ ...event, node: tellersOf(event) }))!;
     const isRepeated = !isSpecific && repeat.count > MAX_REPEATS;
-    if ((isRepeated && event !== repeat.last) || texts.has(inWords(event))) continue;
-    texts.add(inWords(event));
-    const start = predicateOf(event).split(' ', 3).join(' ');
-    const count = alike.get(start) ?? 0;
+    const identity = `${tellersOf(event)} ${identityOf(event)}`;
+    if ((isRepeated && event !== repeat.last) || identities.has(identity)) continue;
+    identities.add(identity);
+    // Sentences about several nodes have their own limit.
+    const kind = `${event.members !== undefined} ${event.gist.kind}`;
+    const count = alike.get(kind) ?? 0;
     if (count === MAX_ALIKE) continue;
-    alike.set(start, count + 1);
+    alike.set(kind, count + 1);
     const remark = `${repeat.count} times like this since #${repeat.first.eventIndex}`;
     chosen.set(event, isRepeated ? withRemark({ ...event, count: 1 }, remark) : event);
   }
@@ -91,7 +94,7 @@ interface Repeat {
 function findRepeats(events: readonly MergedSentence[]): Map<string, Repeat> {
   const repeats = new Map<string, Repeat>();
   for (const event of events) {
-    const pattern = patternOf(event);
+    const pattern = patternOf({ ...event, node: tellersOf(event) });
     const repeat = repeats.get(pattern) ?? { first: event, last: event, count: 0 };
     repeat.last = event;
     repeat.count += event.count ?? 1;
@@ -100,9 +103,20 @@ function findRepeats(events: readonly MergedSentence[]): Map<string, Repeat> {
   return repeats;
 }
 
-/** Returns the sentence without numbers and remarks. The names of nodes stay. */
-function patternOf({ text }: MergedSentence): string {
-  return text.replace(/(?<![\w-])[\d.]+s?(?!\w)/g, '#');
+/** Returns the nodes that a sentence names, and the subjects in the texts that it quotes. */
+export function subjectsOfSentence(sentence: MergedSentence, nodeNames: readonly string[]): Set<string> {
+  const quoted = textsOf(sentence).flatMap((text) => [...subjectsOf(text, nodeNames)]);
+  return new Set([...(sentence.members ?? [sentence]).flatMap(nodesOf), ...quoted]);
+}
+
+/** Returns the nodes of a sentence about several, or the one node of any other. */
+function tellersOf({ node, members }: MergedSentence): string {
+  return (
+    members
+      ?.map((member) => member.node)
+      .sort()
+      .join() ?? node
+  );
 }
 
 interface Score {
@@ -115,7 +129,7 @@ function scoreAll(
   events: readonly MergedSentence[],
   { violation, nodeNames, evidence, isDeadline, stepIds = [] }: Explained,
 ): Map<MergedSentence, Score> {
-  const subjects = events.map((event) => subjectsOf(inWords(event), nodeNames));
+  const subjects = events.map((event) => subjectsOfSentence(event, nodeNames));
   const mentions = new Map<string, number>();
   for (const subject of subjects.flatMap((each) => [...each])) mentions.set(subject, (mentions.get(subject) ?? 0) + 1);
   const wanted = subjectsOf(violation, nodeNames);
@@ -144,7 +158,8 @@ function scoreAll(
   return scores;
 }
 
-function subjectsOf(text: string, nodeNames: readonly string[]): Set<string> {
+/** Reads a text of the scenario's author. */
+export function subjectsOf(text: string, nodeNames: readonly string[]): Set<string> {
   const subjects = new Set(text.split(/[^\w-]+/).filter((word) => nodeNames.includes(word)));
   for (const [match, noun, first, last = first] of text.matchAll(SUBJECTS)) {
     if (noun === undefined) {

@@ -3,6 +3,7 @@ import {
   findFaultDefinition,
   targetsOf,
   type Fault,
+  type Gist,
   type Intervention,
   type Micros,
   type NodeId,
@@ -10,6 +11,7 @@ import {
 } from '@barksim/sim-core';
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
 import { callFaultInWords, faultInWords } from '../model/describe-event.ts';
+import { gistOfCallFault } from '../model/gist.ts';
 import type { PlacedSentence } from '../model/run-event.ts';
 import type { RunNodes } from '../model/run-nodes.ts';
 import { factOf } from '../model/trace-facts.ts';
@@ -54,15 +56,23 @@ export function describeFaults(
   return [...dates, ...last];
 }
 
-/** Returns a line for each of the last calls that a `call-fault` has affected. Of several alike, the first one counts. */
-export function describeCallFaults(events: readonly TimelineEvent[]): PlacedSentence[] {
-  const told = events.flatMap(({ index, atMicros, lines }) =>
-    lines.flatMap((line) => {
+/**
+ * Returns a line for each of the last calls that a `call-fault` has affected, unless `chosen` tells it. Of several alike,
+ * the first one counts.
+ */
+export function describeCallFaults(events: readonly TimelineEvent[], chosen: readonly Gist[]): PlacedSentence[] {
+  const firsts = new Map<string, PlacedSentence>();
+  for (const { index: eventIndex, atMicros, lines } of events) {
+    for (const line of lines) {
       const fault = factOf(line, 'call-fault');
-      return fault ? { eventIndex: index, atMicros, text: callFaultInWords(line.node!, fault), isFault: true } : [];
-    }),
-  );
-  return told.filter(({ text }, at) => told.findIndex((line) => line.text === text) === at).slice(-MAX_CALL_FAULTS);
+      if (fault === undefined) continue;
+      const key = JSON.stringify(gistOfCallFault(line.node!, fault));
+      if (!firsts.has(key))
+        firsts.set(key, { eventIndex, atMicros, text: callFaultInWords(line.node!, fault), isFault: true });
+    }
+  }
+  const told = new Set(chosen.map((gist) => JSON.stringify(gist)));
+  return [...firsts].slice(-MAX_CALL_FAULTS).flatMap(([key, line]) => (told.has(key) ? [] : line));
 }
 
 /**

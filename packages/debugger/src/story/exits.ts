@@ -1,4 +1,5 @@
 /** Chooses and describes the ends of processes that no fault has killed or asked to stop. */
+import { textAt } from '@barksim/sim-core';
 import type { RunActivity, RunExit } from '../model/run-activity.ts';
 import type { EventSentence } from '../model/run-event.ts';
 import { describeProgramEnd } from '../rendering/trace-lines.ts';
@@ -16,7 +17,8 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Tol
   const called = new Set(calls.flatMap(({ node, target }) => (node === target ? [] : target)));
   // The violation itself tells an uncaught error.
   const told = exits.filter(({ eventIndex, isUncaught }) => eventIndex <= lastIndex - Number(isUncaught));
-  const keyOf = ({ node, code, reason }: RunExit): string => `${called.has(node) ? node : ''} ${code} ${reason}`;
+  const keyOf = ({ node, code, reason, place }: RunExit): string =>
+    JSON.stringify([called.has(node) && node, code, reason, place]);
   const groups = new Map<string, { readonly first: RunExit; readonly nodes: Set<string> }>();
   for (const exit of told) {
     if (!groups.has(keyOf(exit))) groups.set(keyOf(exit), { first: exit, nodes: new Set() });
@@ -29,10 +31,11 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Tol
   });
 }
 
-export function describeExit({ node, code, reason, others }: ToldExit): EventSentence {
+export function describeExit({ node, code, reason, place, others }: ToldExit): EventSentence {
   return {
     node,
-    text: `${node} ${describeProgramEnd({ type: 'exit', code })}${reason === undefined ? '' : `, because ${reason}`}`,
+    text: `${node} ${describeProgramEnd({ type: 'exit', code })}${reason === undefined ? '' : `, because ${textAt(reason, place)}`}`,
+    ...(place && { mentions: [place] }),
     remarks: others.length === 0 ? [] : [`later also ${others.join(', ')}`],
   };
 }

@@ -1,5 +1,6 @@
 /** Merges sentences that repeat, so that a story needs fewer lines. */
-import { inWords, withRemark, type NodeSentence, type PlacedSentence } from '../model/run-event.ts';
+import { identityOf, predicateOf } from '../model/gist.ts';
+import { withRemark, type NodeSentence, type PlacedSentence } from '../model/run-event.ts';
 
 /** Sentences further apart are not merged. */
 const MAX_DISTANCE = 20;
@@ -11,11 +12,6 @@ export interface MergedSentence extends NodeSentence {
   readonly lastIndex?: number;
   /** The sentences of single nodes that were merged into this one. */
   readonly members?: readonly NodeSentence[];
-}
-
-/** Returns the sentence without the node at its start. */
-export function predicateOf({ node, text }: MergedSentence): string {
-  return text.startsWith(node) ? text.slice(node.length) : text;
 }
 
 /** Makes sentences fewer where that loses nothing. Leaves those of event `last` alone: they are about the violation. */
@@ -31,7 +27,7 @@ function mergeRepeated(events: readonly MergedSentence[]): MergedSentence[] {
   const lastOfNode = new Map<string, (typeof runs)[number]>();
   for (const event of events) {
     const last = lastOfNode.get(event.node);
-    if (last !== undefined && inWords(last.first) === inWords(event)) {
+    if (last !== undefined && identityOf(last.first) === identityOf(event)) {
       last.count += 1;
       last.lastIndex = event.eventIndex;
       continue;
@@ -48,7 +44,7 @@ function mergeNodes(events: readonly MergedSentence[]): MergedSentence[] {
   const groups: { readonly members: MergedSentence[]; readonly place: number }[] = [];
   const latest = new Map<string, (typeof groups)[number]>();
   for (const [place, event] of events.entries()) {
-    const predicate = `${inWords({ ...event, text: predicateOf(event) })} ${event.count}`;
+    const predicate = `${identityOf(event)} ${event.count}`;
     const same = latest.get(predicate);
     const isOperation = event.startOf !== undefined || event.endOf !== undefined;
     const isNear =

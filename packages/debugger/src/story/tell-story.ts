@@ -1,12 +1,14 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import type { Failure, ReportedViolation, Scenario, Story } from '@barksim/sim-core';
+import type { Failure, ReportedViolation, Scenario, Story, TimelineEvent } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
 import { describeInGeneral } from '../model/describe-event.ts';
+import { gistOfSent } from '../model/gist.ts';
 import { Narration } from '../model/narration.ts';
-import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
+import { inWords, type NodeSentence, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import { RunModel } from '../model/run-model.ts';
+import type { RunNodes } from '../model/run-nodes.ts';
 import { transactionsNamedBy } from '../model/trace-facts.ts';
-import { chooseSentences } from './choose-sentences.ts';
+import { chooseSentences, subjectsOf, subjectsOfSentence } from './choose-sentences.ts';
 import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
 import { describeExit, listExits } from './exits.ts';
@@ -95,8 +97,15 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
 }
 
 function toStoryLine(line: PlacedSentence): PlacedSentence {
-  const { eventIndex, atMicros, isFault, call, place } = line;
-  return { eventIndex, atMicros, text: inWords(line), ...(isFault && { isFault }), ...(call && { call, place }) };
+  const { eventIndex, atMicros, isFault, call, place, mentions = [] } = line;
+  return {
+    eventIndex,
+    atMicros,
+    text: inWords(line),
+    ...(isFault && { isFault }),
+    ...(call && { call, place }),
+    ...(mentions.length > 0 && { mentions }),
+  };
 }
 
 /** A run at its violation. */
@@ -159,7 +168,7 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
   const merged = mergeSentences(narration.sentences, eventIndex);
   const last = events.at(-1);
   const isDeadline = last?.header.kind === 'deadline' || last?.header.kind === 'liveness';
-  const chosen: StorySentence[] = chooseSentences(merged, {
+  const chosen = chooseSentences(merged, {
     violation: `${expected} ${seen}`,
     nodeNames,
     evidence,
@@ -171,19 +180,24 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
   if (last?.atMicros === atMicros && chosen.at(-1)?.eventIndex !== eventIndex) {
     const ending = merged.filter((event) => event.eventIndex === eventIndex);
     if (ending.length > 0) chosen.push(...ending);
-    else if (last.header.node !== undefined)
-      chosen.push({ eventIndex: last.index, atMicros, ...describeInGeneral(nodes, last) });
+    else if (last.header.node !== undefined) chosen.push(describeLast(nodes, last));
   }
 
-  const words = new Set([expected, seen, ...chosen.map(inWords)].join(' ').split(/[^\w-]+/));
-  const involved = nodeNames.flatMap((name, id) => (words.has(name) || violation.nodes.includes(name) ? [id] : []));
+  const named = new Set([
+    ...subjectsOf(`${expected} ${seen}`, nodeNames),
+    ...chosen.flatMap((sentence) => [...subjectsOfSentence(sentence, nodeNames)]),
+  ]);
+  const involved = nodeNames.flatMap((name, id) => (named.has(name) || violation.nodes.includes(name) ? [id] : []));
   // The first sentences are often about the background.
   const sinceMicros = chosen[(chosen.length - 1) >> 1]?.atMicros ?? 0;
   // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
   const tellsAll = isShrunk || plan.faults.length === 1;
   const faults = [
     ...describeFaults(world, nodes, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
-    ...describeCallFaults(events).filter((line) => !chosen.some(({ text }) => text === line.text)),
+    ...describeCallFaults(
+      events,
+      chosen.map(({ gist }) => gist),
+    ),
     ...describeInterventions(plan.interventions ?? [], events),
   ];
   const exits = listExits(model.activity, eventIndex)
@@ -193,4 +207,13 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const ending = silence.map((text) => ({ eventIndex, atMicros, text }));
   return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...exits, ...ending]), involved };
+}
+
+/** Describes the event of a node about which no narrator has a sentence. */
+function describeLast(nodes: RunNodes, event: TimelineEvent): NodeSentence {
+  const { index: eventIndex, atMicros, header, lines } = event;
+  const sent = gistOfSent(nodes, header.node, lines);
+  const [senders, names] = header.kind === 'message' ? [[header.from!], [nodes.nameMessage(header)]] : [[], []];
+  const gist = { kind: header.kind, nodes: [...senders, ...sent.nodes], texts: [...names, ...sent.texts] };
+  return { ...describeInGeneral(nodes, event), node: header.node!, eventIndex, atMicros, importance: 0, gist };
 }

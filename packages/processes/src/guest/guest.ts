@@ -14,11 +14,20 @@
  * - Limits of memory, and callbacks of the garbage collector. The real heap is not deterministic.
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
-import { checkArguments, copyData, type Host, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
+import {
+  checkArguments,
+  copyData,
+  textAt,
+  type Host,
+  type NodeId,
+  type PlacedNote,
+  type RuntimeProbe,
+  type Typed,
+} from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
 import { handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
-import { currentStack, inOneLine, locateCaller, mapFiles, withPlace } from '../source-positions.ts';
+import { currentStack, inOneLine, mapFiles, partsOfError, placeOfCaller, withPlace } from '../source-positions.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import { findCurrentGuest, setCurrentGuest, setExposingGuest } from './current-guest.ts';
@@ -262,12 +271,14 @@ export class Guest {
   }
 
   #endWithError(code: number, error: unknown, origin: string): void {
-    const placed = error instanceof Error ? withPlace(error, (file) => this.project.toHost(file)) : error;
-    const text = placed instanceof Error ? `${placed.name}: ${placed.message}` : inspect(placed);
-    const description = `${origin} ${stripVTControlCharacters(text)}`;
+    const toHost = (file: string): string => this.project.toHost(file);
+    const placed = error instanceof Error ? withPlace(error, toHost) : error;
+    const parts = error instanceof Error ? { name: error.name, ...partsOfError(error, toHost) } : undefined;
+    const text = `${origin} ${stripVTControlCharacters(parts ? `${parts.name}: ${parts.message}` : inspect(error))}`;
+    const description = textAt(text, parts?.place);
     // The parent decides whether to print the error.
     const isDetail = this.mainThread !== this || this.options.child?.stdio[2] !== undefined;
-    this.note(() => description, isDetail);
+    this.noteAt(() => ({ text, place: parts?.place, problem: description }), isDetail);
     if (!isDetail && !this.isDead) this.listener.onUncaughtPrinted?.(description);
     this.uncaught ??= { error: placed, thrown: error, description };
     // As in Node.js, no `exit` listener runs after an error of the last resort.
@@ -372,11 +383,18 @@ export class Guest {
   print(output: string, isDetail = false): void {
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
-    this.note(() => {
-      const line = locateCaller(currentStack());
-      return line === undefined ? text : `${text} (${line})`;
-    }, isDetail);
+    this.noteAt(() => ({ text, place: placeOfCaller(currentStack()) }), isDetail);
     this.listener.onOutput?.(text, isDetail);
+  }
+
+  /** Adds a note about a line of the program. */
+  noteAt(create: () => Omit<PlacedNote, 'type'>, isDetail = false): void {
+    if (this.isDead) return;
+    const fact = (): PlacedNote => {
+      const note = create();
+      return { type: 'placed-note', ...note, text: inOneLine(note.text).trimEnd() };
+    };
+    this.probe.tell(fact, ({ text, place }) => textAt(text, place), isDetail);
   }
 
   note(text: () => string, isDetail = false): void {

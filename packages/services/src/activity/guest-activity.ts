@@ -6,7 +6,7 @@ import {
   type Guest,
   type Timeout,
 } from '@barksim/processes';
-import type { ActivityTrace, CallStart, NodeId } from '@barksim/sim-core';
+import type { ActivityTrace, CallStart, NodeId, OwnExit, SourcePlace } from '@barksim/sim-core';
 import { GIVEN_UP, httpKind, shownBytes, textKind } from '@barksim/wire';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { WatchedProcess } from '../rules/watched-process.ts';
@@ -46,6 +46,8 @@ interface Announcement {
   readonly host: string;
 }
 
+type ExitCause = Pick<OwnExit, 'reason' | 'place'>;
+
 const withoutPort = (host: string): string => host.replace(/:\d+$/, '').toLowerCase();
 
 const activities = new WeakMap<Guest, GuestActivity>();
@@ -60,14 +62,14 @@ export class GuestActivity {
   readonly node: NodeId;
   readonly files = new FileRecorder(this);
   /** The user's line that has set each timer. */
-  readonly timerPlaces = new WeakMap<Timeout, string | undefined>();
+  readonly timerPlaces = new WeakMap<Timeout, SourcePlace | undefined>();
   readonly #watched: WatchedProcess;
   readonly #guest: Guest;
   readonly #shared: SharedRecords;
   #stopFollowing: (() => void) | undefined = followOrigins();
   #announcements: Announcement[] = [];
-  /** Describes the first call of `process.exit`. */
-  #exitCall: string | undefined;
+  /** The first call of `process.exit`. */
+  #exitCall: ExitCause | undefined;
 
   // Of the current event.
   /** The calls whose origin is not certain. */
@@ -168,12 +170,10 @@ export class GuestActivity {
         this.trace.addCall(this.node, 'update', { id: request.id, handlerPlaces: placesOf(calls) });
   }
 
-  /** Returns the innermost line of the user's code on the stack, such as `src/server.ts:12`. */
-  locateCaller(): string | undefined {
+  /** Returns the innermost line of the user's code on the stack. */
+  locateCaller(): SourcePlace | undefined {
     const { origin, isOnStack } = currentContext();
-    if (isOnStack !== true) return undefined;
-    const { file, line } = placeOfCall(origin!.calls[0]!);
-    return `${file}:${line}`;
+    return isOnStack === true ? placeOfCall(origin!.calls[0]!) : undefined;
   }
 
   /** Starts an HTTP request before it has a connection. */
@@ -229,23 +229,23 @@ export class GuestActivity {
   }
 
   noteExitCall(): void {
-    const line = this.locateCaller();
-    this.#exitCall ??= `it calls process.exit${line === undefined ? '' : ` (${line})`}`;
+    const place = this.locateCaller();
+    this.#exitCall ??= { reason: 'it calls process.exit', ...(place && { place }) };
   }
 
   /** Records the end of the main process, unless a deploy has asked for it. */
   noteExit(): void {
     const { exitCode, uncaught, machine } = this.#guest;
     if (machine.stopMicros !== undefined) return;
-    const reason = this.#watched.options.isReadyMade === true ? undefined : this.#explainExit();
-    this.trace.addExit(this.node, { code: exitCode!, ...(reason && { reason }), isUncaught: uncaught !== undefined });
+    const cause = this.#watched.options.isReadyMade === true ? undefined : this.#explainExit();
+    this.trace.addExit(this.node, { code: exitCode!, ...cause, isUncaught: uncaught !== undefined });
   }
 
-  #explainExit(): string | undefined {
+  #explainExit(): ExitCause | undefined {
     const { uncaught, signal, hasRunOutOfWork } = this.#guest;
-    if (uncaught !== undefined) return 'nothing catches an error';
-    if (signal !== undefined) return `it gets ${signal}`;
-    return this.#exitCall ?? (hasRunOutOfWork ? 'its event loop is empty' : undefined);
+    if (uncaught !== undefined) return { reason: 'nothing catches an error' };
+    if (signal !== undefined) return { reason: `it gets ${signal}` };
+    return this.#exitCall ?? (hasRunOutOfWork ? { reason: 'its event loop is empty' } : undefined);
   }
 
   print(text: string): void {

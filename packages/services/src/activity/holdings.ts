@@ -1,8 +1,16 @@
 /** Describes what a process still holds: its connections, timers and files. Stories tell it at a hang or a leak. */
 import type { Guest, Machine, Timeout } from '@barksim/processes';
-import { formatDuration, MILLISECOND, SECOND, type Holding, type Micros, type NodeId } from '@barksim/sim-core';
+import {
+  formatDuration,
+  MILLISECOND,
+  SECOND,
+  textAt,
+  type Holding,
+  type Micros,
+  type NodeId,
+  type SourcePlace,
+} from '@barksim/sim-core';
 import { IDLE, type Resource } from '../rules/resources.ts';
-import { at } from '../rules/suspicion.ts';
 import { watchedOf } from '../rules/watched-process.ts';
 import { findActivity } from './guest-activity.ts';
 
@@ -14,6 +22,7 @@ interface Item {
   readonly noun: 'timer' | 'interval' | 'connection' | 'file';
   /** Such as ` to db (src/pool.ts:4)`. */
   readonly detail: string;
+  readonly place?: SourcePlace | undefined;
   /** Such as `idle for 70s`. May be empty. */
   readonly state: string;
 }
@@ -43,37 +52,50 @@ export function listHoldings(
 }
 
 function describeGroup(items: readonly Item[]): Holding {
-  const { kind, noun, detail, state } = items[0]!;
+  const { kind, noun, detail, place, state } = items[0]!;
   const isOne = items.length === 1;
   const count = isOne ? `${noun === 'interval' ? 'an' : 'a'} ${noun}` : `${items.length} ${noun}s`;
-  return { kind, text: `${count}${detail}${state === '' ? '' : `, ${isOne ? '' : 'the first '}${state}`}` };
+  return {
+    kind,
+    ...(place && { place }),
+    text: `${count}${detail}${state === '' ? '' : `, ${isOne ? '' : 'the first '}${state}`}`,
+  };
 }
 
 /** Returns undefined for the intervals of Node.js itself. */
 function describeTimer(guest: Guest, timer: Timeout, nowMicros: Micros): Item | undefined {
   const { isInterval, delayMicros, deadline } = timer;
   const resource = watchedOf(guest).resources.findInterval(timer);
-  const place = findActivity(guest)?.timerPlaces.get(timer);
+  const place = findActivity(guest)?.timerPlaces.get(timer) ?? (isInterval ? resource?.site.source : undefined);
   if (isInterval)
     return (
       resource && {
         kind: 'timer',
         noun: 'interval',
-        detail: ` of ${formatDuration(delayMicros)}${at(place ?? resource.site.place)}`,
+        detail: textAt(` of ${formatDuration(delayMicros)}`, place),
+        place,
         state: '',
       }
     );
   const state = `due in ${roughly(Math.max(0, deadline!.wantedMicros - nowMicros))}`;
-  return { kind: 'timer', noun: 'timer', detail: place === undefined ? ' of Node.js or a package' : at(place), state };
+  return {
+    kind: 'timer',
+    noun: 'timer',
+    detail: place === undefined ? ' of Node.js or a package' : textAt('', place),
+    place,
+    state,
+  };
 }
 
 function describeResource({ site, target, usedMicros }: Resource, nowMicros: Micros, isLost: boolean): Item {
   const state = nowMicros - usedMicros < IDLE ? '' : `idle for ${roughly(nowMicros - usedMicros)}`;
-  if (site.kind === 'file') return { kind: 'file', noun: 'file', detail: ` ${target}${at(site.place)}`, state };
+  if (site.kind === 'file')
+    return { kind: 'file', noun: 'file', detail: textAt(` ${target}`, site.source), place: site.source, state };
   // The place of an accepted connection is only the line that listens.
-  const peer = site.kind === 'socket' ? ` to ${target}${at(site.place)}` : ` from ${target}`;
+  const place = site.kind === 'socket' ? site.source : undefined;
+  const peer = textAt(` ${site.kind === 'socket' ? 'to' : 'from'} ${target}`, place);
   const detail = isLost ? `${peer} whose other end is gone` : peer;
-  return { kind: isLost ? 'lost connection' : 'connection', noun: 'connection', detail, state };
+  return { kind: isLost ? 'lost connection' : 'connection', noun: 'connection', detail, place, state };
 }
 
 function roughly(micros: Micros): string {

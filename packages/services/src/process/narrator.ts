@@ -1,7 +1,7 @@
 /** Names the messages and the exposed values of processes. Their calls and their output are told from the trace. */
 import { inspect } from 'node:util';
 import type { Datagram, ProcessState, Segment } from '@barksim/processes';
-import { STREAM_PIECES, type Narrator } from '@barksim/sim-core';
+import { STREAM_PIECES, type Narrator, type SentenceWithGist } from '@barksim/sim-core';
 import { namePacket } from '@barksim/wire';
 
 const MAX_SHOWN_BYTES = 140;
@@ -9,7 +9,8 @@ const MAX_SHOWN_BYTES = 140;
 const ENDS_INSIDE_CHARACTER = /^[\t\n\r -~\x80-\xF4]*(?:[\xC2-\xF4]|[\xE0-\xF4][\x80-\xBF]|[\xF0-\xF4][\x80-\xBF]{2})$/;
 
 export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
-  event: ({ node, hasBooted }) => (hasBooted ? [{ text: `${node} restarts`, importance: 3 }] : []),
+  event: ({ node, hasBooted }): SentenceWithGist[] =>
+    hasBooted ? [{ text: `${node} restarts`, importance: 3, gist: { kind: 'restart' } }] : [],
   message(sent) {
     if (sent.type === 'udp') return describeDatagram(sent);
     return nameSegment(sent) ?? (sent.type === 'syn' ? 'connection request' : sent.type);

@@ -2,13 +2,13 @@
 import type fs from 'node:fs';
 import {
   identifyCaller,
-  locateCaller,
+  placeOfCaller,
   type OpenFileListener,
   type TcpConnection,
   type Timeout,
   type WriteQueue,
 } from '@barksim/processes';
-import { SECOND, type Micros } from '@barksim/sim-core';
+import { SECOND, type Micros, type SourcePlace } from '@barksim/sim-core';
 import { isUpgradeResponse } from '@barksim/wire';
 import type { OutgoingCalls } from '../calls/outgoing-calls.ts';
 import type { WatchedProcess } from './watched-process.ts';
@@ -22,7 +22,8 @@ export type ResourceKind = 'file' | 'socket' | 'accepted socket' | 'interval';
 /** The resources that one chain of calls has opened. For sockets, there is one site for each server. */
 export class Site {
   readonly kind: ResourceKind;
-  /** Such as `src/server.ts:12`. */
+  readonly source: SourcePlace | undefined;
+  /** The same as text, such as `src/server.ts:12`. */
   readonly place: string | undefined;
   /** Oldest first. */
   readonly open = new Set<Resource>();
@@ -36,7 +37,8 @@ export class Site {
 
   constructor(kind: ResourceKind, stack: string) {
     this.kind = kind;
-    this.place = locateCaller(stack);
+    this.source = placeOfCaller(stack);
+    this.place = this.source && `${this.source.file}:${this.source.line}`;
   }
 }
 

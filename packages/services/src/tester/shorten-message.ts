@@ -7,12 +7,14 @@ const CONTEXT = 24;
 
 /**
  * Keeps the lines of a diff, and joins those of any other message. Shows long lines of a diff around their first
- * difference. A place at the end of the message moves to the first line.
+ * difference.
  */
 export function shortenMessage(message: string): string {
-  const [, text = '', place = ''] = /^(.*?)\s*( \([^()\s]+:\d+\))?$/s.exec(message)!;
-  const lines = text.split('\n').filter((line) => line.trim() !== '');
-  if (!lines.slice(1).some((line) => /^[+-] /.test(line))) return lines.map((line) => line.trim()).join(' ') + place;
+  const lines = message
+    .trimEnd()
+    .split('\n')
+    .filter((line) => line.trim() !== '');
+  if (!lines.slice(1).some((line) => /^[+-] /.test(line))) return lines.map((line) => line.trim()).join(' ');
   const shortened = lines.map((line, index) => {
     if (line.length <= MAX_LINE_LENGTH) return line;
     const other = lines[line.startsWith('+') ? index + 1 : index - 1] ?? '';
@@ -22,5 +24,5 @@ export function shortenMessage(message: string): string {
     return `${line.slice(0, 2)}${start > 2 ? '…' : ''}${line.slice(start, same + CONTEXT)}…`;
   });
   const more = lines.length > MAX_LINES ? [`and ${lines.length - MAX_LINES} more lines`] : [];
-  return [shortened[0] + place, ...shortened.slice(1, MAX_LINES), ...more].join('\n');
+  return [...shortened.slice(0, MAX_LINES), ...more].join('\n');
 }

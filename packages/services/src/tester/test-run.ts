@@ -8,7 +8,7 @@
 import { inspect, stripVTControlCharacters } from 'node:util';
 import type { StepContext } from '@barksim/authoring';
 import type { TestContext, TestFunctions } from '@barksim/authoring/internal';
-import { adviseErrorListener, createInside, inOneLine, Timeout, withPlace, type Guest } from '@barksim/processes';
+import { adviseErrorListener, createInside, partsOfError, Timeout, type Guest } from '@barksim/processes';
 import {
   copyData,
   MILLISECOND,
@@ -16,7 +16,9 @@ import {
   readCheckResult,
   SECOND,
   SeededStreams,
-  type FailedCheckFact,
+  textAt,
+  type PlacedNote,
+  type SourcePlace,
   type Micros,
   type RandomStream,
   type ScenarioError,
@@ -46,6 +48,21 @@ type Steps = NonNullable<TestFunctions['workload']>;
 const NOTHING_TO_PICK = new Error('there is nothing to pick');
 
 const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
+
+/** An error, or what a final check has returned. */
+interface Problem {
+  readonly text: string;
+  readonly place?: SourcePlace | undefined;
+}
+
+/** Names the place in the first line, because the others are a diff. */
+function describeProblem({ text, place }: Problem): string {
+  return text.replace(/.*/, (first) => textAt(first, place));
+}
+
+function noteOf(title: string, found: Problem): Omit<PlacedNote, 'type'> {
+  return { text: `${title}: ${found.text}`, place: found.place, problem: describeProblem(found) };
+}
 
 export class TestRun {
   readonly #guest: Guest;
@@ -154,7 +171,7 @@ export class TestRun {
     const chain = error instanceof Error && error.cause instanceof Error ? [error, error.cause] : [error];
     const title = chain.map((each) => titleOfError(each, mask)).join(', from ');
     probe.count({ steps: { [name]: { outcomes: { unknown: 1 }, errors: { [title]: 1 } } } });
-    this.#guest.note(() => `${name} fails (${idOfStep(planned)}): ${this.#describe(error)}`);
+    this.#guest.noteAt(() => noteOf(`${name} fails (${idOfStep(planned)})`, this.#explain(error)));
     const last = this.#responses.slice(responsesBefore).at(-1);
     if (!this.#options.mustSucceed.includes(name)) return;
     if (last?.atMicros === this.#nowMicros && last.status >= 400 && last.status < 500)
@@ -231,13 +248,11 @@ export class TestRun {
     const sinceMicros = this.#nowMicros;
     const isOpen = (): boolean => this.#progress.problem !== null && this.#nowMicros <= sinceMicros + patienceMicros;
     while (isOpen()) {
-      const tried = this.#try(finalCheck).then((problem) => {
+      const tried = this.#try(finalCheck).then((found) => {
         if (!isOpen()) return;
-        if (problem !== null && problem !== this.#progress.problem)
-          this.#guest.probe.tell(
-            (): FailedCheckFact => ({ type: 'failed-check', problem }),
-            () => `the final check fails: ${inOneLine(problem)}`,
-          );
+        const problem = found && describeProblem(found);
+        if (found !== null && problem !== this.#progress.problem)
+          this.#guest.noteAt(() => noteOf('the final check fails', found));
         this.#update({ problem });
       });
       if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen())
@@ -247,7 +262,7 @@ export class TestRun {
   }
 
   /** Returns what is wrong, or null. */
-  async #try(finalCheck: () => unknown): Promise<string | null> {
+  async #try(finalCheck: () => unknown): Promise<Problem | null> {
     const { callHistory } = watchedOf(this.#guest);
     const [startMicros, fetchesBefore] = [this.#nowMicros, callHistory.fetchCount];
     let result: unknown;
@@ -256,13 +271,14 @@ export class TestRun {
     } catch (error) {
       // No time heals a misspelled name.
       if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
-      return this.#describe(error);
+      return this.#explain(error);
     }
     // No response arrives in no time.
     if (this.#nowMicros === startMicros && callHistory.fetchCount > fetchesBefore)
       this.#fail('finalCheck', 'the final check waits for its requests', MISSING_AWAIT);
     try {
-      return readFinalResult(result) ?? null;
+      const text = readFinalResult(result);
+      return text === undefined ? null : { text };
     } catch (error) {
       return this.#refuse((error as ScenarioError).problem);
     }
@@ -277,9 +293,14 @@ export class TestRun {
   }
 
   #describe(error: unknown): string {
-    if (!(error instanceof Error)) return typeof error === 'string' ? error : inspect(error, { breakLength: Infinity });
-    const { name, message } = withPlace(error, (file) => this.#guest.project.toHost(file));
-    return `${name}: ${shortenMessage(stripVTControlCharacters(message))}`;
+    return describeProblem(this.#explain(error));
+  }
+
+  #explain(error: unknown): Problem {
+    if (!(error instanceof Error))
+      return { text: typeof error === 'string' ? error : inspect(error, { breakLength: Infinity }) };
+    const { message, place } = partsOfError(error, (file) => this.#guest.project.toHost(file));
+    return { text: `${error.name}: ${shortenMessage(stripVTControlCharacters(message))}`, place };
   }
 
   #noteDuration(step: string, startMicros: Micros): void {

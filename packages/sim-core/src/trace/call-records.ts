@@ -48,8 +48,10 @@ export interface CallStart {
   readonly isRead?: boolean;
   /** Whether clients send it by themselves when they connect. */
   readonly isHandshake?: boolean;
-  /** Set for the call of a script: the position of each key and argument in the body of the request. */
-  readonly argumentStarts?: readonly number[];
+  /** Set if the body names a script: the position after that name. */
+  readonly dataStart?: number;
+  /** Set for the call of a script: the position of each key and argument in the body, and whether it is all text. */
+  readonly scriptArguments?: readonly { readonly start: number; readonly isText: boolean }[];
   /** Set if the target holds the call until it has data: for how long at most. 0 is without a limit. */
   readonly blocksMicros?: number;
   /** Missing if it is not known for certain. */
@@ -74,6 +76,9 @@ export interface CallEnd {
   readonly outcome: string;
   /** The outcome without remarks on its delivery, if that differs. Empty for a success about which nothing is known. */
   readonly status?: string;
+  /** The two parts of a status of HTTP, such as 201 and `Created`. Only set for a complete reply. */
+  readonly statusCode?: number;
+  readonly statusPhrase?: string;
   readonly isFailed: boolean;
   readonly reply?: CallContent;
 }
@@ -107,6 +112,8 @@ export interface Holding {
   /** Such as `a connection to db (src/pool.ts:4), idle for 70s`. */
   readonly text: string;
   readonly kind: 'timer' | 'file' | 'connection' | 'lost connection';
+  /** The line that `text` names. */
+  readonly place?: SourcePlace | undefined;
 }
 
 /** The data of a line of the kind `output`. */
@@ -118,8 +125,10 @@ export interface OutputRecord {
 /** The data of a line of the kind `own-exit`: a process ends, although no fault has killed it or asked it to stop. */
 export interface OwnExit {
   readonly code: number;
-  /** Such as `it calls process.exit (src/shop.ts:12)`. Missing if it is not known. */
+  /** Such as `it calls process.exit`. Missing if it is not known. */
   readonly reason?: string;
+  /** The line that has called `process.exit`. */
+  readonly place?: SourcePlace | undefined;
   /** Whether an error that nothing catches ends the process. */
   readonly isUncaught: boolean;
 }

@@ -5,6 +5,7 @@
  */
 import type { Call, CallAction } from '../calls.ts';
 import type { Micros } from '../time.ts';
+import type { SourcePlace } from './call-records.ts';
 
 export interface TraceFact {
   readonly type: string;
@@ -19,10 +20,14 @@ export interface CallFaultFact extends Pick<Call, 'kind' | 'medium'> {
   readonly awaits: string;
 }
 
-/** The fact of a `note`: a check fails, and is tried again. The `seen` of its violation starts with the last problem. */
-export interface FailedCheckFact {
-  readonly type: 'failed-check';
-  readonly problem: string;
+/** The fact of a `note` that is about a line of the user's code: output, or an error. */
+export interface PlacedNote {
+  readonly type: 'placed-note';
+  /** Without the place. */
+  readonly text: string;
+  readonly place?: SourcePlace | undefined;
+  /** Set for an error or a failed check. If that becomes a violation, its `seen` starts with this. */
+  readonly problem?: string;
 }
 
 /** The fact of an `exit`: the program has ended by itself, or has not caught an error of its disk. */
@@ -37,9 +42,14 @@ export interface RequestFact {
   readonly title: string;
 }
 
-export type EngineFact = CallFaultFact | FailedCheckFact | ProgramEndFact | RequestFact;
+export type EngineFact = CallFaultFact | PlacedNote | ProgramEndFact | RequestFact;
 
 /** Returns the `about` of a finding that names this request. */
 export function aboutRequest(title: string): RequestFact[] {
   return [{ type: 'request', title }];
+}
+
+/** Returns such as `saved (src/shop.ts:12)`, or only the text if no place is known. */
+export function textAt(text: string, place: SourcePlace | undefined): string {
+  return place === undefined ? text : `${text} (${place.file}:${place.line})`;
 }

@@ -3,15 +3,13 @@
 export interface LogRecord {
   /** The message, and then the fields that the story does not already have. */
   readonly text: string;
-  /** Such as ` (src/shop.ts:12)`. May be empty. */
-  readonly place: string;
   /** Whether the level is below that of a warning. */
   readonly isRoutine: boolean;
   /** The message, and that of the attached error. Missing if the record has no field `err` or `error`. */
   readonly error?: string;
 }
 
-const JSON_LINE = /^(\{.*\})\s*?( \([^()]+:\d+\))?$/;
+const JSON_LINE = /^\{.*\}\s*$/;
 const COMMON_FIELDS = new Set(['level', 'msg', 'message', 'time', 'timestamp', 'pid', 'hostname', 'v']);
 /** The number of the level `warn` in pino and bunyan. */
 const WARNING = 40;
@@ -19,8 +17,7 @@ const ROUTINE_LEVEL = /^(?:trace|silly|debug|verbose|http|info)$/i;
 
 /** Returns undefined unless the line is a JSON object with a level and a message. */
 export function readLogRecord(line: string): LogRecord | undefined {
-  const [, json, place = ''] = JSON_LINE.exec(line) ?? [];
-  const fields = json === undefined ? {} : parseObject(json);
+  const fields = JSON_LINE.test(line) ? parseObject(line) : {};
   const { level, msg, message = msg } = fields;
   if (level === undefined || typeof message !== 'string') return undefined;
   const others = Object.entries(fields).filter(([name]) => !COMMON_FIELDS.has(name));
@@ -29,7 +26,6 @@ export function readLogRecord(line: string): LogRecord | undefined {
   return {
     ...(typeof reason === 'string' && { error: message.includes(reason) ? message : `${message}: ${reason}` }),
     text: others.length === 0 ? message : `${message} ${JSON.stringify(Object.fromEntries(others))}`,
-    place,
     isRoutine: typeof level === 'number' ? level < WARNING : typeof level === 'string' && ROUTINE_LEVEL.test(level),
   };
 }

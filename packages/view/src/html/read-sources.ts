@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { inWords, type RunOverview } from '@barksim/debugger';
+import type { RunOverview } from '@barksim/debugger';
 import type { EventPlace, SourceFile } from '../page/page-content.ts';
 
 /** A page never contains other files, such as `.env` or a key. */
@@ -11,10 +11,10 @@ const CODE = /\.[cm]?[jt]sx?$/;
 const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
 /** Larger files are usually generated. */
 const MAX_BYTES = 200_000;
-/** Such as `(src/shop.ts:29)`. The path does not leave the working directory. */
+/** A frame of a stack trace, in output or in the message of a violation. The path does not leave the working directory. */
 const PLACE_IN_TEXT = /(?<![^\s(])((?:[\w@-][\w@.-]*\/)*[\w@-][\w@.-]*\.[cm]?[jt]sx?):(\d+)/g;
 
-/** Returns the places of calls and output, and those in the story and the violation. They are ordered by event. */
+/** Returns the places of calls and output, and those that the story and the violation name. They are ordered by event. */
 export function listPlaces({ activity, events, violation }: RunOverview): EventPlace[] {
   const inText = (eventIndex: number, text: string): EventPlace[] =>
     [...text.matchAll(PLACE_IN_TEXT)].map(([, file, line]) => ({ eventIndex, file: file!, line: Number(line) }));
@@ -27,7 +27,13 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
   return [
     ...(violation === null ? [] : inText(violation.eventIndex, `${violation.seen} ${violation.expected}`)),
     ...recorded.flatMap(({ eventIndex, place }) => (place === undefined ? [] : { eventIndex, ...place })),
-    ...events.flatMap(({ index, story = [] }) => story.flatMap((line) => inText(index, inWords(line)))),
+    ...events.flatMap(({ index: eventIndex, story = [] }) =>
+      story
+        .flatMap(({ place, mentions = [] }) => [place ?? [], mentions].flat())
+        .filter(({ file }) => !file.startsWith('..'))
+        .map((place) => ({ eventIndex, ...place })),
+    ),
+    ...activity.output.flatMap(({ eventIndex, text }) => inText(eventIndex, text)),
   ].sort((left, right) => left.eventIndex - right.eventIndex);
 }
 

@@ -113,6 +113,8 @@ export class Exchange implements Call, HttpState {
     this.#end('reply', () => ({
       outcome: `${this.#statusText}${this.#pieces > 1 ? `, body in ${this.#pieces} pieces` : ''}`,
       status: this.#statusText,
+      statusCode: this.status!,
+      statusPhrase: this.#statusText.replace(/^\d+ ?/, ''),
       isFailed: this.status! >= 400,
       reply: this.#response!.content,
     }));

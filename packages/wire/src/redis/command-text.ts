@@ -1,5 +1,5 @@
 /** Names the commands of Redis, and puts them and their replies into one line. */
-import { shownBytes } from '../bytes.ts';
+import { isText, shownBytes } from '../bytes.ts';
 import { withoutIds } from '../call-kinds.ts';
 import type { ShownRequest } from '../shown.ts';
 import { sha1 } from './sha1.ts';
@@ -39,6 +39,11 @@ function findSource([name = '', second = '', ...rest]: readonly string[]): numbe
   return /^(?:SCRIPT|FUNCTION) LOAD$/i.test(`${name} ${second}`) && rest.length > 0 ? rest.length + 1 : -1;
 }
 
+/** Returns the position of the hash of a script among the words of a command, or -1. */
+function findHash([name = '']: readonly string[]): number {
+  return /^EVALSHA(?:_RO)?$/i.test(name) ? 1 : -1;
+}
+
 /** Returns the Lua source that a command contains, if any. */
 function scriptOf(words: readonly string[]): string | undefined {
   const source = words[findSource(words)];
@@ -48,7 +53,7 @@ function scriptOf(words: readonly string[]): string | undefined {
 /** Names a script by the start of its SHA-1, so that `EVAL` and `EVALSHA` show the same name. */
 function showWords(words: readonly string[]): string[] {
   const sourceAt = findSource(words);
-  const hashAt = /^EVALSHA(?:_RO)?$/i.test(words[0] ?? '') ? 1 : -1;
+  const hashAt = findHash(words);
   return words.map((word, at) => {
     if (at !== sourceAt && at !== hashAt) return showWord(word);
     const hash = at === hashAt ? word : sha1(word);
@@ -73,6 +78,8 @@ export function describeCommand(words: readonly string[]): ShownRequest {
   const visible = command === 'AUTH' ? 0 : command === 'HELLO' ? 2 : Infinity;
   const shown = [command, ...args.map((word, at) => (at < visible ? word : '*'.repeat(word.length)))];
   const [title, script, blocksMicros] = [shown.join(' '), scriptOf(words), findBlockingMicros(words)];
+  const starts = startsOf(shown);
+  const scriptAt = Math.max(findSource(words), findHash(words));
   return {
     title,
     request: { body: title, ...(script && { head: script }) },
@@ -80,8 +87,11 @@ export function describeCommand(words: readonly string[]): ShownRequest {
     ...(READ.test(command) && { isRead: true }),
     ...(HANDSHAKE.test(command) && { isHandshake: true }),
     ...(blocksMicros !== undefined && { blocksMicros }),
+    ...(scriptAt >= 0 && { dataStart: starts[scriptAt + 1] ?? title.length }),
     // The keys follow the command, the script and their number.
-    ...(SCRIPT_CALL.test(command) && { argumentStarts: startsOf(shown).slice(3) }),
+    ...(SCRIPT_CALL.test(command) && {
+      scriptArguments: starts.map((start, at) => ({ start, isText: isText(words[at] ?? '') })).slice(3),
+    }),
   };
 }
 

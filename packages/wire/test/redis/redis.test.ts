@@ -45,9 +45,15 @@ it('says what a command does', () => {
 });
 
 it('names a script by its hash, and says where its arguments are', () => {
-  const { title, request, argumentStarts } = describeCommand(['eval', 'return 1', '1', 'lock', 'a b']);
+  const { title, request, dataStart, scriptArguments } = describeCommand(['eval', 'return 1', '1', 'lock', 'a b']);
   expect([title, request.head]).toEqual(["EVAL (script e0e1f9f) 1 lock 'a b'", 'return 1']);
-  expect(argumentStarts!.map((start) => title.slice(start))).toEqual(["lock 'a b'", "'a b'"]);
+  expect(scriptArguments!.map(({ start }) => title.slice(start))).toEqual(["lock 'a b'", "'a b'"]);
+  expect(title.slice(dataStart)).toBe("1 lock 'a b'");
+});
+
+it('says which arguments of a script are text', () => {
+  const { scriptArguments } = describeCommand(['eval', 'return 1', '1', 'lock', '\x93\x01job7']);
+  expect(scriptArguments!.map(({ isText }) => isText)).toEqual([true, false]);
 });
 
 it.each([0, 3, 55, 56, 64, 1_000])('computes the SHA-1 of %i bytes as Node.js does', (length) => {

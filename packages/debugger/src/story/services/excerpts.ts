@@ -1,6 +1,5 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
-import { isWholeText } from '@barksim/wire';
-import type { CrashedFile } from '../../model/run-activity.ts';
+import type { CrashedFile, RunCall } from '../../model/run-activity.ts';
 import type { CrashEffect } from './facts.ts';
 
 const MAX_FILES = 3;
@@ -8,40 +7,37 @@ const FILE_WIDTH = 90;
 /** Characters before the part that matters. */
 const LEAD = 12;
 export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
-const FINAL_PLACE = / \([^()\s]+:\d+\)$/;
 /** A decoder writes it in place of invalid bytes. */
 const BROKEN_CHARACTER = '\uFFFD';
 const MAX_SCRIPT_WORDS = 3;
 const SCRIPT_WORD_WIDTH = 40;
 
-/** Returns one line of about `width` characters. It shows the first of `wanted` that the text contains, and a final place. */
+/** Returns one line of about `width` characters. It shows the first of `wanted` that the text contains. */
 export function excerpt(text: string, width: number, wanted: readonly string[] = []): string {
-  const whole = inOneLine(text.trim());
-  const place = FINAL_PLACE.exec(whole)?.[0] ?? '';
-  const line = whole.slice(0, whole.length - place.length);
-  if (line.length <= width) return whole;
+  const line = inOneLine(text.trim());
+  if (line.length <= width) return line;
   const found =
     [BROKEN_CHARACTER, ...wanted].map((word) => indexOfWord(line, inOneLine(word))).find((index) => index >= 0) ?? 0;
-  return cutAround(line, found < width / 2 ? 0 : found, width) + place;
+  return cutAround(line, found < width / 2 ? 0 : found, width);
 }
 
 /**
- * Shortens the call of a script to its first key, and the keys and arguments that have the first of `wanted`. `starts` has
- * their positions. Returns undefined if it has none.
+ * Shortens the call of a script to its first key, and the keys and arguments that have the first of `wanted`.
+ * Returns undefined for other calls, and for a script without keys and arguments.
  */
 export function excerptScriptCall(
-  command: string,
-  starts: readonly number[],
+  { request: { body: command }, scriptArguments = [] }: RunCall,
   width: number,
   wanted: readonly string[],
 ): string | undefined {
+  const starts = scriptArguments.map(({ start }) => start);
   if (starts.length === 0) return undefined;
   if (inOneLine(command).length <= width) return inOneLine(command);
   const words = starts
     .filter((start) => start < command.length)
     .map((start, at) => command.slice(start, (starts[at + 1] ?? Infinity) - 1));
   const matches = wanted.flatMap((value) => words.filter((word) => indexOfWord(word, value) >= 0));
-  const readable = matches.filter(isWholeText);
+  const readable = matches.filter((word) => scriptArguments[words.indexOf(word)]!.isText);
   const shown = [...new Set([words[0], ...(readable.length > 0 ? readable : matches)])].slice(0, MAX_SCRIPT_WORDS);
   const parts = words.map((word, at) =>
     shown.includes(word) && words.indexOf(word) === at ? excerpt(word, SCRIPT_WORD_WIDTH, wanted) : '…',
@@ -62,7 +58,7 @@ function indexOfWord(text: string, word: string): number {
 
 function cutAround(text: string, index: number, width: number): string {
   const start = Math.max(0, Math.min(index - LEAD, text.length - width));
-  // A part of a line number would name another line.
+  // In a stack trace, a part of a line number would name another line.
   const isInPlace = /\.\w+:\d+$/.test(text.slice(start, start + width));
   const end = start + width + (isInPlace ? text.slice(start + width).search(/\D|$/) : 0);
   return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`;

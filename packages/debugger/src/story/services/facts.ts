@@ -5,20 +5,21 @@
 import {
   readLogRecord,
   SECOND,
+  textAt,
   type CallFaultFact,
   type Fault,
   type FaultDefinition,
   type ProgramEndFact,
   type SourcePlace,
-  type TraceFact,
   type TraceLine,
 } from '@barksim/sim-core';
 import type { SessionFact } from '@barksim/wire';
 import type { Narration } from '../../model/narration.ts';
 import type { CrashedFile, EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
-import { inWords } from '../../model/run-event.ts';
+import { identityOf, textsOf } from '../../model/gist.ts';
+import type { NodeSentence } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
-import { factOf, firstLineOf, sessionFactOf } from '../../model/trace-facts.ts';
+import { factOf, firstLineOf, isProblemOf, sessionFactOf } from '../../model/trace-facts.ts';
 import { listExits, type ToldExit } from '../exits.ts';
 import { withOwnPlaces } from './own-places.ts';
 
@@ -80,9 +81,13 @@ export interface StatementFact extends FactBase {
 /** A `note` is from barksim, and `output` from the program. A story only searches their texts for identifiers. */
 export interface TextFact extends FactBase {
   readonly kind: 'note' | 'output' | 'operation';
+  /** Without the node and the place. */
   readonly text: string;
-  /** That of its trace line. */
-  readonly fact?: TraceFact | undefined;
+  readonly place?: SourcePlace | undefined;
+  /** As in `PlacedNote`. */
+  readonly problem?: string | undefined;
+  /** Set if a narrator has already written the sentence. */
+  readonly sentence?: NodeSentence;
   /** Whether this is a log record below the level of a warning. */
   readonly isRoutine?: boolean;
 }
@@ -111,17 +116,19 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
   const isTold = (eventIndex: number, node: string): boolean =>
     eventIndex === lastIndex || exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node);
   for (const { index: eventIndex, atMicros, header, lines } of narration.events) {
-    for (const [place, line] of [header, ...lines].entries()) {
-      const at = { eventIndex, atMicros, order: eventIndex + (place + 1) * LINE_STEP };
-      const { kind, type, node = '', data, fact } = line;
+    for (const [position, line] of [header, ...lines].entries()) {
+      const at = { eventIndex, atMicros, order: eventIndex + (position + 1) * LINE_STEP };
+      const { kind, type, node = '', data } = line;
       if (kind === 'note' && type === 'detail') continue;
       if (kind === 'note' && !factOf(line, 'call-fault') && !sessionFactOf(line)) {
         const noteKind = printers.has(`${eventIndex} ${node}`) ? 'output' : 'note';
-        const printed = firstLineOf(String(data));
+        const { text: whole = String(data), place, problem } = factOf(line, 'placed-note') ?? {};
+        const printed = firstLineOf(whole);
         const record = readLogRecord(printed);
         // The line of a logging package says nothing.
-        const text = record ? record.text + (ownPrinters.has(`${eventIndex} ${node}`) ? record.place : '') : printed;
-        facts.push({ kind: noteKind, at, node, text: `${node}: ${text}`, fact, isRoutine: record?.isRoutine === true });
+        const hasPlace = record === undefined || ownPrinters.has(`${eventIndex} ${node}`);
+        const { text = printed, isRoutine = false } = record ?? {};
+        facts.push({ kind: noteKind, at, node, text, place: hasPlace ? place : undefined, problem, isRoutine });
       } else if (kind !== 'exit' || !isTold(eventIndex, node)) {
         facts.push(...readLine(line, at, nodes));
       }
@@ -129,10 +136,10 @@ export function listFacts(narration: Narration, activity: RunActivity, nodes: Ru
   }
   for (const sentence of narration.sentences) {
     const { eventIndex, atMicros, node, isNarrated, endOf } = sentence;
-    const text = inWords(sentence);
+    const text = textsOf(sentence).join(' ');
     const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
-    if (endOf !== undefined) facts.push({ kind: 'operation', at, node, text });
-    else if (isNarrated === true) facts.push({ kind: 'note', at, node, text });
+    if (endOf !== undefined) facts.push({ kind: 'operation', at, node, text, sentence });
+    else if (isNarrated === true) facts.push({ kind: 'note', at, node, text, sentence });
   }
   const pieces = narration.events.flatMap(({ index, header: { kind, from, node, data } }) => {
     const piece = kind === 'message' ? nodes.narratorOf(from).piece?.(data) : undefined;
@@ -246,8 +253,7 @@ export function ownPlaceOf({ place }: RunCall): SourcePlace | undefined {
 
 /** Returns ` (src/shop.ts:12)`, or nothing if no line of the user is known. */
 export function placeOf(call: RunCall): string {
-  const place = ownPlaceOf(call);
-  return place === undefined ? '' : ` (${place.file}:${place.line})`;
+  return textAt('', ownPlaceOf(call));
 }
 
 /** Adds the client's call to each statement that a database tells: the first call of its batch. */
@@ -289,6 +295,16 @@ export function lostFilesOf({ change }: LifeFact): readonly CrashedFile[] {
   return change.type === 'lost-write' || change.type === 'lost-entry' ? change.files : [];
 }
 
+/** A shorter problem may be in output by chance. */
+const MIN_ECHO_LENGTH = 11;
+
+/** Whether a fact tells the problem of a violation: as an error that has led to it, or as output of the program. */
+export function isEchoOf(seen: string, { kind, text, problem }: TextFact): boolean {
+  if (problem !== undefined) return isProblemOf(seen, problem);
+  const message = firstLineOf(seen);
+  return kind === 'output' && message.length >= MIN_ECHO_LENGTH && text.includes(message);
+}
+
 const patterns = new WeakMap<Fact, string>();
 
 /** Equal for facts that differ only in their time. */
@@ -307,11 +323,11 @@ function contentOf(fact: Fact): unknown {
       return [fact.node, fact.fault.type === 'planned' ? { ...fact.fault.plan, at: 0 } : fact.fault];
     case 'life': {
       const { node, change } = fact;
-      return [node, change.type === 'own-exit' ? [change.code, change.reason, change.others] : change];
+      return [node, change.type === 'own-exit' ? [change.code, change.reason, change.place, change.others] : change];
     }
     case 'statement':
       return [fact.node, { ...fact.step, batch: 'batch' in fact.step ? fact.step.batch.sql : '' }];
     default:
-      return fact.text;
+      return [fact.node, fact.sentence ? identityOf(fact.sentence) : fact.text, fact.place];
   }
 }

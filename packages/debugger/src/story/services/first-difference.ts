@@ -1,9 +1,10 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
-import { ScenarioError, type Micros, type Timeline } from '@barksim/sim-core';
+import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
 import { recordActivity } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
+import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, UUID } from './excerpts.ts';
-import { isNetworkCall, placeOf, type CallFact, type Fact } from './facts.ts';
+import { isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from './facts.ts';
 import type { Identifiers } from './identifiers.ts';
 import { withOwnPlaces } from './own-places.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
@@ -23,6 +24,8 @@ export interface Difference {
   readonly fact?: CallFact;
   /** The node that does not make the call, if it is missing. */
   readonly omittedBy?: string;
+  /** The line that `text` names. */
+  readonly mentions?: readonly SourcePlace[];
 }
 
 /** Runs the seed of a timeline without its faults and interventions. Returns undefined if a real server is missing for that. */
@@ -78,7 +81,7 @@ function compare(
   if (fact === undefined)
     return {
       atMicros: usual.start.atMicros,
-      text: describeRequest(usual, wanted) + placeOf(usual),
+      ...describeMissing(usual, wanted),
       omittedBy: usual.node,
     };
   if (usual.end === undefined) return undefined;
@@ -104,11 +107,16 @@ export function describeOmission(
   facts: readonly Fact[],
   healthy: readonly RunCall[],
   identifiers: Pick<Identifiers, 'followed' | 'namesSubject'>,
-): string | undefined {
+): EventSentence | undefined {
   const normalize = normalizerOf(facts, healthy);
   const made = new Set(facts.filter(isNetworkCall).map(({ call }) => normalize(call.title)));
   const omitted = healthy.find(
     ({ file, title }) => file === undefined && !made.has(normalize(title)) && identifiers.namesSubject(title),
   );
-  return omitted && describeRequest(omitted, identifiers.followed) + placeOf(omitted);
+  return omitted && describeMissing(omitted, identifiers.followed);
+}
+
+function describeMissing(call: RunCall, wanted: readonly string[]): EventSentence {
+  const place = ownPlaceOf(call);
+  return { text: describeRequest(call, wanted) + placeOf(call), ...(place && { mentions: [place] }) };
 }

@@ -4,9 +4,8 @@ import { excerptChange, excerptContent, shownFilesOf } from './excerpts.ts';
 import { isCall, isFileCall, patternOf, type Fact, type LifeFact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
-/** Places in the code, the names of scripts, times, and the keys of JSON. */
-const NO_VALUE =
-  /\((?:[^()\s]+:\d+|script \w+)\)|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b|^[A-Z]+ /g;
+/** In the texts of a program: the frames of stack traces, durations, the keys of JSON, and the verb of a request. */
+const NO_VALUE = /(?<![^()\s])[^()\s]+\.[cm]?[jt]sx?(?::\d+)+|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|^[A-Z]+ /g;
 /** Numbers of three or more digits, and names with a digit. */
 const IDENTIFIER = /^(?=.*\d).{3,}$/;
 /** A fact with more identifiers is a list. They are not related to each other. */
@@ -27,8 +26,9 @@ function wordsIn(text: string): string[] {
 function textsOf(fact: Fact): string[] {
   switch (fact.kind) {
     case 'call': {
-      const { title, request, end } = fact.call;
-      return [title, request.body, (fact.end && end?.reply?.body) ?? ''];
+      const { title, request, dataStart, end } = fact.call;
+      const sent = dataStart === undefined ? [title, request.body] : [request.body.slice(dataStart)];
+      return [...sent, (fact.end && end?.reply?.body) ?? ''];
     }
     case 'fault':
       return [];
@@ -39,8 +39,8 @@ function textsOf(fact: Fact): string[] {
     case 'life':
       return textsOfLife(fact);
     default:
-      // It starts with the name of the node.
-      return [fact.text.slice(fact.text.indexOf(' '))];
+      // A space, because output does not start with a verb.
+      return [` ${fact.text}`];
   }
 }
 
@@ -54,7 +54,8 @@ function textsOfLife({ change }: LifeFact): string[] {
 
 /** Equal statements of different transactions are not polling. */
 function keyOf(fact: Fact, texts: readonly string[]): string {
-  return fact.kind === 'statement' ? patternOf(fact) : texts.join();
+  if (fact.kind === 'statement') return patternOf(fact);
+  return JSON.stringify([isCall(fact) ? fact.call.title : 'place' in fact && fact.place, texts]);
 }
 
 export class Identifiers {
@@ -63,13 +64,19 @@ export class Identifiers {
   readonly #mentions = new Map<string, Set<string>>();
   readonly #weights = new Map<string, number>();
   readonly #nodeNames: readonly string[];
+  /** The statuses of replies that no call has as a value. Output and violations often name them. */
+  readonly #statuses: ReadonlySet<string>;
   #ofViolation: readonly string[] = [];
 
   constructor(facts: readonly Fact[], nodeNames: readonly string[]) {
     this.#nodeNames = nodeNames;
+    const calls = facts.filter(isCall);
+    const statuses = new Set(calls.flatMap(({ call }) => call.end?.statusCode?.toString() ?? []));
+    for (const word of calls.flatMap(textsOf).flatMap(wordsIn)) statuses.delete(word);
+    this.#statuses = statuses;
     for (const fact of facts) {
       const texts = textsOf(fact);
-      const words = texts.flatMap(wordsIn);
+      const words = texts.flatMap(wordsIn).filter((word) => !statuses.has(word));
       // The plain words of a sentence are prose, and those of a call are data.
       const values = new Set(isCall(fact) || fact.kind === 'statement' ? words : words.filter(isName));
       this.#words.set(fact, values);
@@ -151,7 +158,7 @@ export class Identifiers {
   }
 
   #isIdentifier(word: string): boolean {
-    return IDENTIFIER.test(word) && !this.#nodeNames.includes(word);
+    return IDENTIFIER.test(word) && !this.#nodeNames.includes(word) && !this.#statuses.has(word);
   }
 }
 

@@ -1,9 +1,10 @@
 /** Rates how much each fact explains a violation, from 0 to 1. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
-import { isEchoOf, isNamedBy, transactionsOf } from '../../model/trace-facts.ts';
+import { isNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
 import {
   isCall,
+  isEchoOf,
   isFault,
   isFileCall,
   isLife,
@@ -243,7 +244,7 @@ export class Ratings {
     const isAt = (fact: Fact, index: number | undefined): boolean =>
       (isCall(fact) ? [fact.arrival, fact.end] : [fact.at]).some((moment) => moment && moment.eventIndex === index);
     // A final check notes its problem before the deadline reports it.
-    const report = this.#facts.findLast((fact) => fact.kind === 'note' && isEchoOf(seen, fact.text, fact));
+    const report = this.#facts.findLast((fact) => fact.kind === 'note' && isEchoOf(seen, fact));
     const causes = [eventIndex, evidence, report?.at.eventIndex].flatMap(
       (index) => this.#facts.findLast((fact) => isNetworkCall(fact) && isAt(fact, index)) ?? [],
     );

@@ -1,7 +1,7 @@
 /** Tells the failure of services from their calls, their output and their crashes. */
 import { formatMicros, SECOND, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
-import type { PlacedSentence } from '../../model/run-event.ts';
+import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
 import { transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { tellTransactions } from '../transactions.ts';
 import { describeAftermath } from './aftermath.ts';
@@ -59,11 +59,12 @@ export function tellServices(run: ServiceRun): ServiceStory {
     chosen.add(difference.fact);
     teller.addResultRemark(difference.fact, `first difference: without faults -> ${difference.text}`);
   } else if (difference !== undefined) {
-    const { atMicros, text } = difference;
+    const { atMicros, text, mentions = [] } = difference;
     const { at } = facts.findLast((fact) => fact.at.atMicros <= atMicros) ?? facts[0]!;
     extra.push({
       at: { ...at, order: at.eventIndex + 0.99 },
       text: `First difference: only the run without faults has this call, at ${formatMicros(atMicros)}: ${text}`,
+      mentions,
     });
   }
   for (const fact of ratings.ending.filter(isCall)) {
@@ -77,7 +78,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const symptoms = { violation, facts, ending: ratings.ending, difference };
   for (const fact of new Set(findUnanswered(symptoms))) {
     const handler = describeHandler(fact.call);
-    if (handler !== undefined) teller.addResultRemark(fact, handler);
+    if (handler !== undefined) teller.addResultRemark(fact, handler.text, handler.mentions);
   }
   const tellable = facts.filter((fact) =>
     isCall(fact)
@@ -90,20 +91,20 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const untold = facts.filter((fact) => fact.kind === 'fault' && !toldFaults.has(patternOf(fact))).length;
   const { eventIndex, atMicros } = violation;
   const omission = healthyCalls && describeOmission(facts, healthyCalls, identifiers);
-  const isNew = omission !== undefined && omission !== difference?.text;
-  const closing = [
-    ...(isNew ? [`Only the run without faults has this call: ${omission}`] : []),
+  const isNew = omission !== undefined && omission.text !== difference?.text;
+  const closing: EventSentence[] = [
+    ...(isNew ? [{ ...omission, text: `Only the run without faults has this call: ${omission.text}` }] : []),
     ...describeHoldings(symptoms, run.activity.holdings),
-    ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed),
+    ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed).map((text) => ({ text })),
   ];
   if (untold > 0)
-    closing.push(
-      `${untold} more ${untold === 1 ? 'fault is' : 'faults are'} not told; shrinking shows which faults matter`,
-    );
+    closing.push({
+      text: `${untold} more ${untold === 1 ? 'fault is' : 'faults are'} not told; shrinking shows which faults matter`,
+    });
   return {
     lines: [
       ...lines.map(({ at, ...sentence }) => ({ ...sentence, eventIndex: at.eventIndex, atMicros: at.atMicros })),
-      ...closing.map((text) => ({ eventIndex, atMicros, text })),
+      ...closing.map((sentence) => ({ ...sentence, eventIndex, atMicros })),
     ],
     followed: identifiers.followed,
   };

@@ -1,6 +1,7 @@
 /** Tells the state of the nodes that explain a hang or a leak: how far a handler has come, and what a node still holds. */
 import { SECOND, type Holding, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
+import type { EventSentence } from '../../model/run-event.ts';
 import { isNamedBy } from '../../model/trace-facts.ts';
 import { isCall, type CallFact, type Fact } from './facts.ts';
 import type { Difference } from './first-difference.ts';
@@ -33,18 +34,24 @@ export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact
 }
 
 /** Names the line that the handler of a request has reached, and its first caller in another file. */
-export function describeHandler({ handlerPlaces = [] }: RunCall): string | undefined {
+export function describeHandler({ handlerPlaces = [] }: RunCall): EventSentence | undefined {
   const [place] = handlerPlaces;
   if (place === undefined) return undefined;
   const caller = handlerPlaces.find(({ file }) => file !== place.file);
   const from = caller === undefined ? '' : `, called by ${caller.file}:${caller.line}`;
-  return `its handler has come as far as ${place.file}:${place.line}${from}`;
+  return {
+    text: `its handler has come as far as ${place.file}:${place.line}${from}`,
+    mentions: caller ? [place, caller] : [place],
+  };
 }
 
 /** Returns a line for each node that is stuck, or none if the violation is neither a hang nor a leak. */
-export function describeHoldings(symptoms: Symptoms, holdings: RunActivity['holdings'] = {}): string[] {
+export function describeHoldings(symptoms: Symptoms, holdings: RunActivity['holdings'] = {}): EventSentence[] {
   const nodes = new Set(findStuckNodes(symptoms, holdings).filter((node) => Object.hasOwn(holdings, node)));
-  return [...nodes].slice(0, MAX_NODES).map((node) => `${node} then has ${listHoldings(holdings[node]!)}`);
+  return [...nodes].slice(0, MAX_NODES).map((node) => ({
+    text: `${node} then has ${listHoldings(holdings[node]!)}`,
+    mentions: holdings[node]!.slice(0, MAX_HOLDINGS).flatMap(({ place }) => place ?? []),
+  }));
 }
 
 function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['holdings']>): string[] {

@@ -1,5 +1,5 @@
 /** Tells a call: in one line, or in two or three if something that the story tells happens while it is in progress. */
-import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
+import { formatMicros, MILLISECOND, type Micros, type SourcePlace } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, excerptScriptCall } from './excerpts.ts';
@@ -24,6 +24,8 @@ export interface CallContext {
   readonly wanted: readonly string[];
   readonly remarks: readonly string[];
   readonly resultRemarks: readonly string[];
+  /** The lines that the remarks name. */
+  readonly mentions: readonly SourcePlace[];
   readonly endMicros: Micros;
   /** Whether the story tells something between two moments that the reader must see in order. */
   isInterrupted(from: Moment, to: Moment): boolean;
@@ -41,6 +43,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
     remarks: notes,
     call: call.id,
     place: ownPlaceOf(call),
+    mentions: context.mentions,
   });
   if (call.isPushed === true) return [lineOf(at, request, remarks)];
   const name = `${describeTitle(call, wanted)} of #${at.eventIndex}`;
@@ -80,20 +83,19 @@ export function describeRequest(call: RunCall, wanted: readonly string[]): strin
   return `${caller}: ${describeTitle(call, wanted)}${body}`;
 }
 
-function describeTitle({ title, request, argumentStarts }: RunCall, wanted: readonly string[]): string {
+function describeTitle(call: RunCall, wanted: readonly string[]): string {
   // The title lacks the end of a long command.
-  const ofScript = argumentStarts && excerptScriptCall(request.body, argumentStarts, TITLE_WIDTH, wanted);
-  return ofScript ?? excerpt(title, TITLE_WIDTH, wanted);
+  return excerptScriptCall(call, TITLE_WIDTH, wanted) ?? excerpt(call.title, TITLE_WIDTH, wanted);
 }
 
 /** Such as `201 Created {"id":7}`. The call must have ended. */
 export function describeReply({ end }: RunCall, wanted: readonly string[]): string {
-  const { outcome, status, reply } = end!;
+  const { outcome, status, statusPhrase, reply } = end!;
   const body = excerpt(reply?.body ?? '', BODY_WIDTH, wanted);
   if (status === '') return '';
   // Express sends the name of a status as its body.
-  if (body === '' || outcome === body || outcome.replace(/^\d{3} /, '') === body) return outcome;
-  return body.startsWith(outcome.replace(/…$/, '')) ? body : `${outcome} ${body}`;
+  if (body === '' || body === statusPhrase) return outcome;
+  return body.startsWith(outcome) ? body : `${outcome} ${body}`;
 }
 
 function describeWait({ node, orphaned, call, isIdle }: CallFact, waitedMicros: Micros): string {

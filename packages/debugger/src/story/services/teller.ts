@@ -1,11 +1,19 @@
 /** Turns the chosen facts into the lines of a story. */
-import { formatDuration, formatMicros, MILLISECOND, type ReportedViolation } from '@barksim/sim-core';
+import {
+  formatDuration,
+  formatMicros,
+  MILLISECOND,
+  textAt,
+  type ReportedViolation,
+  type SourcePlace,
+} from '@barksim/sim-core';
 import { describeSessionFact } from '@barksim/wire';
-import type { EventSentence } from '../../model/run-event.ts';
-import { firstLineOf, isEchoOf, transactionsOf } from '../../model/trace-facts.ts';
+import { inWords, type EventSentence } from '../../model/run-event.ts';
+import { firstLineOf, transactionsOf } from '../../model/trace-facts.ts';
 import { excerpt } from './excerpts.ts';
 import {
   isCall,
+  isEchoOf,
   isNetworkCall,
   ownPlaceOf,
   patternOf,
@@ -32,6 +40,7 @@ export class Teller {
   /** For each fact, all equal facts in their order. */
   readonly #repeats = new Map<Fact, Fact[]>();
   readonly #resultRemarks = new Map<Fact, string[]>();
+  readonly #mentions = new Map<Fact, readonly SourcePlace[]>();
   readonly #shortcuts: ReadonlyMap<Fact, Shortcut>;
   readonly #remarks = new Map<Fact, readonly string[]>();
 
@@ -54,7 +63,9 @@ export class Teller {
     this.#shortcuts = findShortcuts(facts);
   }
 
-  addResultRemark(fact: Fact, remark: string): void {
+  /** `mentions` has the lines that the remark names. */
+  addResultRemark(fact: Fact, remark: string, mentions: readonly SourcePlace[] = []): void {
+    this.#mentions.set(fact, [...(this.#mentions.get(fact) ?? []), ...mentions]);
     this.#resultRemarks.set(fact, [...(this.#resultRemarks.get(fact) ?? []), remark]);
   }
 
@@ -83,6 +94,7 @@ export class Teller {
           return matters || to.atMicros - from.atMicros > BRIEF_MICROS;
         });
       return tellCall(fact, {
+        mentions: this.#mentions.get(fact) ?? [],
         wanted: this.#wanted,
         remarks,
         resultRemarks: [...this.#describeShortcut(fact, told), ...(this.#resultRemarks.get(fact) ?? [])],
@@ -118,9 +130,13 @@ export class Teller {
     if (fact.kind === 'fault') return tellFault(fact, this.#nodeNames);
     if (fact.kind === 'life') return tellLife(fact);
     if (fact.kind === 'statement') return tellStatement(fact, this.#remarks.get(fact));
-    const { text } = fact;
-    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, text, fact);
-    return { text: excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH) };
+    const { node, sentence, place } = fact;
+    const text = sentence === undefined ? `${node}: ${fact.text}` : inWords(sentence);
+    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, fact);
+    return {
+      text: textAt(excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH), place),
+      ...(place && { mentions: [place] }),
+    };
   }
 
   /** Counts the equal facts up to the next one that is told. */

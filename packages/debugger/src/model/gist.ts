@@ -1,0 +1,56 @@
+/** Compares sentences by their gists. Only the texts of a scenario's author are read as words. */
+import type { CallFaultFact, Gist, TraceLine } from '@barksim/sim-core';
+import type { NodeSentence } from './run-event.ts';
+import type { RunNodes } from './run-nodes.ts';
+
+/** Texts that start with this many equal words are alike, such as `commits entry`. */
+const WORDS_OF_KIND = 2;
+const NUMBER = /(?<![\w-])[\d.]+s?(?!\w)/g;
+const TIME = /\d+\.\d+s/g;
+
+/** Returns the sentence without the node at its start. */
+export function predicateOf({ node, text }: Pick<NodeSentence, 'node' | 'text'>): string {
+  return text.startsWith(node) ? text.slice(node.length) : text;
+}
+
+/** Returns the gist of a sentence that quotes a narrator, a note or an operation. */
+export function gistOfText(source: string, text: string, ...others: readonly string[]): Gist {
+  return { kind: [source, ...text.trim().split(' ', WORDS_OF_KIND)].join(' '), texts: [text, ...others] };
+}
+
+export function gistOfCallFault(node: string, { action, kind, awaits, durationMicros }: CallFaultFact): Gist {
+  return { kind: `call-fault ${action} ${durationMicros}`, nodes: [node], texts: [kind, awaits] };
+}
+
+/** Returns the gist of what `RunNodes.listSent` lists. */
+export function gistOfSent(nodes: RunNodes, node: string | undefined, lines: readonly TraceLine[]): Required<Gist> {
+  const sent = lines.filter(({ kind, from }) => kind === 'send' && from === node);
+  const texts = [...new Set(sent.map((line) => nodes.nameMessage(line)))];
+  return { kind: `send ${texts[0]?.split(' ', 1)}`, nodes: sent.map(({ to }) => to!), texts };
+}
+
+/** Returns the nodes that a sentence and its remarks name, except for those within its texts. */
+export function nodesOf({ node, gist, lost }: NodeSentence): string[] {
+  return [node, ...(gist.nodes ?? []), ...(lost?.nodes ?? [])];
+}
+
+/** Returns what a sentence and its remarks quote. */
+export function textsOf({ gist, lost }: NodeSentence): string[] {
+  return [...(gist.texts ?? []), ...(lost?.texts ?? [])];
+}
+
+/** Equal for sentences that say the same, each about its own node. */
+export function identityOf({ gist, lost, arrival, transactions }: NodeSentence): string {
+  return JSON.stringify([gist, lost, arrival, transactions]);
+}
+
+/** Equal for sentences of a node that differ only in numbers and remarks. */
+export function patternOf({ node, gist: { kind, nodes, texts = [] } }: NodeSentence): string {
+  return JSON.stringify([node, nodes, [kind, ...texts].map((text) => text.replace(NUMBER, '#'))]);
+}
+
+/** Equal for sentences of a node that differ only in the times that they quote. */
+export function timelessIdentityOf(sentence: NodeSentence): string {
+  const gist = { ...sentence.gist, texts: (sentence.gist.texts ?? []).map((text) => text.replaceAll(TIME, '')) };
+  return `${sentence.node} ${identityOf({ ...sentence, gist })}`;
+}
