@@ -38,7 +38,7 @@ export interface ExtendedScenario {
   rehearse(): Rehearsal;
 }
 
-/** What the engine and the tools get, and what helps to draw and build runs. */
+/** The extension of the engine, with the functions that help to draw and build runs. */
 export interface ScenarioExtension extends Extension, FaultExtension {
   /** Set if the scenario has a test. */
   readonly test: ScenarioTest | undefined;

@@ -59,7 +59,7 @@ interface Moment {
   readonly timer?: TimerUse;
 }
 
-/** What a rehearsal asks about the nodes. */
+/** The nodes, as a rehearsal needs them. */
 export interface RehearsedNodes {
   groupOf(node: NodeId): string;
   /** Returns further methods for the probe of one node of the group. */

@@ -13,7 +13,7 @@ import type { TestFunctions, TestOptions } from './test-options.ts';
 export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctions<NoInfer<Settings>> {
   /** The name on the command line and in failure files. */
   readonly name: string;
-  /** What the scenario tests. Lists show the first line. Default: the groups and their sizes. */
+  /** Says what the scenario tests. Lists show the first line. Default: the groups and their sizes. */
   readonly description?: string;
 
   /** Draws settings from the seed, such as the number of servers. Plain JSON. Other options can be functions of them. */
@@ -41,7 +41,7 @@ export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctio
 
   /** `[]` for none. Default: common faults in production, such as crashes and partitions. */
   readonly faults?: FaultChoice<Extract<keyof G, string>, ViewsOf<G>, Settings>;
-  /** What must hold, such as `[always('no debt', (nodes) => …), linearizable()]`. The checks run in this order. */
+  /** The properties, such as `[always('no debt', (nodes) => …), linearizable()]`. The checks run in this order. */
   readonly checks?: PerRun<readonly Check<ViewsOf<NoInfer<G>>, NoInfer<Settings>>[], NoInfer<Settings>>;
   /** Adjusts the built-in rules, which apply without a check. */
   readonly rules?: RuleOptions;

@@ -30,7 +30,7 @@ export type { AddonUse } from './guest/guest-options.ts';
 export type * from './guest/guest-listener.ts';
 export type { ConnectionError, ConnectionEvents, Interceptor } from './tcp/tcp-connection.ts';
 
-// What a listener can look at.
+// The parts of a process that a listener can read.
 export { UNSETTLED_AWAIT, type Guest } from './guest/guest.ts';
 export { currentGuest, findCurrentGuest } from './guest/current-guest.ts';
 export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';

@@ -1,4 +1,4 @@
-/** What a scenario gets from its services, in one object. `defineScenario` and the engine know nothing else of them. */
+/** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
 import type { ExtendedScenario, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import type { Plan } from '@barksim/sim-core';

@@ -1,4 +1,4 @@
-/** What nodes, timers, operations and messages are known by. */
+/** The ids of nodes, timers and operations, and the type of a message. */
 
 /** Index of a node in the scenario's list of nodes. Traces and reports show names such as `n1` instead. */
 export type NodeId = number;

@@ -1,4 +1,4 @@
-/** What the simulator offers to programs that run other code, beyond the node contract. */
+/** The additions to the node contract for programs that run other code. */
 import type { Call, Interference } from './calls.ts';
 import type { AddedCounts } from './extension-types.ts';
 import type { AnyFault } from './fault-data.ts';

@@ -136,7 +136,7 @@ export interface Scenario extends FindingPolicy {
   readonly hasClients?: boolean;
   /** Built-in rules that do not apply. */
   readonly disabledRules?: readonly DisabledRule[];
-  /** What its nodes add, such as rules and kinds of faults. */
+  /** The additions of its nodes, such as rules and kinds of faults. */
   readonly extension?: Extension | undefined;
   /** Does slow work that a first run would otherwise do, such as a migration. The time limit of a run leaves it out. */
   prepare?(): void;
@@ -179,7 +179,7 @@ export function withoutTapes({ tapes: _tapes, ...plan }: Plan): Plan {
 }
 
 /**
- * What the nodes of a scenario add to the engine and the tools, which know no protocol. Each scenario has its own, so no
+ * The additions of a scenario's nodes to the engine and the tools, which know no protocol. Each scenario has its own, so no
  * import changes a run. `extension-types.ts` has the types.
  */
 export interface Extension {

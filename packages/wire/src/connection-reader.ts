@@ -10,7 +10,7 @@ import { MAX_KEPT_BYTES } from './shown.ts';
  */
 export const TLS_HELLO_START = '\x16\x03\x01TLS ';
 
-/** What one protocol has found in a piece of a connection. */
+/** The events that one protocol has found in a piece of a connection. */
 export interface Reading {
   /** Undefined if the server has sent the bytes before the protocol is known. */
   readonly protocol: Protocol | undefined;

@@ -1,4 +1,4 @@
-/** What a protocol provides. Each one is a folder, and a line in `protocols.ts`. */
+/** The interface of a protocol. Each one is a folder, and a line in `protocols.ts`. */
 import type { CallEvent } from './call.ts';
 import type { Span } from './secret-names.ts';
 
@@ -8,7 +8,7 @@ export interface Protocol {
   /** Shown with its calls, such as `http`, `sql` or `redis`. Versions of a protocol share it. */
   readonly name: string;
   /**
-   * What the protocol promises about replies. `status`: each call gets one with a status of HTTP. `each`: each call gets
+   * The promise of the protocol about replies. `status`: each call gets one with a status of HTTP. `each`: each call gets
    * one. `unknown`: a call may be a one-way message.
    */
   readonly replies: 'status' | 'each' | 'unknown';

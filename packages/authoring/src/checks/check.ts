@@ -27,7 +27,7 @@ export interface Check<Views = any, Settings = any> {
 /** Returns the file and line of the scenario. */
 export type Locate = () => string | undefined;
 
-/** What a check adds to the runs of a scenario. */
+/** The parts that a check adds to the runs of a scenario. */
 export interface Checker {
   /** The properties that it may report, as far as they are known before a run. */
   readonly propertyNames?: readonly string[];

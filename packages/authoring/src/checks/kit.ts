@@ -11,7 +11,7 @@ import {
 import type { Role } from '../node-view.ts';
 import type { Roster } from '../program.ts';
 
-/** What a check such as `raftKit` adds to a scenario besides its observer. */
+/** The parts that a check such as `raftKit` adds to a scenario besides its observer. */
 export interface Kit {
   /** The group whose nodes run the protocol. */
   readonly group: string;

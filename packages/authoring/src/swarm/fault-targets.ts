@@ -1,4 +1,4 @@
-/** What the drawn faults of a scenario know about its cluster. */
+/** The targets of the drawn faults of a scenario. */
 import type { Micros, NodeId, SwarmCluster } from '@barksim/sim-core';
 
 /** The cluster, as far as faults depend on it. */

@@ -1,4 +1,4 @@
-/** What a process or a thread can ask of its machine. The machine itself passes the events of the node on to them. */
+/** The machine, as its processes and threads see it. The machine itself passes the events of the node on to them. */
 import type { Host, Micros } from '@barksim/sim-core';
 import type { GuestOptions } from './guest-options.ts';
 import type { Guest } from './guest.ts';

@@ -1,4 +1,4 @@
-/** What the device of a server knows about its node. */
+/** The node of a server, as its device sees it. */
 import { HostNames, type Guest } from '@barksim/processes';
 import type { Micros, RandomStream, RuntimeProbe } from '@barksim/sim-core';
 

@@ -10,7 +10,7 @@ export interface Dependency {
   readonly callers: readonly NodeId[];
 }
 
-/** What the faults of services need to know about a cluster. */
+/** The cluster, as far as the faults of services depend on it. */
 export interface ServiceTargets extends Pick<FaultTargets, 'deployed' | 'paths' | 'dateReaders' | 'dateChanges'> {
   /** Whether `dateChanges` has those of another time zone than UTC. */
   readonly usesLocalTime?: boolean;

@@ -1,4 +1,4 @@
-/** What services tell the profile of a scenario, beyond what the engine asks of every process. */
+/** The fields that services add to the status of a process, for the profile of a scenario. */
 import type { ProcessStatus, RuntimeProbe } from '@barksim/sim-core';
 
 /** The probe of a service during the rehearsal. */

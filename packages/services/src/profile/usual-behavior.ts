@@ -1,4 +1,4 @@
-/** What services do without faults. The plan keeps it, and the rules compare the end of a run with it. */
+/** The behavior of services without faults. The plan keeps it, and the rules compare the end of a run with it. */
 import type { Rehearsal, RehearsedCall, RuleFacts } from '@barksim/authoring/internal';
 import { findFaultDefinition, SECOND, type Micros, type Plan, type RunReport } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';

@@ -1,4 +1,4 @@
-/** What a scenario and its test process tell each other. */
+/** The data that a scenario and its test process exchange. */
 import type { Micros, Plan } from '@barksim/sim-core';
 import type { Workload } from '../planned-steps.ts';
 

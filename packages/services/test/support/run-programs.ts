@@ -16,7 +16,7 @@ import { nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/in
 
 export interface ProgramRun {
   readonly report: RunReport;
-  /** What each node printed, without the lines of the program. */
+  /** The output of each node, without the lines of the program. */
   readonly output: Readonly<Record<string, readonly string[]>>;
   /** The same with the lines. */
   readonly rawOutput: readonly string[];

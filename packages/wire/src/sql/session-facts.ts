@@ -1,4 +1,4 @@
-/** What a server of SQL does for its clients, as plain data. The server puts it into the trace, and stories read it there. */
+/** The work of an SQL server for its clients, as plain data. The server adds it to the trace, and stories read it there. */
 
 /** The session of a client. */
 export interface SqlSession {

@@ -1,5 +1,5 @@
 /**
- * What the engine knows of a kind of fault: its fields and its effect.
+ * A kind of fault, as the engine sees it: its fields and its effect.
  *
  * A lasting fault modifies links, disks, clocks or nodes. Whenever such a fault starts or ends, the engine restores the
  * healthy values and applies all active faults again. Overlapping faults therefore end independently.
