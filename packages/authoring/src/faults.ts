@@ -5,6 +5,7 @@ import {
   ContractError,
   FAULT_KINDS,
   faultKindsOf,
+  faultProblem,
   findFaultDefinition,
   SECOND,
   type Extension,
@@ -97,6 +98,7 @@ const OPTION_NAMES: OptionNames<FaultOptions> = {
   draw: true,
   simplifications: true,
 };
+const LISTS = { except: "['pause']", on: "['server']", timeouts: "['150ms']" };
 const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
 
 /** Explains an unknown name, because services have more faults and rules than state machines. */
@@ -114,6 +116,9 @@ export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
   const options: FaultOptions = choice === 'all' || 'length' in choice ? { kinds: choice } : choice;
   checkOptionNames(options, OPTION_NAMES, '`faults`');
   const { draw, roles = {}, simplifications = [] } = options;
+  for (const [name, example] of Object.entries(LISTS))
+    if (!Array.isArray(options[name as keyof typeof LISTS] ?? []))
+      throw new ContractError(`invalid \`faults.${name}\`: expected a list, such as ${example}`);
   if (draw !== undefined && !isFunction(draw)) throw new ContractError('invalid `faults.draw`: expected a function');
   if (!Object.values(roles).every(isFunction))
     throw new ContractError('invalid `faults.roles`: expected functions by name, such as { leader: (nodes) => … }');
@@ -175,6 +180,9 @@ export class FaultPlan {
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
     this.#named = listed?.filter((kind) => typeof kind === 'string');
     this.#except = except;
+    const both = this.isDefault ? undefined : except.find((kind) => this.#named?.includes(kind));
+    if (both !== undefined)
+      throw new ContractError(`'${both}' is in \`faults.kinds\` and in \`faults.except\`: expected it in one of them`);
     if (!this.isDrawn && except.length > 0)
       throw new ContractError(
         "`faults.except` has no effect, because no kinds are drawn: expected `kinds: 'common'` beside it",
@@ -189,11 +197,15 @@ export class FaultPlan {
     return [...faultKindsOf({ extension: this.#extension() }).values()];
   }
 
-  /** Throws ContractError if a kind is unknown. */
+  /** Throws ContractError if a kind is unknown, or a listed fault is invalid. */
   checkKinds(): void {
     const known = this.#definitions.map(({ kind }) => kind);
     const remark = this.#extension() === undefined ? WITHOUT_SERVICES : '';
     for (const kind of [...(this.#named ?? []), ...this.#except]) checkName(kind, known, `fault '${kind}'`, remark);
+    for (const [position, fault] of this.fixed.entries()) {
+      const problem = faultProblem(fault, `faults[${position}]`, { extension: this.#extension() });
+      if (problem !== undefined) throw new ContractError(problem);
+    }
   }
 
   /** The smallest number of servers for which the limits make sense: a majority is never affected. */

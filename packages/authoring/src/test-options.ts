@@ -144,7 +144,7 @@ export function checkSuitsTest(duration: unknown, faultsUntil: unknown, { phase,
       `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no ${fixed}: expected \`test.steps\` for a longer workload, or \`recoversWithin\` for a time limit`,
     );
   // Such a check would pass with its own copy of a variable of the workload, which never changes.
-  const outside = checkers.find(({ conditionOf }) => conditionOf !== undefined)?.conditionOf;
+  const outside = checkers.find(({ condition }) => condition !== undefined)?.condition!.maker;
   if (outside !== undefined)
     throw new ContractError(
       `${outside} in \`checks\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program; observer() can watch the nodes`,

@@ -292,6 +292,11 @@ it.each([
   ['invalid result of `faults.draw`', { faults: { draw: () => ({ faults: [] }) } }],
   ['`faults.except` has no effect', { faults: { except: ['pause'], draw: () => [] } }],
   ['a scenario with a nodeProcess() has more', { faults: ['slow-commits'] }],
+  ["'crash' is in `faults.kinds` and in `faults.except`", { faults: { kinds: ['crash'], except: ['crash'] } }],
+  ['invalid `faults.timeouts`: expected a list', { faults: { timeouts: '150ms' } }],
+  ['faults[0].at is "1s"', { faults: [{ ...crash, at: '1s' }] }],
+  ["two checks named 'ready'", { checks: [at('5s', 'ready', () => true), at('50s', 'ready', () => false)] }],
+  ["the check 'ready' gives a promise", { checks: [eventually('ready', (async () => false) as never)] }],
   ['invalid argument of observer()', { checks: [observer({} as never)] }],
   ['method onsend() of an observer', { checks: [observer(() => ({ ...quiet, onsend() {} }))] }],
   [

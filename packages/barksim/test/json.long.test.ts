@@ -42,10 +42,6 @@ describe('--json prints only one object, on one line', () => {
     expect(file.fingerprint).toBe(result.fingerprint);
   });
 
-  it('for a narrated run, without its notes', async () => {
-    expect(parsed(await barksim(['run', 'barkfs/tour', '--notes', '--json'])).verdict).toBe('pass');
-  });
-
   it('for a campaign', async () => {
     const result = parsed(
       await barksim(['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '3', '--no-shrink', '--json']),

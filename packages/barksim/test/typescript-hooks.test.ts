@@ -13,3 +13,10 @@ it.each([
   };
   expect(resolve('../package.json', context, (url) => ({ url }))).toEqual({ url: passed });
 });
+
+it('lists the entries of barksim if a file imports another one', () => {
+  const context = { conditions: ['import'], importAttributes: {}, importAssertions: {}, parentURL: import.meta.url };
+  expect(() => resolve('barksim/checkers', context, (url) => ({ url }))).toThrow(
+    /unknown import 'barksim\/checkers': expected barksim, .*barksim\/protocols/,
+  );
+});

@@ -148,3 +148,9 @@ it('delivers messages of a MessageChannel', async () => {
   `;
   expect(await run(program)).toEqual(['hello']);
 });
+
+it('points a program that imports the simulator to barksim/inside', async () => {
+  expect(await run(`await import('barksim').catch(({ message }) => console.log(message));`)).toContainEqual(
+    expect.stringContaining("a program imports from 'barksim/inside'"),
+  );
+});

@@ -41,6 +41,8 @@ export type CallEvent =
   | { readonly type: 'reply-body'; readonly call: Call; readonly bytes: string }
   /** The call ends: with a complete reply, because one side cancels it, or with its connection. */
   | { readonly type: 'reply' | 'cancel' | 'break'; readonly call: Call; readonly describe: () => ShownReply }
+  /** The server has refused the login, so no call on this connection can succeed. */
+  | { readonly type: 'refusal'; readonly reason: string }
   /** A message of the server replies to no call. */
   | { readonly type: 'push'; readonly describe: () => string }
   /** The call belongs to an explicit transaction. `id` is that of the batch which has begun it. */

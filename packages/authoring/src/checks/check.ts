@@ -33,8 +33,8 @@ export interface Checker {
   readonly propertyNames?: readonly string[];
   /** Whether a run without a fixed duration goes on until it holds. */
   readonly waits?: boolean;
-  /** The function that has made it, if it runs a condition of the user, such as `always()`. */
-  readonly conditionOf?: string;
+  /** Set if it runs a condition of the user. `maker` is the function that has made it, such as `always()`. */
+  readonly condition?: Pick<Property, 'name' | 'expected'> & { readonly maker: string };
   /** Whether it needs the events of a run in their order. An exhaustive search has only states. */
   readonly needsEvents?: boolean;
   /** Creates the observer of a run. */
@@ -84,6 +84,7 @@ export class CheckList {
     if (!Array.isArray(checks))
       throw new ContractError("invalid `checks`: expected a list, such as [always('no debt', (nodes) => …)]");
     this.checkers = checks.map((check, position) => readCheck(check, position, locate));
+    this.#checkNames();
     this.kit = this.#findOnly('kit', 'kit, such as raftKit()');
     this.phase = this.#findOnly('phase', 'liveness()');
     this.waits = this.checkers.some(({ waits }) => waits === true);
@@ -100,6 +101,16 @@ export class CheckList {
     throw new ContractError(
       '`checks` has eventually(), liveness() or a kit only for some settings: expected them in every run; `applies` and `ppm: 0` turn them off',
     );
+  }
+
+  /** Runs are counted by name, so a condition that never runs could hide behind another one. */
+  #checkNames(): void {
+    const conditions = this.checkers.flatMap(({ condition }) => condition ?? []);
+    const repeated = conditions.find(({ name, expected }, position) =>
+      conditions.slice(0, position).some((other) => other.name === name && other.expected === expected),
+    );
+    if (repeated !== undefined)
+      throw new ContractError(`\`checks\` has two checks named '${repeated.name}': expected a different name for each`);
   }
 
   #findOnly<Part extends keyof Checker>(part: Part, described: string): Checker[Part] | undefined {

@@ -80,5 +80,5 @@ function readCondition(maker: string, { name: given, condition, isChecked }: Arg
     const seen = runCheck(name, () => condition(nodes, moment), locate);
     return seen === undefined ? undefined : { seen };
   };
-  return { ...checkerOf({ ...described, isChecked, check }), conditionOf: maker };
+  return { ...checkerOf({ ...described, isChecked, check }), condition: { ...described, maker } };
 }

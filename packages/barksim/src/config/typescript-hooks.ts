@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import {
+  createRequire,
   isBuiltin,
   type LoadFnOutput,
   type LoadHookContext,
@@ -16,6 +17,8 @@ import { compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/
 import type { OxcError } from 'oxc-transform';
 
 const DECORATORS = import.meta.resolve('@barksim/processes/decorators');
+const MANIFEST = createRequire(import.meta.url)('barksim/package.json') as { readonly exports: object };
+const ENTRIES = Object.keys(MANIFEST.exports).map((subpath) => `barksim${subpath.slice(1)}`);
 
 type Awaitable<Value> = Value | Promise<Value>;
 
@@ -25,7 +28,10 @@ export function resolve(
   context: ResolveHookContext,
   nextResolve: (specifier: string, context?: Partial<ResolveHookContext>) => Awaitable<ResolveFnOutput>,
 ): Awaitable<ResolveFnOutput> {
-  if (/^barksim(\/|$)/.test(specifier)) return nextResolve(specifier, { ...context, parentURL: import.meta.url });
+  if (/^barksim(\/|$)/.test(specifier)) {
+    if (!ENTRIES.includes(specifier)) throw new Error(`unknown import '${specifier}': expected ${ENTRIES.join(', ')}`);
+    return nextResolve(specifier, { ...context, parentURL: import.meta.url });
+  }
   // Hooks in this thread also get `require`, which finds its files by itself and accepts no URL.
   if (context.conditions.includes('require')) return nextResolve(specifier, context);
   const { parentURL } = context;

@@ -45,6 +45,7 @@ import { createV8 } from './v8.ts';
 import { createVm } from './vm.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
+const SIMULATOR = 'barksim';
 
 export class BuiltinModules {
   readonly #loaded = new Map<string, unknown>();
@@ -113,7 +114,7 @@ export class BuiltinModules {
 
   /** Returns the name for `get`, or undefined if the specifier leads to a file. */
   nameOf(specifier: string): string | undefined {
-    const isOwn = specifier === INSIDE_MODULE || this.#substitute?.(specifier) !== undefined;
+    const isOwn = [INSIDE_MODULE, SIMULATOR].includes(specifier) || this.#substitute?.(specifier) !== undefined;
     return isOwn ? specifier : builtinName(specifier);
   }
 
@@ -133,6 +134,7 @@ export class BuiltinModules {
     const substitute = this.#substitute?.(name);
     if (substitute !== undefined) return substitute;
     if (name === INSIDE_MODULE || name === 'process') return this.#create[name]!();
+    if (name === SIMULATOR) return notSimulated(`'${SIMULATOR}'`, `a program imports from '${INSIDE_MODULE}'`)();
     if (!isBuiltin(`node:${name}`))
       throw Object.assign(new Error(`No such built-in module: node:${name}`), { code: 'ERR_UNKNOWN_BUILTIN_MODULE' });
     if (Object.hasOwn(MODULE_ALIASES, name)) return this.get(MODULE_ALIASES[name]!);

@@ -108,6 +108,13 @@ describe('the server', () => {
     expect(told).toContainEqual(expect.stringMatching(/^app: copy payment \(amount\) from stdin -> 30000 rows/));
   });
 
+  it('does not count a connection whose login fails as answered', async () => {
+    const { report } = await run(scenarioOf("await connect({ database: 'shpo' }).catch(() => {}); await sleep(100)"));
+    expect(Object.keys(report.tested.nodes['app']!['app']!.requests['db']!)).toEqual([
+      expect.stringMatching(/^login fails with .*"shpo" does not exist/),
+    ]);
+  });
+
   it('is separate from a second one with the same options', async () => {
     const printed = await printedBy(
       `const [a, b] = [await connect(), await connect({ host: 'other' })];

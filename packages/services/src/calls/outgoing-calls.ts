@@ -42,6 +42,8 @@ export class OutgoingCalls {
   readonly #open: CountedCall[] = [];
   /** Whether one side has sent data. */
   #isUsed = false;
+  /** Whether the server has sent data on a connection that is one request. */
+  #isAnswered = false;
   /** The first request, if it was counted before its bytes were written. */
   #awaitsConnection: Settle | undefined = undefined;
   /** Counts the outcome of a connection that is one request. */
@@ -103,14 +105,17 @@ export class OutgoingCalls {
     const wasUsed = this.#isUsed;
     this.#isUsed = true;
     if (protocol?.replies === 'status') return events.forEach((event) => this.#onEvent(event));
-    (wasUsed ? this.#settleConnection : this.#startRequest())?.('answered');
-    this.#settleConnection = undefined;
+    if (!this.#isAnswered) (wasUsed ? this.#settleConnection : this.#startRequest())?.('answered');
+    this.#isAnswered = true;
     this.#complete(0);
   }
 
   /** The end of a connection may complete a response. All other calls stay open, for the rules that look at the break. */
   onEnd({ protocol, events }: Reading): void {
-    if (protocol?.replies === 'status') for (const event of events) this.#onEvent(event);
+    for (const event of events) {
+      if (event.type === 'refusal') this.#settleConnection?.(`login fails with ${event.reason}`);
+      else if (protocol?.replies === 'status') this.#onEvent(event);
+    }
   }
 
   #onEvent(event: CallEvent): void {

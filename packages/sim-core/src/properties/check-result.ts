@@ -57,7 +57,7 @@ function describeInvalid(result: unknown): string {
   }
   // Otherwise its rejection ends the process before this error is shown.
   // oxlint-disable-next-line eslint/no-restricted-globals -- recognizes a promise in order to refuse it
-  if (result instanceof Promise) void result.catch(() => {});
+  if (result instanceof Promise) withoutGuards(() => void result.catch(() => {}));
   return 'gives a promise, which nothing waits for: expected a result without async, or await it inside a process';
 }
 

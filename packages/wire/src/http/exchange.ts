@@ -110,14 +110,19 @@ export class Exchange implements Call, HttpState {
   }
 
   complete(): void {
-    this.#end('reply', () => ({
-      outcome: `${this.#statusText}${this.#pieces > 1 ? `, body in ${this.#pieces} pieces` : ''}`,
-      status: this.#statusText,
-      statusCode: this.status!,
-      statusPhrase: this.#statusText.replace(/^\d+ ?/, ''),
-      isFailed: this.status! >= 400,
-      reply: this.#response!.content,
-    }));
+    this.#end('reply', () => {
+      // gRPC sends its errors with status 200.
+      const grpcStatus = readHeader(this.#response!.head, 'grpc-status') ?? '0';
+      const status = grpcStatus === '0' ? this.#statusText : `${this.#statusText}, grpc-status ${grpcStatus}`;
+      return {
+        outcome: `${status}${this.#pieces > 1 ? `, body in ${this.#pieces} pieces` : ''}`,
+        status,
+        statusCode: this.status!,
+        statusPhrase: this.#statusText.replace(/^\d+ ?/, ''),
+        isFailed: this.status! >= 400 || grpcStatus !== '0',
+        reply: this.#response!.content,
+      };
+    });
   }
 
   fail(type: 'cancel' | 'break', cause: string): void {

@@ -42,7 +42,9 @@ export class PostgresReader implements ProtocolReader {
   }
 
   end(cause: string): void {
-    for (const [{ error }, calls] of this.#open) {
+    for (const [{ error, statements }, calls] of this.#open) {
+      if (error !== undefined && statements.length === 0)
+        this.#connection.emit({ type: 'refusal', reason: describeSqlError(error) });
       const describe = (): ShownReply => ({
         outcome: error === undefined ? cause : describeSqlError(error),
         isFailed: true,

@@ -13,6 +13,8 @@ const COMPARISON = new RegExp(
   'gi',
 );
 const INSERT = /\b(?:insert|replace)\s+(?:or\s+\w+\s+)?into\s[^(]*\(([^()]*)\)\s*values\s*/gi;
+/** As in CREATE ROLE and ALTER USER. */
+const ROLE_PASSWORD = new RegExp(String.raw`\bpassword\s+(${OPERAND})`, 'gi');
 const OPERANDS = new RegExp(OPERAND, 'g');
 const TOKENS = new RegExp(String.raw`${OPERAND}|\w+|\S`, 'g');
 
@@ -26,7 +28,7 @@ function findOperands(text: string): string[] {
     const isSecret = columns!.split(',').map((column) => isSecretColumn(column.trim().replaceAll('"', '')));
     return isSecret.includes(true) ? findInserted(text.slice(index + start.length), isSecret) : [];
   });
-  return [...compared, ...inserted];
+  return [...compared, ...inserted, ...Array.from(text.matchAll(ROLE_PASSWORD), ([, literal]) => literal!)];
 }
 
 /** `rows` starts after VALUES. */

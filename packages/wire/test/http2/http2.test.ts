@@ -36,6 +36,14 @@ it.each([1, Infinity])('keeps the streams of a connection apart, in pieces of %d
   ]);
 });
 
+it('shows an error of gRPC as a failure', () => {
+  const steps: Step[] = [
+    ['client', PREFACE + SETTINGS + request(1, '/Bank/Pay')],
+    ['server', SETTINGS + headers(1, { ':status': '200', 'grpc-status': '13' }, FLAG.endStream)],
+  ];
+  expect(linesOf(steps).at(-1)).toBe('reply POST /Bank/Pay -> 200, grpc-status 13!');
+});
+
 it('ends a call of gRPC with its trailers', () => {
   const reply = headers(1, { ':status': '200' }) + frameOf(FRAME.data, 1, 'paid');
   const last = eventsOf([

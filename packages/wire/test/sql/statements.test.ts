@@ -9,6 +9,7 @@ describe('the value of a secret column', () => {
     ['update "a" set "name" = $1, "api_key" = $2 where a.password = crypt($3, salt)', ['b', 'c']],
     ['select 1 from a where api_key in ($1, $3) and password_changed_at = $2', ['a', 'c']],
     ['insert into "a" ("name", "password") values (f($1, 1), $2), (\'x,)\', \'y\') returning ($1, $3)', ['b', 'y']],
+    ["create role shop login password 'hunter2'", ['hunter2']],
   ])('is found in %s', (text, secrets) => {
     expect([...new Set(secretsOfStatement({ text, values: ['a', 'b', 'c'] }))]).toEqual(secrets);
   });
