@@ -1,6 +1,7 @@
 /** Reads the bytes of HTTP, HTTP/2, PostgreSQL and Redis as typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
 export { fileKind, httpKind } from './call-kinds.ts';
+export type * from './call-records.ts';
 export * from './call.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
 export { isUpgradeResponse, readHeader } from './http/head.ts';
@@ -8,7 +9,7 @@ export { Mask, maskText, maskVariable } from './masks/mask.ts';
 export type { Protocol } from './protocol.ts';
 export { namePacket, summarizePacket } from './protocols.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';
-export { keptContent, MAX_KEPT_BYTES, type ShownReply } from './shown.ts';
+export { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply } from './shown.ts';
 export { withNumberedParameters } from './sql/numbered-parameters.ts';
 export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.ts';
 export * from './sql/session-facts.ts';

@@ -6,7 +6,7 @@ export const MAX_KEPT_BYTES = 128 * 1_024;
 export const MAX_OUTCOME_LENGTH = 80;
 
 /** A request or a reply as text. */
-export interface Content {
+export interface CallContent {
   /** The header lines of HTTP, or the text of a script. */
   readonly head?: string;
   /** Without the framing of its protocol. */
@@ -18,9 +18,9 @@ export interface Content {
 export interface ShownRequest {
   /** Such as `POST /orders` or `SET lock:7 a NX`. */
   readonly title: string;
-  readonly request: Content;
+  readonly request: CallContent;
   /** The part of a reply that has arrived. Missing after the end of the call. */
-  readonly partialReply?: Content;
+  readonly partialReply?: CallContent;
   /** Set for a command or a statement. The title is then a short form of the body. */
   readonly isCommand?: boolean;
   /** Whether it only asks for data. */
@@ -44,10 +44,10 @@ export interface ShownReply {
   readonly statusCode?: number;
   readonly statusPhrase?: string;
   readonly isFailed: boolean;
-  readonly reply?: Content;
+  readonly reply?: CallContent;
 }
 
 /** Returns the content of a body of `wholeBytes` bytes, of which only the start may have been kept. */
-export function keptContent(body: string, wholeBytes: number): Content {
+export function keptContent(body: string, wholeBytes: number): CallContent {
   return wholeBytes > MAX_KEPT_BYTES ? { body, wholeBytes } : { body };
 }

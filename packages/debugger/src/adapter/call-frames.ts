@@ -1,6 +1,7 @@
 /** Shows the calls of processes in an editor: as stack frames at the user's lines, and as variables. */
 import path from 'node:path';
-import type { CallContent, SourcePlace } from '@barksim/sim-core';
+import type { SourcePlace } from '@barksim/sim-core';
+import type { CallContent } from '@barksim/wire';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { findMainCall } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';

@@ -1,7 +1,7 @@
 /** Formats the calls of processes for the terminal and for editors. */
 import fs from 'node:fs';
-import { formatMicros, type CallContent, type SourcePlace } from '@barksim/sim-core';
-import { maskText } from '@barksim/wire';
+import { formatMicros, type SourcePlace } from '@barksim/sim-core';
+import { maskText, type CallContent } from '@barksim/wire';
 import type { CallStep } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { printable } from '../rendering/printable.ts';

@@ -1,6 +1,5 @@
 /** Lays out the bodies of calls. Only white space changes, so large numbers and repeated keys stay as they were sent. */
-import type { CallContent } from '@barksim/sim-core';
-import { formatSql } from '@barksim/wire';
+import { formatSql, type CallContent } from '@barksim/wire';
 import type { RunCall } from '../model/run-activity.ts';
 
 /** An object or array up to this length stays on one line. */

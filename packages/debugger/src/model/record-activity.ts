@@ -1,15 +1,6 @@
 /** Builds the activity of a run from its trace. */
-import type {
-  CallBodies,
-  CallEnd,
-  CallStart,
-  CallUpdate,
-  OutputRecord,
-  OwnExit,
-  ReportedViolation,
-  Timeline,
-  TraceLine,
-} from '@barksim/sim-core';
+import type { CallPlaces, OutputRecord, OwnExit, ReportedViolation, Timeline, TraceLine } from '@barksim/sim-core';
+import type { CallBodies, CallEnd, CallStart, CallUpdate } from '@barksim/wire';
 import type { World } from '@barksim/sim-core/internal';
 import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash, RunExit } from './run-activity.ts';
 import { factOf } from './trace-facts.ts';
@@ -42,7 +33,7 @@ export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violat
     if (executed?.session.transaction !== undefined)
       transactions.set(`${node} ${executed.batch.id}`, executed.session.transaction);
     if (kind !== 'call') return;
-    const { id, readBodies, firstBatch, ...facts } = data as CallUpdate;
+    const { id, readBodies, firstBatch, ...facts } = data as CallUpdate & CallPlaces;
     if (readBodies !== undefined) return void bodies.set(id, readBodies);
     if (facts.handlerPlaces !== undefined && eventIndex > (violation?.eventIndex ?? Infinity)) return;
     if (type === 'start') return void calls.set(id, { ...(data as CallStart), node, start: moment });

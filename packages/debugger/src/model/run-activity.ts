@@ -1,14 +1,6 @@
 /** What the services of a run do, in their own terms: calls, output and files. Plain JSON. */
-import type {
-  CallContent,
-  CallEnd,
-  CallStart,
-  EntryChange,
-  Holding,
-  Micros,
-  OwnExit,
-  SourcePlace,
-} from '@barksim/sim-core';
+import type { CallPlaces, EntryChange, Holding, Micros, OwnExit, SourcePlace } from '@barksim/sim-core';
+import type { CallContent, CallEnd, CallStart } from '@barksim/wire';
 
 export interface RunActivity {
   /** In the order of their start. */
@@ -29,7 +21,7 @@ export interface EventMoment {
   readonly position?: number;
 }
 
-export interface RunCall extends CallStart {
+export interface RunCall extends CallStart, CallPlaces {
   /** The caller. */
   readonly node: string;
   readonly start: EventMoment;
@@ -41,8 +33,6 @@ export interface RunCall extends CallStart {
   readonly partialReply?: CallContent;
   /** The id of the request that the caller was handling, if that is known. */
   readonly parent?: string;
-  /** The user's line that the handler of the request has reached up to the violation, and then its callers. */
-  readonly handlerPlaces?: readonly SourcePlace[];
   /** The number of the explicit transaction that a statement belongs to. For a real server, stories have the same one. */
   readonly transaction?: number;
   /** The effect of a fault on the call, in words. */

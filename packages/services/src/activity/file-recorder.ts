@@ -1,7 +1,6 @@
 /** Records the system calls that read or change the files of a process. */
 import path from 'node:path/posix';
-import type { CallContent } from '@barksim/sim-core';
-import { fileKind, keptContent, MAX_KEPT_BYTES, shownBytes } from '@barksim/wire';
+import { fileKind, keptContent, MAX_KEPT_BYTES, shownBytes, type CallContent } from '@barksim/wire';
 import { WORKING_DIRECTORY, type FileCall, type FileListener } from '@barksim/processes';
 import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';

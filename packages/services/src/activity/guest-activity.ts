@@ -6,8 +6,8 @@ import {
   type Guest,
   type Timeout,
 } from '@barksim/processes';
-import type { ActivityTrace, CallStart, NodeId, OwnExit, SourcePlace } from '@barksim/sim-core';
-import { GIVEN_UP, httpKind, shownBytes, textKind } from '@barksim/wire';
+import type { CallPlaces, ActivityTrace, NodeId, OwnExit, SourcePlace } from '@barksim/sim-core';
+import { GIVEN_UP, httpKind, shownBytes, textKind, type CallStart } from '@barksim/wire';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { WatchedProcess } from '../rules/watched-process.ts';
 import { FileRecorder } from './file-recorder.ts';
@@ -125,7 +125,7 @@ export class GuestActivity {
   }
 
   /** `context` is that of the code that makes the call. */
-  start(start: Omit<CallStart, 'id'>, context: Context = currentContext()): RecordedCall {
+  start(start: Omit<CallStart, 'id'> & CallPlaces, context: Context = currentContext()): RecordedCall {
     this.#shared.callCount += 1;
     const call = new RecordedCall(this, `c${this.#shared.callCount}`, start);
     const { origin, isCertain, isOnStack } = context;

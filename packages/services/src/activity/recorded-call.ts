@@ -1,7 +1,15 @@
 /** A call in the trace of a run's activity. */
-import type { CallBodies, CallContent, CallStart, CallUpdate, SourcePlace } from '@barksim/sim-core';
+import type { CallPlaces, SourcePlace } from '@barksim/sim-core';
 import { placeOfCall } from '@barksim/processes';
-import { MAX_KEPT_BYTES, type Protocol, type ShownReply } from '@barksim/wire';
+import {
+  MAX_KEPT_BYTES,
+  type Protocol,
+  type ShownReply,
+  type CallBodies,
+  type CallContent,
+  type CallStart,
+  type CallUpdate,
+} from '@barksim/wire';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { GuestActivity } from './guest-activity.ts';
 import type { Origin } from './origins.ts';
@@ -35,7 +43,7 @@ export class RecordedCall {
   /** The requests that the process was handling at the start. A timer may outlive the request that has set it. */
   readonly #unfinished: readonly IncomingRequest[];
 
-  constructor(activity: GuestActivity, id: string, { title, request, ...start }: Omit<CallStart, 'id'>) {
+  constructor(activity: GuestActivity, id: string, { title, request, ...start }: Omit<CallStart, 'id'> & CallPlaces) {
     this.id = id;
     this.#activity = activity;
     this.#unfinished = activity.listUnfinished();
@@ -47,7 +55,7 @@ export class RecordedCall {
     });
   }
 
-  update({ request, ...facts }: Omit<CallUpdate, 'id'>): void {
+  update({ request, ...facts }: Omit<CallUpdate, 'id'> & CallPlaces): void {
     this.#activity.trace.addCall(this.#activity.node, 'update', {
       id: this.id,
       ...facts,

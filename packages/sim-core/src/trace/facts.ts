@@ -38,7 +38,7 @@ export type ProgramEndFact =
 /** A fact of a violation: it is about a request that its node has got. */
 export interface RequestFact {
   readonly type: 'request';
-  /** As in `CallStart`. */
+  /** As in the trace line that starts the call. */
   readonly title: string;
 }
 

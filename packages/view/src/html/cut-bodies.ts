@@ -1,6 +1,5 @@
 /** Keeps a page small: only the calls of the story and those with a fault have their bodies as recorded. */
 import type { RunCall, RunOverview } from '@barksim/debugger';
-import type { CallContent } from '@barksim/sim-core';
 
 /** The number of characters that remain of other bodies. */
 const MAX_BODY_LENGTH = 8_000;
@@ -21,7 +20,7 @@ export function withShortBodies(run: RunOverview): RunOverview {
   return { ...run, activity: { ...run.activity, calls } };
 }
 
-function cut(content: CallContent): CallContent {
+function cut(content: RunCall['request']): RunCall['request'] {
   const { body, wholeBytes } = content;
   if (body.length <= MAX_BODY_LENGTH) return content;
   return { ...content, body: `${body.slice(0, MAX_BODY_LENGTH)}…`, wholeBytes: wholeBytes ?? Buffer.byteLength(body) };

@@ -3,7 +3,7 @@ import { shownBytes } from '../bytes.ts';
 import { httpKind } from '../call-kinds.ts';
 import { GIVEN_UP, type Call, type HttpState } from '../call.ts';
 import type { ReadConnection, ReadOptions } from '../protocol.ts';
-import { keptContent, MAX_KEPT_BYTES, type Content, type ShownReply, type ShownRequest } from '../shown.ts';
+import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../shown.ts';
 import { readHeader } from './head.ts';
 
 /** A request or a response, as far as it has been seen. */
@@ -24,7 +24,7 @@ class Message {
     if (this.#options.keepsBodies === true) this.#body += bytes.slice(0, MAX_KEPT_BYTES - this.#body.length);
   }
 
-  get content(): Content {
+  get content(): CallContent {
     const encoding = readHeader(this.head, 'content-encoding');
     const decoded = encoding === undefined ? undefined : this.#options.decompress?.(this.#body, encoding);
     const head = this.head.split('\r\n').slice(1).join('\n');

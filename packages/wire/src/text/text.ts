@@ -6,7 +6,7 @@ import {
   keptContent,
   MAX_KEPT_BYTES,
   MAX_OUTCOME_LENGTH,
-  type Content,
+  type CallContent,
   type ShownReply,
   type ShownRequest,
 } from '../shown.ts';
@@ -64,7 +64,7 @@ class TextReader implements ProtocolReader {
   }
 }
 
-function contentOf(bytes: string): Content {
+function contentOf(bytes: string): CallContent {
   return keptContent(shownBytes(bytes.slice(0, MAX_KEPT_BYTES)), bytes.length);
 }
 

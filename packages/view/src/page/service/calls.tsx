@@ -1,7 +1,6 @@
 /** Requests, queries and operations on files: a table of all, and one in detail. */
 import type { JSX } from 'preact';
 import { formatBody, type RunCall, type RunOverview } from '@barksim/debugger';
-import type { CallContent } from '@barksim/sim-core';
 import type { PageState } from '../state.ts';
 import { durationOf, outcomeOf, isFault, isHitIn } from './activity.ts';
 import { ItemTable } from './item-table.tsx';
@@ -138,7 +137,7 @@ export function CallsInProgress({ state: { service, run } }: { state: PageState 
 }
 
 interface ContentProps {
-  readonly content: CallContent;
+  readonly content: RunCall['request'];
   readonly words: readonly string[];
   /** Whether the body has not ended. */
   readonly isGrowing?: boolean;
