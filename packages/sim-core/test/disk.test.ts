@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Disk, DiskOptions } from '../src/index.ts';
+import type { Disk } from '../src/index.ts';
 import type { SimDisk } from '../src/disk/sim-disk.ts';
-import { diskOfItsOwn, syncNow } from './support/disk-of-its-own.ts';
+import { diskOfItsOwn } from './support/disk-of-its-own.ts';
 import { DiskModel, type Image, type Write } from './support/disk-model.ts';
 
 function issue(disk: Disk, write: Write): void {
