@@ -109,7 +109,7 @@ export { parseTaggedJson, toTaggedJson, type Tagged } from './tagged-json.ts';
 export { setTraps, trapModules } from './guards/traps.ts';
 
 // Credentials
-export { STREAM_PIECES } from './trace/secrets.ts';
+export { STREAM_PIECES, type CreateMask } from './trace/secrets.ts';
 
 // Recordings of real clusters
 export * from './recording/recording.ts';
