@@ -41,7 +41,7 @@ import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
-import { checkNeedsNoExtension, extend, type ScenarioExtension, type ScenarioTest } from './extension.ts';
+import { checkSuitsExtension, extend, type ScenarioExtension, type ScenarioTest } from './extension.ts';
 import { FaultPlan, readFaultOptions, type DrawnRun, type FaultOptions } from './faults.ts';
 import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.ts';
 import { BugList } from './known-bugs.ts';
@@ -371,7 +371,7 @@ class Definition {
     const { kit } = this.#checksFor(settings);
     const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test };
     const cluster = new Cluster(groups, changes);
-    if (this.#extension === undefined) checkNeedsNoExtension(groups);
+    checkSuitsExtension(groups, this.#extension);
     return cluster;
   };
 

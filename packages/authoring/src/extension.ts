@@ -70,9 +70,9 @@ export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExte
   );
 }
 
-/** Call this for each run of a scenario without an extension. Otherwise services would run without their rules. */
-export function checkNeedsNoExtension(groups: Groups): void {
-  if (findExtending(groups) === undefined) return;
+/** Call this for each run. One sample decides the extension, and without it services would run without their rules. */
+export function checkSuitsExtension(groups: Groups, extension: ScenarioExtension | undefined): void {
+  if ((findExtending(groups) === undefined) === (extension === undefined)) return;
   throw new ContractError(
     '`nodes` has a nodeProcess() only for some settings: expected it in every run; a count of 0 leaves it out',
   );

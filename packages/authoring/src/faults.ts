@@ -33,8 +33,9 @@ import type { FaultTargets } from './swarm/fault-targets.ts';
 import { isFutile } from './swarm/futile-kinds.ts';
 import { mixOf } from './swarm/run-mix.ts';
 
-/** Kinds of faults to draw, faults that every run has, or `all` for the whole swarm. */
+/** Kinds of faults to draw, faults that every run has, `common` for the default ones, or `all` for the whole swarm. */
 export type FaultChoice<Name extends string = string, Views = any, Settings = any> =
+  | 'common'
   | 'all'
   | readonly (FaultKind | Fault)[]
   | FaultOptions<Name, Views, Settings>;
@@ -111,9 +112,9 @@ const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'ki
 
 /** Returns the long form of the option `faults`. Throws ContractError if an option is unknown or of a wrong type. */
 export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
-  if (typeof choice !== 'object' && choice !== 'all')
+  if (typeof choice !== 'object' && choice !== 'common' && choice !== 'all')
     throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
-  const options: FaultOptions = choice === 'all' || 'length' in choice ? { kinds: choice } : choice;
+  const options: FaultOptions = typeof choice === 'string' || 'length' in choice ? { kinds: choice } : choice;
   checkOptionNames(options, OPTION_NAMES, '`faults`');
   const { draw, roles = {}, simplifications = [] } = options;
   for (const [name, example] of Object.entries(LISTS))

@@ -161,8 +161,7 @@ export function partsOfError(error: Error, toHost: (file: string) => string): Er
 }
 
 /** Adds the cause and the line of the program to the message of an error, and names the real files in its stack. */
-export function withPlace(error: Error, toHost: (file: string) => string): Error {
-  const { message: plain, stack, place } = partsOfError(error, toHost);
+export function withPlace(error: Error, { message: plain, stack, place }: ReturnType<typeof partsOfError>): Error {
   const message = textAt(plain, place);
   // The getters of a DOMException refuse any other object.
   const { name, code } = error as NodeJS.ErrnoException;

@@ -58,6 +58,8 @@ export interface Gist {
   readonly nodes?: readonly string[];
   /** What it quotes from the run: messages, operations, values, and the texts of the scenario. */
   readonly texts?: readonly string[];
+  /** Its other data, such as a line of code. Sentences with different details are not merged. */
+  readonly detail?: unknown;
 }
 
 /** A sentence that barksim writes. */

@@ -23,7 +23,7 @@ export function describeCall({ id: call, replies, node, target, title, arrival, 
         ? `${node} gets no response to ${title} from ${target}: ${end.outcome}`
         : `${node} receives ${end.outcome} from ${target} for ${title}`;
     const kind = end.reply === undefined ? 'no-reply' : `reply ${end.statusCode ?? 'cut'}`;
-    const gist = { kind, nodes: [target], texts: [title, String(end.statusCode ?? '')] };
+    const gist = { kind, nodes: [target], texts: [title, String(end.statusCode ?? '')], detail: end.outcome };
     sentences.push({ eventIndex: end.eventIndex, node, text, gist, importance: 2, call });
   }
   return sentences;

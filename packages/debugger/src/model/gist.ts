@@ -23,7 +23,11 @@ export function gistOfCallFault(node: string, { action, kind, awaits, durationMi
 }
 
 /** Returns the gist of what `RunNodes.listSent` lists. */
-export function gistOfSent(nodes: RunNodes, node: string | undefined, lines: readonly TraceLine[]): Required<Gist> {
+export function gistOfSent(
+  nodes: RunNodes,
+  node: string | undefined,
+  lines: readonly TraceLine[],
+): Required<Omit<Gist, 'detail'>> {
   const sent = lines.filter(({ kind, from }) => kind === 'send' && from === node);
   const texts = [...new Set(sent.map((line) => nodes.nameMessage(line)))];
   return { kind: `send ${texts[0]?.split(' ', 1)}`, nodes: sent.map(({ to }) => to!), texts };

@@ -138,7 +138,8 @@ function describeNote(node: string, note: TraceLine): PlainSentence {
   const step = sessionFactOf(note);
   const transactions = transactionsOf(step);
   const words = firstLineOf(String(note.data));
-  const gist = step ? gistOfSession(step) : gistOfText('note', factOf(note, 'placed-note')?.text ?? words);
+  const placed = factOf(note, 'placed-note');
+  const gist = step ? gistOfSession(step) : { ...gistOfText('note', placed?.text ?? words), detail: placed?.place };
   return { text: `${node}: ${words}`, gist, importance: 2, ...(transactions.length > 0 && { transactions }) };
 }
 
@@ -160,14 +161,14 @@ function describeHandler({ header, node, hasBooted, before, after, lines }: Narr
   if (hasBooted) {
     const hasLost = texts.length > 0;
     const text = `${node} restarts${hasLost ? `: ${texts.join(', ')}` : ''}`;
-    return [{ text, gist: { kind: 'restart', texts: values }, importance: hasLost ? 3 : 2 }];
+    return [{ text, gist: { kind: 'restart', texts: values, detail: changes.length }, importance: hasLost ? 3 : 2 }];
   }
   const senders = header.kind === 'message' ? [header.from!] : [];
   const name = header.kind === 'message' ? describeMessage(header) : (header.type ?? header.kind);
   const handles = `${node} handles ${[name, ...senders].join(' from ')}`;
   const kind = `handle ${header.type ?? header.kind}`;
   if (changes.length > 0) {
-    const gist = { kind, nodes: senders, texts: [name, ...values] };
+    const gist = { kind, nodes: senders, texts: [name, ...values], detail: changes.length };
     return [{ text: `${handles}: ${texts.join(', ')}`, gist, importance: 2 }];
   }
   const sent = lines.find((line) => line.kind === 'send' && line.to !== node);

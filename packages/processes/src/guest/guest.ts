@@ -272,8 +272,8 @@ export class Guest {
 
   #endWithError(code: number, error: unknown, origin: string): void {
     const toHost = (file: string): string => this.project.toHost(file);
-    const placed = error instanceof Error ? withPlace(error, toHost) : error;
     const parts = error instanceof Error ? { name: error.name, ...partsOfError(error, toHost) } : undefined;
+    const placed = parts === undefined ? error : withPlace(error as Error, parts);
     const text = `${origin} ${stripVTControlCharacters(parts ? `${parts.name}: ${parts.message}` : inspect(error))}`;
     const description = textAt(text, parts?.place);
     // The parent decides whether to print the error.

@@ -26,7 +26,7 @@ export interface TraceLine {
   readonly type?: string;
   /** The message, timer, fault, operation or text. */
   readonly data?: unknown;
-  /** The content of an `exit` or a `note`, as plain data with a `type`. Most notes have none. */
+  /** The content of an `exit` or a `note`, as plain data with a `type`. The notes of state machines have none. */
   readonly fact?: TraceFact;
 }
 

@@ -4,8 +4,9 @@ import { excerptChange, excerptContent, shownFilesOf } from './excerpts.ts';
 import { isCall, isFileCall, patternOf, type Fact, type LifeFact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
-/** In the texts of a program: the frames of stack traces, durations, the keys of JSON, and the verb of a request. */
-const NO_VALUE = /(?<![^()\s])[^()\s]+\.[cm]?[jt]sx?(?::\d+)+|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|^[A-Z]+ /g;
+/** In the texts of a program: the frames of stack traces, durations, the keys of JSON, statuses, and the verb of a request. */
+const NO_VALUE =
+  /(?<![^()\s])[^()\s]+\.[cm]?[jt]sx?(?::\d+)+|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b|^[A-Z]+ /g;
 /** Numbers of three or more digits, and names with a digit. */
 const IDENTIFIER = /^(?=.*\d).{3,}$/;
 /** A fact with more identifiers is a list. They are not related to each other. */
