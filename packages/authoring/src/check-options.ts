@@ -209,11 +209,11 @@ export function checkGroupNames(
   { bugs = {} }: Options,
   kit: Kit | undefined,
   faultsOn: readonly string[] = [],
-  { roster }: Cluster,
+  { roster, faultableGroups }: Cluster,
 ): void {
   const groups = Object.keys(roster.groups);
   if (kit !== undefined) serversOf(kit, roster);
-  for (const group of faultsOn) checkName(group, groups, `group '${group}' in \`faults.on\``);
+  for (const group of faultsOn) checkName(group, faultableGroups, `group '${group}' in \`faults.on\``);
   // The programs of a listed bug are created when it is planted.
   for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs))
     checkBuggyPrograms(bug, programs as Programs, groups);

@@ -308,6 +308,8 @@ class Definition {
       endMicros: (this.#faultsEndOf(plan) ?? this.#durationMicros) - startMicros,
       durationMicros: this.#durationOf(plan) - startMicros,
     };
+    if (targets.servers.length === 0)
+      throw new ContractError('the groups in `faults.on` have no nodes for some settings: expected at least one');
     const rehearsal = withStartAt(startMicros, this.#rehearse());
     const situations = this.#drawSituations(
       plan,

@@ -112,7 +112,7 @@ const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'ki
 
 /** Returns the long form of the option `faults`. Throws ContractError if an option is unknown or of a wrong type. */
 export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
-  if (typeof choice !== 'object' && choice !== 'common' && choice !== 'all')
+  if ((typeof choice !== 'object' || choice === null) && choice !== 'common' && choice !== 'all')
     throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
   const options: FaultOptions = typeof choice === 'string' || 'length' in choice ? { kinds: choice } : choice;
   checkOptionNames(options, OPTION_NAMES, '`faults`');

@@ -193,7 +193,7 @@ export class Cluster {
           `${name} has \`ready\`, for which only \`setup\` and \`workload\` wait: expected \`waitFor\` in the programs that call it`,
         );
       const isSingle = !Array.isArray(given) && !isDetailed(given);
-      const count = counts[name] ?? details.names?.length ?? details.count ?? 1;
+      const count = counts[name] ?? details.names?.length ?? (Array.isArray(given) ? given[0] : (details.count ?? 1));
       const least = isDrawn ? 0 : 1;
       if (!Number.isInteger(count) || count < least || count > MAX_COUNT)
         throw new ContractError(`group ${name} has ${count} nodes: expected an integer from ${least} to ${MAX_COUNT}`);
@@ -318,6 +318,15 @@ export class Cluster {
       .map(({ ids, details }) => ({ nodes: ids, versions: Object.keys(details.versions ?? {}) }));
   }
 
+  /** The names of the groups that `faults.on` may have: all but the test process. */
+  get faultableGroups(): string[] {
+    return this.#ownGroups.map(({ name }) => name);
+  }
+
+  get #ownGroups(): readonly PlacedGroup[] {
+    return this.#hasTest ? this.#groups.slice(0, -1) : this.#groups;
+  }
+
   /** The names of the groups that are neither clients nor stubs, or undefined if there are none. */
   get serverGroups(): string[] | undefined {
     const groups = this.#serverGroups(undefined).filter(({ ids }) => ids.length > 0);
@@ -325,8 +334,7 @@ export class Cluster {
   }
 
   #serverGroups(on: readonly string[] | undefined): PlacedGroup[] {
-    const groups = this.#hasTest ? this.#groups.slice(0, -1) : this.#groups;
-    return groups.filter(({ name, program }) => on?.includes(name) ?? !(isClient(program) || isStub(program)));
+    return this.#ownGroups.filter(({ name, program }) => on?.includes(name) ?? !(isClient(program) || isStub(program)));
   }
 
   faultTargets(

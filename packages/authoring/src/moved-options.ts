@@ -15,6 +15,8 @@ const MOVED: Readonly<Record<string, readonly [place: string, example: string]>>
   roles: ['`faults.roles`', 'faults: { roles: { leader: (nodes) => … } }'],
   draw: ['`faults.draw`', 'faults: { draw: (streams, settings) => [ … ] }'],
   simplifications: ['`faults.simplifications`', 'faults: { simplifications: [startFaultsEarlier(1)] }'],
+  kinds: ['`faults.kinds`', "faults: { kinds: ['crash'] }"],
+  until: ['`faults.until`', "faults: { until: '6s' }"],
   except: ['`faults.except`', "faults: { except: ['pause'] }"],
   atMost: ['`faults.atMost`', 'faults: { atMost: { impaired: 1 } }'],
   timeouts: ['`faults.timeouts`', "faults: { timeouts: ['150ms'] }"],

@@ -122,6 +122,11 @@ function checkWorkload({ workload, test = {} }: Options): void {
   const steps = Object.prototype.toString.call(workload) === '[object Object]' ? Object.values(workload) : [];
   if (steps.length === 0 || !steps.every((step) => typeof step === 'function'))
     throw new ContractError('invalid `workload`: expected steps by name, such as { async order({ id }) { … } }');
+  const misplaced = ['setup', 'finalCheck'].find((name) => Object.hasOwn(workload, name));
+  if (misplaced !== undefined)
+    throw new ContractError(
+      `\`${misplaced}\` is in \`workload\`, where it would be a step: expected it beside \`workload\``,
+    );
   for (const option of ['clients', 'steps'] as const) {
     const count = test[option] ?? 1;
     if (!Number.isInteger(count) || count < 1)

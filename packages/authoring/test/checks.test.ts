@@ -53,8 +53,10 @@ describe('the list of checks', () => {
     expect(() => runSeed(scenario, '1', { plan: { settings: false, faults: [] } })).toThrow('only for some settings');
   });
 
-  it('adds up the runs of checks with the same name', () => {
-    const scenario = define({ checks: [always('same', () => true), always('same', () => true)] });
+  it('adds up the runs of checks that are parts of one property', () => {
+    const scenario = define({
+      checks: [always('same', () => true), always({ name: 'same', expected: 'too' }, () => true)],
+    });
     const alone = define({ checks: [always('same', () => true)] });
     expect(runSeed(scenario, '1').tested.checks['same']).toBe(2 * runSeed(alone, '1').tested.checks['same']!);
   });

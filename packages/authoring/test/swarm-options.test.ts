@@ -297,6 +297,9 @@ it.each([
   ['faults[0].at is "1s"', { faults: [{ ...crash, at: '1s' }] }],
   ["two checks named 'ready'", { checks: [at('5s', 'ready', () => true), at('50s', 'ready', () => false)] }],
   ["the check 'ready' gives a promise", { checks: [eventually('ready', (async () => false) as never)] }],
+  ['invalid faults null', { faults: null }],
+  ['group idle has undefined nodes', { nodes: { idle: [undefined, idle] } }],
+  ['`faults.on` have no nodes', { nodes: () => ({ idle, none: [0, idle] }), faults: { on: ['none'] } }],
   ['invalid argument of observer()', { checks: [observer({} as never)] }],
   ['method onsend() of an observer', { checks: [observer(() => ({ ...quiet, onsend() {} }))] }],
   [

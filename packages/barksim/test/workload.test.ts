@@ -235,6 +235,8 @@ describe('defineScenario', () => {
   it.each([
     [{ workload: async () => {} }, 'invalid `workload`: expected steps by name'],
     [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
+    [{ workload: { ...workload, finalCheck: () => false } }, '`finalCheck` is in `workload`'],
+    [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],
     [{ workload, test: { clients: 0 } }, 'invalid `test.clients` 0'],
     [
       { workload, checks: [eventually('few', () => seen.length < 5)] },
