@@ -199,7 +199,7 @@ function mergeArguments(args: readonly unknown[]): any {
 export function createTls(simulatedNet: typeof net): typeof tls {
   class TLSSocket extends simulatedNet.Socket {
     static override [Symbol.hasInstance](value: unknown): boolean {
-      return value instanceof simulatedNet.Socket && 'encrypted' in value;
+      return value instanceof simulatedNet.Socket && (value as Partial<tls.TLSSocket>).encrypted === true;
     }
 
     constructor(socket?: net.Socket, options: tls.TLSSocketOptions = {}) {

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import net from 'node:net';
+import { TLSSocket } from 'node:tls';
 import { show } from '../show.mjs';
 import { serve, watch, withPair } from './support/pair.mjs';
 
@@ -68,3 +69,5 @@ const plain = net.createServer((socket) => socket.resume().end('HTTP/1.1 400 Bad
 await once(plain, 'listening');
 show('a server without HTTP/2', await errorOf(http2.connect(`http://127.0.0.1:${plain.address().port}`)));
 plain.close();
+
+await withPair('a plain socket is not a TLSSocket', async ({ client }) => [client.socket instanceof TLSSocket]);
