@@ -41,6 +41,7 @@ export default defineScenario({
   name: 'orders',
   nodes: { server: nodeProcess('./src/server.ts'), client: nodeProcess('./sim/client.ts') },
   faults: [],
+  setup: () => console.log('the test starts'),
 });
 `,
 };
@@ -68,6 +69,7 @@ it('stops at breakpoints and debugger statements, without a change of the run', 
     at('sim/client.ts', 6, 'response', 'count'),
   ];
   expect(stops).toEqual([...request, ...request]);
+  expect(output).toContain('test: the test starts');
   expect(output).toContain('server: order /b (src/server.ts:12)');
   expect(output).toContain('The run has ended with a violation of one order');
 });

@@ -6,21 +6,26 @@
  * usage: node --experimental-websocket breakpoint-client.mjs <end of the file's path> <line> <arguments of Node.js>...
  */
 import { spawn } from 'node:child_process';
+import fs from 'node:fs';
 import { SourceMap } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const [wantedFile, wantedLine, ...command] = process.argv.slice(2);
-const child = spawn(process.execPath, command, { stdio: ['ignore', 'ignore', 'pipe'] });
-let output = '';
+// Node.js writes to a file with `fs.writeSync`, which a simulated process replaces. A pipe would hide that.
+const LOG = 'stderr.txt';
+const child = spawn(process.execPath, command, { stdio: ['ignore', 'ignore', fs.openSync(LOG, 'w')] });
+process.on('exit', () => child.kill('SIGKILL'));
 const ended = new Promise((resolve) => child.on('exit', resolve));
-const address = await new Promise((resolve) => {
-  child.stderr.on('data', (data) => {
-    output += data;
-    const match = /Waiting for a debugger at (ws:\S+)\. /.exec(output);
-    if (match !== null) resolve(match[1]);
-  });
-});
 
+/** @param {RegExp} pattern */
+async function awaitOutput(pattern) {
+  for (; ; await sleep(20)) {
+    const match = pattern.exec(fs.readFileSync(LOG, 'utf8'));
+    if (match !== null) return match;
+  }
+}
+
+const [, address] = await awaitOutput(/Waiting for a debugger at (ws:\S+)\. /);
 const socket = new WebSocket(/** @type {string} */ (address));
 await new Promise((resolve) => socket.addEventListener('open', resolve));
 /** @type {Map<number, (result: any) => void>} */
@@ -89,7 +94,7 @@ socket.addEventListener('message', ({ data }) => {
 });
 void send('Debugger.enable');
 void send('Runtime.runIfWaitingForDebugger');
-while (!output.includes('The run has ended')) await sleep(20);
+const { input: output } = await awaitOutput(/The run has ended.*\n/);
 socket.close();
 const status = await ended;
 console.log(JSON.stringify({ stops, output, status }));

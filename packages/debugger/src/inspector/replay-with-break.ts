@@ -6,7 +6,14 @@
  * event runs no handler, the run stops before the engine executes the event.
  */
 import inspector from 'node:inspector';
-import { formatMicros, Timeline, withGuards, type TraceLine, type World } from '@barksim/sim-core/internal';
+import {
+  formatMicros,
+  Timeline,
+  withGuards,
+  withoutGuards,
+  type TraceLine,
+  type World,
+} from '@barksim/sim-core/internal';
 import type { DebugTarget } from '../target.ts';
 
 export interface BreakOptions {
@@ -60,7 +67,13 @@ export function replayWithBreak(options: BreakOptions): BreakReport {
         : `Stopping before ${stoppedBefore} of event ${breakAt}. Use "step into" twice to enter the handler.`,
   );
 
-  const world = timeline.worldAt(breakAt - 1, () => (line) => printNote(line, announce));
+  // Within an event, a write of barksim would count as output of the running process, and cause the next note.
+  const notes: TraceLine[] = [];
+  const printNotes = (): void => {
+    if (notes.length > 0) withoutGuards(() => notes.splice(0).forEach((note) => announce(describeNote(note))));
+  };
+  const world = timeline.worldAt(breakAt - 1, () => (line) => void (line.kind === 'note' && notes.push(line)));
+  printNotes();
   if (stoppedBefore === 'nothing') {
     breakBeforeEvent(world, timeline);
   } else {
@@ -70,7 +83,8 @@ export function replayWithBreak(options: BreakOptions): BreakReport {
     });
     step(world, timeline);
   }
-  timeline.advance(world, timeline.totalEvents);
+  printNotes();
+  timeline.advance(world, timeline.totalEvents, printNotes);
   world.dispose();
   const { violation } = timeline;
   announce(
@@ -81,9 +95,9 @@ export function replayWithBreak(options: BreakOptions): BreakReport {
   return { events: world.eventCount, fingerprint: world.fingerprint.toString(), stoppedBefore };
 }
 
-/** Prints the output of a process, or a note of another program. */
-function printNote({ kind, atMicros, node, data }: TraceLine, announce: BreakOptions['announce']): void {
-  if (kind === 'note') announce(`${formatMicros(atMicros)}  ${node}: ${String(data)}`);
+/** Returns a line with the output of a process, or with a note of another program. */
+function describeNote({ atMicros, node, data }: TraceLine): string {
+  return `${formatMicros(atMicros)}  ${node}: ${String(data)}`;
 }
 
 function step(world: World, timeline: Timeline): void {
