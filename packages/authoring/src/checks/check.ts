@@ -105,12 +105,12 @@ export class CheckList {
 
   /** Runs are counted by name, so a condition that never runs could hide behind another one. */
   #checkNames(): void {
-    const conditions = this.checkers.flatMap(({ condition }) => condition ?? []);
-    const repeated = conditions.find(({ name, expected }, position) =>
-      conditions.slice(0, position).some((other) => other.name === name && other.expected === expected),
+    const names = this.checkers.flatMap(
+      ({ condition }) => (condition?.expected === undefined && condition?.name) || [],
     );
+    const repeated = names.find((name, position) => names.indexOf(name) < position);
     if (repeated !== undefined)
-      throw new ContractError(`\`checks\` has two checks named '${repeated.name}': expected a different name for each`);
+      throw new ContractError(`\`checks\` has two checks named '${repeated}': expected a different name for each`);
   }
 
   #findOnly<Part extends keyof Checker>(part: Part, described: string): Checker[Part] | undefined {

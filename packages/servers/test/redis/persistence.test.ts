@@ -21,7 +21,7 @@ it('keeps values of all types, and their expiry, when the power fails', async ()
   const printed = await printedBy(CLIENT, redisServer(), 6379, [
     { kind: 'crash', nodes: [0], at: 1 * SECOND, until: 2 * SECOND },
   ]);
-  expect(printed).toEqual(['*2 $1 a $-1 *2 $1 a $1 b *2 $1 a $1 1 *1 $1 a *2 $1 a $3 1.5 +OK ']);
+  expect(printed).toEqual(['*2 $1 a $-1 *2 $1 a $1 b *2 $1 a $1 1 *1 $1 a *2 $1 a $3 1.5 +OK']);
 });
 
 it('confirms no write that its journal has only in part, and starts again without it', async () => {
@@ -37,5 +37,5 @@ it('confirms no write that its journal has only in part, and starts again withou
     { kind: 'call-fault', nodes: [0], action: 'cut-write', at: 0, until: 5 * SECOND },
     { kind: 'crash', nodes: [0], at: 7 * SECOND, until: 8 * SECOND },
   ]);
-  expect(printed).toEqual(['no reply', '+OK ', '*2 $-1 $1 2 ']);
+  expect(printed).toEqual(['no reply', '+OK', '*2 $-1 $1 2']);
 });

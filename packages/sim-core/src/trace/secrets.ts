@@ -56,7 +56,11 @@ export class Secrets {
   /** Masks trace lines again, with the values that the run has shown to be secret since. */
   maskAgain(lines: readonly TraceLine[]): readonly TraceLine[] {
     if (this.#learned.size === 0) return lines;
-    return lines.map((line) => (line.data === undefined ? line : { ...line, data: this.mask(line.data) }));
+    return lines.map((line) => ({
+      ...line,
+      ...(line.data !== undefined && { data: this.mask(line.data) }),
+      ...(line.fact !== undefined && { fact: this.mask(line.fact) }),
+    }));
   }
 
   /** Returns a text or plain data with its credentials masked. Parts without credentials keep their identity. */

@@ -39,6 +39,8 @@ it('has one call with the request and the response', () => {
   expect(last.describe()).toEqual({
     outcome: '201 Created',
     status: '201 Created',
+    statusCode: 201,
+    statusPhrase: 'Created',
     isFailed: false,
     reply: { head: 'Content-Length: 2', body: '{}' },
   });
