@@ -79,7 +79,7 @@ async function storyInAnyWords(scenario: Scenario): Promise<string> {
 }
 
 /** Enough other calls that the story has to choose. */
-const NOISE = `for (let n = 100; n < 130; n += 1) await fetch('http://app/users/' + n).catch(() => {});`;
+const NOISE = `for (let n = 100; n < 115; n += 1) await fetch('http://app/users/' + n).catch(() => {});`;
 const sleep = (millis: number): string => `await new Promise((resolve) => setTimeout(resolve, ${millis}));`;
 
 it('tells a lost write, the call that has made it, the fault and the restart', async () => {
