@@ -50,13 +50,13 @@ export interface Sentence {
   readonly importance: 0 | 1 | 2 | 3;
 }
 
-/** What a sentence of barksim says, as data. Stories choose, count and merge such a sentence by this, not by its words. */
+/** The content of a sentence of barksim, as data. Stories choose, count and merge sentences by their gists. */
 export interface Gist {
   /** Equal for sentences that are alike, such as `restart` or `handle vote`. */
   readonly kind: string;
   /** The nodes that it names, except for its own node at its start. */
   readonly nodes?: readonly string[];
-  /** What it quotes from the run: messages, operations, values, and the texts of the scenario. */
+  /** Its quotes from the run: messages, operations, values, and the texts of the scenario. */
   readonly texts?: readonly string[];
   /** Its other data, such as a line of code. Sentences with different details are not merged. */
   readonly detail?: unknown;
