@@ -30,7 +30,9 @@ export { describeFailure, type ReportOptions } from './report/violation-report.t
 export { wrapped } from './rendering/wrapped.ts';
 
 // Front ends
-export { nameTarget, targetOfFailure, targetOfSeed, type DebugTarget } from './target.ts';
+export { nameTarget, targetOfFailure, targetOfSeed, type DebugTarget, type LineSource } from './target.ts';
+export { openSession } from './session/open-session.ts';
+export type * from './lines/line-types.ts';
 export { startDebugSession } from './terminal/start-debug-session.ts';
 export { startScreen, type ScreenRun } from './screen/start-screen.ts';
 export { startDebugAdapter } from './adapter/debug-adapter.ts';

@@ -3,6 +3,14 @@ import type { Failure, Micros, Plan, ReportedViolation, RunOptions, Scenario } f
 import { WorldSource } from '@barksim/sim-core/internal';
 import { nameRun } from './report/run-name.ts';
 
+/** What a thread needs to load the scenario of a run. */
+export interface LineSource {
+  /** URL of the program that calls `serveLines`. */
+  readonly threadUrl: string;
+  /** URL of a module that exports `findScenario(name)`. */
+  readonly catalogUrl: string;
+}
+
 export interface DebugTarget {
   readonly scenario: Scenario;
   readonly seed: string;
@@ -18,6 +26,8 @@ export interface DebugTarget {
   readonly recorded?: ReportedViolation;
   /** Set if the shrinker made the run from another one. */
   readonly foundIn?: NonNullable<Failure['foundIn']>;
+  /** Without it, the run has no steps by line. */
+  readonly lineSource?: LineSource;
 }
 
 export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarget {

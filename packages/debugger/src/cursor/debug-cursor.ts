@@ -1,13 +1,33 @@
 /**
  * A position in the timeline of a run. At position i, event i has just been executed. At position 0, all nodes have
- * booted. The cursor prints nothing, so that other front ends than the terminal can use it.
+ * booted. A step by line adds a stop within the event.
+ *
+ * The cursor prints nothing, so that other front ends than the terminal can use it.
  */
-import type { Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
+import type { Micros, Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
 import { searchCalls } from '../model/find-calls.ts';
 import { RunModel } from '../model/run-model.ts';
 import { matches, vocabularyOf, type EventCriterion, type EventVocabulary } from './event-criterion.ts';
 
 export type DebugNode = World['nodes'][number];
+
+/**
+ * One execution of a statement of the user's code, before the statement runs. The stops of a run are numbered in the
+ * order of their execution. The number is the same in every execution of the run.
+ */
+export interface LineStop {
+  readonly index: number;
+  readonly event: number;
+  readonly atMicros: Micros;
+  /** Undefined for code of the scenario that belongs to no node, such as a check at a deadline. */
+  readonly node: string | undefined;
+  /** An absolute path. For compiled code with a source map, that of the source. */
+  readonly file: string;
+  /** Counted from 1. */
+  readonly line: number;
+  /** Such as `Raft.#onRequestVote`, `createServer callback` or `(top level)`. */
+  readonly functionName: string;
+}
 
 /** Number of headers that are found at once, and that are kept. */
 const HEADERS_AT_ONCE = 128;
@@ -19,6 +39,7 @@ export class DebugCursor {
   readonly vocabulary: EventVocabulary;
   readonly #headers = new Map<number, TraceLine>();
   #position = 0;
+  #stop: LineStop | undefined;
   /** The world at the position of the last access to `world`. */
   #world: World;
 
@@ -31,6 +52,11 @@ export class DebugCursor {
 
   get position(): number {
     return this.#position;
+  }
+
+  /** The line within the event. Undefined after a move to an event. */
+  get stop(): LineStop | undefined {
+    return this.#stop;
   }
 
   /** Index of the last event of the run. */
@@ -77,6 +103,12 @@ export class DebugCursor {
   /** Goes to an event, or to the nearest end of the run if there is no such event. */
   moveTo(event: number): void {
     this.#position = Math.max(0, Math.min(event, this.end));
+    this.#stop = undefined;
+  }
+
+  moveToStop(stop: LineStop): void {
+    this.#position = stop.event;
+    this.#stop = stop;
   }
 
   /** Returns the nearest later or earlier event that starts a call with all these words (`searchCalls`). */

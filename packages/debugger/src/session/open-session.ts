@@ -1,6 +1,7 @@
 /** Opens a debug session for a run. */
 import { Timeline, type Typed } from '@barksim/sim-core';
 import { DebugCursor } from '../cursor/debug-cursor.ts';
+import { LineDebugger } from '../lines/line-debugger.ts';
 import { createPalette, type Palette } from '../rendering/palette.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import type { DebugTarget } from '../target.ts';
@@ -8,6 +9,8 @@ import { DebugSession } from './debug-session.ts';
 
 export interface OpenSession {
   readonly cursor: DebugCursor;
+  /** Shares the position of the cursor. The caller closes it. */
+  readonly lines: LineDebugger;
   readonly session: DebugSession;
   readonly palette: Palette;
 }
@@ -25,5 +28,6 @@ export function openSession(target: DebugTarget, hasColor: boolean, width: () =>
     nodeNames: cursor.vocabulary.nodes,
     describe: (payload, node) => cursor.model.nodes.inspectorOf(node).describe?.(payload as Typed),
   };
-  return { cursor, session: new DebugSession(cursor, style, target), palette };
+  const lines = new LineDebugger(target, cursor);
+  return { cursor, lines, session: new DebugSession(cursor, style, target), palette };
 }

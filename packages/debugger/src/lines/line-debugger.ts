@@ -1,0 +1,278 @@
+/**
+ * Steps through a run by line, forward and back, and reads its variables. The terminal and editors share it.
+ *
+ * The position is that of the cursor: `cursor.position` is the event, and `cursor.stop` the line within it. Moving the
+ * cursor to an event leaves the line. From there, a step forward goes to the first line of that event, and a step back
+ * to its last line.
+ *
+ * A thread executes the run, and starts with the first request. Requests are answered in order. They reject with
+ * `LineError` for bad input, and with `CanceledError` after `cancel`.
+ */
+import { MessageChannel, Worker, type MessagePort } from 'node:worker_threads';
+import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import type { DebugTarget } from '../target.ts';
+import {
+  SIGNAL,
+  type Arrival,
+  type LineReply,
+  type LineRequest,
+  type LineRequests,
+  type Position,
+  type ThreadData,
+} from './line-protocol.ts';
+import {
+  CanceledError,
+  LineError,
+  type BreakpointRequest,
+  type Direction,
+  type EvaluateOptions,
+  type Evaluation,
+  type FrameId,
+  type LineBreakpoint,
+  type LineFrame,
+  type LineProgress,
+  type LineScope,
+  type LineVariable,
+  type MoveResult,
+  type StepKind,
+} from './line-types.ts';
+
+interface Thread {
+  readonly worker: Worker;
+  readonly port: MessagePort;
+  readonly ended: Promise<unknown>;
+}
+
+interface Pending {
+  resolve(result: any): void;
+  reject(error: Error): void;
+}
+
+/** Time for the thread to end by itself, which also ends the real servers that it has started. */
+const CLOSE_MILLIS = 2_000;
+/** The stack of the main thread has about 1 MB. The stops need a little more than the plain code. */
+const STACK_MEGABYTES = 4;
+
+export class LineDebugger {
+  /** Called a few times per second during a slow request. */
+  onProgress: ((progress: LineProgress) => void) | undefined;
+  readonly #target: DebugTarget;
+  readonly #cursor: DebugCursor;
+  readonly #signals = new Int32Array(new SharedArrayBuffer(8));
+  readonly #pending = new Map<number, Pending>();
+  readonly #breakpoints = new Map<string, readonly LineBreakpoint[]>();
+  /** Ends when the moves so far have ended. */
+  #moves: Promise<unknown> = Promise.resolve();
+  #cancelCount = 0;
+  #thread: Thread | undefined;
+  /** Set once the thread has ended. */
+  #failure: LineError | undefined;
+
+  constructor(target: DebugTarget, cursor: DebugCursor) {
+    this.#target = target;
+    this.#cursor = cursor;
+  }
+
+  /** False if no thread can load the scenario. All requests then reject. */
+  get isAvailable(): boolean {
+    return this.#target.lineSource !== undefined;
+  }
+
+  /** The breakpoints of all files. */
+  get breakpoints(): LineBreakpoint[] {
+    return [...this.#breakpoints.values()].flat().sort((one, other) => one.id - other.id);
+  }
+
+  /** Returns the absolute paths of the files that have stops. */
+  files(): Promise<string[]> {
+    return this.#request('files');
+  }
+
+  /** Replaces the breakpoints of a file, which is an absolute path. Returns one for each request. */
+  async setBreakpoints(file: string, requests: readonly BreakpointRequest[]): Promise<LineBreakpoint[]> {
+    const breakpoints = await this.#request('setBreakpoints', file, requests);
+    this.#breakpoints.set(file, breakpoints);
+    return breakpoints;
+  }
+
+  /** Steps ignore breakpoints, so that they stay within their request. */
+  step(kind: StepKind, direction: Direction): Promise<MoveResult> {
+    return this.#move(() => this.#request('step', this.#position, kind, direction));
+  }
+
+  /**
+   * Goes to the next or previous breakpoint. Without one, goes to the end of `limitEvent`. By default, that is the
+   * violation if it lies ahead, or else the end or the start of the run.
+   */
+  resume(direction: Direction, limitEvent?: number): Promise<MoveResult> {
+    return this.#move(async () => {
+      const limit = limitEvent ?? this.#defaultLimit(direction);
+      const arrival = await this.#request('resume', this.#position, direction, limit);
+      if (arrival.reason === 'limit') this.#cursor.moveTo(limit);
+      return arrival;
+    });
+  }
+
+  /** Goes to the first or last line of an event. If it runs none, goes to the event, with the reason `limit`. */
+  goToEvent(event: number, end: 'first' | 'last'): Promise<MoveResult> {
+    return this.#move(async () => {
+      const arrival = await this.#request('goToEvent', event, end);
+      if (arrival.reason === 'limit') this.#cursor.moveTo(event);
+      return arrival;
+    });
+  }
+
+  /** Goes to the `index` of a stop, such as that of a frame. */
+  goToStop(index: number): Promise<MoveResult> {
+    return this.#move(() => this.#request('goToStop', index));
+  }
+
+  /**
+   * Returns the current line, and the lines that have led to it, also on other nodes. Empty if the cursor is at no line.
+   * With a `node`, returns the same for the last line that this node has run.
+   */
+  stack(node?: string): Promise<LineFrame[]> {
+    return this.#request('stack', this.#position, node);
+  }
+
+  /** Returns the scopes of a frame that have variables, innermost first. Default: the top frame. */
+  async scopes(frame?: FrameId): Promise<LineScope[]> {
+    return this.#request('scopes', frame ?? this.#topFrame);
+  }
+
+  /** Returns the variables of a scope, or the parts of a value. Runs no getters. */
+  variables(reference: number): Promise<LineVariable[]> {
+    return this.#request('variables', reference);
+  }
+
+  /** Never changes the run. Rejects with LineError if the expression throws, or if its side effects are refused. */
+  async evaluate(expression: string, options: EvaluateOptions = {}): Promise<Evaluation> {
+    return this.#request('evaluate', expression, options.frame ?? this.#topFrame, options);
+  }
+
+  /** Lets the paused execution run to its end, and returns its fingerprint. The position stays. */
+  fingerprint(): Promise<string> {
+    return this.#request('fingerprint');
+  }
+
+  /** Rejects all requests in progress, at once. */
+  cancel(): void {
+    this.#cancelCount += 1;
+    Atomics.store(this.#signals, SIGNAL.canceled, Atomics.load(this.#signals, SIGNAL.sent));
+    this.#rejectAll(new CanceledError('canceled'));
+  }
+
+  /** Ends the thread. An idle thread does not keep the process running. */
+  async close(): Promise<void> {
+    this.cancel();
+    const thread = this.#thread;
+    const isRunning = thread !== undefined && this.#failure === undefined;
+    this.#failure = new CanceledError('the debugger is closed');
+    if (!isRunning) return;
+    this.#send(thread, 'close', []);
+    const timer = setTimeout(() => void thread.worker.terminate(), CLOSE_MILLIS);
+    await thread.ended;
+    clearTimeout(timer);
+  }
+
+  get #position(): Position {
+    return { event: this.#cursor.position, stop: this.#cursor.stop?.index };
+  }
+
+  get #topFrame(): FrameId {
+    const { stop, position } = this.#cursor;
+    if (stop === undefined) throw new LineError(`the run is after event ${position}, and at no line: step into it`);
+    return { stop: stop.index, depth: 0 };
+  }
+
+  #defaultLimit(direction: Direction): number {
+    const { position, stop, end, timeline } = this.#cursor;
+    if (direction === 'back') return 0;
+    const violation = timeline.violation?.eventIndex ?? end;
+    return violation > position || (violation === position && stop !== undefined) ? violation : end;
+  }
+
+  /** A move starts from where the one before it has ended. */
+  #move(request: () => Promise<Arrival>): Promise<MoveResult> {
+    const cancelCount = this.#cancelCount;
+    const moved = this.#moves.then(async () => {
+      if (cancelCount !== this.#cancelCount) throw new CanceledError('canceled');
+      const { stop, ...result } = await request();
+      if (stop !== undefined) this.#cursor.moveToStop(stop);
+      return result;
+    });
+    this.#moves = moved.catch(() => {});
+    return moved;
+  }
+
+  async #request<Name extends keyof LineRequests>(
+    name: Name,
+    ...operands: Parameters<LineRequests[Name]>
+  ): Promise<ReturnType<LineRequests[Name]>> {
+    if (this.#failure !== undefined) throw this.#failure;
+    const thread = (this.#thread ??= this.#start());
+    const id = this.#send(thread, name, operands);
+    thread.port.ref();
+    return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
+  }
+
+  #send({ port }: Thread, name: LineRequest['name'], operands: readonly unknown[]): number {
+    const id = Atomics.load(this.#signals, SIGNAL.sent) + 1;
+    port.postMessage({ id, name, operands } satisfies LineRequest, []);
+    Atomics.store(this.#signals, SIGNAL.sent, id);
+    Atomics.notify(this.#signals, SIGNAL.sent);
+    return id;
+  }
+
+  #start(): Thread {
+    const { lineSource, scenario, seed, plan, bug, untilMicros } = this.#target;
+    if (lineSource === undefined) throw new LineError('this run has no lines: its scenario does not come from a file');
+    const { port1: port, port2 } = new MessageChannel();
+    const workerData: ThreadData = {
+      catalogUrl: lineSource.catalogUrl,
+      scenario: scenario.name,
+      seed,
+      options: {
+        ...(plan && { plan }),
+        ...(bug !== undefined && { bug }),
+        ...(untilMicros !== undefined && { untilMicros }),
+      },
+      fingerprint: this.#cursor.timeline.fingerprint,
+      port: port2,
+      signals: this.#signals,
+    };
+    // The output of the scenario was shown when this thread ran it.
+    const worker = new Worker(new URL(lineSource.threadUrl), {
+      workerData,
+      transferList: [port2],
+      stdout: true,
+      stderr: true,
+      resourceLimits: { stackSizeMb: STACK_MEGABYTES },
+    });
+    const fail = (why: string): void =>
+      this.#rejectAll((this.#failure ??= new LineError(`cannot step by line: ${why}`)));
+    worker.on('error', (error: Error) => fail(error.message));
+    const ended = new Promise((resolve) => worker.once('exit', resolve)).then(() => fail('its thread has ended'));
+    port.on('message', (reply: LineReply) => this.#receive(reply));
+    worker.unref();
+    return { worker, port, ended };
+  }
+
+  #receive(reply: LineReply): void {
+    if ('progress' in reply) {
+      if (this.#pending.size > 0) this.onProgress?.(reply.progress);
+      return;
+    }
+    const pending = this.#pending.get(reply.id);
+    this.#pending.delete(reply.id);
+    if (this.#pending.size === 0) this.#thread?.port.unref();
+    if ('problem' in reply) pending?.reject(new LineError(reply.problem));
+    else pending?.resolve(reply.result);
+  }
+
+  #rejectAll(error: Error): void {
+    for (const { reject } of this.#pending.values()) reject(error);
+    this.#pending.clear();
+    this.#thread?.port.unref();
+  }
+}

@@ -1,0 +1,74 @@
+/** The messages between `LineDebugger` and its thread. */
+import type { MessagePort } from 'node:worker_threads';
+import type { TimelineOptions } from '@barksim/sim-core';
+import type { LineStop } from '../cursor/debug-cursor.ts';
+import type {
+  BreakpointRequest,
+  Direction,
+  EvaluateOptions,
+  Evaluation,
+  FrameId,
+  LineBreakpoint,
+  LineFrame,
+  LineProgress,
+  LineScope,
+  LineVariable,
+  MoveResult,
+  StepKind,
+} from './line-types.ts';
+
+/** The position of the cursor: a stop, or else the end of an event. */
+export interface Position {
+  readonly event: number;
+  readonly stop: number | undefined;
+}
+
+export interface Arrival extends MoveResult {
+  readonly stop?: LineStop;
+}
+
+/** `LineDebugger` explains them. */
+export interface LineRequests {
+  files(): string[];
+  setBreakpoints(file: string, requests: readonly BreakpointRequest[]): LineBreakpoint[];
+  step(from: Position, kind: StepKind, direction: Direction): Arrival;
+  resume(from: Position, direction: Direction, limitEvent: number): Arrival;
+  goToEvent(event: number, end: 'first' | 'last'): Arrival;
+  goToStop(stop: number): Arrival;
+  stack(from: Position, node: string | undefined): LineFrame[];
+  scopes(frame: FrameId): LineScope[];
+  variables(reference: number): LineVariable[];
+  evaluate(expression: string, frame: FrameId, options: EvaluateOptions): Evaluation;
+  fingerprint(): string;
+}
+
+export interface LineRequest {
+  /** Counted from 1. */
+  readonly id: number;
+  readonly name: keyof LineRequests | 'close';
+  readonly operands: readonly unknown[];
+}
+
+export type LineReply =
+  | { readonly progress: LineProgress }
+  | { readonly id: number; readonly result: unknown }
+  | { readonly id: number; readonly problem: string };
+
+/** The places in `ThreadData.signals`. */
+export const SIGNAL = {
+  /** The id of the last request that was sent. The thread waits for it to change. */
+  sent: 0,
+  /** Requests up to this id are canceled. */
+  canceled: 1,
+} as const;
+
+export interface ThreadData {
+  readonly catalogUrl: string;
+  readonly scenario: string;
+  readonly seed: string;
+  readonly options: TimelineOptions;
+  /** Of the run as the cursor knows it. */
+  readonly fingerprint: string;
+  readonly port: MessagePort;
+  readonly signals: Int32Array;
+}
