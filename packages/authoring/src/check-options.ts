@@ -36,6 +36,7 @@ const SCENARIO: OptionNames<Options> = {
   settings: true,
   nodes: true,
   network: true,
+  localhost: true,
   disk: true,
   startDate: true,
   faults: true,
@@ -108,6 +109,7 @@ export function checkOptions(options: Options): void {
       throw new ContractError(`invalid \`${option}\`: expected a function`);
   }
   checkRules(rules);
+  checkLocalhost(options.localhost);
 }
 
 function checkRules(rules: RuleOptions): void {
@@ -206,10 +208,10 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
 
 /** Throws ContractError if an option names a group that the scenario does not have. */
 export function checkGroupNames(
-  { bugs = {} }: Options,
+  { bugs = {}, localhost = {} }: Options,
   kit: Kit | undefined,
   faultsOn: readonly string[] = [],
-  { roster, faultableGroups }: Cluster,
+  { roster, faultableGroups, nodeKinds }: Cluster,
 ): void {
   const groups = Object.keys(roster.groups);
   if (kit !== undefined) serversOf(kit, roster);
@@ -217,6 +219,22 @@ export function checkGroupNames(
   // The programs of a listed bug are created when it is planted.
   for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs))
     checkBuggyPrograms(bug, programs as Programs, groups);
+  for (const [port, name] of Object.entries(localhost)) {
+    checkName(name, roster.names, `node '${name}' for port ${port} of \`localhost\``);
+    if (!nodeKinds[roster.names.indexOf(name)]!.features.includes('connections'))
+      throw new ContractError(`\`localhost\` has ${name}, which has no ports: expected a nodeProcess() or a server`);
+  }
+}
+
+const MAX_PORT = 65_535;
+
+function checkLocalhost(given: unknown = {}): void {
+  const isValid = ([port, name]: [string, unknown]): boolean =>
+    /^[1-9]\d*$/.test(port) && Number(port) <= MAX_PORT && typeof name === 'string';
+  if (typeof given !== 'object' || given === null || Array.isArray(given) || !Object.entries(given).every(isValid))
+    throw new ContractError(
+      "invalid `localhost`: expected the names of nodes by port, such as { 5001: 'n1', 5002: 'n2' }",
+    );
 }
 
 /** A time without a zone would depend on the machine. */

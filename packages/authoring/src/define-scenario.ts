@@ -147,6 +147,7 @@ class Definition {
       test: this.#testDefinition,
       faults: this.#faults,
       hasStartDate: this.#startDateMillis !== undefined,
+      localhost: this.#options.localhost ?? {},
       clusterFor: this.#clusterFor,
       finished: () => this.scenario,
       sampleSettings,
@@ -405,7 +406,7 @@ class Definition {
   }
 
   #build(plan: Plan, bug?: string): WorldSpec {
-    const { name, disk = DEFAULT_DISK, rules: { disable = [] } = {} } = this.#options;
+    const { name, disk = DEFAULT_DISK, localhost, rules: { disable = [] } = {} } = this.#options;
     const { settings } = plan;
     const cluster = this.#clusterFor(plan);
     const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
@@ -414,7 +415,7 @@ class Definition {
     // Faults that every run has may end a process too.
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
-    const rules = { isOn, hasDrawnFaults, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
+    const rules = { isOn, hasDrawnFaults, localhost, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
     const quietFromMicros = this.#faultsEndOf(plan);
     const patience = patienceOf(this.#options, quietFromMicros!, cluster.nodeKinds);
     const run = {

@@ -29,6 +29,8 @@ export interface ExtendedScenario {
   readonly test: TestDefinition | undefined;
   readonly faults: FaultPlan;
   readonly hasStartDate: boolean;
+  /** The names of nodes by port. */
+  readonly localhost: Readonly<Record<number, string>>;
   readonly clusterFor: ClusterFor;
   /** Returns the result of `defineScenario`. */
   finished(): Scenario;

@@ -22,6 +22,11 @@ export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctio
   readonly nodes: G | ((settings: Settings) => G);
   /** The options of all links, or `{ defaults, links }`. Default: a healthy local network. */
   readonly network?: PerRun<Partial<LinkOptions> | NetworkOptions, NoInfer<Settings>>;
+  /**
+   * The nodes that answer at ports of `localhost`, such as `{ 5001: 'n1', 5002: 'n2' }`. Each process then reaches them there,
+   * over the simulated network. At all other ports, `localhost` is the node of the process.
+   */
+  readonly localhost?: Readonly<Record<number, string>>;
   /** Default: a sync takes 0.1 to 0.5 ms. */
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
   /** The size of the `workload`, and the environment of the process `test`, which runs it. */

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { checkName, ContractError, withoutGuards, type OptionNames } from '@barksim/sim-core/internal';
 import { builtinName } from './confinement/modules.ts';
-import type { AddonUse, GuestOptions } from './guest/guest-options.ts';
+import type { AddonUse, GuestOptions, NodeSettings } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './guest/node-options.ts';
 import { WORKING_DIRECTORY } from './guest/project.ts';
 import { findReplacements } from './loader/replacements.ts';
@@ -24,6 +24,8 @@ export interface ProcessCluster {
 export interface ProcessContext {
   /** The names of the nodes in the group of this process. */
   readonly peers: readonly string[];
+  /** The position of its node in `peers`, from 0. */
+  readonly index: number;
   /** The names of all nodes by group. */
   readonly hosts: Readonly<Record<string, readonly string[]>>;
 }
@@ -34,7 +36,7 @@ export interface ProgramOptions {
   /** Environment variables. The process sees no others, except the defaults `NODE_ENV=production`, `HOME=/app` and `PATH`. */
   readonly env?: Environment | ((context: ProcessContext) => Environment);
   /** Command-line arguments. */
-  readonly args?: readonly string[];
+  readonly args?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
    * Options of Node.js itself: `--import`, `--require`, `--loader`, `--env-file` and `--env-file-if-exists`. Their paths are relative to
    * the package of the program. `NODE_OPTIONS` in `env` works too.
@@ -124,9 +126,18 @@ export function describeProgram(
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return (group, { names, groups }) => {
     const hosts = Object.fromEntries(Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]));
-    const context = { peers: hosts[group]!, hosts };
-    const variables = typeof env === 'function' ? env(context) : env;
-    parseNodeOptions(splitNodeOptions(variables['NODE_OPTIONS']));
+    const settingsAt = (index: number): NodeSettings => {
+      const context = { peers: hosts[group]!, index, hosts };
+      const variables = typeof env === 'function' ? env(context) : env;
+      parseNodeOptions(splitNodeOptions(variables['NODE_OPTIONS']));
+      const words = typeof args === 'function' ? args(context) : args;
+      checkOptionTypes({ args: words }, PROGRAM_OPTION_TYPES);
+      return {
+        env: { ...DEFAULT_ENVIRONMENT, ...variables },
+        args: words,
+        waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
+      };
+    };
     return {
       file: absolute,
       packageDirectory,
@@ -135,9 +146,8 @@ export function describeProgram(
       nodeOptions,
       substituteFiles,
       addons,
-      env: { ...DEFAULT_ENVIRONMENT, ...variables },
-      args,
-      waitFor: checkServers(typeof waitFor === 'function' ? waitFor(context) : waitFor, names),
+      ...settingsAt(0),
+      byNode: new Map(groups[group]!.slice(1).map((id, at) => [id, settingsAt(at + 1)])),
       hostNames: names,
       groups,
       maxDescriptors,

@@ -45,6 +45,7 @@ export type { TcpConnection } from './tcp/tcp-connection.ts';
 
 // Its packets.
 export type { Segment, Side } from './tcp/segment.ts';
+export { FIRST_EPHEMERAL_PORT } from './tcp/tcp-stack.ts';
 export type { Datagram } from './udp/udp-stack.ts';
 
 // The lines of the program in stacks and errors.

@@ -15,7 +15,7 @@ const isRecordOf =
 export type OptionTypes = Readonly<Record<string, readonly [test: Test, expected: string]>>;
 
 export const PROGRAM_OPTION_TYPES: OptionTypes = {
-  args: [isListOfTexts, "a list of strings, such as ['--port', '80']"],
+  args: [(value) => isListOfTexts(value) || typeof value === 'function', "a list of strings, such as ['--port', '80']"],
   nodeOptions: [
     (value) => isListOfTexts(value) && !(value as string[]).some((word) => /^-[\w-]+ /.test(word)),
     "a list with one string for each word, such as ['--require', './setup.cjs']",

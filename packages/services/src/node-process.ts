@@ -175,7 +175,11 @@ export function deviceProcess(file: URL, env: Environment, createDevice: (host: 
   return createNodeProcess(
     (...args) => {
       const options = createOptions(...args);
-      return { ...options, guest: { ...options.guest, createDevice: (guest) => createDevice(hostOf(guest)) } };
+      // Without `localhost`, the server sees the addresses of its clients, by which reports name them.
+      return {
+        ...options,
+        guest: { ...options.guest, localhost: undefined, createDevice: (guest) => createDevice(hostOf(guest)) },
+      };
     },
     () => undefined,
   );
@@ -211,7 +215,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
   const longLived = (options.longLived ?? []).map(patternOfRoute);
   const sidecars = findSidecars(options.sidecars ?? []);
   return (group, cluster, rules) => ({
-    guest: { ...place(group, cluster), startDateMillis: rules.startDateMillis },
+    guest: { ...place(group, cluster), startDateMillis: rules.startDateMillis, localhost: idsByPort(rules, cluster) },
     rules: {
       isOn: (rule) => rules.isOn(rule, group) && !(rules.hasDrawnFaults && RULES_WITHOUT_FAULTS.includes(rule)),
       onError,
@@ -219,6 +223,12 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
     },
     sidecars: sidecars.map((each) => each(group, cluster, rules)).flatMap((each) => [...each.sidecars, each]),
   });
+}
+
+/** Leaves out the nodes that this run does not have, for example because the shrinker has removed them. */
+function idsByPort({ localhost }: RunRules, { names }: ProcessCluster): Map<number, number> | undefined {
+  const ids = Object.entries(localhost ?? {}).map(([port, name]) => [Number(port), names.indexOf(name)] as const);
+  return localhost && new Map(ids.filter(([, id]) => id >= 0));
 }
 
 function findSidecars(sidecars: readonly NodeProcess[]): CreateOptions[] {

@@ -7,7 +7,7 @@ export const TEST_NODE = 'test';
 
 /** The work of the test process in a run. */
 export interface Workload {
-  /** The ports that must accept connections before the setup, by group. */
+  /** The ports that must accept connections before the setup, by group or node. */
   readonly ports: Readonly<Record<string, readonly number[]>>;
   /** A client waits this long for a step. It then goes on, and the step stays in progress. */
   readonly stepLimitMicros: Micros;

@@ -39,6 +39,8 @@ export interface RunRules {
   readonly hasDrawnFaults: boolean;
   /** The option `startDate`, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;
+  /** The option `localhost`. A run may lack some of its nodes. */
+  readonly localhost?: Readonly<Record<number, string>> | undefined;
 }
 
 /** Facts about the scenario that properties need. */

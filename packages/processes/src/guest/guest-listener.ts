@@ -56,6 +56,8 @@ export interface GuestListener {
   onListen?(stack: string): AcceptListener;
   /** The program uses a name or an address that no node has. */
   onUnknownHost?(name: string): void;
+  /** A connection or a datagram from this node, or to `localhost`, has arrived at a port on which nothing listens. */
+  onClosedLocalPort?(port: number): void;
   /** The program has sent a UDP datagram. */
   onDatagram?(to: NodeId, bytes: string): void;
 

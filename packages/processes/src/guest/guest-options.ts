@@ -10,18 +10,26 @@ import type { ProjectOptions } from './project.ts';
  */
 export type AddonUse = 'run' | 'hide';
 
-/** The program of a simulated process, and its surroundings. */
-export interface GuestOptions extends ProjectOptions {
-  /** The program file. */
-  readonly file: string;
+/** The options that may differ between the nodes of a group. */
+export interface NodeSettings {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   /** Servers that must accept connections before the program starts for the first time, such as `server1:8080`. */
   readonly waitFor: readonly string[];
+}
+
+/** The program of a simulated process, and its surroundings. */
+export interface GuestOptions extends ProjectOptions, NodeSettings {
+  /** The program file. */
+  readonly file: string;
   /** The names of all nodes, which are their host names, by node id. */
   readonly hostNames: readonly string[];
   /** The node ids by group. The name of a group has the addresses of all its nodes. */
   readonly groups?: Readonly<Record<string, readonly number[]>>;
+  /** The node ids by port of `localhost`. At all other ports, `localhost` is the own node. */
+  readonly localhost?: ReadonlyMap<number, number> | undefined;
+  /** The settings of further nodes with this program, by node id. */
+  readonly byNode?: ReadonlyMap<number, NodeSettings>;
   /** The limit of open files and sockets. */
   readonly maxDescriptors?: number | undefined;
   /** Returns the listener for one life of the process, or of one of its children and threads. */

@@ -7,6 +7,11 @@ const LOOPBACK = /^(?:127\.|::1$|::ffff:127\.)/;
 /** Stands for all addresses of a host. */
 const UNSPECIFIED = /^(?:0\.0\.0\.0|::)$/;
 
+/** Whether a packet to this address stays on a real machine. */
+export function isLocalhost(address: string): boolean {
+  return LOOPBACK.test(address) || UNSPECIFIED.test(address);
+}
+
 export class HostNames {
   readonly #guest: Guest;
 
@@ -45,13 +50,20 @@ export class HostNames {
     return LOOPBACK.test(address) ? 'localhost' : this.#guest.options.hostNames[this.nodeAt(address) ?? -1];
   }
 
-  isLoopback(address: string): boolean {
-    return LOOPBACK.test(address);
+  /** Returns the node that the scenario declares for this port, if the address is one of `localhost`. */
+  nodeAtLocalPort(address: string, port: number): NodeId | undefined {
+    const node = this.#guest.options.localhost?.get(port);
+    return node !== undefined && isLocalhost(address) ? node : undefined;
+  }
+
+  /** Whether a socket with this address and port is out of reach for other nodes. */
+  isPrivate(address: string, port: number): boolean {
+    return LOOPBACK.test(address) && this.nodeAtLocalPort(address, port) !== this.#guest.nodeId;
   }
 
   /** Returns the node with this address, or undefined if there is none. */
   nodeAt(address: string): NodeId | undefined {
-    if (LOOPBACK.test(address) || UNSPECIFIED.test(address)) return this.#guest.nodeId;
+    if (isLocalhost(address)) return this.#guest.nodeId;
     const [, plain, changes, network, host] = /^(?:::ffff:)?(10\.(\d+)\.(\d+)\.(\d+))$/.exec(address) ?? [];
     const id = Number(network) * 256 + Number(host) - 1;
     const name = this.#guest.options.hostNames[id];

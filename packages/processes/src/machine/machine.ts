@@ -46,7 +46,8 @@ export class Machine implements GuestMachine {
   }
 
   add(options: GuestOptions, mainThread?: Guest): Life {
-    const guest = new Guest(this, options, mainThread);
+    const own = options.child === undefined ? options.byNode?.get(this.host.id) : undefined;
+    const guest = new Guest(this, own === undefined ? options : { ...options, ...own }, mainThread);
     const life = { guest, tcp: new TcpStack(guest), udp: new UdpStack(guest) };
     this.lives.push(life);
     return life;

@@ -14,7 +14,9 @@ export function waitForServers(guest: Guest, tcp: TcpStack, servers: readonly st
     return;
   }
   const [name, port] = server.split(':');
-  const peer = new HostNames(guest).nodeAt(new HostNames(guest).find(name!)[0] ?? '');
+  const hostNames = new HostNames(guest);
+  const [address = ''] = hostNames.find(name!);
+  const peer = hostNames.nodeAtLocalPort(address, Number(port)) ?? hostNames.nodeAt(address);
   if (peer === undefined) throw new Error(`cannot wait for ${server}: expected the name of a node and a port`);
   const waiting = { keepsRunning: true };
   guest.handles.add(waiting);

@@ -23,6 +23,8 @@ export type Port = number | string;
 export interface Syn extends SegmentOf<'syn'> {
   readonly port: Port;
   readonly clientPort: number;
+  /** Set if the client has connected to a port of `localhost` that the scenario declares. */
+  readonly isToLocalhost?: true;
 }
 
 export interface Reset extends SegmentOf<'rst'> {

@@ -74,12 +74,14 @@ export interface Interceptor {
   onClose(): void;
 }
 
-interface Endpoints {
+export interface Endpoints {
   readonly peer: NodeId;
   readonly id: number;
   readonly side: Side;
   readonly localPort: Port;
   readonly remotePort: Port;
+  /** See `Syn`. */
+  readonly isToLocalhost: boolean;
 }
 
 /** A write that does not fit in the send buffer yet. */
@@ -153,8 +155,9 @@ export class TcpConnection {
   // Opening.
 
   startConnecting(): void {
-    const { localPort, remotePort } = this.endpoints;
-    this.#send({ type: 'syn', ...this.#address, port: remotePort, clientPort: Number(localPort) });
+    const { localPort, remotePort, isToLocalhost } = this.endpoints;
+    const ports = { port: remotePort, clientPort: Number(localPort) };
+    this.#send({ type: 'syn', ...this.#address, ...ports, ...(isToLocalhost && { isToLocalhost }) });
     this.#startTimer('connect', SECOND * 2 ** this.#connectRetries);
   }
 

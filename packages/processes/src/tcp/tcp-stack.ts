@@ -10,9 +10,10 @@ import {
   type Typed,
 } from '@barksim/sim-core';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
-import { TcpConnection, type ConnectionEvents } from './tcp-connection.ts';
+import { TcpConnection, type ConnectionEvents, type Endpoints } from './tcp-connection.ts';
 
-const FIRST_EPHEMERAL_PORT = 32_768;
+/** The operating system chooses ports from here on, and they differ between runs. */
+export const FIRST_EPHEMERAL_PORT = 32_768;
 const LAST_EPHEMERAL_PORT = 60_999;
 
 export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break' | 'keepalive' | 'call';
@@ -32,11 +33,20 @@ interface Listener {
   accept(connection: TcpConnection): void;
 }
 
+interface ConnectOptions {
+  readonly localPort?: number | undefined;
+  readonly isToLocalhost?: boolean;
+}
+
 /** The process, as its TCP needs it. */
 export interface TcpOwner {
   readonly nodeId: NodeId;
   readonly machine: { readonly lives: readonly { readonly tcp: TcpStack }[]; hasListened: boolean };
-  readonly options: { readonly hostNames: readonly string[] };
+  readonly options: {
+    readonly hostNames: readonly string[];
+    readonly localhost?: ReadonlyMap<number, NodeId> | undefined;
+  };
+  readonly listener: { onClosedLocalPort?(port: number): void };
   readonly clock: { readonly eventMicros: Micros };
   readonly jitter: { segmentBytes(): number };
   readonly probe: RuntimeProbe;
@@ -65,8 +75,16 @@ export class TcpStack {
   /** Returns a port that nothing listens on. */
   choosePort(): number {
     do this.#lastPort = this.#lastPort >= LAST_EPHEMERAL_PORT ? FIRST_EPHEMERAL_PORT : this.#lastPort + 1;
-    while (this.isListening(this.#lastPort));
+    while (this.isListening(this.#lastPort) || this.#isReserved(this.#lastPort));
     return this.#lastPort;
+  }
+
+  /** Nodes that share ports of `localhost` never choose the same port, because peers tell them apart by it. */
+  #isReserved(port: number): boolean {
+    const { nodeId, options } = this.#owner;
+    return (
+      options.localhost !== undefined && (options.localhost.has(port) || port % options.hostNames.length !== nodeId)
+    );
   }
 
   searchForSecrets(bytes: string): void {
@@ -107,17 +125,17 @@ export class TcpStack {
     this.#listeners.delete(port);
   }
 
-  connect(peer: NodeId, port: Port, events: ConnectionEvents, localPort = this.choosePort()): TcpConnection {
+  connect(peer: NodeId, port: Port, events: ConnectionEvents, options: ConnectOptions = {}): TcpConnection {
+    const { localPort = this.choosePort(), isToLocalhost = false } = options;
     const id = this.#owner.randomUint32();
-    const connection = this.#open(peer, id, 'client', localPort, port);
+    const connection = this.#open({ peer, id, side: 'client', localPort, remotePort: port, isToLocalhost });
     connection.events = events;
     connection.startConnecting();
     return connection;
   }
 
-  #open(peer: NodeId, id: number, side: Side, localPort: Port, remotePort: Port): TcpConnection {
-    const endpoints = { peer, id, side, localPort, remotePort };
-    const connection = new TcpConnection(this, endpoints, peer === this.#owner.nodeId);
+  #open(endpoints: Endpoints): TcpConnection {
+    const connection = new TcpConnection(this, endpoints, endpoints.peer === this.#owner.nodeId);
     this.#connections.set(connection.key, connection);
     return connection;
   }
@@ -141,6 +159,8 @@ export class TcpStack {
       // Nothing listens, the process has restarted, or it has closed the connection.
       const reply = replyWithoutConnection(segment);
       if (reply !== undefined) this.send(from, reply);
+      if (segment.type !== 'syn' || typeof segment.port === 'string') return;
+      if (from === this.#owner.nodeId || segment.isToLocalhost) this.#owner.listener.onClosedLocalPort?.(segment.port);
     }
   }
 
@@ -159,8 +179,15 @@ export class TcpStack {
     return from === this.#owner.nodeId || (!listener.isLocal && this.#owner.probe.acceptsConnections());
   }
 
-  #accept(from: NodeId, { connection: id, port, clientPort }: Syn): void {
-    const connection = this.#open(from, id, 'server', port, clientPort);
+  #accept(from: NodeId, { connection: id, port, clientPort, isToLocalhost }: Syn): void {
+    const connection = this.#open({
+      peer: from,
+      id,
+      side: 'server',
+      localPort: port,
+      remotePort: clientPort,
+      isToLocalhost: isToLocalhost === true,
+    });
     connection.acceptConnection();
     this.enter(() => this.#listeners.get(port)!.accept(connection));
   }

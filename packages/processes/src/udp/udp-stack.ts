@@ -8,6 +8,8 @@ export interface Datagram extends Typed {
   readonly fromPort: number;
   /** The multicast group that it was sent to. */
   readonly group?: string;
+  /** Set if the sender has addressed another node as `localhost`. */
+  readonly isToLocalhost?: true;
   readonly bytes: string;
 }
 
@@ -22,13 +24,16 @@ export interface UdpSocket {
 
 /** The process, as its UDP needs it. */
 export interface UdpOwner {
+  readonly nodeId: NodeId;
   readonly machine: { readonly lives: readonly { readonly udp: UdpStack }[] };
-  readonly listener: { onDatagram?(to: NodeId, bytes: string): void };
+  readonly listener: { onDatagram?(to: NodeId, bytes: string): void; onClosedLocalPort?(port: number): void };
   send(to: NodeId, datagram: Datagram): void;
   enter(body: () => void): void;
 }
 
 export class UdpStack {
+  /** The other nodes that have sent to `localhost`, by their port. Replies to this port of `localhost` go there. */
+  readonly localSenders = new Map<number, NodeId>();
   readonly #owner: UdpOwner;
   readonly #sockets = new Set<UdpSocket>();
 
@@ -40,6 +45,10 @@ export class UdpStack {
   isBound(port: number, sharedBy?: object): boolean {
     const sockets = this.#owner.machine.lives.flatMap(({ udp }) => [...udp.#sockets]);
     return sockets.some((socket) => socket.port === port && (sharedBy === undefined || socket.sharedBy !== sharedBy));
+  }
+
+  get ports(): number[] {
+    return [...this.#sockets].map(({ port }) => port);
   }
 
   hasPort(port: number): boolean {
@@ -60,10 +69,13 @@ export class UdpStack {
   }
 
   receive(from: NodeId, datagram: Datagram): void {
-    const { port, group } = datagram;
+    const { port, fromPort, group, isToLocalhost = false } = datagram;
+    if (isToLocalhost) this.localSenders.set(fromPort, from);
     const receivers = [...this.#sockets].filter(
       (socket) => socket.port === port && (group === undefined || socket.groups.has(group)),
     );
+    if (receivers.length === 0 && group === undefined && (isToLocalhost || from === this.#owner.nodeId))
+      this.#owner.listener.onClosedLocalPort?.(port);
     // Sockets may share a port. Only a multicast group reaches all of them.
     for (const socket of group === undefined ? receivers.slice(0, 1) : receivers)
       this.#owner.enter(() => socket.receive(from, datagram));

@@ -7,6 +7,7 @@ import { FileCalls } from '../call-faults/file-calls.ts';
 import { checkOutput, reportAssertion } from '../rules/assertions.ts';
 import { stopBusyProcess } from '../rules/busy-loops.ts';
 import { checkStop } from '../rules/graceful-stop.ts';
+import { adviseLocalhost } from '../rules/localhost.ts';
 import { checkEnd } from '../rules/process-end.ts';
 import { WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
 import { WatchedSocket } from '../rules/watched-socket.ts';
@@ -62,6 +63,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
       };
     },
     onUnknownHost: (name) => guest.probe.countRequest(name)('unknown host'),
+    onClosedLocalPort: (port) => adviseLocalhost(watched, port),
 
     onRequest(served) {
       const request = requests.add(served);

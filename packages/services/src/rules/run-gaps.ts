@@ -163,7 +163,7 @@ function findFailedRequests(report: RunReport): NodeGap[] {
 /** A node that calls itself in vain has mostly kept the `localhost` of a developer's machine. */
 function describeSelf(report: RunReport, group: string, hosts: string): string {
   const ports = group === TEST_NODE ? '' : `${describePorts(report, namesIn(report, group)[0]!)} `;
-  return `${ports}\`localhost\` is ${group === TEST_NODE ? 'the test' : group} itself: use the name of a node. ${hosts}`;
+  return `${ports}\`localhost\` is ${group === TEST_NODE ? 'the test' : group} itself: use the name of a node, or the option \`localhost\`. ${hosts}`;
 }
 
 function findFailedSteps({ tested: { steps = {} }, inconclusive }: RunReport): NodeGap[] {

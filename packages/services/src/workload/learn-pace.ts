@@ -1,4 +1,5 @@
 /** Learns from runs without faults where the servers of a test listen, and how long its functions take. */
+import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import {
   MINUTE,
   NO_FAULTS,
@@ -14,11 +15,16 @@ import type { TestProgress } from './test-contract.ts';
 
 /** Servers get the first of these times to start. They get the second one if none has. */
 const START_TIMES: readonly Micros[] = [10 * SECOND, 2 * MINUTE];
-/** The operating system chooses ports from here on, and they differ between runs. */
-const FIRST_EPHEMERAL_PORT = 32_768;
 
-/** Returns the ports on which all nodes of a group listen, by group. The test process does not run. */
-export function learnPorts(scenario: Scenario, plan: Plan): Workload['ports'] {
+/**
+ * Returns the ports on which all nodes of a group listen, by group, and the open ports of `localhost`, by node. The test
+ * process does not run.
+ */
+export function learnPorts(
+  scenario: Scenario,
+  plan: Plan,
+  localhost: Readonly<Record<number, string>>,
+): Workload['ports'] {
   const { nodes, network, disk } = scenario.build(plan);
   const alone: Scenario = { ...scenario, build: () => ({ nodes: nodes.slice(0, -1), network, disk }) };
   for (const untilMicros of START_TIMES) {
@@ -29,7 +35,10 @@ export function learnPorts(scenario: Scenario, plan: Plan): Workload['ports'] {
       const ports = shared.map(Number).filter((port) => port < FIRST_EPHEMERAL_PORT);
       return ports.length === 0 ? [] : [[group, ports] as const];
     });
-    if (groups.length > 0 || verdict === 'violation') return Object.fromEntries(groups);
+    const found = new Map<string, readonly number[]>(groups);
+    for (const [port, name] of Object.entries(localhost))
+      if (processes[name]?.ports.includes(port)) found.set(name, [...(found.get(name) ?? []), Number(port)]);
+    if (found.size > 0 || verdict === 'violation') return Object.fromEntries(found);
   }
   return {};
 }

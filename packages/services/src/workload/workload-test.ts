@@ -82,7 +82,7 @@ export class WorkloadTest implements ScenarioTest {
     if (this.#pace !== UNKNOWN_PACE) return;
     const [scenario, settings] = [this.#scenario.finished(), this.#scenario.sampleSettings()];
     const idle = { settings, faults: [], drawsNoFaults: true };
-    const ports = learnPorts(scenario, idle);
+    const ports = learnPorts(scenario, idle, this.#scenario.localhost);
     const plan = this.#withSteps(idle, { ...UNKNOWN_PACE, ports }, new SeededStreams(''));
     const { readyMicros = 0, stepMicros = {} } = learnProgress(scenario, plan) ?? {};
     this.#pace = {
@@ -129,8 +129,11 @@ export class WorkloadTest implements ScenarioTest {
     const { names, groups } = cluster.roster;
     const starts = Object.entries(groups).flatMap(([group, ids]) => {
       const ready = cluster.readyOf(group);
-      const conditions = ready === undefined ? (ports[group] ?? []).map((port) => ({ port })) : [ready];
-      return ids.flatMap((id) => conditions.map(({ port, path }: Ready) => ({ server: `${names[id]}:${port}`, path })));
+      return ids.flatMap((id) => {
+        const learned = new Set([...(ports[group] ?? []), ...(ports[names[id]!] ?? [])]);
+        const conditions = ready === undefined ? [...learned].map((port) => ({ port })) : [ready];
+        return conditions.map(({ port, path }: Ready) => ({ server: `${names[id]}:${port}`, path }));
+      });
     });
     const options: TesterOptions = {
       ...workload,

@@ -293,6 +293,11 @@ class HostProbe implements RuntimeProbe {
     return { addressChanges, isInRotation: replacement === undefined };
   }
 
+  stateOf(node: NodeId): unknown {
+    const { isUp, state } = this.#world.nodes[node]!;
+    return isUp ? state : undefined;
+  }
+
   isUndisturbed(): boolean {
     const { faults, interventions, nodes } = this.#world;
     const hasFailed = ({ bootCount, downCount, hasExited }: SimNode): boolean =>

@@ -150,14 +150,18 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       this.#later(() => this.#completeConnect(typeof port === 'number' ? port : errnoOf('ECONNREFUSED')));
       return 0;
     }
-    const peer = isPath ? guest.nodeId : hostNames.nodeAt(address);
+    const declared = isPath ? undefined : hostNames.nodeAtLocalPort(address, given);
+    const peer = isPath ? guest.nodeId : (declared ?? hostNames.nodeAt(address));
     if (peer === undefined) {
       guest.listener.onUnknownHost?.(address);
       const giveUp = (): unknown => this.#connectRequest === request && this.#completeConnect(errnoOf('EHOSTUNREACH'));
       guest.timers.setTimer(giveUp, 3_000, []);
       return 0;
     }
-    this.#connection = tcp.connect(peer, port, this.#events, this.#localPort);
+    this.#connection = tcp.connect(peer, port, this.#events, {
+      localPort: this.#localPort,
+      isToLocalhost: declared !== undefined,
+    });
     this.listener?.onReplaced();
     this.listener = guest.listener.onConnect?.(this.#connection, this.stack);
     return 0;
@@ -287,9 +291,11 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     if (node === undefined || port === undefined) return errnoOf('ENOTCONN');
     // Unix sockets have no address.
     if (typeof port === 'string' || typeof this.#connection?.endpoints.localPort === 'string') return 0;
-    const isLoopback = this.#connection?.endpoints.peer === this.#context.guest.nodeId;
+    const { guest, hostNames } = this.#context;
+    const { peer, isToLocalhost = false } = this.#connection?.endpoints ?? {};
+    const isLoopback = peer === guest.nodeId || (isToLocalhost && guest.options.localhost !== undefined);
     Object.assign(output, {
-      address: isLoopback ? '127.0.0.1' : this.#context.hostNames.addressOf(node),
+      address: isLoopback ? '127.0.0.1' : hostNames.addressOf(node),
       port,
       family: 'IPv4',
     });

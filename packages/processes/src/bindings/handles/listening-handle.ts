@@ -45,7 +45,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     if (tcp.isListening(port, this.sharedBy)) return errnoOf('EADDRINUSE');
     const onAccept = guest.listener.onListen?.(this.stack);
     tcp.listen(this.#port, {
-      isLocal: isPath || hostNames.isLoopback(this.#address),
+      isLocal: typeof port === 'string' || hostNames.isPrivate(this.#address, port),
       sharedBy: this.sharedBy,
       accept: (connection) => {
         // Without a free descriptor, libuv closes the connection and tells nobody.

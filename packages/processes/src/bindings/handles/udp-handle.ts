@@ -4,6 +4,7 @@ import type { NodeId } from '@barksim/sim-core';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { errnoOf } from '../../errors/system-error.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
+import { isLocalhost } from '../../guest/host-names.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import type { Datagram, UdpSocket } from '../../udp/udp-stack.ts';
 import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
@@ -74,12 +75,20 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     return 0;
   }
 
-  receive(from: NodeId, { fromPort, bytes }: Datagram): void {
-    const address = from === this.#context.guest.nodeId ? '127.0.0.1' : this.#context.hostNames.addressOf(from);
-    if (address !== '127.0.0.1' && this.#context.hostNames.isLoopback(this.#address)) return;
-    if (this.#peer !== undefined && (this.#peer.address !== address || this.#peer.port !== fromPort)) return;
+  receive(from: NodeId, { fromPort, bytes, isToLocalhost }: Datagram): void {
+    const { guest, hostNames } = this.#context;
+    const isLocal = isToLocalhost ?? from === guest.nodeId;
+    if (!isLocal && hostNames.isPrivate(this.#address, this.port)) return;
+    const loopback = this.#address.includes(':') ? '::1' : '127.0.0.1';
+    const address = isLocal ? loopback : hostNames.addressOf(from);
+    const peer = this.#peer;
+    if (
+      peer !== undefined &&
+      (peer.port !== fromPort || (isLocal ? !isLocalhost(peer.address) : peer.address !== address))
+    )
+      return;
     const data = Buffer.from(bytes, 'latin1');
-    this.onmessage?.(data.length, this, data, { address, family: 'IPv4', port: fromPort });
+    this.onmessage?.(data.length, this, data, { address, family: address === '::1' ? 'IPv6' : 'IPv4', port: fromPort });
   }
 
   connect(address: string, port: number): number {
@@ -113,13 +122,20 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     const isBroadcast = BROADCAST.test(target.address);
     if (isBroadcast && !this.#canBroadcast) return errnoOf('EACCES');
     const group = MULTICAST.test(target.address) ? { group: target.address } : {};
-    const datagram: Datagram = { type: 'udp', port: target.port, fromPort: this.port, ...group, bytes };
-    const peer = hostNames.nodeAt(target.address);
+    const isLocal = isLocalhost(target.address);
+    const peer = isLocal ? this.#findLocalPeer(target.address, target.port) : hostNames.nodeAt(target.address);
+    const route = isLocal && peer !== guest.nodeId ? ({ isToLocalhost: true } as const) : group;
+    const datagram: Datagram = { type: 'udp', port: target.port, fromPort: this.port, ...route, bytes };
     const { isLooped, leaves } = this.#multicast;
     const reaches = (node: NodeId): boolean =>
       'group' in group ? (node === guest.nodeId ? isLooped : leaves) : isBroadcast || node === peer;
     for (const node of guest.options.hostNames.keys()) if (reaches(node)) udp.send(node, datagram);
     return bytes.length + 1;
+  }
+
+  #findLocalPeer(address: string, port: number): NodeId {
+    const { guest, udp, hostNames } = this.#context;
+    return hostNames.nodeAtLocalPort(address, port) ?? udp.localSenders.get(port) ?? guest.nodeId;
   }
 
   send6(request: object, chunks: readonly Uint8Array[], count: number, port: number, address: string): number {
