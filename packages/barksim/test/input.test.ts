@@ -44,6 +44,7 @@ describe('numbers', () => {
       '2,000 seeds',
     ]);
     expect([rate(950.4), rate(12_345), rate(2_410_000)]).toEqual(['950', '12.3 k', '2.41 M']);
+    expect([rate(1.44), rate(0.083), rate(3)]).toEqual(['1.4', '0.083', '3']);
     expect([span(350_000), span(8_240_000), span(125_000_000), span(120_000_000_000)]).toEqual([
       '350ms',
       '8.2s',

@@ -8,6 +8,7 @@ export function grouped(value: number): string {
 
 /** A rate with three significant digits: `950`, `12.3 k`, `2.41 M`. */
 export function rate(perSecond: number): string {
+  if (perSecond < 10) return String(Number(perSecond.toPrecision(2)));
   if (perSecond < 1_000) return String(Math.round(perSecond));
   const [scaled, unit] = perSecond < 1_000_000 ? [perSecond / 1_000, 'k'] : [perSecond / 1_000_000, 'M'];
   return `${scaled.toPrecision(3)} ${unit}`;
