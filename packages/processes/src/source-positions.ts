@@ -37,6 +37,8 @@ export function locateOriginal(file: string, compiled: Position): Position {
 /** Matches `(/path/server.ts:12:7)` and `at /path/server.ts:12:7`. */
 const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/[^():]+):(\d+):(\d+)/g;
 
+const FIRST_PLACE = new RegExp(PLACE.source);
+
 /** Processes see another working directory. */
 export const PROJECT_DIRECTORY = process.cwd();
 
@@ -70,10 +72,28 @@ const MAX_FRAMES = 50;
 /** Node.js would look up each frame in source maps, if they are enabled. That is slow, and only maps the frames of barksim. */
 const formatCalls = (_error: Error, calls: NodeJS.CallSite[]): string => ['Error', ...calls].join('\n    at ');
 
-/** Returns the stack trace of the call of `callee`, even if the program has changed how Node.js writes them. */
-export function currentStack(callee: Function = currentStack): string {
+/** Most frames are those of Node.js and barksim, and their texts take long to write. */
+function formatProgramCalls(error: Error, calls: NodeJS.CallSite[]): string {
+  const isOfProgram = (call: NodeJS.CallSite): boolean => {
+    const file = call.getFileName();
+    return file ? mapsByFile.has(file.startsWith('file://') ? file.slice('file://'.length) : file) : call.isEval();
+  };
+  return formatCalls(error, calls.filter(isOfProgram));
+}
+
+/** Returns the frames of the program on the stack, even if the program has changed how Node.js writes them. */
+export function currentStack(): string {
+  return captureStack(currentStack, formatProgramCalls);
+}
+
+/** The same for the call of `callee`, with the frames of Node.js and barksim. */
+export function wholeStackOf(callee: Function): string {
+  return captureStack(callee, formatCalls);
+}
+
+function captureStack(callee: Function, format: typeof formatCalls): string {
   const { stackTraceLimit, prepareStackTrace } = Error;
-  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: formatCalls });
+  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: format });
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, callee);
   const { stack } = trace;
@@ -231,7 +251,7 @@ interface Frame {
 /** The frames of loaded modules, without those of Node.js and barksim. */
 function programFrames(stack: string): Frame[] {
   return stack.split('\n').flatMap((text) => {
-    const [, file] = new RegExp(PLACE).exec(text) ?? [];
+    const [, file] = FIRST_PLACE.exec(text) ?? [];
     return file !== undefined && mapsByFile.has(file) ? [{ file, text }] : [];
   });
 }
@@ -243,7 +263,7 @@ function describeFrame(frame: Frame | undefined, toOriginal = mapStack): string 
 
 function placeOfFrame(frame: Frame | undefined, toOriginal = mapStack): SourcePlace | undefined {
   if (frame === undefined) return undefined;
-  const [, file, line] = new RegExp(PLACE).exec(toOriginal(frame.text))!;
+  const [, file, line] = FIRST_PLACE.exec(toOriginal(frame.text))!;
   return { file: nameFile(file!), line: Number(line) };
 }
 

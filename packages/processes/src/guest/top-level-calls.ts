@@ -3,7 +3,7 @@
  * that never happens, Node.js exits with 0, and the checks at its end never run.
  */
 import { inspect } from 'node:util';
-import { currentStack, locateTopLevelCall } from '../source-positions.ts';
+import { wholeStackOf, locateTopLevelCall } from '../source-positions.ts';
 
 export class TopLevelCalls {
   readonly #file: string;
@@ -19,7 +19,7 @@ export class TopLevelCalls {
   /** Call this for each new promise that is not chained to another one. `hook` is the function that V8 has called. */
   add(promise: Promise<unknown>, hook: Function): void {
     const place =
-      this.isWatching && !this.#isImporting ? locateTopLevelCall(currentStack(hook), this.#file) : undefined;
+      this.isWatching && !this.#isImporting ? locateTopLevelCall(wholeStackOf(hook), this.#file) : undefined;
     if (place !== undefined) this.#calls.push({ promise, place });
   }
 
