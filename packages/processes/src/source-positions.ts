@@ -119,9 +119,14 @@ export function currentCalls(): NodeJS.CallSite[] {
   return stack.filter((call, at) => entry < 0 || at < entry || call.isAsync());
 }
 
+/** Each error of a process has many frames of barksim, whose files are URLs. */
+const filesByUrl = new Map<string, string>();
+
 function fileOfCall(call: NodeJS.CallSite): string {
   const file = call.getFileName() ?? '';
-  return file.startsWith('file:') ? fileURLToPath(file) : file;
+  if (!file.startsWith('file:')) return file;
+  if (!filesByUrl.has(file)) filesByUrl.set(file, fileURLToPath(file));
+  return filesByUrl.get(file)!;
 }
 
 /** Returns undefined for code of Node.js and barksim. */
