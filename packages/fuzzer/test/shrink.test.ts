@@ -120,7 +120,7 @@ describe('the shrinker', () => {
 
   it('loses the messages that the failure does not need', async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
-    const scenario = scenarioOf({ settings: { size: 4 }, faults: [] }, { 'heard-three': heard });
+    const scenario = scenarioOf({ settings: { size: 4 }, faults: [crash(1, 100, 200)] }, { 'heard-three': heard });
     const shrunk = (await shrinkFailure(scenario, find(scenario), LIMIT))!;
     const { plan, lastEvents } = shrunk;
     expect(plan.interventions?.length).toBeGreaterThan(0);
@@ -129,10 +129,31 @@ describe('the shrinker', () => {
 
   it('loses no messages if the scenario never does', async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
-    const plan = { settings: { size: 4 }, faults: [] };
+    const plan = { settings: { size: 4 }, faults: [crash(1, 100, 200)] };
     const scenario = scenarioOf(plan, { 'heard-three': heard }, { losesMessages: false });
     const shrunk = (await shrinkFailure(scenario, find(scenario), LIMIT))!;
     expect(shrunk.plan.interventions).toBeUndefined();
+  });
+
+  it('adds no fault to a failure that has none, although one would save events', async () => {
+    const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
+    const otherSeeds = { settings: { size: 4 }, faults: [crash(1, 100, 100_000)] };
+    const scenario = scenarioOf(otherSeeds, { 'heard-three': heard });
+    for (const faults of [[], [crash(1, 100_000, 110_000)]]) {
+      const failure = failureOf(scenario, runSeed(scenario, '0', { plan: { ...otherSeeds, faults } }))!;
+      const { plan } = (await shrinkFailure(scenario, failure, LIMIT))!;
+      expect([plan.faults, plan.interventions]).toEqual([[], undefined]);
+    }
+  });
+
+  it('keeps a fault without which the run would be longer than the one that was found', async () => {
+    const plan = { settings: { size: 4 }, faults: [crash(1, 48_000, 60_000)] };
+    const scenario = scenarioOf(plan, { late: (view) => view.nowMicros >= 50_000 }, { losesMessages: false });
+    const failure = find(scenario);
+    const withoutFaults = runSeed(scenario, '0', { plan: { ...plan, faults: [] } });
+    expect(withoutFaults.events).toBeGreaterThan(failure.events);
+    const shrunk = (await shrinkFailure(scenario, failure, { maxEvents: 50_000 }))!;
+    expect(shrunk.events).toBeLessThanOrEqual(failure.events);
   });
 
   it('simplifies settings, and moves faults to the nodes that are left', async () => {

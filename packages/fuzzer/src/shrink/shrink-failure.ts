@@ -2,10 +2,13 @@
  * Shrinks a failure: looks for a run that violates the same property with fewer faults, less work, fewer events and
  * simpler settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget,
  * unless the wall-clock limit ends the search.
+ *
+ * Two rules hold for all stages. The result has no more events than the failure. If the failure has no fault, the result
+ * has none.
  */
-import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { CandidateRunner } from './candidate-runner.ts';
-import type { FailingRun, Stage } from './failing-run.ts';
+import type { Candidate, FailingRun, Stage } from './failing-run.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
 
 export interface ShrinkOptions {
@@ -70,10 +73,25 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   let isOver = false;
   let isTimedOut = false;
 
+  const mayHaveFaults = hasFaults(found);
+  const foundIndex = found.events;
+
+  /** Runs a candidate, unless it breaks a rule. */
+  function attempt(candidate: Candidate): FailingRun | undefined {
+    // A plan that is drawn from the seed has faults.
+    const addsFaults = candidate.plan === undefined || countFaults(candidate.plan) > countFaults(smallest.plan);
+    if (addsFaults && !mayHaveFaults) return undefined;
+    const allowed = strategy.maxEventsOf(candidate, smallest);
+    // A recording can only get shorter after it has left its schedule, with any number of events.
+    const limit = allowed === Infinity ? allowed : Math.min(allowed, Math.max(foundIndex, smallest.events) + 1);
+    const failing = runner.run({ ...candidate, maxEvents: limit });
+    return failing !== undefined && (mayHaveFaults || !hasFaults(failing)) ? failing : undefined;
+  }
+
   function* runStage(stage: Stage): Steps<void> {
     const lastEvents = runner.events + maxEvents * strategy.maxShareOfStage;
     for (let step = stage.next(); step.done !== true && runner.events < lastEvents;) {
-      const failing = runner.run({ ...step.value, maxEvents: strategy.maxEventsOf(step.value, smallest) });
+      const failing = attempt(step.value);
       smallest = failing ?? smallest;
       const { runs, events } = runner;
       const isStopped = yield { smallestEvents: smallest.events, runs, events, maxEvents };
@@ -92,14 +110,15 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     }
   }
 
-  let confirmed: { readonly run: FailingRun; readonly failure?: Failure } = { run: found };
+  let confirmed: { readonly run: FailingRun; readonly failure?: Failure | undefined } = { run: found };
   for (const round of strategy.rounds) {
     for (;;) {
       yield* runRound(round);
       if (smallest === confirmed.run) break;
       const shrunk = runner.confirm(smallest);
       if (shrunk !== undefined) {
-        confirmed = { run: smallest, failure: shrunk };
+        // The events after the violation count too, such as those of overtime. The next round may still save some.
+        confirmed = { run: smallest, failure: shrunk.events <= failure.events ? shrunk : confirmed.failure };
         break;
       }
       // The system was only slow to recover.
@@ -111,4 +130,9 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   const isAtLimit = isTimedOut || runner.events >= maxEvents;
   const foundIn = { events: foundEvents, ...(isAtLimit && { maxEvents }), ...(isTimedOut ? { isTimedOut } : {}) };
   return shrunk && { ...shrunk, foundIn };
+}
+
+/** Whether a fault has started before the violation. Interventions, such as lost messages, are faults too. */
+function hasFaults({ plan: { interventions = [] }, faultsFired, atMicros }: FailingRun): boolean {
+  return interventions.length > 0 || faultsFired.some(({ at }) => at <= atMicros);
 }
