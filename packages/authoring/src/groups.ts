@@ -201,8 +201,9 @@ export class Cluster {
         details.names?.[position] ?? (isSingle ? name : name + (position + 1));
       const ids = Array.from({ length: count }, (_, position) => names.push(nameAt(position)) - 1);
       const own = isPlaced(program) ? program.narrator : undefined;
-      const ofKit = kit?.group === name && { epoch: kit.epoch, narrator: kit.narrate(own) };
-      return { name, program, details: { ...ofKit, ...details }, ids, isSingle };
+      if (kit?.group !== name) return { name, program, details, ids, isSingle };
+      const narrator = { replica: kit.replica, ...(details.narrator ?? kit.narrate(own)) };
+      return { name, program, details: { epoch: kit.epoch, ...details, narrator }, ids, isSingle };
     });
     if (names.length === 0)
       throw new ContractError('the scenario has no nodes: expected at least one group in `nodes`');

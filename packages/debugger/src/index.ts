@@ -7,7 +7,8 @@ export {
   type EventDetails,
   type ExposedValue,
 } from './cursor/event-details.ts';
-export { inWords, type EventSentence } from './model/run-event.ts';
+export { inWords, type EventSentence, type RunMessage } from './model/run-event.ts';
+export type { NetworkSplit } from './model/partitions.ts';
 export { RunModel } from './model/run-model.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { storyOf, withStory } from './story/tell-story.ts';

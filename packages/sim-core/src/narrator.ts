@@ -3,6 +3,7 @@
  *
  * Without a narrator, a story tells the notes of nodes, the operations of clients, and changes of the state.
  */
+import type { DurableView } from './disk/durable-image.ts';
 import type { TraceLine } from './trace/trace-line.ts';
 
 /** Describes the nodes of one kind. Texts name nodes as in the trace. */
@@ -23,6 +24,32 @@ export interface Narrator<State = any, Message = any> {
   node?(state: State, nodeNames: readonly string[]): string;
   /** Returns whether the node leads others or wants to, if its protocol has leaders. Pictures of a run show it. */
   role?(state: State): 'leader' | 'candidate' | undefined;
+  /** Returns the node's copy of a replicated log, which the page draws. Also called for a node that is down. */
+  replica?(state: State, disk: DurableView, nodeNames: readonly string[]): Replica | undefined;
+}
+
+/** A node of a protocol with terms and a replicated log. Plain JSON. */
+export interface Replica {
+  /** Such as `follower`. */
+  readonly role: string;
+  readonly term: number;
+  /** The name of the node that has its vote, or null for none. Missing if it is unknown. */
+  readonly vote?: string | null;
+  /** The term and the vote that a power loss would leave. Missing if they are unknown. */
+  readonly stored?: { readonly term: number; readonly vote: string | null };
+  readonly log?: ReplicaLog;
+}
+
+export interface ReplicaLog {
+  /** The index of the first entry of `spans`. Earlier entries are in the snapshot, or are unknown. */
+  readonly firstIndex: number;
+  /** Consecutive entries with the same term. The term of a missing entry is null. */
+  readonly spans: readonly (readonly [term: number | null, lastIndex: number])[];
+  readonly commitIndex: number;
+  /** The last index that the snapshot covers. */
+  readonly snapshotIndex?: number;
+  /** The last index that a power loss would leave. Missing if it is unknown. */
+  readonly storedIndex?: number;
 }
 
 export interface NarratedEvent<State = any> {

@@ -21,6 +21,8 @@ export interface Kit {
   readonly epoch: (state: unknown) => number | string;
   /** The `narrator` of the group takes precedence. `own` is the narrator of the program, if it has one. */
   narrate(own: Narrator | undefined): Narrator;
+  /** Becomes part of the narrator, also if the group has its own. */
+  readonly replica: NonNullable<Narrator['replica']>;
   /** Replaces the kinds of faults of a scenario that names none. */
   readonly defaultFaults?: readonly FaultKind[];
   /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */

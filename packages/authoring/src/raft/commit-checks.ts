@@ -91,7 +91,13 @@ function compareCommitted(run: WatchedRun, node: number, index: number, entry: u
   const own = term === NO_TERM ? 'nothing' : `${show(reader.contentOf(entry))} of term ${term}`;
   const other = `${show(reader.contentOf(committed.entry))} of term ${committed.term}`;
   const seen = `${run.name(node)} commits ${own} as entry ${index}, where ${run.name(committed.committedBy)} has committed ${other}`;
-  run.violation('raft/state-machine-safety', seen, [node, committed.committedBy], committed.committedInEvent);
+  run.violation(
+    'raft/state-machine-safety',
+    seen,
+    [node, committed.committedBy],
+    committed.committedInEvent,
+    run.entry(index),
+  );
 }
 
 /** Runs before `followCommit`, for a node that has not been leader during the event. */
@@ -99,7 +105,7 @@ export function checkFollowerCommit(run: WatchedRun, node: number, commitIndex: 
   const { entries, ledTerm, unseenTerm, nodes } = run.memory;
   if (commitIndex <= entries.lastCommitted || ledTerm < 0 || nodes[node]!.term <= unseenTerm) return;
   const seen = `${run.name(node)} commits entry ${commitIndex}, but no leader has committed more than ${entries.lastCommitted}`;
-  run.violation('raft/commit-follows-leader', seen, [node]);
+  run.violation('raft/commit-follows-leader', seen, [node], 0, run.entry(commitIndex, node));
 }
 
 /** Runs for a node that has been the leader of its term during the whole event. */
@@ -108,7 +114,7 @@ export function checkOwnTerm(run: WatchedRun, node: number, commitIndex: number)
   const term = termAt(known, commitIndex);
   if (term === known.term || term === NO_TERM) return;
   const seen = `${run.name(node)}, leader of term ${known.term}, commits up to entry ${commitIndex} of term ${term}`;
-  run.violation('raft/commits-own-term', seen, [node]);
+  run.violation('raft/commits-own-term', seen, [node], 0, run.entry(commitIndex, node));
 }
 
 /**
@@ -141,7 +147,13 @@ export function checkCommitKept(run: WatchedRun): void {
   const seen =
     `${run.name(committed.committedBy)} has committed entry ${entries.lastCommitted} of term ${committed.term}, which ` +
     `is ${run.reader.hasDisk ? 'on the disks' : 'in the logs'} of only ${countIn(holders, committers)}`;
-  run.violation('raft/committed-on-quorum', seen, [committed.committedBy], committed.committedInEvent);
+  run.violation(
+    'raft/committed-on-quorum',
+    seen,
+    [committed.committedBy],
+    committed.committedInEvent,
+    run.entry(entries.lastCommitted),
+  );
 }
 
 /** Returns the nodes that hold the last committed entry, or may have held it until a fault of their disk. */

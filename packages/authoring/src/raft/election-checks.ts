@@ -69,7 +69,8 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, term: n
   const [ownEnd, otherEnd] = [endOfLog(run, own), endOfLog(run, other)];
   if (ownEnd === undefined || otherEnd === undefined || isUpToDate(otherEnd, ownEnd)) return;
   const seen = `${voting}, whose log ends with ${describeEnd(otherEnd)}; its own ends with ${describeEnd(ownEnd)}`;
-  run.violation('raft/election-restriction', seen, [voter, candidate]);
+  const ends = [run.entry(own.lastIndex, voter), run.entry(other.lastIndex, candidate)];
+  run.violation('raft/election-restriction', seen, [voter, candidate], 0, ...ends);
 }
 
 interface LogEnd {
@@ -171,5 +172,11 @@ export function checkCompleteness(run: WatchedRun, node: number): void {
   const seen =
     `${run.name(node)} leads term ${leader.term} without entry ${index} of term ${committed.term}, which ` +
     `${run.name(committed.committedBy)} has committed: ${describeEntryAt(leader, index)}`;
-  run.violation('raft/leader-completeness', seen, [node, committed.committedBy], committed.committedInEvent);
+  run.violation(
+    'raft/leader-completeness',
+    seen,
+    [node, committed.committedBy],
+    committed.committedInEvent,
+    run.entry(index),
+  );
 }

@@ -62,7 +62,7 @@ function checkTruncation(run: WatchedRun, node: number, from: number, keepsLead:
   // The leader of a term before the commit may lack the entry (figure 8).
   if (committed?.term === termAt(known, from) && committed.committedInTerm <= known.term) {
     const seen = `${removal} of term ${committed.term}, which ${run.name(committed.committedBy)} has committed`;
-    run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent);
+    run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent, run.entry(from, node));
   }
   if (known.ackedTerm === known.term && from <= known.promisedIndex) {
     const seen = `${removal}, although it has acknowledged entry ${known.promisedIndex} in this term ${known.term}`;
@@ -118,7 +118,7 @@ function compareEntry(run: WatchedRun, node: number, index: number, same: KnownE
     ? [`is ${show(run.reader.contentOf(entry))}`, show(run.reader.contentOf(same.entry))]
     : [`follows an entry of term ${before}`, `one of term ${same.termBefore}`];
   const seen = `entry ${index} of term ${same.term} ${own} at ${run.name(node)}, and ${other} at ${run.name(same.holder)}`;
-  run.violation('raft/log-matching', seen, [node, same.holder]);
+  run.violation('raft/log-matching', seen, [node, same.holder], 0, run.entry(index));
 }
 
 export function hasSameContent({ reader }: WatchedRun, one: unknown, other: unknown): boolean {

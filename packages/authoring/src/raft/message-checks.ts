@@ -106,7 +106,7 @@ function checkAck(run: WatchedRun, from: number, to: number, term: number, index
   const problem =
     stored === NO_TERM ? 'no such entry' : `one of term ${stored}, and the leader one of term ${entryTerm}`;
   const seen = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}, but its disk has ${problem}`;
-  run.violation('raft/durable-ack', seen, [from, to]);
+  run.violation('raft/durable-ack', seen, [from, to], 0, run.entry(index, from));
   return undefined;
 }
 

@@ -14,6 +14,7 @@ import type { NodeView, Role } from '../node-view.ts';
 import { lastIndexOf, raftNarrator } from './narrator.ts';
 import { PROPERTY_NAMES } from './properties.ts';
 import { observeStates, RaftObserver } from './raft-observer.ts';
+import { replicaReader } from './replicas.ts';
 import { drawSituations } from './situations.ts';
 import type { RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
 
@@ -69,6 +70,7 @@ export function raftKit<State = any, Entry = any, Message = any>(
       return `${role} ${term}`;
     },
     narrate: (own) => raftNarrator(kit, own),
+    replica: replicaReader(kit),
     // A node without a disk cannot be safe after a restart.
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),

@@ -3,6 +3,7 @@ import {
   findFaultDefinition,
   targetsOf,
   type AnyFault,
+  type EntryFact,
   type FaultKind,
   type Reporter,
   type WorldView,
@@ -131,11 +132,17 @@ export class WatchedRun {
     return this.world.startedFaults.some((fault) => counts(fault) && targetsOf(fault).includes(id));
   }
 
-  /** `evidence` is the other event of a conflict. */
-  violation(property: RaftProperty, seen: string, nodes: readonly number[], evidence = 0): void {
+  /** Returns the fact about an entry of a node, or about an index in all logs. */
+  entry(index: number, node?: number): EntryFact {
+    return { type: 'entry', index, ...(node !== undefined && { node: this.name(node) }) };
+  }
+
+  /** `evidence` is the other event of a conflict. The page marks the entries in `about`. */
+  violation(property: RaftProperty, seen: string, nodes: readonly number[], evidence = 0, ...about: EntryFact[]): void {
     if (this.kit.except?.includes(property) === true) return;
     const ids = [...new Set(nodes)].filter((node) => node !== NOBODY).map((node) => this.reader.firstId + node);
-    this.#report.violation(property, PROPERTIES[property].expected, seen, ids, evidence > 0 ? { evidence } : {});
+    const details = { ...(evidence > 0 && { evidence }), ...(about.length > 0 && { about }) };
+    this.#report.violation(property, PROPERTIES[property].expected, seen, ids, details);
   }
 
   sometimes(name: string): void {

@@ -61,7 +61,7 @@ export function withLosses<Event extends RunEvent>(nodes: RunNodes, fates: Messa
   return { ...event, losses: list(false), routineLosses: list(true) };
 }
 
-function toRunMessage(nodes: RunNodes, line: TraceLine): RunMessage {
+export function toRunMessage(nodes: RunNodes, line: TraceLine): RunMessage {
   return { from: line.from!, to: line.to ?? line.node!, name: nodes.nameMessage(line) };
 }
 

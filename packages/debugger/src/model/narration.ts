@@ -107,7 +107,7 @@ export class Narration {
 }
 
 /** A violation may leave a state that a narrator cannot describe. */
-function orElse<T>(fallback: T, describe: () => T): T {
+export function orElse<T>(fallback: T, describe: () => T): T {
   try {
     return describe();
   } catch {

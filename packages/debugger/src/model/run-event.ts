@@ -52,6 +52,8 @@ export interface EventSentence {
   readonly loss?: string;
   /** Whether the sentence tells a fault or an intervention. */
   readonly isFault?: boolean;
+  /** Whether the story of a protocol tells in it what a crash has lost. */
+  readonly isLostWrite?: boolean;
   /** The id of the call that the sentence tells. */
   readonly call?: string | undefined;
   /** The line of the user's code that the sentence names for this call. */

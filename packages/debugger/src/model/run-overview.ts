@@ -3,15 +3,19 @@ import {
   CauseFinder,
   EVENT_KINDS,
   faultStatuses,
+  findFaultDefinition,
   targetsOf,
   type Micros,
+  type Replica,
   type ReportedViolation,
   type TimelineEvent,
   type TraceLine,
   type World,
 } from '@barksim/sim-core/internal';
-import { START, toRunEvent, withLosses } from './describe-event.ts';
+import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
+import { orElse } from './narration.ts';
+import { findSplit, type NetworkSplit } from './partitions.ts';
 import type { RunActivity } from './run-activity.ts';
 import {
   groupByEvent,
@@ -19,6 +23,7 @@ import {
   type NodeSentence,
   type PlacedSentence,
   type RunEvent,
+  type RunMessage,
 } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 
@@ -28,7 +33,13 @@ export interface RunOverview {
   readonly events: readonly OverviewEvent[];
   /** The phases of each node. Indexed by node. */
   readonly phases: readonly (readonly NodePhase[])[];
+  /** The changes of each node's term, role and log. Indexed by node. Empty unless its narrator has `replica`. */
+  readonly replicas: readonly (readonly ReplicaChange[])[];
   readonly faults: readonly FaultSpan[];
+  /** The changes of the cut links. */
+  readonly splits: readonly NetworkSplit[];
+  /** The messages that the last event sends to other nodes, if it is the violation. They never arrive. */
+  readonly lastSent: readonly RunMessage[];
   readonly activity: RunActivity;
   readonly violation: ReportedViolation | null;
   readonly endMicros: Micros;
@@ -37,6 +48,13 @@ export interface RunOverview {
 export interface OverviewEvent extends RunEvent {
   /** The lines of the story about this event. Missing for events that are not part of it. */
   readonly story?: readonly EventSentence[];
+}
+
+export interface ReplicaChange {
+  /** Index of the event. */
+  readonly since: number;
+  /** Null if the node shows none, for example while it reads its disk. A node that is down keeps its last state. */
+  readonly replica: Replica | null;
 }
 
 export interface NodePhase {
@@ -55,6 +73,8 @@ export interface FaultSpan {
   /** Null: until the end of the run. */
   readonly untilMicros: Micros | null;
   readonly nodes: readonly number[];
+  /** Whether `splits` shows its effect. */
+  readonly isPartition: boolean;
 }
 
 /** An overview has the last events of longer runs. */
@@ -70,9 +90,14 @@ export function recordOverview(model: RunModel, story: readonly PlacedSentence[]
   const told = groupByEvent(sentences);
   const chosen = groupByEvent(story ?? sentences.filter(({ importance }) => importance === 3));
   const described: OverviewEvent[] = [];
-  const { phases, faults } = traceRun(model, (traced) => {
+  const lastSent: RunMessage[] = [];
+  const traces = traceRun(model, (traced) => {
     fates.add(traced);
     const event = toRunEvent(nodes, traced, told.get(traced.index));
+    if (traced.index === violation?.eventIndex && traced.index === timeline.totalEvents) {
+      const sent = traced.lines.filter(({ kind, from, to }) => kind === 'send' && from !== to);
+      lastSent.push(...sent.map((line) => toRunMessage(nodes, line)));
+    }
     const lines = chosen.get(traced.index);
     described.push(lines === undefined ? event : { ...event, story: lines });
   });
@@ -80,8 +105,8 @@ export function recordOverview(model: RunModel, story: readonly PlacedSentence[]
   return {
     nodeNames: nodes.names,
     events,
-    phases,
-    faults,
+    ...traces,
+    lastSent,
     activity: model.activity,
     violation,
     endMicros: timeline.endMicros,
@@ -92,7 +117,7 @@ export function recordOverview(model: RunModel, story: readonly PlacedSentence[]
 function traceRun(
   { timeline, nodes, activity }: RunModel,
   visit: (event: TimelineEvent) => void,
-): Pick<RunOverview, 'phases' | 'faults'> {
+): Pick<RunOverview, 'phases' | 'replicas' | 'faults' | 'splits'> {
   const first = Math.max(0, timeline.totalEvents + 1 - MAX_EVENTS);
   let lines: TraceLine[] = [];
   let current: TimelineEvent = { ...START, lines };
@@ -111,20 +136,38 @@ function traceRun(
     };
   });
   const phases = nodes.names.map((): NodePhase[] => []);
-  const notePhase = ({ id, name, isUp, pauseCount, state }: World['nodes'][number]): void => {
+  const replicas = nodes.names.map((): ReplicaChange[] => []);
+  const splits: NetworkSplit[] = [];
+  const noteNode = ({ id, name, isUp, pauseCount, state }: World['nodes'][number]): void => {
     const kind = !isUp ? 'down' : pauseCount > 0 ? 'paused' : (nodes.narratorOf(name).role?.(state) ?? 'up');
     if (phases[id]!.at(-1)?.kind !== kind) phases[id]!.push({ since: world.eventCount, kind });
+    const { replica: read } = nodes.narratorOf(name);
+    if (read === undefined) return;
+    // The disk of a node that is down may still change. A violation may leave a state that cannot be read.
+    const replica = orElse(undefined, () => read(state, world.view.durableDiskOf(id), nodes.names)) ?? null;
+    if (isSame(replica, replicas[id]!.at(-1)?.replica) || (replica === null && !isUp)) return;
+    replicas[id]!.push({ since: world.eventCount, replica });
   };
-  world.nodes.forEach(notePhase);
+  const noteAll = (): void => {
+    world.nodes.forEach(noteNode);
+    const split = findSplit(world, nodes);
+    const { sides = [], cuts = [] } = splits.at(-1) ?? {};
+    if (!isSame([split.sides, split.cuts], [sides, cuts])) splits.push(split);
+  };
+  noteAll();
   timeline.advance(world, timeline.totalEvents, () => {
     // An event without a node, such as a fault, may affect all nodes.
-    if (world.queue.node < 0) world.nodes.forEach(notePhase);
-    else notePhase(world.nodes[world.queue.node]!);
+    if (world.queue.node < 0) noteAll();
+    else noteNode(world.nodes[world.queue.node]!);
   });
   visit(current);
   const faults = findFaultSpans(world, activity);
   world.dispose();
-  return { phases, faults };
+  return { phases, replicas, faults, splits };
+}
+
+function isSame(one: unknown, other: unknown): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
 }
 
 function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
@@ -133,7 +176,8 @@ function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
     if (status !== 'active' && status !== 'over') return [];
     const { until = null } = fault as { readonly until?: number };
     const nodes = [...new Set(targetsOf(fault).filter((target) => typeof target === 'number'))];
-    const span = { kind: fault.kind, position, atMicros: fault.at, untilMicros: until, nodes };
+    const isPartition = findFaultDefinition(fault.kind)?.family === 'partitions';
+    const span = { kind: fault.kind, position, atMicros: fault.at, untilMicros: until, nodes, isPartition };
     if (fault.kind !== 'call-fault') return [span];
     const affected = world.faults.calls.affectedCalls.filter((call) => call.position === position);
     return affected.map(({ node, atMicros }) => {

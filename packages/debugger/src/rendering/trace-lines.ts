@@ -1,8 +1,16 @@
 /** Formats trace lines, for reports and for the debugger: an event on one line, and its effects indented below it. */
-import { EVENT_KINDS, formatMicros, type Fault, type ProgramEndFact, type TraceLine } from '@barksim/sim-core';
+import {
+  EVENT_KINDS,
+  formatMicros,
+  type Fault,
+  type LostWritesFact,
+  type ProgramEndFact,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { printable } from './printable.ts';
 import { visibleLength } from './columns.ts';
 import { describeFault } from './fault-text.ts';
+import { describeLostWrites } from './lost-writes.ts';
 import { PLAIN, type Palette, type Style } from './palette.ts';
 import { inOneLine, payloadInOneLine, textInOneLine } from './values.ts';
 
@@ -141,6 +149,8 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
       return [[node, palette.bad(describeProgramEnd(line.fact as ProgramEndFact | undefined))]];
     case 'sync-failed':
       return [[node, palette.bad('sync failed: its writes are lost')]];
+    case 'lost-writes':
+      return [[node, palette.bad(describeLostWrites((line.fact as LostWritesFact | undefined)?.writes ?? []))]];
     case 'violation':
       return [[`violation of ${type}`]];
     default:

@@ -9,6 +9,7 @@ import { RunModel } from '../model/run-model.ts';
 import type { RunNodes } from '../model/run-nodes.ts';
 import { transactionsNamedBy } from '../model/trace-facts.ts';
 import { chooseSentences, subjectsOf, subjectsOfSentence } from './choose-sentences.ts';
+import { describeCrashLosses } from './crash-losses.ts';
 import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
 import { describeSilence } from './describe-silence.ts';
 import { describeExit, listExits } from './exits.ts';
@@ -97,12 +98,13 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
 }
 
 function toStoryLine(line: PlacedSentence): PlacedSentence {
-  const { eventIndex, atMicros, isFault, call, place, mentions = [] } = line;
+  const { eventIndex, atMicros, isFault, isLostWrite, call, place, mentions = [] } = line;
   return {
     eventIndex,
     atMicros,
     text: inWords(line),
     ...(isFault && { isFault }),
+    ...(isLostWrite && { isLostWrite }),
     ...(call && { call, place }),
     ...(mentions.length > 0 && { mentions }),
   };
@@ -200,13 +202,18 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
     ),
     ...describeInterventions(plan.interventions ?? [], events),
   ];
+  const losses = describeCrashLosses(
+    events,
+    model.activity,
+    involved.map((id) => nodeNames[id]!),
+  );
   const exits = listExits(model.activity, eventIndex)
     .filter(({ isEssential }) => isEssential)
     .map((exit) => ({ eventIndex: exit.eventIndex, atMicros: exit.atMicros, ...describeExit(exit) }));
   const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const ending = silence.map((text) => ({ eventIndex, atMicros, text }));
-  return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...exits, ...ending]), involved };
+  return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...losses, ...exits, ...ending]), involved };
 }
 
 /** Describes the event of a node about which no narrator has a sentence. */

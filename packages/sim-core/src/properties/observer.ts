@@ -80,6 +80,8 @@ export interface ViolationEvents {
   readonly at?: EventPosition | undefined;
   /** Index of the other event of a conflict. The debugger shows it with the violation. */
   readonly evidence?: number;
+  /** The things that `seen` names, as plain data. The page marks `{ type: 'entry', index, node }` in its grid of logs. */
+  readonly about?: readonly TraceFact[];
 }
 
 /** Receives the findings of an observer. */

@@ -35,6 +35,22 @@ export type ProgramEndFact =
   | { readonly type: 'exit'; readonly code: number }
   | { readonly type: 'disk-error'; readonly message: string };
 
+export type LostWrite =
+  /** The records from `first` to `last` are gone, or have their earlier content. */
+  | { readonly type: 'records'; readonly name: string; readonly first: number; readonly last: number }
+  /** The records from `first` to `last` were removed, and are back. */
+  | { readonly type: 'removal'; readonly name: string; readonly first: number; readonly last: number }
+  /** A missing value stands for a cell that does not exist. */
+  | { readonly type: 'cell'; readonly name: string; readonly before?: unknown; readonly after?: unknown }
+  /** A length is null if the file does not exist. */
+  | { readonly type: 'file'; readonly name: string; readonly before: number | null; readonly after: number | null };
+
+/** The fact of `lost-writes`: a power loss has undone writes of a state machine. */
+export interface LostWritesFact {
+  readonly type: 'lost-writes';
+  readonly writes: readonly LostWrite[];
+}
+
 /** A fact of a violation: it is about a request that its node has got. */
 export interface RequestFact {
   readonly type: 'request';
@@ -42,7 +58,15 @@ export interface RequestFact {
   readonly title: string;
 }
 
-export type EngineFact = CallFaultFact | PlacedNote | ProgramEndFact | RequestFact;
+/** A fact of a violation: it is about an entry of a replicated log. */
+export interface EntryFact {
+  readonly type: 'entry';
+  readonly index: number;
+  /** Missing if it is about this index in all logs. */
+  readonly node?: string;
+}
+
+export type EngineFact = CallFaultFact | LostWritesFact | PlacedNote | ProgramEndFact | RequestFact;
 
 /** Returns the `about` of a finding that names this request. */
 export function aboutRequest(title: string): RequestFact[] {

@@ -13,7 +13,7 @@ export interface TraceLine {
    * Events: `message`, `timer`, `sync`, `release`, `restart`, `fault`, `heal`, `fault-step`, `deadline`, `liveness`.
    *
    * During events: `boot`, `send`, `drop`, `duplicate`, `replay`, `hold`, `damage`, `note`, `invoke`, `return`, `exit`,
-   * `sync-failed`, `crash-point`, `violation`.
+   * `sync-failed`, `crash-point`, `lost-writes`, `violation`.
    */
   readonly kind: string;
   /** Name of the node that the line is about. */
@@ -26,7 +26,7 @@ export interface TraceLine {
   readonly type?: string;
   /** The message, timer, fault, operation or text. */
   readonly data?: unknown;
-  /** The content of an `exit` or a `note`, as plain data with a `type`. The notes of state machines have none. */
+  /** The content of `exit`, `lost-writes` or `note`, as plain data. The notes of state machines have none. */
   readonly fact?: TraceFact;
 }
 

@@ -1,11 +1,19 @@
 /** Describes the events of a service by their calls, where they would only speak of packets. */
-import { shortened, type EventSentence, type OverviewEvent, type RunOverview } from '@barksim/debugger';
+import {
+  shortened,
+  type EventSentence,
+  type OverviewEvent,
+  type RunMessage,
+  type RunOverview,
+} from '@barksim/debugger';
+import { hasReplicas } from '../page/logs/grid.ts';
 
 const MAX_TITLE = 100;
 
 export function withCallNames(run: RunOverview): RunOverview {
   const sentences = new Map<number, EventSentence[]>();
   const arrows = new Map<number, string>();
+  const isProtocol = hasReplicas(run);
   for (const call of run.activity.calls) {
     const { node, target, start, arrival, end } = call;
     const title = shortened(call.title, MAX_TITLE);
@@ -23,16 +31,31 @@ export function withCallNames(run: RunOverview): RunOverview {
     }
     if (end !== undefined) {
       tell(end.eventIndex, node, `${node}: ${title} -> ${end.outcome}`);
-      arrows.set(end.eventIndex, end.outcome);
+      // A call without a reply ends in the event that another message has begun.
+      if (end.eventIndex !== start.eventIndex && run.events[end.eventIndex - run.events[0]!.index]?.type !== 'udp')
+        arrows.set(end.eventIndex, isProtocol ? `${end.outcome} for ${title}` : end.outcome);
     }
   }
+  const rename = (messages: readonly RunMessage[]): RunMessage[] =>
+    messages.map((message) => ({ ...message, name: nameDatagram(message.name, run.nodeNames) }));
   const events = run.events.map((event): OverviewEvent => {
     const { index, isMinor, arrival } = event;
     return {
       ...event,
+      ...(isProtocol && { losses: rename(event.losses), routineLosses: rename(event.routineLosses) }),
       ...(isMinor && sentences.has(index) && { sentences: sentences.get(index)! }),
       ...(arrival !== undefined && arrows.has(index) && { arrival: { ...arrival, name: arrows.get(index)! } }),
+      ...(isProtocol && arrival && event.type === 'udp' && { arrival: rename([arrival])[0]! }),
     };
   });
-  return { ...run, events };
+  return { ...run, events, lastSent: rename(run.lastSent) };
+}
+
+/**
+ * Keeps the name that a narrator has given to a datagram. Without one, `name` is its text, which may be cut. An object
+ * of JSON is then named by its first string that is not the name of a node, such as `request-vote`.
+ */
+function nameDatagram(name: string, nodeNames: readonly string[]): string {
+  const strings = name.startsWith('{') ? [...name.matchAll(/":\s*"([^"]+)"/g)].map(([, text]) => text!) : [];
+  return strings.find((text) => !nodeNames.includes(text)) ?? name;
 }

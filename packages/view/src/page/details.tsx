@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
+import { ViolationDetails } from './logs/violation-details.tsx';
 import { textOf } from './rows.ts';
 import { CallDetails, CallsInProgress } from './service/calls.tsx';
 import { DamagedFiles } from './service/files.tsx';
@@ -13,10 +14,13 @@ const MAX_ENTRIES = 200;
 
 export function Details({ state }: { state: PageState }): JSX.Element {
   const event = state.event.value;
-  const { events } = state.run.value;
+  const { events, violation } = state.run.value;
   if (event === undefined) return <aside aria-label="Selected event" />;
   const isService = state.isService.value;
-  const call = state.service.call.value;
+  const isViolationOfLogs = state.hasLogs.value && violation?.eventIndex === event.index;
+  const selected = state.service.call.value;
+  // A file that the event happens to write explains little, unless the reader looks at the panes.
+  const call = isViolationOfLogs && selected?.file !== undefined && state.service.isFolded.value ? undefined : selected;
   const printed = state.service.items.value.output.filter(({ eventIndex }) => eventIndex === event.index);
   const output = isService ? printed.map(({ text }) => text).join('\n') : (event.output ?? '');
   const internals = <Internals state={state} event={event} />;
@@ -26,6 +30,7 @@ export function Details({ state }: { state: PageState }): JSX.Element {
       <p class="meta">
         {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}${isService ? '' : `: ${nameEvent(event)}`}`}
       </p>
+      {isViolationOfLogs && <ViolationDetails state={state} violation={violation} />}
       {state.canBranch && <WhatIf state={state} event={event} />}
       <DamagedFiles state={state} />
       {call !== undefined && <CallDetails state={state} call={call} />}

@@ -5,6 +5,7 @@ import { useRef } from 'preact/hooks';
 import { Details } from './details.tsx';
 import { Header } from './header.tsx';
 import { Help, keysOf } from './help.tsx';
+import { LogGrid } from './logs/log-grid.tsx';
 import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from './page-content.ts';
 import { readPalette } from './palette.ts';
 import { RunList } from './run-list.tsx';
@@ -35,6 +36,7 @@ function App({ state }: { state: PageState }): JSX.Element {
         onHelp={() => help.current?.showModal()}
       />
       <main>
+        {state.hasLogs.value && <LogGrid state={state} />}
         <RunList state={state} palette={palette} />
         <Panes state={state} />
       </main>

@@ -1,8 +1,9 @@
 /** Draws a lane for each node, the messages between them, and the events in view. */
-import type { NodePhase, RunOverview } from '@barksim/debugger';
+import type { NetworkSplit, NodePhase, RunOverview } from '@barksim/debugger';
 import type { PageColors } from './palette.ts';
 import { findLastAtMost, type Row } from './rows.ts';
 import { isFault } from './service/activity.ts';
+import { colorOf, isCut, letterOf, sideOf } from './sides.ts';
 
 export interface LaneScene {
   readonly run: RunOverview;
@@ -11,6 +12,8 @@ export interface LaneScene {
   readonly selected: number;
   /** Horizontal position of each lane. */
   readonly lanes: readonly number[];
+  /** Distance between lanes. */
+  readonly step: number;
   readonly width: number;
   readonly height: number;
   readonly scrollTop: number;
@@ -18,8 +21,10 @@ export interface LaneScene {
   /** Distance of an event from the top of its row. */
   readonly anchor: number;
   readonly font: string;
-  /** Leaves out the losses of routine packets, and labels that only name a packet or do not fit. */
+  /** Leaves out the losses of routine packets, and labels that only name a packet. */
   readonly hidesPackets: boolean;
+  /** Leaves out labels that are longer than their arrows, because the sentences have the calls. */
+  readonly isAboutCalls: boolean;
 }
 
 /** Rows outside of the view whose messages may cross it. */
@@ -30,8 +35,13 @@ const SELECTED_DOT = 6;
 const SHADE = 10;
 const ARROW = 7;
 const BAR = 7;
-/** Arrows shorter than this have no label. */
-const MIN_LABEL_ROOM = 64;
+const LABEL_HEIGHT = 14;
+const MAX_LABEL = 260;
+/** Distance of a label from the lane of its event. */
+const LABEL_GAP = 13;
+const SIDE_ALPHA = 0.11;
+/** Half the width of the line between two sides, and half the height of its teeth. */
+const ZIGZAG = 3;
 /** Length of the arrow of a lost message, as a part of the distance. */
 const LOST_PART = 0.55;
 
@@ -41,6 +51,7 @@ export function paintLanes(g: CanvasRenderingContext2D, scene: LaneScene): void 
   const top = findLastAtMost(rows, scrollTop, (row) => row.top);
   const bottom = findLastAtMost(rows, scrollTop + height, (row) => row.top);
   const painter = new LanePainter(g, scene);
+  for (const [at, split] of run.splits.entries()) painter.paintSplit(split, run.splits[at + 1]);
   painter.paintFaults();
   for (const node of run.nodeNames.keys()) painter.paintPhases(node);
   const near = rows.slice(Math.max(0, top - MARGIN_ROWS), bottom + 1 + MARGIN_ROWS).filter(({ isGap }) => !isGap);
@@ -51,9 +62,10 @@ export function paintLanes(g: CanvasRenderingContext2D, scene: LaneScene): void 
 
 interface Label {
   readonly text: string;
+  /** The label stands beside this point of its arrow, on the side of the other end. */
   readonly x: number;
   readonly y: number;
-  readonly room: number;
+  readonly otherX: number;
   readonly color: string;
 }
 
@@ -65,6 +77,8 @@ class LanePainter {
   /** The events in which a request or a reply with a fault arrives. */
   readonly #faultedArrivals: ReadonlySet<number | undefined>;
   readonly #labels: Label[] = [];
+  /** These get the room that the others leave. */
+  readonly #lossLabels: Label[] = [];
 
   constructor(g: CanvasRenderingContext2D, scene: LaneScene) {
     this.#g = g;
@@ -92,13 +106,47 @@ class LanePainter {
     return this.#yOfRow(this.#rowOf(position));
   }
 
-  /** Shades the lanes of the nodes that a fault affects. */
+  /** Gives the lanes of each side its color and its letter, and draws a tear between neighbors that are cut off. */
+  paintSplit(split: NetworkSplit, next: NetworkSplit | undefined): void {
+    const { run, lanes, step, palette, height, font } = this.#scene;
+    const yAt = (index: number): number => this.#yOf(Math.max(0, index - this.#firstIndex));
+    const start = yAt(split.since);
+    const from = Math.max(0, start);
+    const to = Math.min(height, next === undefined ? this.#yOf(run.events.length - 1) + 3 * DOT : yAt(next.since));
+    if (to <= from) return;
+    const g = this.#g;
+    for (const [node, x] of lanes.entries()) {
+      const [side, neighbor] = [sideOf(split, node), sideOf(split, node - 1)];
+      if (side < 0) continue;
+      const left = x - step / 2;
+      g.fillStyle = palette[colorOf(side)];
+      g.globalAlpha = SIDE_ALPHA;
+      g.fillRect(left, from, step, to - from);
+      g.globalAlpha = 1;
+      g.fillRect(left, start, step, 1.5);
+      if (side !== neighbor && to - from >= LABEL_HEIGHT) {
+        g.font = `700 ${font}`;
+        g.textAlign = 'left';
+        g.textBaseline = 'top';
+        g.fillText(letterOf(side), left + Math.min(2 * ZIGZAG, step / 8), from + 4);
+      }
+      if (!isCut(split, side, neighbor) && !isCut(split, neighbor, side)) continue;
+      g.beginPath();
+      for (let y = from, turn = 1; y <= to; y += 2 * ZIGZAG, turn = -turn) g.lineTo(left + (turn * ZIGZAG) / 2, y);
+      g.strokeStyle = palette.soft;
+      g.lineWidth = 1.2;
+      g.stroke();
+    }
+  }
+
+  /** Shades the lanes of the nodes that another fault affects. */
   paintFaults(): void {
     const { run, lanes, palette, height } = this.#scene;
     const { events, faults } = run;
     const end = this.#yOf(events.length - 1);
     this.#g.fillStyle = palette.fault;
-    for (const { kind, atMicros, untilMicros, nodes } of faults) {
+    for (const { kind, atMicros, untilMicros, nodes, isPartition } of faults) {
+      if (isPartition) continue;
       // The ring of its event marks it.
       if (kind === 'call-fault' && untilMicros === atMicros) continue;
       const from = this.#yOf(findLastAtMost(events, atMicros, (event) => event.atMicros));
@@ -163,17 +211,17 @@ class LanePainter {
       const [x1, x2] = [this.#laneOf(arrival.from), this.#laneOf(arrival.to)];
       this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation || hasFault ? 2 : 1.1);
       if (!this.#scene.hidesPackets || arrival.name !== event.type)
-        this.#labels.push({
-          text: arrival.name,
-          x: (x1 + x2) / 2,
-          y: (sentAt + y) / 2,
-          room: Math.abs(x2 - x1),
-          color,
-        });
+        this.#labels.push({ text: arrival.name, x: x2, y: y - LABEL_HEIGHT * 0.7, otherX: x1, color });
     }
-    for (const { from, to } of this.#scene.hidesPackets ? losses : [...losses, ...routineLosses]) {
+    for (const { from, to, name } of isViolation && !this.#scene.isAboutCalls ? run.lastSent : []) {
+      const [x1, x2] = [this.#laneOf(from), this.#laneOf(to)];
+      this.#arrow(x1, y, x2, y + LABEL_HEIGHT, palette.bad, 1.5, [5, 3]);
+      this.#labels.push({ text: name, x: x1, y: y + LABEL_HEIGHT * 1.6, otherX: x2, color: palette.bad });
+    }
+    for (const { from, to, name } of this.#scene.hidesPackets ? losses : [...losses, ...routineLosses]) {
       const start = this.#laneOf(from);
       const x = start + (this.#laneOf(to) - start) * LOST_PART;
+      this.#lossLabels.push({ text: name, x: start, y: y - LABEL_HEIGHT / 2, otherX: x, color: palette.bad });
       this.#line(start, y, x, y + 10, palette.bad, 1.2, [4, 3]);
       this.#line(x - 4, y + 6, x + 4, y + 14, palette.bad, 1.8);
       this.#line(x - 4, y + 14, x + 4, y + 6, palette.bad, 1.8);
@@ -216,17 +264,20 @@ class LanePainter {
 
   /** Leaves out labels that would cover others. */
   paintLabels(): void {
-    const { palette, font, hidesPackets } = this.#scene;
+    const { palette, font, lanes, step, width, isAboutCalls } = this.#scene;
     const g = this.#g;
     g.font = font;
     g.textAlign = 'center';
     g.textBaseline = 'middle';
+    const left = lanes[0]! - step / 2;
     const painted: (readonly [x: number, y: number, halfWidth: number])[] = [];
-    for (const { text, x, y, room, color } of this.#labels) {
-      if (room < MIN_LABEL_ROOM) continue;
-      const shown = shorten(text, room - 16, (part) => g.measureText(part).width);
-      if (shown !== text && hidesPackets) continue;
+    for (const { text, x: end, y, otherX, color } of [...this.#labels, ...this.#lossLabels]) {
+      const room = isAboutCalls ? Math.abs(otherX - end) - 2 * LABEL_GAP : Math.min(width - left - 6, MAX_LABEL);
+      const shown = shorten(text, room, (part) => g.measureText(part).width);
+      if (shown !== text && isAboutCalls) continue;
       const halfWidth = g.measureText(shown).width / 2;
+      const beside = end + Math.sign(otherX - end) * (LABEL_GAP + halfWidth);
+      const x = Math.max(left + halfWidth + 2, Math.min(width - halfWidth - 4, beside));
       if (painted.some((other) => Math.abs(other[1] - y) < 13 && Math.abs(other[0] - x) < other[2] + halfWidth + 4))
         continue;
       painted.push([x, y, halfWidth]);
@@ -239,10 +290,10 @@ class LanePainter {
     }
   }
 
-  #arrow(x1: number, y1: number, x2: number, y2: number, color: string, width: number): void {
+  #arrow(x1: number, y1: number, x2: number, y2: number, color: string, width: number, dash: number[] = []): void {
     const angle = Math.atan2(y2 - y1, x2 - x1);
     const [x, y] = [x2 - Math.cos(angle) * (DOT + 1), y2 - Math.sin(angle) * (DOT + 1)];
-    this.#line(x1, y1, x, y, color, width);
+    this.#line(x1, y1, x, y, color, width, dash);
     const g = this.#g;
     g.beginPath();
     g.moveTo(x, y);

@@ -3,6 +3,7 @@ import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
 import type { PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
+import { colorOf } from './sides.ts';
 
 export interface StripScene {
   readonly run: RunOverview;
@@ -22,6 +23,7 @@ const MIN_LANE = 7;
 const MAX_LANES_HEIGHT = 96;
 /** Shorter faults are drawn this wide. */
 const MIN_FAULT = 7;
+const SIDE_ALPHA = 0.25;
 const AXIS = 18;
 const TICK_SPACE = 130;
 
@@ -35,7 +37,7 @@ export function stripHeight(run: RunOverview): number {
 
 export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void {
   const { run, from, to, width, palette, font } = scene;
-  const { events, nodeNames, phases, faults, violation } = run;
+  const { events, nodeNames, phases, faults, splits, violation } = run;
   const lane = laneHeight(run);
   const height = stripHeight(run);
   const right = width - STRIP_RIGHT;
@@ -47,8 +49,8 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
 
   g.font = font;
   g.textBaseline = 'middle';
-  for (const { atMicros, untilMicros, nodes } of faults) {
-    if (atMicros > to || (untilMicros ?? to) < from) continue;
+  for (const { atMicros, untilMicros, nodes, isPartition } of faults) {
+    if (isPartition || atMicros > to || (untilMicros ?? to) < from) continue;
     const start = xOf(atMicros);
     const length = xOf(untilMicros ?? run.endMicros) - start;
     const missing = Math.max(0, MIN_FAULT - length);
@@ -56,6 +58,16 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
     g.fillStyle = missing > 0 ? palette.busy : palette.fault;
     for (const node of nodes) g.fillRect(start - missing / 2, yOf(node) - lane / 2, length + missing, lane);
   }
+  g.globalAlpha = SIDE_ALPHA;
+  for (const [at, { since, sides }] of splits.entries()) {
+    const next = splits[at + 1];
+    const [start, end] = [xOf(timeOf(since)), xOf(next === undefined ? run.endMicros : timeOf(next.since))];
+    for (const [side, nodes] of sides.entries()) {
+      g.fillStyle = palette[colorOf(side)];
+      for (const node of nodes) g.fillRect(start, yOf(node) - lane / 2, end - start, lane);
+    }
+  }
+  g.globalAlpha = 1;
   g.textAlign = 'right';
   for (const [node, name] of nodeNames.entries()) {
     const y = yOf(node);

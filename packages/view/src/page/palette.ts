@@ -2,7 +2,21 @@
 
 export const FONT = 'system-ui, "Segoe UI", "Noto Sans", sans-serif';
 
-const NAMES = ['paper', 'ink', 'soft', 'faint', 'line', 'accent', 'busy', 'bad', 'good', 'fault'] as const;
+const NAMES = [
+  'paper',
+  'ink',
+  'soft',
+  'faint',
+  'line',
+  'accent',
+  'busy',
+  'bad',
+  'good',
+  'fault',
+  'side0',
+  'side1',
+  'side2',
+] as const;
 
 export type PageColors = Readonly<Record<(typeof NAMES)[number], string>>;
 

@@ -34,7 +34,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     const { nodeNames, phases } = state.run.value;
     const hasRoles = phases.some((ofNode) => ofNode.some(({ kind }) => kind === 'leader' || kind === 'candidate'));
     const nameWidths = nodeNames.map((name) => measures.value.name.widthOf(name));
-    return layOutLanes(size.value, nameWidths, state.isService.value && !hasRoles);
+    return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles);
   });
   const shownText = (event: OverviewEvent): string => rowTextOf(event, state.level.value, state.words.value);
   const rows = useComputed((): readonly Row[] => {
@@ -69,7 +69,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   }, []);
 
   useSignalEffect(() => {
-    const { width, height, lanes, textLeft, rem } = layout.value;
+    const { width, height, lanes, step, textLeft, rem } = layout.value;
     if (width === 0) return;
     const g = prepareCanvas(canvas.current!, Math.min(width, textLeft), height);
     paintLanes(g, {
@@ -77,12 +77,14 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       rows: rows.value,
       selected: state.selected.value,
       lanes,
+      step,
       width: textLeft,
       height,
       scrollTop: scrollTop.value,
       palette: palette.value,
       anchor: (ROW_PADDING + LINE / 2) * rem,
       hidesPackets: state.isService.value && state.level.value !== 'all',
+      isAboutCalls: state.isAboutCalls.value,
       font: `${rem * 0.75}px ${FONT}`,
     });
   });
@@ -99,7 +101,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       if (row === undefined || element === null || height <= 0) return;
       const margin = Math.min(height / 4, 90);
       // The page of a service opens at the cause, below the whole rows that lead to it.
-      const isCause = state.isService.peek() && state.event.peek()?.index === findCause(state.run.peek());
+      const isCause = state.isAboutCalls.peek() && state.event.peek()?.index === findCause(state.run.peek());
       if (isCause) element.scrollTop = rows.peek().find(({ top }) => top >= row.top - height / 3)!.top;
       else if (row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
       else if (row.top + row.height > element.scrollTop + height - margin / 2)

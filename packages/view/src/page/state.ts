@@ -2,6 +2,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { BranchChange, EventDetails, OverviewEvent, RunOverview } from '@barksim/debugger';
 import type { OpenRun } from '../simulator/simulator.ts';
+import { hasReplicas } from './logs/grid.ts';
 import type { FailureRun, PageContent } from './page-content.ts';
 import { chooseEvents, wordsOf, type Level } from './rows.ts';
 import { eventsOf, findCause } from './service/activity.ts';
@@ -42,6 +43,10 @@ export class PageState {
     const { calls, output } = this.service.items.value;
     return calls.length + output.length > 0;
   });
+  /** Whether the run has nodes with terms and logs, as in Raft. They may be processes. */
+  readonly hasLogs = computed(() => hasReplicas(this.run.value));
+  /** Whether the page is about calls, and not about the messages of a protocol. */
+  readonly isAboutCalls = computed(() => this.isService.value && !this.hasLogs.value);
   readonly #found = computed(() => eventsOf(this.service.found.value));
   readonly isShown = computed(() =>
     chooseEvents(this.run.value, {
@@ -91,9 +96,10 @@ export class PageState {
       this.activeTab.value = position;
       this.opened.value = new Set();
       this.details.value = undefined;
-      const cause = this.isService.value ? findCause(open.run) : undefined;
+      const cause = this.isAboutCalls.value ? findCause(open.run) : undefined;
       this.select(positionOf(open.run, index ?? cause ?? violation?.eventIndex ?? events.at(-1)!.index));
-      if (this.service.damagedFiles.value.length > 0) this.service.showPane('crashes');
+      if (this.hasLogs.value) this.service.isFolded.value = true;
+      else if (this.service.damagedFiles.value.length > 0) this.service.showPane('crashes');
     });
   }
 
@@ -205,7 +211,10 @@ const EMPTY_RUN: RunOverview = {
   nodeNames: [],
   events: [],
   phases: [],
+  replicas: [],
   faults: [],
+  splits: [],
+  lastSent: [],
   activity: { calls: [], output: [], crashes: [], exits: [] },
   violation: null,
   endMicros: 0,

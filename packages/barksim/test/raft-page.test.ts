@@ -1,0 +1,35 @@
+/** The data from which the page draws a failure of Raft, and its story. */
+import { describe, expect, it } from 'vitest';
+import { recordOverview, RunModel, storyOf } from '@barksim/debugger';
+import { findScenario } from '@barksim/scenarios';
+import { Timeline } from '@barksim/sim-core/internal';
+
+describe('a failure of Raft', () => {
+  const timeline = new Timeline(findScenario('raft/figure-8')!, '0', { bug: 'R1' });
+  const run = recordOverview(new RunModel(timeline), undefined);
+
+  it('has the log of the leader that commits an entry of an earlier term, and names that entry', () => {
+    const { nodes, about, eventIndex } = run.violation!;
+    const { since, replica } = run.replicas[run.nodeNames.indexOf(nodes[0]!)]!.at(-1)!;
+    const { commitIndex, spans } = replica!.log!;
+    expect([since, replica!.role]).toEqual([eventIndex, 'leader']);
+    expect(about).toEqual([{ type: 'entry', index: commitIndex, node: nodes[0] }]);
+    expect(spans.find(([, last]) => last >= commitIndex)![0]).toBeLessThan(replica!.term);
+  });
+
+  it('has the sides of each partition, without the clients that reach everybody', () => {
+    const [cut, healed] = run.splits;
+    expect(cut!.sides.map((side) => side.length).sort()).toEqual([2, 3]);
+    expect(cut!.cuts).toHaveLength(2);
+    expect(healed!.sides).toEqual([]);
+  });
+
+  it('tells the writes that a power loss has undone', () => {
+    const { index, node, atMicros } = run.events.findLast((event) => event.kind === 'sync')!;
+    const crash = { kind: 'crash', nodes: [run.nodeNames.indexOf(node!)], at: atMicros - 1, until: atMicros } as const;
+    const crashed = timeline.withPlan({ ...timeline.plan, faults: [...timeline.plan.faults, crash] });
+    const violation = { ...run.violation!, eventIndex: index + 1, nodes: [node!] };
+    const told = storyOf(new RunModel(crashed, violation)).lines.map(({ text }) => text);
+    expect(told.join('\n')).toMatch(new RegExp(`${node} loses writes that were not synced: records? \\d+`));
+  });
+});

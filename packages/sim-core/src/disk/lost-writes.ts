@@ -1,0 +1,33 @@
+/** Finds what a power loss has taken from the logs, cells and files of a disk. Only traces need it. */
+import type { LostWrite } from '../trace/facts.ts';
+import type { DiskContents } from './disk-save.ts';
+import type { LogSave } from './sim-log.ts';
+
+/** Compares the contents before and after a power loss. */
+export function findLostWrites(before: DiskContents, after: DiskContents): LostWrite[] {
+  const lost: LostWrite[] = [];
+  for (const [name, log] of Object.entries(before.logs)) {
+    const records = rangeMissingIn(after.logs[name]!, log);
+    const removed = rangeMissingIn(log, after.logs[name]!);
+    if (records !== undefined) lost.push({ type: 'records', name, ...records });
+    else if (removed !== undefined) lost.push({ type: 'removal', name, ...removed });
+  }
+  for (const [name, { value }] of Object.entries(before.cells)) {
+    const kept = after.cells[name]?.value;
+    if (kept !== value) lost.push({ type: 'cell', name, before: value, after: kept });
+  }
+  for (const [name, { bytes }] of Object.entries(before.files)) {
+    const kept = after.files[name]?.bytes;
+    if (kept?.length !== bytes?.length || bytes?.some((byte, at) => byte !== kept![at]) === true)
+      lost.push({ type: 'file', name, before: bytes?.length ?? null, after: kept?.length ?? null });
+  }
+  return lost;
+}
+
+/** Returns the first and the last index of the records of `whole` that `log` lacks. */
+function rangeMissingIn(log: LogSave, whole: LogSave): { first: number; last: number } | undefined {
+  const isMissing = (record: unknown, at: number): boolean =>
+    log.records[whole.firstIndex + at - log.firstIndex] !== record;
+  const [first, last] = [whole.records.findIndex(isMissing), whole.records.findLastIndex(isMissing)];
+  return first < 0 ? undefined : { first: whole.firstIndex + first, last: whole.firstIndex + last };
+}

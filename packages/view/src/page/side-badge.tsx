@@ -1,0 +1,12 @@
+/** The letter of a side of a partition. */
+import type { JSX } from 'preact';
+import { colorOf, letterOf } from './sides.ts';
+
+export function SideBadge({ side }: { side: number }): JSX.Element | null {
+  if (side < 0) return null;
+  return (
+    <span class={`side ${colorOf(side)}`} title={`Side ${letterOf(side)} of a partition`}>
+      {letterOf(side)}
+    </span>
+  );
+}
