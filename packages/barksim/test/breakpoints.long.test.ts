@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { barksim, filesIn, MAIN, workingDirectory } from './support/spawn-barksim.ts';
 
 const CLIENT = fileURLToPath(new URL('support/breakpoint-client.mjs', import.meta.url));
@@ -42,11 +42,12 @@ export default defineScenario({
   nodes: { server: nodeProcess('./src/server.ts'), client: nodeProcess('./sim/client.ts') },
   faults: [],
   setup: () => console.log('the test starts'),
+  workload: { idle: async () => console.log('a step') },
 });
 `,
 };
 
-it('stops at breakpoints and debugger statements, without a change of the run', async () => {
+beforeEach(async () => {
   for (const [name, text] of Object.entries(FILES)) {
     const file = path.join(workingDirectory(), name);
     fs.mkdirSync(path.dirname(file), { recursive: true });
@@ -54,22 +55,45 @@ it('stops at breakpoints and debugger statements, without a change of the run', 
   }
   const { stdout } = await barksim(['run', 'orders', '--seed', '1']);
   expect(stdout).toContain('Violation one order');
-  const [failure] = filesIn('sim/failures');
-  const program = ['--inspect=0', MAIN, 'replay', `sim/failures/${failure}`, '--inspect-brk'];
+});
+
+const failureFile = (): string => `sim/failures/${filesIn('sim/failures')[0]}`;
+
+/** Replays the failure with a breakpoint in line 11 of the server. */
+async function debug(nodeOption: string, option: string): Promise<{ stops: unknown[]; output: string }> {
+  const program = [nodeOption, MAIN, 'replay', failureFile(), option];
   const client = ['--experimental-websocket', '--no-warnings', CLIENT, 'src/server.ts', '11', ...program];
-  const debugged = await promisify(execFile)(process.execPath, client, { cwd: workingDirectory() });
-  const { stops, output } = JSON.parse(debugged.stdout) as { stops: unknown[]; output: string };
-  const at = (file: string, line: number, ...variables: string[]): unknown => ({
-    url: pathToFileURL(path.join(fs.realpathSync(workingDirectory()), file)).href,
-    line,
-    variables: expect.arrayContaining(variables),
-  });
-  const request = [
-    at('src/server.ts', 11, 'request', 'response', 'order'),
-    at('sim/client.ts', 6, 'response', 'count'),
-  ];
-  expect(stops).toEqual([...request, ...request]);
+  const { stdout } = await promisify(execFile)(process.execPath, client, { cwd: workingDirectory() });
+  return JSON.parse(stdout);
+}
+
+const at = (file: string, line: number, ...variables: string[]): unknown => ({
+  url: pathToFileURL(path.join(fs.realpathSync(workingDirectory()), file)).href,
+  line,
+  variables: expect.arrayContaining(variables),
+});
+
+const stopsOfRequest = (): unknown[] => [
+  at('src/server.ts', 11, 'request', 'response', 'order'),
+  at('sim/client.ts', 6, 'response', 'count'),
+];
+
+it('stops at breakpoints and debugger statements, without a change of the run', async () => {
+  const { stops, output } = await debug('--inspect=0', '--inspect-brk');
+  expect(stops[0]).toMatchObject({ url: expect.stringMatching(/\/(sim|src)\/[\w.]+\.ts$/) });
+  expect(stops.slice(1)).toEqual([...stopsOfRequest(), ...stopsOfRequest()]);
   expect(output).toContain('test: the test starts');
   expect(output).toContain('server: order /b (src/server.ts:12)');
   expect(output).toContain('The run has ended with a violation of one order');
+});
+
+it('stops first in the code of the user, in the named event, and not at earlier breakpoints', async () => {
+  const { lastEvents } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), failureFile()), 'utf8'));
+  const { i: event } = (lastEvents as { i: number; data: unknown }[]).find(({ data }) =>
+    String(data).startsWith('order /b'),
+  )!;
+  const { stops, output } = await debug('--inspect-port=0', `--inspect-brk=${event}`);
+  expect(stops).toEqual([at('src/server.ts', 10, 'request'), ...stopsOfRequest()]);
+  expect(output).toContain(`Stopping in event ${event}, on server, at `);
+  expect(output).toContain('server: order /a (src/server.ts:12)');
 });

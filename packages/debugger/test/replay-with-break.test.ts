@@ -14,7 +14,6 @@ const here = (file: string): string => fileURLToPath(new URL(file, import.meta.u
 
 interface Observation {
   readonly stopped: { readonly name: string; readonly source: string };
-  readonly frame: { readonly name: string; readonly source: string };
   readonly status: number;
   readonly output: string;
 }
@@ -24,67 +23,54 @@ describe('replayWithBreak', () => {
 
   beforeAll(() => compile([here('support/relay-scenario.ts')], folder));
 
-  /** Attaches a debugger, runs to the break, and then steps into functions until the source file has this name. */
-  async function breakAt(event: number, source: string, mode: 'brk' | 'wait' = 'brk'): Promise<Observation> {
-    const program = join(folder, `break-at-${event}-${mode}.mjs`);
+  /** Attaches a debugger, and runs to the first stop. */
+  async function breakAt(event: number, userFile = 'relay-scenario.js'): Promise<Observation> {
+    const program = join(folder, `break-at-${event}.mjs`);
     const debuggerUrl = pathToFileURL(here('../dist/index.js')).href;
     writeFileSync(
       program,
       `import { replayWithBreak } from '${debuggerUrl}';
        import { relayScenario } from './relay-scenario.js';
-       const report = replayWithBreak({ target: { scenario: relayScenario(25), seed: '7' }, breakAt: ${event}, announce: console.log, port: 0 });
-       console.log(JSON.stringify(report));`,
+       const target = { scenario: relayScenario(25), seed: '7' };
+       const isUserCode = (url) => url.endsWith('${userFile}');
+       console.log(JSON.stringify(replayWithBreak({ target, breakAt: ${event}, isUserCode, announce: console.log })));`,
     );
-    const options = [
-      '--experimental-websocket',
-      '--no-warnings',
-      here('support/inspector-front-end.mjs'),
-      mode,
-      program,
-      source,
-    ];
+    const options = ['--experimental-websocket', '--no-warnings', here('support/inspector-front-end.mjs'), program];
     const { stdout } = await promisify(execFile)(process.execPath, options);
     return JSON.parse(stdout) as Observation;
   }
 
-  it('stops before the handler; "step into" leads to its TypeScript source', async () => {
-    const { stopped, frame, status, output } = await breakAt(12, 'relay-scenario.ts');
-    expect(stopped.source).toMatch(/replay-with-break\.ts$/);
-    expect(frame.source).toMatch(/test\/support\/relay-scenario\.ts$/);
-    expect(frame.name).toBe('onMessage');
-    expect(output).toContain('Stopping before n3 onMessage of event 12.');
-    expect(status).toBe(0);
-  });
-
-  it('opens the inspector and waits if the process was started without --inspect-brk', async () => {
-    const { frame, output, status } = await breakAt(12, 'relay-scenario.ts', 'wait');
-    expect(frame.name).toBe('onMessage');
+  it('waits for a debugger, and stops in the TypeScript source of the handler', async () => {
+    const { stopped, status, output } = await breakAt(12);
+    expect(stopped).toMatchObject({ name: 'onMessage', source: expect.stringMatching(/support\/relay-scenario\.ts$/) });
+    expect(output).toMatch(/^Stopping in event 12, on n3, at [\d.]+s\.$/m);
     expect(output).toMatch(
       /^Waiting for a debugger at ws:\/\/127\.0\.0\.1:\d+\/\S+\. Open chrome:\/\/inspect, or attach from an editor\.$/m,
     );
     expect(status).toBe(0);
   });
 
-  it('stops in the engine if the event runs no handler', async () => {
-    const { frame, output } = await breakAt(10, 'world.ts');
-    expect(frame.source).toMatch(/sim-core\/src\/engine\/world\.ts$/);
-    expect(output).toContain('Stopping before event 10, which runs no handler.');
+  it('stops in the handler if no code is that of the user', async () => {
+    expect((await breakAt(12, 'other.js')).stopped.name).toBe('onMessage');
+  });
+
+  it('goes on to the next event that runs code, and says so', async () => {
+    const { stopped, output } = await breakAt(10);
+    expect(stopped.source).toMatch(/relay-scenario\.ts$/);
+    expect(output).toMatch(/^Event 10 runs none of your code\.\nStopping in event 1[12], /m);
   });
 
   it('has the same result as a run without a break', async () => {
-    const { output } = await breakAt(102, 'relay-scenario.ts');
-    const report = runSeed(scenario, '7');
-    expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({
-      events: report.events,
-      fingerprint: report.fingerprint,
-      stoppedBefore: 'n2 start',
-    });
+    const { stopped, output } = await breakAt(102);
+    const { events, fingerprint } = runSeed(scenario, '7');
+    expect(stopped.name).toBe('start');
+    expect(JSON.parse(output.trim().split('\n').at(-1)!)).toEqual({ events, fingerprint, stoppedIn: 102 });
   });
 });
 
 describe('replayWithBreak at an invalid event', () => {
   it.each([0, 264, 1.5])('throws immediately for %s', (breakAt) => {
-    const attempt = (): unknown => replayWithBreak({ target: { scenario, seed: '7' }, breakAt, announce: () => {} });
-    expect(attempt).toThrow(`invalid event ${breakAt}: expected an integer from 1 to 263`);
+    const options = { target: { scenario, seed: '7' }, breakAt, isUserCode: () => true, announce: () => {} };
+    expect(() => replayWithBreak(options)).toThrow(`invalid event ${breakAt}: expected an integer from 1 to 263`);
   });
 });

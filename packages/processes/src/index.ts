@@ -64,5 +64,6 @@ export {
   placeOfCaller,
   withProgramFrames,
 } from './source-positions.ts';
+export { keepSourceMaps } from './loader/compile-module.ts';
 export { adviseErrorListener } from './node-internals/error-events.ts';
 export { isOfPromiseHooks, isOfWritableStreams } from './node-internals/ticks.ts';

@@ -18,6 +18,7 @@ import { describeReplay, outcomeOf, replayAsJson } from '../output/replay-text.t
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { replayAndSearch, type Limiter } from '../replay-and-search.ts';
+import { UsageError } from '../usage-error.ts';
 import { defineCommand, refuseOptions } from './command.ts';
 import { runLimited } from './limited-run.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
@@ -37,7 +38,7 @@ const OPTIONS = {
     type: 'string',
     requiresArg: false,
     conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json'],
-    describe: 'Wait for a debugger such as Chrome or VS Code. Stop before the first event, or before =EVENT',
+    describe: 'Wait for a debugger such as Chrome or VS Code. Stop in your code, in the first event or in =EVENT',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
@@ -58,7 +59,7 @@ export const replayCommand = defineCommand({
   examples: [
     ['$0 replay sim/failures/FILE.json', 'Run the failure again'],
     ['$0 replay sim/failures/FILE.json --inspect-brk', 'Stop at breakpoints in your files'],
-    ['$0 replay sim/failures/FILE.json --inspect-brk=4711', 'Step through the handler of event 4711'],
+    ['$0 replay sim/failures/FILE.json --inspect-brk=4711', 'Stop at the first line of your code in event 4711'],
   ],
   async execute(given, args) {
     const { catalog, terminal } = await withScenarioOptions(given, args);
@@ -114,9 +115,17 @@ async function replayInInspector(
   { scenario, failure }: FailureWithScenario,
   typed: string,
 ): Promise<ExitStatus> {
-  const breakAt = typed === '' ? {} : { breakAt: parseValue('--inspect-brk', typed, asInteger(1, failure.events)) };
+  const breakAt = typed === '' ? 1 : parseValue('--inspect-brk', typed, asInteger(1, failure.events));
   const target = targetOfFailure(scenario, failure);
   const announce = (line: string): void => printError(terminal, line);
-  await callFromEventLoop(() => replayWithBreak({ target, ...breakAt, announce }));
+  (await import('@barksim/processes')).keepSourceMaps();
+  await callFromEventLoop(() => replayWithBreak({ target, breakAt, isUserCode, announce })).catch((error: unknown) => {
+    throw error instanceof RangeError ? new UsageError(`--inspect-brk: ${error.message}`) : error;
+  });
   return EXIT.violation;
+}
+
+/** The folder of the bundle is not in `node_modules` if the package is linked. */
+function isUserCode(url: string): boolean {
+  return url.startsWith('file:') && !url.includes('/node_modules/') && !url.startsWith(new URL('.', import.meta.url).href);
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * A small debugger for the tests. It starts a program that waits for a debugger. At the first stop, it sets a breakpoint
- * in a source file. Prints all later stops, and how the program ended, as JSON.
+ * A small debugger for the tests. It starts a program that waits for a debugger, and sets a breakpoint in a source file
+ * before the program goes on. Prints all stops, and how the program ended, as JSON.
  *
  * usage: node --experimental-websocket breakpoint-client.mjs <end of the file's path> <line> <arguments of Node.js>...
  */
@@ -75,12 +75,9 @@ async function describe({ callFrames: [{ location, scopeChain }] }) {
   return { url, line: entry.originalLine + 1, variables };
 }
 
-let isFirst = true;
 /** @param {any} pause */
 async function onPause(pause) {
-  if (isFirst) await setBreakpoint();
-  else stops.push(await describe(pause));
-  isFirst = false;
+  stops.push(await describe(pause));
   // The user takes longer than the timeouts of the program.
   await sleep(300);
   void send('Debugger.resume');
@@ -92,7 +89,8 @@ socket.addEventListener('message', ({ data }) => {
   if (method === 'Debugger.scriptParsed') scripts.set(params.scriptId, params);
   if (method === 'Debugger.paused') void onPause(params);
 });
-void send('Debugger.enable');
+await send('Debugger.enable');
+await setBreakpoint();
 void send('Runtime.runIfWaitingForDebugger');
 const { input: output } = await awaitOutput(/The run has ended.*\n/);
 socket.close();

@@ -1,90 +1,66 @@
 /**
- * Replays a run in a debugger such as Chrome or VS Code. The run stops before the handler of an event, and at the
- * breakpoints and `debugger` statements of the user.
+ * Replays a run in a debugger such as Chrome or VS Code. The run stops at the first line of the user's code in an event,
+ * and later at the breakpoints and `debugger` statements of the user.
  *
- * If an event runs several handlers, for example a fault that restarts nodes, the run stops before the first one. If an
- * event runs no handler, the run stops before the engine executes the event.
+ * The inspector opens only when the run has reached the event, so no breakpoint can stop it earlier.
  */
-import inspector from 'node:inspector';
-import {
-  formatMicros,
-  Timeline,
-  withGuards,
-  withoutGuards,
-  type TraceLine,
-  type World,
-} from '@barksim/sim-core/internal';
+import inspector, { type Debugger, type Runtime } from 'node:inspector';
+import { formatMicros, Timeline, withoutGuards, type TraceLine, type World } from '@barksim/sim-core/internal';
 import type { DebugTarget } from '../target.ts';
 
 export interface BreakOptions {
   readonly target: DebugTarget;
-  /** Index of the event, from 1. Default: the first one, when all nodes have booted. */
-  readonly breakAt?: number;
+  /** Index of the event, from 1. If it runs no code of the user, the run stops in the next event that does. */
+  readonly breakAt: number;
+  /** Whether the script with this URL is the user's. */
+  readonly isUserCode: (url: string) => boolean;
   /** Called with each line that tells the user where to attach and where the run stops, and with the output of nodes. */
   readonly announce: (line: string) => void;
-  /** Port of the inspector if the process was started without --inspect and --inspect-brk. Default 9229. */
-  readonly port?: number;
 }
 
 export interface BreakReport {
   readonly events: number;
   readonly fingerprint: string;
-  /** The first handler of the event, such as `n2 onMessage`, or `nothing`. */
-  readonly stoppedBefore: string;
+  readonly stoppedIn: number;
 }
 
-interface HandlerCall {
-  /** `n2 onMessage`. */
-  readonly name: string;
-  readonly program: any;
-  readonly handler: Handler;
-  readonly operands: readonly unknown[];
+interface FirstStop {
+  readonly event: number;
+  readonly location: Debugger.Location;
 }
 
-type Handler = 'start' | 'onMessage' | 'onTimer';
-
-const HANDLERS: readonly Handler[] = ['start', 'onMessage', 'onTimer'];
-
-/** Throws RangeError if the run has no such event. */
-export function replayWithBreak(options: BreakOptions): BreakReport {
-  const { target, breakAt = 1, announce } = options;
-  const isDefault = options.breakAt === undefined;
+/** Throws RangeError if the run has no such event, or if no node runs any code from there on. */
+export function replayWithBreak({ target, breakAt, isUserCode, announce }: BreakOptions): BreakReport {
+  // A debugger that Node's own options have attached would stop in each of the following executions.
+  if (inspector.url() !== undefined) inspector.close();
   const { scenario, seed, recorded: _recorded, ...timelineOptions } = target;
   const timeline = new Timeline(scenario, seed, timelineOptions);
   if (!Number.isInteger(breakAt) || breakAt < 1 || breakAt > timeline.totalEvents) {
     throw new RangeError(`invalid event ${breakAt}: expected an integer from 1 to ${timeline.totalEvents}`);
   }
-  // The first handler is only known after the event, so the event runs once without a stop.
-  const rehearsal = timeline.worldAt(breakAt - 1);
-  const stoppedBefore = firstHandlerOf(rehearsal, () => step(rehearsal, timeline));
-  rehearsal.dispose();
-  waitForInspector(options);
-  announce(
-    isDefault
-      ? 'Stopping when all nodes have booted. Set breakpoints in your files, then resume.'
-      : stoppedBefore === 'nothing'
-        ? `Stopping before event ${breakAt}, which runs no handler.`
-        : `Stopping before ${stoppedBefore} of event ${breakAt}. Use "step into" twice to enter the handler.`,
-  );
+  const stop =
+    findFirstStop(timeline, breakAt, (session) => listPlaces(session, isUserCode)) ??
+    // The programs of a built-in scenario are part of barksim.
+    findFirstStop(timeline, breakAt, listHandlers);
+  if (stop === undefined) throw new RangeError(`no node runs any code from event ${breakAt} on: choose an earlier one`);
+  const { node = 'the simulator', atMicros } = timeline.eventAt(stop.event).header;
 
   // Within an event, a write of barksim would count as output of the running process, and cause the next note.
   const notes: TraceLine[] = [];
   const printNotes = (): void => {
     if (notes.length > 0) withoutGuards(() => notes.splice(0).forEach((note) => announce(describeNote(note))));
   };
-  const world = timeline.worldAt(breakAt - 1, () => (line) => void (line.kind === 'note' && notes.push(line)));
+  const world = timeline.worldAt(stop.event - 1, () => (line) => void (line.kind === 'note' && notes.push(line)));
   printNotes();
-  if (stoppedBefore === 'nothing') {
-    breakBeforeEvent(world, timeline);
-  } else {
-    const unwrap = wrapHandlers(world, (call) => {
-      unwrap();
-      return breakBeforeHandler(call);
-    });
-    step(world, timeline);
-  }
-  printNotes();
-  timeline.advance(world, timeline.totalEvents, printNotes);
+  if (stop.event !== breakAt) announce(`Event ${breakAt} runs none of your code.`);
+  announce(`Stopping in event ${stop.event}, on ${node}, at ${formatMicros(atMicros)}.`);
+  waitForDebugger(announce);
+  withSession((session) => {
+    ask(session, 'Debugger.enable');
+    ask(session, 'Debugger.setBreakpoint', { location: stop.location });
+    session.once('Debugger.paused', () => ask(session, 'Debugger.disable'));
+    timeline.advance(world, timeline.totalEvents, printNotes);
+  });
   world.dispose();
   const { violation } = timeline;
   announce(
@@ -92,7 +68,7 @@ export function replayWithBreak(options: BreakOptions): BreakReport {
       ? 'The run has ended without a violation.'
       : `The run has ended with a violation of ${violation.property}, in event ${violation.eventIndex}.`,
   );
-  return { events: world.eventCount, fingerprint: world.fingerprint.toString(), stoppedBefore };
+  return { events: world.eventCount, fingerprint: world.fingerprint.toString(), stoppedIn: stop.event };
 }
 
 /** Returns a line with the output of a process, or with a note of another program. */
@@ -100,68 +76,86 @@ function describeNote({ atMicros, node, data }: TraceLine): string {
   return `${formatMicros(atMicros)}  ${node}: ${String(data)}`;
 }
 
-function step(world: World, timeline: Timeline): void {
-  withGuards(() => world.step(timeline.untilMicros), false, world.realms);
+/** The inspector can reach a value only through a global. */
+const SHARED = "globalThis[Symbol.for('barksim.break')]";
+
+function share(value: unknown): void {
+  Object.defineProperty(globalThis, Symbol.for('barksim.break'), { value, configurable: true });
 }
 
-/** Returns the name of the first handler that runs during `body`. */
-function firstHandlerOf(world: World, body: () => void): string {
-  let first = 'nothing';
-  const unwrap = wrapHandlers(world, ({ name, program, handler, operands }) => {
-    if (first === 'nothing') first = name;
-    return program[handler](...operands);
-  });
-  body();
-  unwrap();
-  return first;
-}
-
-/** Wraps every handler of every node in a function. Returns a function that removes the wrappers. */
-function wrapHandlers(world: World, around: (call: HandlerCall) => unknown): () => void {
-  const originals = world.nodes.map((node) => node.program);
-  const nodes = world.nodes as { name: string; program: any }[];
-  for (const node of nodes) {
-    const { program } = node;
-    const wrapped = Object.create(program) as Record<Handler, unknown>;
-    for (const handler of HANDLERS) {
-      const name = `${node.name} ${handler}`;
-      wrapped[handler] = (...operands: unknown[]) => around({ name, program, handler, operands });
+/** Executes the run from an event on, until it reaches one of the listed places. */
+function findFirstStop(
+  timeline: Timeline,
+  first: number,
+  list: (session: inspector.Session, world: World) => Debugger.Location[],
+): FirstStop | undefined {
+  const world = timeline.worldAt(first - 1);
+  let stop: FirstStop | undefined;
+  withSession((session) => {
+    const places = list(session, world);
+    // Only the conditions run. After a pause without a debugger, `waitForDebugger` of Node.js would never return.
+    ask(session, 'Debugger.setSkipAllPauses', { skip: true });
+    share((at: number) => void (stop ??= { event: world.eventCount, location: places[at]! }));
+    for (const [at, location] of places.entries())
+      ask(session, 'Debugger.setBreakpoint', { location, condition: `${SHARED}(${at})` });
+    for (let event = first; event <= timeline.totalEvents; event += 1) {
+      timeline.advance(world, event);
+      if (stop !== undefined) return;
     }
-    node.program = wrapped;
-  }
-  return () => {
-    for (const [id, program] of originals.entries()) nodes[id]!.program = program;
+  });
+  world.dispose();
+  return stop;
+}
+
+/** V8 returns at most this many places at once. */
+const MAX_PLACES = 1_000;
+
+/** Returns all places of the accepted scripts. The timeline has loaded all scripts of the run. */
+function listPlaces(session: inspector.Session, accepts: (url: string) => boolean): Debugger.Location[] {
+  const scriptIds: string[] = [];
+  session.on('Debugger.scriptParsed', ({ params }) => void (accepts(params.url) && scriptIds.push(params.scriptId)));
+  ask(session, 'Debugger.enable');
+  const listFrom = (start: Debugger.Location): Debugger.Location[] => {
+    const places: Debugger.Location[] = ask(session, 'Debugger.getPossibleBreakpoints', { start })?.locations ?? [];
+    return places.length < MAX_PLACES ? places : [...places.slice(0, -1), ...listFrom(places.at(-1)!)];
   };
+  return scriptIds.flatMap((scriptId) => listFrom({ scriptId, lineNumber: 0 }));
 }
 
-function breakBeforeHandler({ program, handler, operands }: HandlerCall): unknown {
-  // oxlint-disable-next-line no-debugger -- stops here if an inspector is attached
-  debugger;
-  return program[handler](...operands);
+/** Returns the start of each handler of the nodes. */
+function listHandlers(session: inspector.Session, { nodes }: World): Debugger.Location[] {
+  ask(session, 'Debugger.enable');
+  const names = ['start', 'onMessage', 'onTimer'] as const;
+  return [...new Set(nodes.flatMap(({ program }) => names.map((name) => program[name])))].flatMap((handler) => {
+    share(handler);
+    const { objectId } = ask(session, 'Runtime.evaluate', { expression: SHARED }).result;
+    const properties: Runtime.InternalPropertyDescriptor[] =
+      ask(session, 'Runtime.getProperties', { objectId, ownProperties: true })?.internalProperties ?? [];
+    return properties.find(({ name }) => name === '[[FunctionLocation]]')?.value?.value ?? [];
+  });
 }
 
-function breakBeforeEvent(world: World, timeline: Timeline): void {
-  withGuards(
-    () => {
-      // oxlint-disable-next-line no-debugger -- stops here if an inspector is attached
-      debugger;
-      world.step(timeline.untilMicros);
-    },
-    false,
-    world.realms,
-  );
+function withSession(body: (session: inspector.Session) => void): void {
+  const session = new inspector.Session();
+  session.connect();
+  try {
+    body(session);
+  } finally {
+    session.disconnect();
+  }
 }
 
-/** Waits until a debugger is attached. With --inspect-brk, Node.js itself has waited already. */
-function waitForInspector({ announce, port = 9229 }: BreakOptions): void {
-  const isOpen = inspector.url() !== undefined;
-  const hasWaited = [...process.execArgv, process.env['NODE_OPTIONS'] ?? ''].some((option) =>
-    option.includes('--inspect-brk'),
-  );
-  if (isOpen && hasWaited) return;
-  if (!isOpen) inspector.open(port, '127.0.0.1');
+/** A session of this thread replies synchronously. Returns undefined if it refuses the request. */
+function ask(session: inspector.Session, method: string, parameters: object = {}): any {
+  let reply: object | undefined;
+  session.post(method, parameters, (_error, result) => void (reply = result));
+  return reply;
+}
+
+function waitForDebugger(announce: BreakOptions['announce']): void {
+  inspector.open();
   // Another process uses the port.
-  if (inspector.url() === undefined) inspector.open(0, '127.0.0.1');
+  if (inspector.url() === undefined) inspector.open(0);
   announce(`Waiting for a debugger at ${inspector.url()}. Open chrome://inspect, or attach from an editor.`);
   inspector.waitForDebugger();
 }

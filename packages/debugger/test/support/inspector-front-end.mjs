@@ -1,20 +1,17 @@
 // @ts-check
 /**
- * A small debugger for the tests. It starts a program and waits for the first `debugger` statement. Then it steps into
- * functions until it reaches the wanted source file. It prints the positions and the result of the program as JSON.
+ * A small debugger for the tests. It starts a program that opens the inspector, and waits for the first stop. It prints
+ * the position and the result of the program as JSON.
  *
- * With `brk`, the program is started with --inspect-brk. With `wait`, the program opens the inspector.
- *
- * usage: node --experimental-websocket inspector-front-end.mjs <brk | wait> <program.mjs> <part of the source's path>
+ * usage: node --experimental-websocket inspector-front-end.mjs <program.mjs>
  */
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
-const [mode, program, wantedSource] = process.argv.slice(2);
-const isBroken = mode === 'brk';
-const child = spawn(process.execPath, [...(isBroken ? ['--inspect-brk=0'] : []), String(program)], {
+const [program] = process.argv.slice(2);
+const child = spawn(process.execPath, ['--inspect-port=0', String(program)], {
   stdio: ['ignore', 'pipe', 'pipe'],
 });
 let output = '';
@@ -78,20 +75,9 @@ const describe = (pause) => ({ name: pause.callFrames[0].functionName, ...source
 send('Debugger.enable');
 send('Runtime.enable');
 send('Runtime.runIfWaitingForDebugger');
-if (isBroken) {
-  await nextPause(); // The first statement of the program.
-  send('Debugger.resume');
-}
 const stopped = describe(await nextPause());
-let frame = stopped;
-let steps = 0;
-while (!frame.source.includes(String(wantedSource)) && steps < 10) {
-  send('Debugger.stepInto');
-  frame = describe(await nextPause());
-  steps += 1;
-}
 send('Debugger.disable');
 send('Debugger.resume');
 socket.close();
 const status = await ended;
-console.log(JSON.stringify({ stopped, frame, steps, status, output }));
+console.log(JSON.stringify({ stopped, status, output }));

@@ -59,6 +59,13 @@ export interface CompileOptions {
 
 const compiled = new SourceCache<CompiledModule>();
 
+let areSourceMapsKept = false;
+
+/** Puts source maps into the code that is compiled from now on. Only debuggers need them. */
+export function keepSourceMaps(): void {
+  areSourceMapsKept = true;
+}
+
 /**
  * The function of an ES module is async, unless it `isRequired` by CommonJS code, which cannot wait. Throws SyntaxError if
  * the file has errors, and ERR_REQUIRE_ASYNC_MODULE if it has a top-level await although it is required.
@@ -69,8 +76,7 @@ export function compileModule(
   format: ModuleFormat,
   { isRequired = false, replace }: CompileOptions = {},
 ): CompiledModule {
-  // Only debuggers need source maps in the code.
-  const isDebugged = inspector.url() !== undefined;
+  const isDebugged = areSourceMapsKept || inspector.url() !== undefined;
   const isCounted = isCounting() && !file.includes('/node_modules/');
   const key = `${file} ${format} ${isRequired} ${JSON.stringify(replace)} ${isDebugged} ${isCounted}`;
   return compiled.get(key, source, () => {
