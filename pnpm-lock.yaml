@@ -257,9 +257,6 @@ importers:
       barksim:
         specifier: workspace:*
         version: link:../barksim
-      cli-table3:
-        specifier: 0.6.5
-        version: 0.6.5
       express:
         specifier: 5.3.0
         version: 5.3.0

@@ -1,5 +1,5 @@
 # Runs what takes too long for a pull request: the tests at their full size, the built-in swarms with seeds that no
-# earlier night has used, the search for known bugs, published applications, and the tests of Node.js itself.
+# earlier night has used, their speed, the search for known bugs, published applications, and the tests of Node.js itself.
 name: Nightly
 
 on:
@@ -110,6 +110,26 @@ jobs:
           path: results
       - run: npm run build
       - run: npm run -s barksim -- merge results/* --reporter github
+
+  # Each scenario has a fixed baseline, not the commit of the night before, so a few percent a day add up and fail.
+  speed:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        scenario: [raft/bench, raft/swarm, barkfs/swarm, counter]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # The baselines are in the history.
+          fetch-depth: 0
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run -s bench -- "$SCENARIO" | tee -a "$GITHUB_STEP_SUMMARY"
+        env:
+          SCENARIO: ${{ matrix.scenario }}
 
   tools:
     runs-on: ubuntu-latest

@@ -18,7 +18,7 @@ const ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'main.js');
 const SERVICE_ZOO = path.join('packages', 'benchmarks', 'dist', 'service-zoo', 'main.js');
 const KIT_ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'kit.js');
 const VITEST = path.join('node_modules', 'vitest', 'vitest.mjs');
-const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'main.js');
+const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'speed', 'main.js');
 
 /** @import { Scope } from './workspace.mjs' */
 

@@ -16,6 +16,11 @@ export function publish(page: URL, section: string, table: string): void {
   if (process.argv.includes('--write')) writeSection(page, section, table);
 }
 
+/** Returns the lines of a table. */
+export function markdown(head: readonly string[], body: readonly (readonly string[])[]): string[] {
+  return [head, head.map(() => '---'), ...body].map((cells) => `| ${cells.join(' | ')} |`);
+}
+
 /** Ends the script because of invalid arguments. */
 export function refuse(message: string): never {
   console.error(message);

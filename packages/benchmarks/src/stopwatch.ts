@@ -24,9 +24,7 @@ export interface Case {
   readonly run: (turn: number) => number;
 }
 
-export const now = (): number => performance.now() / 1000;
-
-/** Returns the processor time of this process so far. Other programs disturb it less than `now`. */
+/** Returns the processor time of this process so far. Other programs disturb it less than wall-clock time. */
 export function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
@@ -50,16 +48,16 @@ export function measure(cases: readonly Case[], warmUps: number, turns: number):
   for (let turn = 0; turn < warmUps + turns; turn += 1) {
     for (const [at, { prepare, run }] of cases.entries()) {
       prepare?.(turn);
-      const start = now();
+      const start = processorSeconds();
       const amount = run(turn);
-      const seconds = now() - start;
+      const seconds = processorSeconds() - start;
       if (turn >= warmUps) samples[at]?.push({ amount, seconds });
     }
   }
   return cases.map(({ name }, at) => summarize(name, samples[at] as Sample[]));
 }
 
-export function summarize(name: string, samples: readonly Sample[]): Measured {
+function summarize(name: string, samples: readonly Sample[]): Measured {
   const rates = samples.map(({ amount, seconds }) => amount / seconds);
   return { name, best: Math.max(...rates), median: median(rates), samples };
 }

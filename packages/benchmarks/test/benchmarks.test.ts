@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { FAULT_DEFINITIONS, runSeed, SECOND } from '@barksim/sim-core';
 import { makeRaftBench } from '@barksim/scenarios';
-import { measureClusterSizes } from '../src/cluster-size.ts';
-import { withoutProperties } from '../src/engine-cases.ts';
-import { measureFaultCosts } from '../src/fault-costs.ts';
-import { measureLargeCluster } from '../src/large-cluster.ts';
-import { ring } from '../src/ring.ts';
+import { measureClusterSizes } from '../src/speed/cluster-size.ts';
+import { withoutProperties } from '../src/speed/engine-cases.ts';
+import { measureFaultCosts } from '../src/speed/fault-costs.ts';
+import { measureLargeCluster } from '../src/speed/large-cluster.ts';
+import { ring } from '../src/speed/ring.ts';
 import { measure } from '../src/stopwatch.ts';
-import { measureSwarm } from '../src/swarm-cases.ts';
 
 describe('the measured scenarios', () => {
   it('have faults, but no violation', () => {
@@ -64,13 +63,6 @@ describe('measureLargeCluster', () => {
     const size = { chunkServerCount: 12, chunkCount: 40, lostServerCount: 2 };
     expect(measureLargeCluster(size, 1.2).events).toBeGreaterThan(1_000);
     expect(() => measureLargeCluster({ ...size, lostServerCount: 10 }, 1.2)).toThrow('replication-restored');
-  });
-});
-
-describe('measureSwarm', () => {
-  it('returns runs and events per second', () => {
-    const { runsPerSecond, eventsPerSecond } = measureSwarm(1, 2);
-    expect(eventsPerSecond).toBeGreaterThan(runsPerSecond);
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { sampled, skipUnlessLongRun } from '../../../test-kit.ts';
-import { findGarbageCollector } from '../src/collect-garbage.ts';
-import { measureHeap, measureProcesses } from '../src/process-cases.ts';
+import { sampled } from '../../../test-kit.ts';
+import { findGarbageCollector } from '../src/speed/collect-garbage.ts';
+import { measureHeap } from '../src/speed/process-cases.ts';
 
 const collectGarbage = findGarbageCollector();
 
@@ -9,20 +9,7 @@ describe('runs with Node.js processes', () => {
   // A connection that is open at the end of a run once kept 0.5 MiB, which makes 20 MiB here. Without a leak, the heap
   // varies by about 1 MiB, because V8 compiles and discards code in the background.
   it.each(sampled(['http', 'ws'] as const, 1))('free their memory: %s', async (kind) => {
-    const { heapMiB } = await measureHeap(kind, [20, 60], collectGarbage);
+    const heapMiB = await measureHeap(kind, [20, 60], collectGarbage);
     expect(heapMiB[1]! - heapMiB[0]!).toBeLessThan(6);
-  });
-});
-
-describe('measureProcesses', () => {
-  it('returns positive figures', async (context) => {
-    skipUnlessLongRun(context);
-    const { heaps, ...figures } = await measureProcesses(collectGarbage, 0.001);
-    for (const figure of Object.values(figures)) expect(figure).toBeGreaterThan(0);
-    expect(heaps.map(({ runs }) => runs)).toEqual([
-      [1, 5, 10],
-      [1, 5, 10],
-      [1, 5, 10],
-    ]);
   });
 });

@@ -1,11 +1,11 @@
 /** Runs the scenarios of the zoo with the command line, as a user does, so that any version of barksim can be measured. */
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readFailureFile, shrunkFileOf } from '@barksim/fuzzer';
 import { countFaults, NO_FAULTS } from '@barksim/sim-core';
+import { runTimed, type TimedCommand } from '../timed-command.ts';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
 /** The search for one bug. */
@@ -62,7 +62,6 @@ interface Report {
   readonly gaps?: readonly unknown[];
 }
 
-const PRINT_PROCESSOR_TIME = new URL('print-processor-time.js', import.meta.url).href;
 /** As in the configuration of the zoo. */
 const FAILURES = 'barksim-failures';
 const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
@@ -70,16 +69,15 @@ const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 /** Campaigns in a copy of the zoo, in which the chosen barksim is installed. */
 export class Campaigns {
   readonly #directory = fs.mkdtempSync(path.join(os.tmpdir(), 'service-zoo-'));
-  readonly #barksim: string;
   readonly #options: CampaignsOptions;
 
   constructor(options: CampaignsOptions) {
     this.#options = options;
-    this.#barksim = path.resolve(options.checkout, 'packages', 'barksim');
+    const barksim = path.resolve(options.checkout, 'packages', 'barksim');
     fs.cpSync(ZOO_DIRECTORY, this.#directory, { recursive: true, filter: (file) => !file.includes(FAILURES) });
     for (const folder of options.omitted ?? []) fs.rmSync(path.join(this.#directory, folder), { recursive: true });
     fs.mkdirSync(path.join(this.#directory, 'node_modules'), { recursive: true });
-    fs.symlinkSync(this.#barksim, path.join(this.#directory, 'node_modules', 'barksim'), 'junction');
+    fs.symlinkSync(barksim, path.join(this.#directory, 'node_modules', 'barksim'), 'junction');
     fs.symlinkSync(PG, path.join(this.#directory, 'node_modules', 'pg'), 'junction');
   }
 
@@ -144,14 +142,9 @@ export class Campaigns {
     };
   }
 
-  #execute(args: readonly string[]): SpawnSyncReturns<string> & { processorSeconds: number } {
-    const main = path.join(this.#barksim, 'bundle', 'main.js');
-    const result = spawnSync(process.execPath, ['--import', PRINT_PROCESSOR_TIME, main, ...args], {
-      cwd: this.#directory,
-      env: { ...process.env, SERVICE_ZOO_FAULTS: this.#options.faults },
-      encoding: 'utf8',
-      maxBuffer: 2 ** 28,
-    });
-    return { ...result, processorSeconds: Math.round(Number(result.stderr.split('\n').at(-1)) / 1e5) / 10 };
+  #execute(args: readonly string[]): TimedCommand {
+    const env = { ...process.env, SERVICE_ZOO_FAULTS: this.#options.faults };
+    const result = runTimed(this.#options.checkout, args, { cwd: this.#directory, env });
+    return { ...result, processorSeconds: Math.round(result.processorSeconds * 10) / 10 };
   }
 }

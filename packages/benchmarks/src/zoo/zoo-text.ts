@@ -1,5 +1,5 @@
 /** Describes the result of `npm run zoo`. */
-import { markdown } from '../report.ts';
+import { markdown } from '../script.ts';
 import type { HuntResult } from './hunt.ts';
 import type { BugSummary, ZooSummary } from './zoo-summary.ts';
 

@@ -16,7 +16,7 @@ import {
   type Scenario,
   type WorldSpec,
 } from '@barksim/sim-core/internal';
-import { measure, type Case, type Measured } from './stopwatch.ts';
+import { measure, type Case, type Measured } from '../stopwatch.ts';
 import { withoutProperties } from './engine-cases.ts';
 
 /** Start of the measurement. */

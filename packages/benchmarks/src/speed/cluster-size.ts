@@ -4,7 +4,7 @@
  */
 import { defineScenario } from '@barksim/authoring';
 import { WorldSource, withGuards, type NodeProgram, type Scenario } from '@barksim/sim-core/internal';
-import { measure, now, type Case } from './stopwatch.ts';
+import { measure, processorSeconds, type Case } from '../stopwatch.ts';
 
 const MESSAGES = 200;
 /** Enough to use nearly all links of 200 nodes. */
@@ -47,9 +47,9 @@ export function measureClusterSizes(sizes: readonly number[], turns: number, eve
     return {
       name: `${size} nodes`,
       prepare(turn) {
-        const start = now();
+        const start = processorSeconds();
         const world = new WorldSource(scatter(size), `${turn}`, {}).create();
-        constructions[at]?.push((now() - start) * 1_000);
+        constructions[at]?.push((processorSeconds() - start) * 1_000);
         withGuards(() => world.bootAll());
         step = (count) =>
           withGuards(() => {

@@ -10,37 +10,32 @@ import { writeFailureFile } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { failureOf, nodeNamesOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 
-const PROGRAM = fileURLToPath(new URL('../../barksim/bundle/main.js', import.meta.url));
-const FIND_BROWSER = new URL('../../barksim/test/support/find-browser.mjs', import.meta.url).href;
-
-const EVENTS = 100_000;
-const FRAMES = 200;
+const PROGRAM = fileURLToPath(new URL('../../../barksim/bundle/main.js', import.meta.url));
+const FIND_BROWSER = new URL('../../../barksim/test/support/find-browser.mjs', import.meta.url).href;
 
 /** Processor time of scripts for each frame, in milliseconds. */
 export interface PageFigures {
-  readonly events: number;
   readonly scrollMillis: number;
   readonly scrubMillis: number;
   readonly zoomMillis: number;
 }
 
-export async function measurePage(): Promise<PageFigures> {
+export async function measurePage(events: number, frames: number): Promise<PageFigures> {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-page-'));
   const executablePath = ((await import(FIND_BROWSER)) as { findBrowser(): string | undefined }).findBrowser();
   if (executablePath === undefined) throw new Error('no browser is installed: run `npm run install-test-tools`');
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   try {
-    const file = execFileSync(process.execPath, [PROGRAM, 'view', writeLongRun(directory)], {
+    const file = execFileSync(process.execPath, [PROGRAM, 'view', writeLongRun(directory, events)], {
       encoding: 'utf8',
     }).trim();
     const page = await browser.newPage({ viewport: { width: 1_440, height: 900 } });
     await page.goto(pathToFileURL(file).href);
     await page.getByRole('button', { name: 'Everything' }).click({ timeout: 300_000 });
     return {
-      events: EVENTS,
-      scrollMillis: await scriptMillis(page, scroll),
-      scrubMillis: await scriptMillis(page, scrub),
-      zoomMillis: await scriptMillis(page, zoom),
+      scrollMillis: await scriptMillis(page, scroll, frames),
+      scrubMillis: await scriptMillis(page, scrub, frames),
+      zoomMillis: await scriptMillis(page, zoom, frames),
     };
   } finally {
     await browser.close();
@@ -49,16 +44,16 @@ export async function measurePage(): Promise<PageFigures> {
 }
 
 /** Writes a failure file of a run that does not fail. The page shows it all the same. */
-function writeLongRun(directory: string): string {
+function writeLongRun(directory: string, events: number): string {
   const scenario = findScenario('raft/swarm') as Scenario;
   const failing = failureOf(scenario, runSeed(scenario, '0', { bug: 'E9' }), { bug: 'E9' }) as Failure;
-  const { plan, simulatedMicros: untilMicros } = runSeed(scenario, '0', { untilMicros: 1e9, maxEvents: EVENTS });
+  const { plan, simulatedMicros: untilMicros } = runSeed(scenario, '0', { untilMicros: 1e9, maxEvents: events });
   const nodeNames = nodeNamesOf(scenario, plan);
   const options = { ...failing.options, bug: null, untilMicros };
-  return writeFailureFile(directory, { ...failing, plan, nodeNames, options, events: EVENTS });
+  return writeFailureFile(directory, { ...failing, plan, nodeNames, options, events });
 }
 
-async function scriptMillis(page: Page, body: (frames: number) => Promise<void>): Promise<number> {
+async function scriptMillis(page: Page, body: (frames: number) => Promise<void>, frames: number): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const scriptSeconds = async (): Promise<number> => {
@@ -66,8 +61,8 @@ async function scriptMillis(page: Page, body: (frames: number) => Promise<void>)
     return metrics.find(({ name }) => name === 'ScriptDuration')!.value;
   };
   const before = await scriptSeconds();
-  await page.evaluate(body, FRAMES);
-  return ((await scriptSeconds()) - before) * (1_000 / FRAMES);
+  await page.evaluate(body, frames);
+  return ((await scriptSeconds()) - before) * (1_000 / frames);
 }
 
 // The browser executes these functions.
@@ -98,15 +93,4 @@ async function zoom(frames: number): Promise<void> {
     strip.dispatchEvent(new WheelEvent('wheel', { deltaY, clientX: left + width / 2, clientY: top, cancelable: true }));
     await new Promise(requestAnimationFrame);
   }
-}
-
-export function pageMarkdown({ events, ...figures }: PageFigures): string {
-  const row = (name: string, millis: number): string => `| ${name} | at most 16 ms | ${millis.toFixed(1)} ms |`;
-  return [
-    `| script time for a frame, with ${events.toLocaleString('en')} events | target | measured |`,
-    '| --- | --- | --- |',
-    row('scroll through the events', figures.scrollMillis),
-    row('drag through the strip', figures.scrubMillis),
-    row('zoom the strip', figures.zoomMillis),
-  ].join('\n');
 }

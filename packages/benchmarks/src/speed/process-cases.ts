@@ -2,25 +2,14 @@
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, type ProcessOptions } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND, type Micros, type RunReport, type Scenario } from '@barksim/sim-core';
-import { processorSeconds } from './stopwatch.ts';
+import { processorSeconds } from '../stopwatch.ts';
 
 export type ServerKind = 'http' | 'express' | 'ws';
 
 export interface ProcessFigures {
   readonly requestsPerSecond: number;
-  /** Runs of a replicated counter: three HTTP servers, two clients, crashes and partitions, four virtual seconds. */
-  readonly counterRunsPerSecond: number;
   readonly startMillis: number;
   readonly expressStartMillis: number;
-  readonly heaps: readonly HeapFigures[];
-}
-
-export interface HeapFigures {
-  readonly kind: ServerKind;
-  readonly runs: readonly number[];
-  /** Heap size after each number of runs. */
-  readonly heapMiB: readonly number[];
-  readonly residentMiB: readonly number[];
 }
 
 const program = (file: string, options?: ProcessOptions) => nodeProcess(new URL(file, import.meta.url), options);
@@ -32,29 +21,17 @@ function requests(kind: ServerKind, count: number, duration: Micros): Scenario {
   return defineScenario({
     name: `benchmark/${kind}`,
     nodes: {
-      server: program(`../test/programs/${kind}-server.mjs`),
-      client: program(`../test/programs/${kind === 'ws' ? 'ws' : 'http'}-client.mjs`, { env, waitFor }),
+      server: program(`../../test/programs/${kind}-server.mjs`),
+      client: program(`../../test/programs/${kind === 'ws' ? 'ws' : 'http'}-client.mjs`, { env, waitFor }),
     },
     faults: [],
     duration,
   });
 }
 
-const COUNTER = '../../../examples/counter';
-
-const counter = defineScenario({
-  name: 'benchmark/counter',
-  nodes: {
-    server: [3, program(`${COUNTER}/src/server.ts`, { env: ({ peers }) => ({ SERVERS: peers.join() }) })],
-    client: [2, program(`${COUNTER}/sim/client.ts`, { env: ({ hosts }) => ({ SERVERS: hosts['server']!.join() }) })],
-  },
-  faults: ['crash', 'partition'],
-  duration: 4 * SECOND,
-});
-
 /** Servers that do nothing but start. */
 function starts(kind: ServerKind, count: number): Scenario {
-  const nodes = { server: [count, program(`../test/programs/${kind}-server.mjs`)] as const };
+  const nodes = { server: [count, program(`../../test/programs/${kind}-server.mjs`)] as const };
   return defineScenario({ name: `benchmark/start-${kind}`, nodes, faults: [], duration: 1 });
 }
 
@@ -74,44 +51,35 @@ async function secondsPerRun(scenario: Scenario, runs: number, warmUps: number):
   return (processorSeconds() - start) / runs;
 }
 
-/** Measures the heap after each of these numbers of runs. */
+/** Returns the size of the heap after each of these numbers of runs, in MiB. */
 export async function measureHeap(
   kind: ServerKind,
   runs: readonly number[],
   collectGarbage: () => void,
-): Promise<HeapFigures> {
+): Promise<number[]> {
   // Short, so that connections are still open at the end.
   const scenario = requests(kind, 5, SECOND);
   const heapMiB: number[] = [];
-  const residentMiB: number[] = [];
   for (let run = 1; run <= runs.at(-1)!; run += 1) {
     await runOnce(scenario, String(run));
     if (!runs.includes(run)) continue;
     collectGarbage();
-    const { heapUsed, rss } = process.memoryUsage();
-    heapMiB.push(heapUsed / 2 ** 20);
-    residentMiB.push(rss / 2 ** 20);
+    heapMiB.push(process.memoryUsage().heapUsed / 2 ** 20);
   }
-  return { kind, runs, heapMiB, residentMiB };
+  return heapMiB;
 }
 
 /** `scale` makes the measurement shorter, for tests. */
-export async function measureProcesses(collectGarbage: () => void, scale = 1): Promise<ProcessFigures> {
+export async function measureProcesses(scale: number): Promise<ProcessFigures> {
   const times = (count: number): number => Math.ceil(count * scale);
   const requestCount = times(1_000);
   const processes = 10;
   const requestSeconds = await secondsPerRun(requests('http', requestCount, 60 * SECOND), times(10), times(5));
-  const counterSeconds = await secondsPerRun(counter, times(100), times(50));
   const startSeconds = await secondsPerRun(starts('http', processes), times(20), times(5));
   const expressSeconds = await secondsPerRun(starts('express', processes), times(20), times(5));
-  const heaps: HeapFigures[] = [];
-  for (const kind of ['http', 'express', 'ws'] as const)
-    heaps.push(await measureHeap(kind, [1_000, 5_000, 10_000].map(times), collectGarbage));
   return {
     requestsPerSecond: requestCount / requestSeconds,
-    counterRunsPerSecond: 1 / counterSeconds,
     startMillis: (startSeconds * 1_000) / processes,
     expressStartMillis: (expressSeconds * 1_000) / processes,
-    heaps,
   };
 }

@@ -5,7 +5,7 @@
 import { MINUTE } from '@barksim/sim-core';
 import { makeLargeCluster } from '@barksim/scenarios';
 import { runEvents } from './engine-cases.ts';
-import { processorSeconds } from './stopwatch.ts';
+import { processorSeconds } from '../stopwatch.ts';
 
 export interface LargeClusterFigures {
   readonly virtualMinutes: number;

@@ -1,0 +1,122 @@
+/** `npm run bench`: see `USAGE`, and docs/internals/performance.md. */
+import { execFileSync } from 'node:child_process';
+import os from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { parseCount, refuse, writeSection } from '../script.ts';
+import { CAMPAIGNS, CheckoutError, runCampaign, type Campaign, type Cost } from './campaigns.ts';
+import { buildCommit, resolveCommit, THIS_CHECKOUT } from './checkouts.ts';
+import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } from './comparison.ts';
+import { SECTIONS } from './figures.ts';
+
+const SCENARIOS = CAMPAIGNS.map(({ scenario }) => scenario);
+const USAGE = `usage: npm run bench -- [--against COMMIT] [--seeds N] [SCENARIO ...]
+         Compares the checkout with a commit, and fails if it is more than a tenth slower.
+         Scenarios: ${SCENARIOS.join(', ')}. Without --against, each has its own baseline.
+       npm run bench -- --write [SECTION ...]
+         Measures the figures of docs/internals/performance.md, and updates the page.
+         Sections: ${Object.keys(SECTIONS).join(', ')}.`;
+const OPTIONS = {
+  against: { type: 'string' },
+  seeds: { type: 'string' },
+  write: { type: 'boolean' },
+  help: { type: 'boolean' },
+} as const;
+
+const PAGE = new URL('../../../../docs/internals/performance.md', import.meta.url);
+const PRINT_SECTION = fileURLToPath(new URL('print-section.js', import.meta.url));
+/** A short campaign before the turns fills the caches of the system. */
+const WARM_UP_SEEDS = 5;
+
+const { values, positionals } = readArguments();
+try {
+  if (values.help === true) console.log(USAGE);
+  else if (values.write === true) writeFigures();
+  else compare();
+} catch (error) {
+  if (!(error instanceof CheckoutError)) throw error;
+  refuse(`bench: ${error.message}`);
+}
+
+function compare(): void {
+  const names = chosenOf(SCENARIOS, 'scenario');
+  const seeds = values.seeds === undefined ? undefined : parseCount('seeds', values.seeds);
+  const comparisons = CAMPAIGNS.filter(({ scenario }) => names.includes(scenario)).flatMap(
+    (campaign) => compareOne({ ...campaign, seeds: seeds ?? campaign.seeds }) ?? [],
+  );
+  if (comparisons.length === 0) refuse(`bench: ${values.against} runs none of the scenarios: name a later commit`);
+  console.log(describeComparisons(comparisons));
+  if (comparisons.some(isTooSlow)) process.exitCode = 1;
+}
+
+/** Returns undefined if the commit of `--against` cannot run a scenario that the user has not named. */
+function compareOne(campaign: Campaign): Comparison | undefined {
+  const { scenario, seeds } = campaign;
+  const hash = resolveCommit(values.against ?? campaign.baseline);
+  const commit = hash.slice(0, 8);
+  say(`${scenario}, ${seeds} seeds, against ${commit}`);
+  const theirs = buildCommit(hash);
+  const run = (checkout: string, count: number): Cost => {
+    try {
+      return runCampaign(checkout, { ...campaign, seeds: count });
+    } catch (error) {
+      if (!(error instanceof CheckoutError)) throw error;
+      throw new CheckoutError(
+        `${checkout === theirs ? commit : 'the checkout'} cannot run ${scenario}: ${error.message}`,
+      );
+    }
+  };
+  try {
+    run(theirs, WARM_UP_SEEDS);
+  } catch (error) {
+    if (!(error instanceof CheckoutError) || values.against === undefined || positionals.length > 0) throw error;
+    console.log(`Not compared: ${error.message}\n`);
+    return undefined;
+  }
+  run(THIS_CHECKOUT, WARM_UP_SEEDS);
+  const turns = takeTurns(
+    () => run(THIS_CHECKOUT, seeds),
+    () => run(theirs, seeds),
+    (turn, at) => {
+      const [before, after] = [turn.theirs, turn.ours].map(({ processorSeconds }) => processorSeconds.toFixed(2));
+      say(`  turn ${at + 1}: commit ${before} s, checkout ${after} s, ratio ${ratioOf(turn).toFixed(2)}`);
+    },
+  );
+  return { scenario, commit, turns };
+}
+
+/** Each section has its own process, so that it has its own memory and compiled code. */
+function writeFigures(): void {
+  if (values.against !== undefined || values.seeds !== undefined)
+    refuse(`bench: --write takes neither --against nor --seeds\n${USAGE}`);
+  const machine = `Node.js ${process.versions.node}, ${os.availableParallelism()} cores, ${os.cpus()[0]?.model.trim()}`;
+  for (const name of chosenOf(Object.keys(SECTIONS), 'section')) {
+    say(`Measuring the section "${name}" ...`);
+    const table = execFileSync(process.execPath, [PRINT_SECTION, name], {
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    console.log(table);
+    writeSection(PAGE, name, `${table}\n${machine}`);
+  }
+}
+
+/** Returns the names that the user has typed, or all. */
+function chosenOf(known: readonly string[], kind: string): readonly string[] {
+  const unknown = positionals.find((name) => !known.includes(name));
+  if (unknown !== undefined) refuse(`bench: unknown ${kind} "${unknown}"\n${USAGE}`);
+  return positionals.length === 0 ? known : positionals;
+}
+
+function readArguments(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+  try {
+    return parseArgs({ options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    return refuse(`bench: ${(error as Error).message}\n${USAGE}`);
+  }
+}
+
+/** Prints progress to standard error, because standard output has the result. */
+function say(text: string): void {
+  process.stderr.write(`${text}\n`);
+}

@@ -1,0 +1,58 @@
+import fs from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { CAMPAIGNS, type Cost } from '../../src/speed/campaigns.ts';
+import { describeComparisons, isTooSlow, takeTurns, type Comparison } from '../../src/speed/comparison.ts';
+
+/** Compares with a commit that takes one second for 1,000 events. The checkout repeats the given times. */
+function compare(seconds: readonly number[], events = 1_000): Comparison {
+  let turn = 0;
+  const turns = takeTurns(
+    () => ({ events, processorSeconds: seconds[turn++ % seconds.length]! }),
+    () => ({ events: 1_000, processorSeconds: 1 }),
+    () => {},
+  );
+  return { scenario: 'raft/bench', commit: 'abc', turns };
+}
+
+describe('a comparison with a commit', () => {
+  it('fails beyond a tenth', () => {
+    expect([0.5, 1, 1.09, 1.11, 2].map((seconds) => isTooSlow(compare([seconds])))).toEqual([
+      false,
+      false,
+      false,
+      true,
+      true,
+    ]);
+  });
+
+  it('alternates the order of the two', () => {
+    let order = '';
+    const run = (name: string) => (): Cost => {
+      order += name;
+      return { events: 1, processorSeconds: 1 };
+    };
+    takeTurns(run('a'), run('b'), () => {});
+    expect(order).toBe('baabbaabba');
+  });
+
+  it('takes more turns if they disagree, and is not decided by outliers', () => {
+    const noisy = compare([9, 1, 1, 1]);
+    expect([noisy.turns.length, isTooSlow(noisy)]).toEqual([11, false]);
+    expect(isTooSlow(compare([0.1, 1.2, 1.2, 1.2]))).toBe(true);
+    expect(compare([1.09, 1.11]).turns).toHaveLength(21);
+  });
+
+  it('is per event if the two do different work, and says so', () => {
+    expect(isTooSlow(compare([2], 2_000))).toBe(false);
+    expect(isTooSlow(compare([1], 500))).toBe(true);
+    expect(describeComparisons([compare([2], 2_000)])).toContain(
+      'raft/bench does different work: 2,000 events, and 1,000 at abc. The whole command takes 2.00 times as long.',
+    );
+    expect(describeComparisons([compare([2])])).not.toContain('different work');
+  });
+
+  it('runs every night for each campaign', () => {
+    const workflow = fs.readFileSync(new URL('../../../../.github/workflows/nightly.yml', import.meta.url), 'utf8');
+    expect(workflow).toContain(`scenario: [${CAMPAIGNS.map(({ scenario }) => scenario).join(', ')}]`);
+  });
+});
