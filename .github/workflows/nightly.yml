@@ -168,6 +168,22 @@ jobs:
       - name: Search for every known bug, and compare with that page
         run: npm run -s zoo -- --seeds 3000 --repeats 3 --compare | tee -a "$GITHUB_STEP_SUMMARY"
 
+  raft-controls:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run build
+      - name: Fuzz a correct async Raft over each transport
+        run: npx vitest run async-raft
+        working-directory: packages/barksim
+        env:
+          BARKSIM_LONG_TESTS: 1
+          ASYNC_RAFT_SEEDS: 300
+
   service-zoo:
     runs-on: ubuntu-latest
     timeout-minutes: 90

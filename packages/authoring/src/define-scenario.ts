@@ -35,7 +35,7 @@ import {
 import { CheckList, type CheckedRun, type Checker } from './checks/check.ts';
 import { combineEndRules } from './checks/end-rules.ts';
 import { ExposedValues } from './checks/exposed-values.ts';
-import { serversOf } from './checks/kit.ts';
+import { areProcesses, serversOf } from './checks/kit.ts';
 import { demandOf, drawsPhase, withPhase } from './checks/liveness.ts';
 import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
@@ -184,7 +184,8 @@ class Definition {
     const sample = (): Sample => this.#sample();
     const durationOf = (plan: Plan): Micros => this.#durationOf(plan);
     const withLiveness = (plan: Plan, streams: RandomStreams): Plan => this.#withPhase(plan, streams);
-    const hasOvertime = (): boolean => sample().waits || sample().cluster.endRules.length > 0;
+    const hasOvertime = (): boolean =>
+      sample().waits || sample().checks.kit !== undefined || sample().cluster.endRules.length > 0;
     const description = this.#options.description?.trim() ?? this.#fixedCluster?.description ?? '';
     const mayLose =
       draw !== undefined || typeof network === 'function' || this.#networkFor(sample().plan).defaults.lossPpm > 0;
@@ -346,8 +347,10 @@ class Definition {
   #drawSituations(plan: Plan, streams: RandomStreams, endMicros: Micros, timeouts: readonly Micros[]): Plan['faults'] {
     const { kit } = this.#checksFor(plan.settings);
     if (kit === undefined) return [];
-    const { roster, clients } = this.#clusterFor(plan);
-    const situations = kit.drawSituations(streams, { servers: serversOf(kit, roster), clients, endMicros, timeouts });
+    const { roster, clients, nodeKinds } = this.#clusterFor(plan);
+    const servers = serversOf(kit, roster);
+    const hasProcesses = areProcesses(servers, nodeKinds);
+    const situations = kit.drawSituations(streams, { servers, hasProcesses, clients, endMicros, timeouts });
     return situations.filter((faults) => faults.every(({ kind }) => this.#faults.allowsInKit(kind))).flat();
   }
 
@@ -401,7 +404,9 @@ class Definition {
   #earliestEndOf(plan: Plan): Micros {
     if (plan.liveness !== undefined) return plan.liveness.atMicros + plan.liveness.boundMicros;
     if (typeof this.#faultOptions.until !== 'function') return this.#durationOf(plan);
-    const { deadlines = [] } = this.#build(plan);
+    const deadlines = (this.#build(plan).deadlines ?? []).filter(
+      ({ isEventOnlyIfMissed }) => isEventOnlyIfMissed !== true,
+    );
     return deadlines.length === 0 ? this.#durationMicros : Math.max(...deadlines.map(({ atMicros }) => atMicros));
   }
 
@@ -437,6 +442,7 @@ class Definition {
       plan,
       cluster,
       facts: run,
+      patience,
       // Some faults stay during a liveness phase.
       faultsEnd: quietFromMicros !== null && plan.liveness === undefined,
       watch: (property) => exposed?.watch(property) ?? property,

@@ -104,7 +104,7 @@ export { SeededStreams, type RandomStreams } from './random/seeded-streams.ts';
 export { Stream, type RandomStream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';
-export { checkPlainData, containerOf, copyData } from './plain-data.ts';
+export { checkPlainData, containerOf, copyData, copyDataAndBytes } from './plain-data.ts';
 export { parseTaggedJson, toTaggedJson, type Tagged } from './tagged-json.ts';
 export { setTraps, trapModules } from './guards/traps.ts';
 

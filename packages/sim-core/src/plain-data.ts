@@ -48,6 +48,22 @@ export function copyData<T>(value: T, name = 'value'): T {
   }
 }
 
+let acceptsBytes = false;
+
+/** Like `copyData`, but a Buffer or Uint8Array becomes a string with one character for each byte. */
+export function copyDataAndBytes(value: unknown, name: string): unknown {
+  acceptsBytes = true;
+  try {
+    return copyData(value, name);
+  } finally {
+    acceptsBytes = false;
+  }
+}
+
+function bytesAsText({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
+  return new Uint8Array(buffer, byteOffset, byteLength).reduce((text, byte) => text + String.fromCharCode(byte), '');
+}
+
 /** Thrown without a path, which is searched only after an error. */
 export const NOT_PLAIN = new TypeError('not plain data');
 
@@ -74,6 +90,7 @@ function copyOf(value: unknown): unknown {
     case 'set':
       return new Set(Array.from(value as Set<unknown>, copyOf));
     case undefined:
+      if (acceptsBytes && ArrayBuffer.isView(value)) return bytesAsText(value);
       throw NOT_PLAIN;
   }
 }
@@ -107,7 +124,7 @@ function findProblem(value: unknown, limits: PlainDataLimits, parents: object[])
     const isLost = value === undefined || (typeof value === 'number' && !Number.isFinite(value));
     return isLost && limits.isJson === true ? ` is ${String(value)}: ${expected}` : undefined;
   }
-  if (limits.checked?.has(value) === true) return undefined;
+  if (limits.checked?.has(value) === true || (acceptsBytes && ArrayBuffer.isView(value))) return undefined;
   if (parents.includes(value)) return ' is an object that contains itself: expected data without cycles';
   const container = containerOf(value);
   if (container === undefined || (limits.isJson === true && (container === 'map' || container === 'set')))

@@ -6,6 +6,7 @@ export * from './call.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
 export { isUpgradeResponse, readHeader } from './http/head.ts';
 export { Mask, maskText, maskVariable } from './masks/mask.ts';
+export { findJsonFrame, PayloadReader, type FindFrame, type Payload } from './payload-reader.ts';
 export type { Protocol } from './protocol.ts';
 export { namePacket, summarizePacket } from './protocols.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';

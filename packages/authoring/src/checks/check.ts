@@ -5,6 +5,7 @@ import {
   type NodeKind,
   type Observer,
   type Plan,
+  type Patience,
   type Reporter,
   type WorldView,
 } from '@barksim/sim-core';
@@ -61,6 +62,8 @@ export interface CheckedRun {
   readonly plan: Plan;
   readonly cluster: CheckedCluster;
   readonly facts: RunFacts;
+  /** The time that the system gets to recover, also if the run has a fixed duration. */
+  readonly patience: Patience;
   /** False if some faults never end. */
   readonly faultsEnd: boolean;
   /** Returns the property with a check that notices misspelled names of exposed values. */

@@ -6,6 +6,7 @@ import {
   type Micros,
   type Narrator,
   type NodeId,
+  type NodeKind,
   type RandomStreams,
 } from '@barksim/sim-core';
 import type { Role } from '../node-view.ts';
@@ -36,6 +37,8 @@ export interface KitCluster {
   readonly clients: readonly NodeId[];
   /** All faults end by this time. */
   readonly endMicros: Micros;
+  /** Whether the servers are processes. */
+  readonly hasProcesses: boolean;
   /** The timeouts of the nodes. */
   readonly timeouts: readonly Micros[];
 }
@@ -46,9 +49,14 @@ export interface KitRun {
   readonly servers: readonly NodeId[];
   /** The time by which all faults have ended. Null if they never end. */
   readonly faultsEndMicros: Micros | null;
-  readonly durationMicros: Micros;
   /** Whether the observer gets the states of an exhaustive search, in no order. It must then remember nothing. */
   readonly isExplored: boolean;
+  /** Whether the nodes are processes. They send bytes, and may handle a message many events after its delivery. */
+  readonly hasProcesses: boolean;
+}
+
+export function areProcesses(servers: readonly NodeId[], kinds: readonly NodeKind[]): boolean {
+  return servers.some((id) => kinds[id]?.features.includes('connections'));
 }
 
 /** Returns the nodes of the kit's group. Throws ContractError if the scenario has no such group. */

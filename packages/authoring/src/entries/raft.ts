@@ -1,3 +1,3 @@
 /** Checks any implementation of Raft. See docs/reference/raft-kit.md. */
 export { raftKit } from '../raft/raft-kit.ts';
-export type { RaftKitOptions, RaftMessageView, RaftView } from '../raft/views.ts';
+export type { RaftKitOptions, RaftMessageView, RaftPacket, RaftView } from '../raft/views.ts';

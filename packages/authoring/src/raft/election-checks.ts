@@ -15,10 +15,14 @@ export function followRole(run: WatchedRun, node: number, view: RaftView): boole
   const vote = run.reader.position(node, 'votedFor', view.votedFor);
   const isSameTerm = known.isKnown && term === known.term;
   const isElected = role === 'leader' && !(isSameTerm && known.role === 'leader');
-  if (role === 'candidate' || role === 'leader') run.knownTerm(term).candidates |= 1 << node;
+  // A node may stand and give up between two views. Its vote for itself remains.
+  if (role === 'candidate' || role === 'leader' || vote === node) run.knownTerm(term).candidates |= 1 << node;
+  if (term > known.term + 1) known.termJumps.push([known.term, term]);
+  if (known.role === 'candidate' && !(isSameTerm && (role === 'candidate' || role === 'leader')))
+    run.knownTerm(known.term).unseenLeaders |= 1 << node;
   if (!isSameTerm) known.receivedVotes = 0;
   if (known.isKnown) checkTransition(run, node, view, vote);
-  if (known.isKnown && vote !== NOBODY && !(isSameTerm && vote === known.vote)) checkNewVote(run, node, vote, term);
+  if (known.isKnown && vote !== NOBODY && !(isSameTerm && vote === known.vote)) checkNewVote(run, node, vote, view);
   if (isElected) recordLeader(run, node, term);
   checkFollowedLeader(run, node, view);
   known.term = term;
@@ -41,7 +45,7 @@ function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView
     const seen = `${name} changes its vote in term ${term} from ${run.name(before.vote)} to ${run.name(vote)}`;
     run.violation('raft/vote-once', seen, [node, before.vote, vote]);
   }
-  if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader')
+  if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader' && before.vote !== node)
     run.violation('raft/role-transitions', `${name} changes from ${before.role} to leader in term ${term}`, [node]);
 }
 
@@ -55,10 +59,12 @@ function checkSilence(run: WatchedRun, node: number): void {
   run.violation('raft/waits-for-leader', seen, [node]);
 }
 
-function checkNewVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
+function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: RaftView): void {
   const { nodes, unseenTerm } = run.memory;
+  const { term, log = [], firstIndex = 1 } = view;
+  const isUnseen = term <= unseenTerm || nodes[candidate]!.termJumps.some(([from, to]) => from < term && term < to);
   const voting = `${run.name(voter)} votes for ${run.name(candidate)} in term ${term}`;
-  if (term > unseenTerm && !has(run.knownTerm(term).candidates, candidate))
+  if (!isUnseen && !has(run.knownTerm(term).candidates, candidate))
     run.violation('raft/votes-for-candidate', `${voting}, in which ${run.name(candidate)} never was a candidate`, [
       voter,
       candidate,
@@ -68,6 +74,9 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, term: n
   if (!other.isKnown || other.role !== 'candidate' || other.term !== term || voter === candidate) return;
   const [ownEnd, otherEnd] = [endOfLog(run, own), endOfLog(run, other)];
   if (ownEnd === undefined || otherEnd === undefined || isUpToDate(otherEnd, ownEnd)) return;
+  // The voter may have replaced entries in this event, before it voted.
+  const newEnd = { lastLogIndex: firstIndex + log.length - 1, lastLogTerm: run.reader.termOf(voter, log.at(-1)) };
+  if (log.length > 0 && isUpToDate(otherEnd, newEnd)) return;
   const seen = `${voting}, whose log ends with ${describeEnd(otherEnd)}; its own ends with ${describeEnd(ownEnd)}`;
   const ends = [run.entry(own.lastIndex, voter), run.entry(other.lastIndex, candidate)];
   run.violation('raft/election-restriction', seen, [voter, candidate], 0, ...ends);
@@ -116,8 +125,9 @@ function recordLeader(run: WatchedRun, node: number, term: number): void {
 function checkFollowedLeader(run: WatchedRun, node: number, view: RaftView): void {
   const followed = run.reader.position(node, 'leader', view.leader);
   if (followed === NOBODY) return;
-  const { leader } = run.knownTerm(view.term);
-  if (leader === followed || (leader === NOBODY && view.term <= run.memory.unseenTerm)) return;
+  const { leader, unseenLeaders } = run.knownTerm(view.term);
+  const isUnseen = view.term <= run.memory.unseenTerm || has(unseenLeaders, followed);
+  if (leader === followed || (leader === NOBODY && isUnseen)) return;
   const seen = `${run.name(node)} follows ${run.name(followed)} in term ${view.term}, whose leader is ${run.name(leader)}`;
   run.violation('raft/follows-leader', seen, [node, followed]);
 }

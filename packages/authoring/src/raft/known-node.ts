@@ -25,6 +25,10 @@ export interface KnownNode {
   matchIndex: number[];
   hasLostData: boolean;
   hasEverLostData: boolean;
+  /** Pairs of terms in consecutive views. The node may have been a candidate in the terms between them. */
+  termJumps: [number, number][];
+  /** Its term before the last change of its role, vote or log. */
+  termBefore: number;
   /** Of a candidate: the nodes whose votes it has received. */
   receivedVotes: number;
   /** When it last received AppendEntries of its term, by its own clock. Undefined after a boot. */
@@ -58,6 +62,8 @@ export function newKnownNode(members: Members): KnownNode {
     matchIndex: [],
     hasLostData: false,
     hasEverLostData: false,
+    termJumps: [],
+    termBefore: 0,
     receivedVotes: 0,
     heardAtMicros: undefined,
     sentTerm: 0,

@@ -5,7 +5,7 @@
  * entry, and the term before it, equal the first known entry with the same index and term.
  */
 import { addEntry, committedAt, findEntry, type KnownEntry } from './entry-table.ts';
-import { termAt } from './known-node.ts';
+import { termAt, type KnownNode } from './known-node.ts';
 import { NOBODY } from './quorums.ts';
 import { isSameData } from './same-data.ts';
 import { NO_TERM, show } from './view-reader.ts';
@@ -60,7 +60,9 @@ function checkTruncation(run: WatchedRun, node: number, from: number, keepsLead:
   if (keepsLead) run.violation('raft/leader-append-only', `${removal} while it leads term ${known.term}`, [node]);
   const committed = committedAt(entries, from);
   // The leader of a term before the commit may lack the entry (figure 8).
-  if (committed?.term === termAt(known, from) && committed.committedInTerm <= known.term) {
+  // A process may have removed it first, and then moved to a later term in the same event.
+  const term = run.hasProcesses ? known.termBefore : known.term;
+  if (committed?.term === termAt(known, from) && committed.committedInTerm <= term) {
     const seen = `${removal} of term ${committed.term}, which ${run.name(committed.committedBy)} has committed`;
     run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent, run.entry(from, node));
   }
@@ -125,10 +127,17 @@ export function hasSameContent({ reader }: WatchedRun, one: unknown, other: unkn
   return one === other || isSameData(reader.contentOf(one), reader.contentOf(other));
 }
 
+function mayShowLater(leader: KnownNode, index: number, term: number): boolean {
+  return index > leader.lastIndex || leader.term > term;
+}
+
 /** Runs for an entry that no node has held before, unless the leader of its term has it. */
 function checkOrigin(run: WatchedRun, node: number, index: number, term: number): void {
   const { ledTerm, unseenTerm } = run.memory;
-  const { leader } = run.knownTerm(term);
+  const { leader, unseenLeaders } = run.knownTerm(term);
+  if (leader === NOBODY && unseenLeaders !== 0) return;
+  // A process may send an entry while it stores it, and show it only afterwards.
+  if (leader !== NOBODY && run.hasProcesses && mayShowLater(run.memory.nodes[leader]!, index, term)) return;
   // Some implementations start with entries, such as their first configuration.
   if (ledTerm < 0 || term <= unseenTerm || leader === node) return;
   // The view of the leader may have started after this entry.

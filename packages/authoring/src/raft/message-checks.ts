@@ -35,7 +35,9 @@ export function checkSent(run: WatchedRun, from: number, to: number, message: Ra
     if (index <= 0 || (entryTerm !== NO_TERM && termAt(known, index) === entryTerm)) return undefined;
     return { property: 'raft/previous-entry', from, to, term, index, entryTerm };
   }
-  if (message.type === 'append-reply' && message.success) return checkAck(run, from, to, term, message.matchIndex);
+  if (message.type === 'append-reply' && message.success && message.matchIndex !== null)
+    return checkAck(run, from, to, term, message.matchIndex);
+  if (message.type === 'request-vote') run.knownTerm(term).candidates |= 1 << from;
   if (message.type === 'vote') checkVote(run, from, to, term, message.granted);
   return undefined;
 }
@@ -77,7 +79,8 @@ function checkVote(run: WatchedRun, voter: number, candidate: number, term: numb
 
 /** Runs when a voter refuses the candidate that has its vote. It may be replying to a request of an earlier term. */
 function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
-  const request = senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
+  const request =
+    !run.hasProcesses && senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
   if (request?.type !== 'request-vote' || request.term !== term || term <= run.memory.unseenTerm) return;
   const known = run.memory.nodes[voter]!;
   const { leader } = run.knownTerm(term);
@@ -101,7 +104,8 @@ function checkAck(run: WatchedRun, from: number, to: number, term: number, index
   const stored = reader.storedTermAt(from, index);
   if (stored !== NO_TERM && (stored === entryTerm || entryTerm === NO_TERM)) return undefined;
   // In a later term, the follower may have replaced the entry since.
-  if (reader.isInStoredSnapshot(from, index) || reader.storedState(from).term > term) return undefined;
+  if (reader.isInStoredSnapshot(from, index) || known.term > term || reader.storedState(from).term > term)
+    return undefined;
   if (stored === NO_TERM && run.hadSilentDiskFault(from)) return undefined;
   const problem =
     stored === NO_TERM ? 'no such entry' : `one of term ${stored}, and the leader one of term ${entryTerm}`;

@@ -1,5 +1,6 @@
 /** Tells the events of a Raft node in the words of the paper, from its views before and after. */
 import type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
+import { describeAlone } from './packets.ts';
 import type { RaftKitOptions, RaftMembers, RaftMessageView, RaftNode, RaftView } from './views.ts';
 
 /** `own` is the narrator of the program, such as that of processes. Its sentences stay. */
@@ -15,7 +16,7 @@ export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator 
     },
     ...(kit.message && {
       message(message) {
-        const view = kit.message!(message);
+        const view = describeAlone(kit, message);
         return view ? describeMessage(view, message.type) : (own.message?.(message) ?? message.type);
       },
     }),
@@ -159,6 +160,7 @@ function describeMessage(view: RaftMessageView, type: string): string {
     case 'append-entries':
       return `AppendEntries ${ofTerm} after entry ${view.prevLogIndex}`;
     case 'append-reply':
+      if (view.success && view.matchIndex === null) return `ack ${ofTerm}`;
       return view.success ? `ack ${ofTerm} up to entry ${view.matchIndex}` : `rejection ${ofTerm}`;
     default:
       return `${type} ${ofTerm}`;

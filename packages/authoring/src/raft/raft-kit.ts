@@ -6,16 +6,18 @@ import {
   ContractError,
   rememberCaller,
   type OptionNames,
+  type WorldView,
 } from '@barksim/sim-core';
 import { defineCheck, type Check } from '../checks/check.ts';
-import { serversOf, type Kit } from '../checks/kit.ts';
+import { areProcesses, serversOf, type Kit } from '../checks/kit.ts';
 import { toMicros } from '../duration.ts';
 import type { NodeView, Role } from '../node-view.ts';
 import { lastIndexOf, raftNarrator } from './narrator.ts';
-import { PROPERTY_NAMES } from './properties.ts';
+import { PROPERTIES, PROPERTY_NAMES } from './properties.ts';
 import { observeStates, RaftObserver } from './raft-observer.ts';
 import { replicaReader } from './replicas.ts';
 import { drawSituations } from './situations.ts';
+import { withKitSpelling } from './spellings.ts';
 import type { RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
 
 const OPTIONS: OptionNames<RaftKitOptions> = {
@@ -25,10 +27,16 @@ const OPTIONS: OptionNames<RaftKitOptions> = {
   contentOf: true,
   disk: true,
   message: true,
+  ids: true,
+  roles: true,
+  frameLength: true,
   describe: true,
   electionTimeout: true,
   except: true,
 };
+
+/** A cluster gets at least this many election timeouts to recover. */
+const RECOVERY_TIMEOUTS = 100;
 
 const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true, snapshotIndex: true };
 
@@ -53,9 +61,10 @@ export function raftKit<State = any, Entry = any, Message = any>(
 ): Check {
   const locate = rememberCaller(raftKit);
   checkArguments(locate, () => checkOptions(options));
-  const { group, view, disk, electionTimeout } = options as RaftKitOptions;
+  const spelled = withKitSpelling(options as RaftKitOptions);
+  const { group, view, disk, electionTimeout } = spelled;
   const electionMicros = electionTimeout === undefined ? undefined : toMicros(electionTimeout, '`electionTimeout`');
-  const kit = { ...(options as RaftKitOptions), electionMicros, locate };
+  const kit = { ...spelled, electionMicros, locate };
   const guide: Kit = {
     group,
     roles: {
@@ -75,18 +84,33 @@ export function raftKit<State = any, Entry = any, Message = any>(
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
   };
+  const observers = new WeakMap<WorldView, RaftObserver>();
   return defineCheck(() => ({
     propertyNames: PROPERTY_NAMES,
     kit: guide,
     observe(world, report, { plan, cluster, facts, faultsEnd }) {
+      const servers = serversOf(guide, cluster.roster);
       const run = {
-        servers: serversOf(guide, cluster.roster),
+        servers,
+        hasProcesses: areProcesses(servers, cluster.nodeKinds),
         faultsEndMicros: faultsEnd ? facts.faultsEndMicros : null,
-        durationMicros: facts.durationMicros,
         isExplored: plan.isExplored === true,
       };
-      return run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run);
+      if (run.isExplored) return observeStates(kit, world, report, run);
+      const observer = new RaftObserver(kit, world, report, run);
+      observers.set(world, observer);
+      return observer;
     },
+    deadline: ({ facts, patience }) => ({
+      property: 'raft/recovery',
+      expected: PROPERTIES['raft/recovery'].expected,
+      atMicros: facts.durationMicros,
+      isEventOnlyIfMissed: true,
+      patience: patience.isBound
+        ? patience
+        : { ...patience, limitMicros: Math.max(patience.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)) },
+      check: (world) => observers.get(world)?.describeNoRecovery(),
+    }),
   }));
 }
 
@@ -99,6 +123,9 @@ function checkOptions(options: RaftKitOptions): void {
     contentOf = view,
     message = view,
     describe = view,
+    frameLength = view,
+    ids = {},
+    roles = {},
     disk = 'none',
     except = [],
   } = options;
@@ -110,11 +137,19 @@ function checkOptions(options: RaftKitOptions): void {
     contentOf,
     message,
     describe,
+    frameLength,
     ...(disk !== 'none' && { ...disk, hardState: disk.hardState }),
   };
   for (const [name, each] of Object.entries(functions))
     if (typeof each !== 'function') throw new ContractError(`invalid \`${name}\` in raftKit(): expected a function`);
   if (options.electionTimeout !== undefined) toMicros(options.electionTimeout, '`electionTimeout`');
+  checkOptionNames(
+    roles,
+    { follower: true, 'pre-candidate': true, candidate: true, leader: true },
+    '`roles` in raftKit()',
+  );
+  if (typeof ids !== 'object' || ids === null || Array.isArray(ids))
+    throw new ContractError('invalid `ids` in raftKit(): expected an object such as { n1: 1, n2: 2, n3: 3 }');
   if (!Array.isArray(except)) throw new ContractError('invalid `except` in raftKit(): expected a list of properties');
   for (const name of except) checkName(name, PROPERTY_NAMES, `property '${name}' in \`except\``);
 }

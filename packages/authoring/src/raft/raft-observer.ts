@@ -15,10 +15,12 @@ import { isCampaigning, type KnownNode } from './known-node.ts';
 import { followLog } from './log-checks.ts';
 import { checkMatchIndex, checkMatchIndexes } from './match-checks.ts';
 import { checkClaim, checkSent, type Claim } from './message-checks.ts';
+import { PacketReader, type Sent } from './packets.ts';
 import { PROPERTIES, PROPERTY_NAMES, type Source } from './properties.ts';
 import { NOBODY } from './quorums.ts';
 import { checkReceived, senderOfEvent } from './receipt-checks.ts';
-import { canRecover, followRecovery, reportNoRecovery } from './recovery-check.ts';
+import { canRecover, describeNodes, followRecovery } from './recovery-check.ts';
+import { checkPromise, checkReply, type Reply } from './reply-checks.ts';
 import { checkLoss, checkRestart, hasUnreadableTerm } from './restart-checks.ts';
 import type { KitDefinition } from './view-reader.ts';
 import type { RaftView } from './views.ts';
@@ -31,17 +33,19 @@ export class RaftObserver implements Observer {
   readonly #seesMessages: boolean;
   /** Infinity if faults never end. */
   readonly #faultsEndMicros: Micros;
-  readonly #durationMicros: Micros;
   /** Of the messages of the current event. */
   #claims: Claim[] = [];
+  #replies: Reply[] = [];
+  /** Set if the nodes are processes whose messages the kit reads. */
+  readonly #packets: PacketReader | undefined;
 
   constructor(kit: KitDefinition, world: WorldView, report: Reporter, run: KitRun) {
     this.#run = new WatchedRun(kit, world, report, run);
     this.#firstId = this.#run.reader.firstId;
     this.#count = run.servers.length;
-    this.#seesMessages = kit.message !== undefined;
+    this.#seesMessages = kit.message !== undefined && !run.hasProcesses;
+    this.#packets = kit.message && run.hasProcesses ? new PacketReader(kit, this.#run.reader) : undefined;
     this.#faultsEndMicros = run.faultsEndMicros ?? Infinity;
-    this.#durationMicros = run.durationMicros;
   }
 
   afterEvent(id: NodeId): void {
@@ -49,6 +53,7 @@ export class RaftObserver implements Observer {
     // A sync may end on the disk of a node that is down.
     if (node < 0 || node >= this.#count || !this.#run.world.isUp(id)) return;
     this.#follow(node);
+    if (this.#packets !== undefined) for (const reply of this.#replies.splice(0)) checkReply(this.#run, reply);
     if (this.#claims.length === 0) return;
     for (const claim of this.#claims) checkClaim(this.#run, claim);
     this.#claims = [];
@@ -57,10 +62,21 @@ export class RaftObserver implements Observer {
   onSend(fromId: NodeId, toId: NodeId, sent: unknown): void {
     const from = fromId - this.#firstId;
     const to = toId - this.#firstId;
-    if (from < 0 || from >= this.#count || to < 0 || to >= this.#count || !this.#seesMessages) return;
+    if (from < 0 || from >= this.#count || to < 0 || to >= this.#count) return;
+    if (!this.#seesMessages) return this.#readPacket(from, to, sent as Sent);
     const message = this.#run.reader.message(sent);
     const claim = message === undefined ? undefined : checkSent(this.#run, from, to, message);
     if (claim !== undefined) this.#claims.push(claim);
+  }
+
+  #readPacket(from: number, to: number, sent: Sent): void {
+    if (this.#packets === undefined) return;
+    for (const found of this.#packets.read(from, to, sent)) {
+      const reply = { ...found, from, to };
+      const claim = checkPromise(this.#run, reply);
+      if (claim !== undefined) this.#claims.push(claim);
+      this.#replies.push(reply);
+    }
   }
 
   /** The state may be inconsistent, so it has no view. */
@@ -82,6 +98,7 @@ export class RaftObserver implements Observer {
     const { memory } = this.#run;
     const known = memory.nodes[node]!;
     this.#claims = [];
+    this.#replies = [];
     known.isKnown = false;
     // It may have started an election.
     memory.unseenTerm = Math.max(memory.unseenTerm, known.term + 1);
@@ -137,6 +154,7 @@ export class RaftObserver implements Observer {
     const { memory } = run;
     const known = memory.nodes[node]!;
     const { members, term } = known;
+    known.termBefore = term;
     const wasLeader = known.role === 'leader';
     const isElected = hasNewRole && followRole(run, node, view);
     const keepsLead = wasLeader && known.role === 'leader' && !isElected;
@@ -174,18 +192,17 @@ export class RaftObserver implements Observer {
     checkRestart(this.#run, node);
   }
 
-  /** Whether the run has lasted long enough after its faults, and these have left a cluster that can work. */
-  #mustRecover(): boolean {
-    const { nowMicros } = this.#run.world;
-    return nowMicros >= this.#durationMicros && nowMicros > this.#faultsEndMicros && canRecover(this.#run);
+  /** Returns undefined if the cluster has recovered, or if the faults have left none that can. */
+  describeNoRecovery(): string | undefined {
+    const run = this.#run;
+    if (run.memory.hasRecovered || run.kit.except?.includes('raft/recovery') === true) return undefined;
+    if (run.world.nowMicros <= this.#faultsEndMicros || !canRecover(run)) return undefined;
+    followRecovery(run);
+    return run.memory.hasRecovered ? undefined : describeNodes(run);
   }
 
   atTheEnd(): void {
-    const run = this.#run;
-    checkCommitKept(run);
-    if (run.memory.hasRecovered || !this.#mustRecover()) return;
-    followRecovery(run);
-    if (!run.memory.hasRecovered) reportNoRecovery(run, this.#faultsEndMicros);
+    checkCommitKept(this.#run);
   }
 
   /** A property of logs counts for each commit, and any other for each election. */
@@ -197,6 +214,7 @@ export class RaftObserver implements Observer {
     for (const name of PROPERTY_NAMES) {
       const { needs } = PROPERTIES[name];
       if (!needs.every(isGiven) || kit.except?.includes(name) === true) continue;
+      if (name === 'raft/waits-for-leader' && this.#run.hasProcesses) continue;
       const count = needs.includes('log') ? memory.commitCount : memory.electionCount;
       if (name !== 'raft/recovery') counts[name] = needs.includes('message') && memory.sentTerm === 0 ? 0 : count;
       else if (memory.hasRecovered) counts[name] = 1;

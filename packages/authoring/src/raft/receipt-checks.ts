@@ -1,4 +1,7 @@
-/** Checks how a node reacts to the message that an event delivers (figure 2). Its new view is already known. */
+/**
+ * Checks how a state machine reacts to the message that an event delivers (figure 2). Its new view is already known. A
+ * process may handle the message later or never, so `reply-checks.ts` judges it by its replies.
+ */
 import { describeEnd, isEligible } from './election-checks.ts';
 import { isCampaigning } from './known-node.ts';
 import { allOf, countIn, has, isQuorum, NOBODY } from './quorums.ts';
@@ -17,6 +20,10 @@ export function checkReceived(run: WatchedRun, node: number, termBefore: number)
   const known = run.memory.nodes[node]!;
   const message = from === NOBODY || known.hasLostData ? undefined : run.reader.message(run.world.handled);
   if (message === undefined || message.term < known.term || !has(allOf(known.members), from)) return;
+  if (message.term === known.term && known.term !== termBefore && known.vote === node && known.role === 'follower') {
+    const seen = `${run.name(node)} learns of term ${known.term} from ${run.name(from)}, and has a vote for itself in it`;
+    run.violation('raft/votes-for-candidate', seen, [node, from]);
+  }
   if (message.type === 'request-vote') {
     // A node may ignore candidates (dissertation 4.2.3). If it adopts the term, it has not done so.
     if (message.term === known.term && known.term !== termBefore) checkVoteGranted(run, node, from, message);
@@ -35,7 +42,7 @@ export function checkReceived(run: WatchedRun, node: number, termBefore: number)
 
 type VoteRequest = Extract<RaftMessageView, { readonly type: 'request-vote' }>;
 
-function checkVoteGranted(run: WatchedRun, voter: number, candidate: number, request: VoteRequest): void {
+export function checkVoteGranted(run: WatchedRun, voter: number, candidate: number, request: VoteRequest): void {
   const known = run.memory.nodes[voter]!;
   const isFree = known.votedFor !== undefined && known.vote === NOBODY;
   if (!isFree || !has(known.members.voters | known.members.outgoing, candidate) || !isEligible(run, request, known))

@@ -2,7 +2,7 @@
  * Checks that the cluster recovers from its faults. One moment of agreement is enough: under load, some follower lags
  * at any fixed time.
  */
-import { findFaultDefinition, formatMicros, type Micros } from '@barksim/sim-core';
+import { findFaultDefinition, type Micros } from '@barksim/sim-core';
 import type { KnownNode } from './known-node.ts';
 import { allOf, has, isQuorum } from './quorums.ts';
 import type { WatchedRun } from './watched-run.ts';
@@ -45,13 +45,12 @@ export function canRecover(run: WatchedRun): boolean {
   return !isCutOff && run.memory.nodes.every(({ members }) => members.voters === 0 || isQuorum(usable, members));
 }
 
-export function reportNoRecovery(run: WatchedRun, faultsEndMicros: Micros): void {
+export function describeNodes(run: WatchedRun): string {
   const { nodes } = run.memory;
   const states = nodes.map(({ isKnown, role, term, commitIndex }, node) => {
     if (!run.isUp(node) || !isKnown) return `${run.name(node)} ${run.isUp(node) ? 'has no view' : 'is down'}`;
     const commit = commitIndex === undefined ? '' : ` with commit index ${commitIndex}`;
     return `${run.name(node)} is ${role} of term ${term}${commit}`;
   });
-  const seen = `${formatMicros(run.world.nowMicros - faultsEndMicros)} after the faults, ${states.join(', ')}`;
-  run.violation('raft/recovery', seen, [...nodes.keys()]);
+  return states.join(', ');
 }

@@ -6,6 +6,7 @@ import {
   type Micros,
   type RandomStream,
   type RandomStreams,
+  type Target,
 } from '@barksim/sim-core';
 import type { KitCluster } from '../checks/kit.ts';
 
@@ -25,6 +26,8 @@ interface Situation {
   readonly restarts: boolean;
   /** Whether it needs a cluster that works. Its runs have no other situation. */
   readonly isAlone?: boolean;
+  /** Whether it opens races between the awaits of a process. */
+  readonly isForProcesses?: boolean;
   readonly draw: (drawing: Drawing) => Fault[];
 }
 
@@ -40,6 +43,8 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'unheard-follower', ppm: 300_000, most: 1, restarts: true, draw: drawUnheardFollower },
   { name: 'slow-follower', ppm: 500_000, most: 3, restarts: true, draw: drawSlowFollower },
   { name: 'crash-in-catch-up', ppm: 200_000, most: 1, restarts: true, draw: drawCrashInCatchUp },
+  { name: 'slow-disk', ppm: 400_000, most: 2, restarts: true, isForProcesses: true, draw: drawSlowDisk },
+  { name: 'overlapping-syncs', ppm: 500_000, most: 3, restarts: false, isForProcesses: true, draw: drawOverlaps },
 ];
 
 /** `electionMicros` is undefined if the user has not given it. */
@@ -53,7 +58,8 @@ export function drawSituations(
   const given = Math.min(electionMicros ?? guessTimeout(cluster), Math.floor(cluster.endMicros / 4));
   // Some situations have a fault for each timeout.
   const timeoutMicros = Math.max(given, MILLISECOND);
-  const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, draw }) => {
+  const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, isForProcesses, draw }) => {
+    if (isForProcesses === true && !cluster.hasProcesses) return [];
     const random = streams.stream(`faults/raft/${name}`);
     if ((restarts && !mayRestart) || !random.chance(ppm)) return [];
     const drawing = { ...cluster, random, timeoutMicros };
@@ -197,6 +203,35 @@ function drawSlowFollower(drawing: Drawing): Fault[] {
     { kind: 'one-way-partition', from: servers, to: nodes, at, until: crashAt },
     { kind: 'crash', nodes: ['leader'], at: crashAt, until: crashAt + 1 },
   ];
+}
+
+/** Syncs are slow, and the power fails while some are in progress. */
+function drawSlowDisk(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const { at, until } = drawWindow(drawing, 3, 8);
+  const nodes = random.pick<readonly Target[]>([servers, ['leader'], [random.pick(servers)]]);
+  const crashAt = random.int((at + until) >> 1, until - 1);
+  return [
+    { kind: 'slow-disk', nodes, extraMicros: random.int(timeoutMicros >> 4, timeoutMicros), at, until },
+    { kind: 'crash', nodes, at: crashAt, until: crashAt + 1 },
+  ];
+}
+
+/** The leader is cut off for a while, and all syncs are slow. Requests of rivals and of the old leader arrive during them. */
+function drawOverlaps(drawing: Drawing): Fault[] {
+  const { random, servers, timeoutMicros } = drawing;
+  const { at, until } = drawWindow(drawing, 4, 10);
+  const cut = { at, until: Math.min(at + random.int(timeoutMicros, 3 * timeoutMicros), until) };
+  const slow = servers.map((server): Fault => {
+    return {
+      kind: 'slow-disk',
+      nodes: [server],
+      extraMicros: random.int(timeoutMicros >> 5, timeoutMicros >> 1),
+      at,
+      until,
+    };
+  });
+  return [{ kind: 'partition', groups: [['leader'], servers], ...cut }, ...slow];
 }
 
 /** A follower falls behind, and crashes while it handles the entries or the snapshot that it has missed. */

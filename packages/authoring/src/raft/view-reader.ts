@@ -52,7 +52,7 @@ export class ViewReader {
     this.firstId = servers[0] ?? 0;
     this.hasDisk = this.#disk !== undefined;
     this.everybody = { voters: (1 << this.count) - 1, outgoing: 0, learners: 0 };
-    if (this.count > MAX_SERVERS) this.#refuse(`the group has ${this.count} nodes: expected at most ${MAX_SERVERS}`);
+    if (this.count > MAX_SERVERS) this.refuse(`the group has ${this.count} nodes: expected at most ${MAX_SERVERS}`);
   }
 
   nameOf(node: number): string {
@@ -72,7 +72,7 @@ export class ViewReader {
   /** Validates which fields a view has. */
   checkShape(node: number, view: RaftView): void {
     const owner = `the view of ${this.nameOf(node)}`;
-    if (typeof view !== 'object') this.#refuse(`${owner} is ${show(view)}: expected an object such as { term, role }`);
+    if (typeof view !== 'object') this.refuse(`${owner} is ${show(view)}: expected an object such as { term, role }`);
     checkArguments(this.#kit.locate, () => {
       for (const field of Object.keys(view)) checkName(field, Object.keys(FIELDS), `field '${field}' in ${owner}`);
     });
@@ -80,7 +80,7 @@ export class ViewReader {
     if (view.log === undefined && ('log' in view || 'commitIndex' in view))
       this.#refuseField(node, 'log', view.log, 'an array');
     if (view.log !== undefined && this.#disk !== undefined && this.#disk.termAt === undefined)
-      this.#refuse('the view has a `log`, but `disk` has no `termAt`: expected termAt(disk, index)');
+      this.refuse('the view has a `log`, but `disk` has no `termAt`: expected termAt(disk, index)');
     if (typeof (view.hasLostData ?? false) !== 'boolean')
       this.#refuseField(node, 'hasLostData', view.hasLostData, 'true or false');
   }
@@ -88,7 +88,8 @@ export class ViewReader {
   checkRole(node: number, view: RaftView): void {
     const { term, role } = view;
     if (!isAtLeast(term, 0)) this.#refuseField(node, 'term', term, 'an integer from 0');
-    if (!ROLES.includes(role)) this.#refuseField(node, 'role', role, `one of '${ROLES.join("', '")}'`);
+    if (!ROLES.includes(role))
+      this.#refuseField(node, 'role', role, `one of '${ROLES.join("', '")}', or the option \`roles\``);
     if (role === 'leader' && view.votedFor === undefined && 'votedFor' in view)
       this.#refuseField(node, 'votedFor', undefined, 'the vote of this leader, or null');
   }
@@ -119,7 +120,12 @@ export class ViewReader {
     const position = typeof named === 'number' ? named - this.firstId : this.#names.indexOf(named);
     if (position >= 0 && position < this.count) return position;
     const ids = `an id from ${this.firstId} to ${this.firstId + this.count - 1}`;
-    return this.#refuseField(node, field, named, `one of the names ${this.#names.join(', ')}, ${ids}, or null`);
+    return this.#refuseField(
+      node,
+      field,
+      named,
+      `one of the names ${this.#names.join(', ')}, ${ids}, or null; declare other ids with the option \`ids\``,
+    );
   }
 
   /** Returns `previous` if the configuration is the same. */
@@ -147,7 +153,7 @@ export class ViewReader {
     const { termOf } = this.#kit;
     const term = termOf === undefined ? entry.term : this.#call('`termOf`', termOf, entry);
     if (isAtLeast(term, 0)) return term;
-    return this.#refuse(
+    return this.refuse(
       `the \`log\` of ${this.nameOf(node)} has an entry whose term is ${show(term)}: expected an integer in ` +
         `\`entry.term\`, or from the option \`termOf\`; the entry is ${show(entry)}`,
     );
@@ -167,9 +173,15 @@ export class ViewReader {
     }
     const field = view === undefined ? undefined : findInvalidField(view);
     if (field === undefined) return view;
-    return this.#refuse(
+    return this.refuse(
       `invalid \`${field}\` in the result of \`message\`, ${show(view)}: expected a RaftMessageView, or undefined`,
     );
+  }
+
+  frameLength(bytes: Uint8Array): number | undefined {
+    const length = this.#call('`frameLength`', this.#kit.frameLength!, bytes);
+    if (length === undefined || isAtLeast(length, 1)) return length;
+    return this.refuse(`\`frameLength\` has returned ${show(length)}: expected an integer from 1, or undefined`);
   }
 
   /** Requires `hasDisk`. */
@@ -211,14 +223,14 @@ export class ViewReader {
   }
 
   #refuseThrown(name: string, error: unknown): never {
-    return this.#refuse(`${name} has thrown ${String(error)}`);
+    return this.refuse(`${name} has thrown ${String(error)}`);
   }
 
   #refuseField(node: number, field: string, value: unknown, expected: string): never {
-    return this.#refuse(`\`${field}\` of ${this.nameOf(node)} is ${show(value)}: expected ${expected}`);
+    return this.refuse(`\`${field}\` of ${this.nameOf(node)} is ${show(value)}: expected ${expected}`);
   }
 
-  #refuse(problem: string): never {
+  refuse(problem: string): never {
     throw new ScenarioError(`raftKit(): ${problem}`, this.#kit.locate());
   }
 }
@@ -236,7 +248,7 @@ function findInvalidField(view: RaftMessageView): string | undefined {
     case 'append-reply':
       if (view.success === false) return undefined;
       if (view.success !== true) return 'success';
-      return isAtLeast(view.matchIndex, -1) ? undefined : 'matchIndex';
+      return view.matchIndex === null || isAtLeast(view.matchIndex, -1) ? undefined : 'matchIndex';
     case 'request-vote':
       if (!isAtLeast(view.lastLogIndex, -1)) return 'lastLogIndex';
       return isAtLeast(view.lastLogTerm, -1) ? undefined : 'lastLogTerm';

@@ -21,7 +21,19 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
    * They then do not crash by default, and the kit does not check what a restarted node remembers.
    */
   readonly disk?: RaftDiskView | 'none';
-  /** Describes a message between Raft nodes. Returns undefined for other messages, and for pre-votes. */
+  /** The implementation's own id of each node, in the order of the group, such as `{ n1: 1, n2: 2, n3: 3 }`. */
+  readonly ids?: Readonly<Record<string, string | number>>;
+  /** The implementation's own value for each role, or a list of them, such as `{ leader: 'LEADER', … }`. */
+  readonly roles?: Readonly<Partial<Record<RaftView['role'], unknown>>>;
+  /**
+   * Cuts a TCP connection that has neither HTTP nor JSON. Gets a Buffer, and returns the length of its first message with
+   * the framing, or undefined if that is not known yet.
+   */
+  readonly frameLength?: (bytes: any) => number | undefined;
+  /**
+   * Describes a message between Raft nodes. Returns undefined for other messages, and for pre-votes. The message of a
+   * process is a `RaftPacket`.
+   */
   readonly message?: (message: Message) => RaftMessageView | undefined;
   /** Returns what a story adds to the role and log of a node, such as the state of its machine. */
   readonly describe?: (state: State) => string;
@@ -84,6 +96,26 @@ export interface RaftDiskView {
   snapshotIndex?(disk: DurableView): number | undefined;
 }
 
+/** A whole message that one process sends to another, without its framing. */
+export interface RaftPacket {
+  readonly type: 'udp' | 'tcp' | 'http' | 'grpc' | 'websocket';
+  /** The names of the nodes. */
+  readonly from: string;
+  readonly to: string;
+  /** A Buffer. */
+  readonly bytes: any;
+  /** The parsed bytes, if they are a JSON object or array. */
+  readonly json: any;
+  /** Of HTTP and gRPC, such as `/raft.Raft/RequestVote`. A reply has that of its request. */
+  readonly path?: string;
+  /** Of a reply of HTTP or gRPC. */
+  readonly status?: number;
+  /** Of such a reply, unless its call streams several requests. */
+  readonly request?: RaftPacket | undefined;
+  /** Lasts for one run, and is the same for all nodes. It can keep requests until their replies. */
+  readonly memory: Map<any, any>;
+}
+
 /** A message between Raft nodes. It may have more fields. */
 export type RaftMessageView =
   | {
@@ -99,7 +131,12 @@ export type RaftMessageView =
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;
     }
-  /** Also the reply to a snapshot. On success, the sender acknowledges all entries up to `matchIndex`. */
-  | { readonly type: 'append-reply'; readonly term: number; readonly success: boolean; readonly matchIndex: number }
+  /** Also the reply to a snapshot. On success, the sender acknowledges all entries up to `matchIndex`. Null if unknown. */
+  | {
+      readonly type: 'append-reply';
+      readonly term: number;
+      readonly success: boolean;
+      readonly matchIndex: number | null;
+    }
   /** Any other message whose term a receiver must adopt, such as a snapshot. */
   | { readonly type: 'other'; readonly term: number };

@@ -20,6 +20,8 @@ interface KnownTerm {
   electedInEvent: number;
   /** The set of its candidates. */
   candidates: number;
+  /** The set of nodes that may have won it and stepped down between two views. */
+  unseenLeaders: number;
   /** By candidate: the set of nodes that have sent it their vote. */
   sentVotes: number[];
 }
@@ -61,10 +63,12 @@ export class WatchedRun {
   readonly kit: KitDefinition;
   readonly world: WorldView;
   readonly reader: ViewReader;
+  readonly hasProcesses: boolean;
   memory: Memory;
   readonly #report: Reporter;
 
-  constructor(kit: KitDefinition, world: WorldView, report: Reporter, { servers }: KitRun) {
+  constructor(kit: KitDefinition, world: WorldView, report: Reporter, { servers, hasProcesses }: KitRun) {
+    this.hasProcesses = hasProcesses;
     this.kit = kit;
     this.world = world;
     this.reader = new ViewReader(kit, world, servers);
@@ -108,7 +112,13 @@ export class WatchedRun {
   knownTerm(term: number): KnownTerm {
     const { terms, nodes } = this.memory;
     if (!terms.has(term))
-      terms.set(term, { leader: NOBODY, electedInEvent: 0, candidates: 0, sentVotes: nodes.map(() => 0) });
+      terms.set(term, {
+        leader: NOBODY,
+        electedInEvent: 0,
+        candidates: 0,
+        unseenLeaders: 0,
+        sentVotes: nodes.map(() => 0),
+      });
     return terms.get(term)!;
   }
 

@@ -38,6 +38,8 @@ function wiped(scripted: ScriptedCluster): ScriptedCluster {
 function ended(scripted: ScriptedCluster): ScriptedCluster {
   scripted.world.nowMicros = 200;
   scripted.observer.atTheEnd!();
+  const { recovery, world, violations } = scripted;
+  if (recovery.check(world as never) !== undefined) violations.push(recovery.property);
   return scripted;
 }
 
@@ -361,6 +363,16 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
   [
     'what a leader did in a handler that crashed',
     () => afterAbort(cluster().replicate(), 0).change(1, { log: entries(1, 1, 1), commitIndex: 2 }),
+  ],
+  ['a candidacy that ends within one event', () => cluster().elect(0, 1).change(2, { term: 1, votedFor: 2 })],
+  [
+    'a vote in a term that its candidate has passed within one event',
+    () => cluster().change(0, { term: 2 }).change(1, { term: 1, votedFor: 0 }),
+  ],
+  [
+    'a leader that steps down in the event of its election',
+    () =>
+      cluster().stand(0, 1).change(0, { term: 2, role: 'follower', votedFor: null }).change(1, { term: 1, leader: 0 }),
   ],
   ['no recovery without a quorum', () => ended(afterAbort(afterAbort(cluster(), 0), 1))],
   [

@@ -1,5 +1,5 @@
 /** Three Raft nodes whose views, disks and messages a test sets, under the observer of a kit. */
-import type { Fault, Observer, WorldView } from '@barksim/sim-core';
+import type { Deadline, Fault, Observer, WorldView } from '@barksim/sim-core';
 import type { CheckedRun } from '../../src/checks/check.ts';
 import { raftKit, type RaftKitOptions, type RaftMessageView, type RaftView } from '../../src/entries/raft.ts';
 
@@ -44,6 +44,7 @@ export class ScriptedCluster {
     nowMicros: 0,
   };
   readonly observer: Observer;
+  readonly recovery: Deadline;
   /** Whether a change of a view reaches the disk at once. */
   syncs = true;
   readonly #boots: number[];
@@ -54,12 +55,18 @@ export class ScriptedCluster {
     this.views = servers.map(() => ({ term: 0, role: 'follower', ...first }));
     this.disks = servers.map(() => ({ term: 0, votedFor: null, log: [] }));
     this.#boots = servers.map(() => 0);
-    const { observe } = raftKit({ group: 'n', view: (view) => view, ...options })(() => undefined);
+    const { observe, deadline } = raftKit({ group: 'n', view: (view) => view, ...options })(() => undefined);
     const facts = { faultsEndMicros: 100, durationMicros: 200 };
+    this.recovery = deadline!({ facts, patience: { isBound: true } } as unknown as CheckedRun);
     this.observer = observe!(
       this.world as unknown as WorldView,
       { violation: (property) => void this.violations.push(property), sometimes() {}, inconclusive() {} },
-      { plan: {}, cluster: { roster: { groups: { n: servers } } }, facts, faultsEnd: true } as unknown as CheckedRun,
+      {
+        plan: {},
+        cluster: { nodeKinds: [], roster: { groups: { n: servers } } },
+        facts,
+        faultsEnd: true,
+      } as unknown as CheckedRun,
     );
     for (const node of servers) this.restart(node, first);
   }

@@ -16,7 +16,7 @@
 import { inspect, stripVTControlCharacters } from 'node:util';
 import {
   checkArguments,
-  copyData,
+  copyDataAndBytes,
   textAt,
   type Host,
   type NodeId,
@@ -371,7 +371,7 @@ export class Guest {
       return Object.fromEntries(
         [...this.exposed].map(([name, { read, locate }]) => [
           name,
-          checkArguments(locate, () => copyData(read(), `exposed.${name}`)),
+          checkArguments(locate, () => copyDataAndBytes(read(), `exposed.${name}`)),
         ]),
       );
     } finally {

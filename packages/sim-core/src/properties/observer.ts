@@ -133,6 +133,8 @@ export interface Deadline {
   readonly check: (view: WorldView) => string | undefined;
   /** Gives the property more time if it does not hold yet. The run then goes on (`engine/overtime.ts`). */
   readonly patience?: Patience;
+  /** Set if an observer counts its checks. A run in which it holds then has no event for it. */
+  readonly isEventOnlyIfMissed?: boolean;
 }
 
 /** The time that a system gets to recover. */

@@ -28,7 +28,7 @@ export const HTTP2: Protocol = {
 type FrameVisitor = (frame: Frame, head: string) => void;
 
 /** One direction of a connection. */
-class FrameStream {
+export class FrameStream {
   readonly #frames: FrameReader;
   readonly #visit: FrameVisitor;
   readonly #decoder = new FieldDecoder();

@@ -1,5 +1,5 @@
 /** WebSockets (RFC 6455). Each frame of the client is a call, and each frame of the server is a push. */
-import { readUnsigned, shownBytes, toArray } from '../bytes.ts';
+import { readUnsigned, shownBytes } from '../bytes.ts';
 import { GIVEN_UP } from '../call.ts';
 import type { Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';
 import { MAX_KEPT_BYTES, type ShownRequest } from '../shown.ts';
@@ -22,7 +22,7 @@ interface Frame {
 }
 
 /** Cuts one direction into frames (section 5.2). */
-class FrameSplitter {
+export class FrameSplitter {
   #unread = '';
   /** The size of the incomplete frame, once its header has arrived. */
   #neededBytes = 0;
@@ -78,6 +78,11 @@ class WebSocketReader implements ProtocolReader {
   }
 }
 
+export function unmask({ mask, payload }: Frame): string {
+  if (mask === '') return payload;
+  return payload.replace(/[^]/g, (byte, at) => String.fromCharCode(byte.charCodeAt(0) ^ mask.charCodeAt(at % 4)));
+}
+
 function describeRequest(frame: Frame): ShownRequest {
   const body = describeFrame(frame);
   return { title: `sends ${body}`, request: { body } };
@@ -85,6 +90,6 @@ function describeRequest(frame: Frame): ShownRequest {
 
 function describeFrame({ first, mask, payload }: Frame): string {
   if ((first & 64) !== 0) return `(${payload.length} bytes, compressed)`;
-  const plain = toArray(payload.slice(0, MAX_KEPT_BYTES)).map((byte, at) => byte ^ readUnsigned(mask, at % 4, 1));
+  const plain = unmask({ first, mask, payload: payload.slice(0, MAX_KEPT_BYTES) });
   return CONTROL_FRAMES[first & 15] ?? shownBytes(plain);
 }

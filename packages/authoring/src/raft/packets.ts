@@ -1,0 +1,114 @@
+/** Finds the messages of Raft in the datagrams and TCP segments that processes send. */
+import { findJsonFrame, PayloadReader, type FindFrame, type Payload } from '@barksim/wire';
+import type { ViewReader } from './view-reader.ts';
+import type { RaftKitOptions, RaftMessageView, RaftPacket } from './views.ts';
+
+/** A datagram or a segment. Its bytes are a string with one character for each. */
+export interface Sent {
+  readonly type: string;
+  readonly bytes?: string;
+  readonly connection?: number;
+  readonly to?: 'client' | 'server';
+  readonly sequence?: number;
+}
+
+export interface FoundMessage {
+  readonly message: RaftMessageView;
+  /** The request that it replies to, if the protocol tells. */
+  readonly request: RaftMessageView | undefined;
+}
+
+interface Connection {
+  readonly reader: PayloadReader;
+  /** By sender: the number of the next new segment. */
+  readonly next: { client: number; server: number };
+}
+
+/** Processes have no checkpoints, so this state is not saved. */
+export class PacketReader {
+  readonly #reader: ViewReader;
+  readonly #findFrame: FindFrame;
+  readonly #connections = new Map<string, Connection>();
+  readonly #requests = new WeakMap<Payload, { packet: RaftPacket; message: RaftMessageView | undefined }>();
+  readonly #memory = new Map<unknown, unknown>();
+
+  constructor({ frameLength }: RaftKitOptions, reader: ViewReader) {
+    this.#reader = reader;
+    this.#findFrame = (bytes) => {
+      if (frameLength !== undefined) {
+        const length = reader.frameLength(toBuffer(bytes));
+        return length === undefined || length > bytes.length ? undefined : [0, length];
+      }
+      const frame = findJsonFrame(bytes);
+      if (frame !== null) return frame;
+      return reader.refuse(
+        'a connection between the nodes has neither HTTP nor JSON: expected the option `frameLength`',
+      );
+    };
+  }
+
+  /** Returns the messages that end in this packet. */
+  read(from: number, to: number, sent: Sent): FoundMessage[] {
+    const route = { from: this.#reader.nameOf(from), to: this.#reader.nameOf(to), memory: this.#memory };
+    if (sent.type === 'udp') {
+      const message = this.#reader.message(toPacket({ type: 'udp', bytes: sent.bytes! }, route));
+      return message === undefined ? [] : [{ message, request: undefined }];
+    }
+    return this.#readSegment(from, to, sent).flatMap((payload) => {
+      const request = payload.request && this.#requests.get(payload.request);
+      const packet = { ...toPacket(payload, route), request: request?.packet };
+      // An error page is not from the Raft.
+      if (packet.status! >= 400 && packet.json === undefined) return [];
+      const message = this.#reader.message(packet);
+      this.#requests.set(payload, { packet, message });
+      return message === undefined ? [] : [{ message, request: request?.message }];
+    });
+  }
+
+  #readSegment(from: number, to: number, sent: Sent): Payload[] {
+    if (sent.type !== 'data' && sent.type !== 'fin') return [];
+    const side = sent.to === 'server' ? 'client' : 'server';
+    const key = `${side === 'client' ? from : to} ${sent.connection}`;
+    if (!this.#connections.has(key))
+      this.#connections.set(key, { reader: new PayloadReader(this.#findFrame), next: { client: 0, server: 0 } });
+    const { reader, next } = this.#connections.get(key)!;
+    // TCP sends lost segments again.
+    if (sent.sequence! < next[side]) return [];
+    next[side] = sent.sequence! + 1;
+    const payloads = reader.read(side, sent.bytes!);
+    return sent.type === 'fin' && side === 'server' ? [...payloads, ...reader.close()] : payloads;
+  }
+}
+
+/** Returns what `message` makes of one message by itself, for stories. A segment means nothing without its connection. */
+export function describeAlone(kit: RaftKitOptions, sent: Sent): RaftMessageView | undefined {
+  if (sent.connection !== undefined && (sent.to === 'client' || sent.to === 'server')) return undefined;
+  if (sent.type !== 'udp' || typeof sent.bytes !== 'string') return kit.message!(sent);
+  try {
+    return kit.message!(toPacket({ type: 'udp', bytes: sent.bytes }, { from: '', to: '', memory: new Map() }));
+  } catch {
+    // It needs an earlier message. The observer reports real errors.
+    return undefined;
+  }
+}
+
+function toPacket(
+  { bytes, ...rest }: Pick<RaftPacket, 'type' | 'path' | 'status'> & { readonly bytes: string },
+  route: Pick<RaftPacket, 'from' | 'to' | 'memory'>,
+): RaftPacket {
+  const buffer = toBuffer(bytes);
+  return { ...rest, ...route, bytes: buffer, json: /^\s*[{[]/.test(bytes) ? parseJson(String(buffer)) : undefined };
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Processes run only in Node.js, while this package also runs in browsers. */
+function toBuffer(bytes: string): Uint8Array {
+  return (globalThis as any).Buffer.from(bytes, 'latin1');
+}

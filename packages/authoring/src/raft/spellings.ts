@@ -1,0 +1,44 @@
+/** Translates an implementation's own ids and names of roles. The log is passed on as it is. */
+import type { RaftKitOptions, RaftNode, RaftView } from './views.ts';
+
+/** Returns options whose `view` and `disk` use the kit's words. Without `ids` and `roles`, nothing is wrapped. */
+export function withKitSpelling(options: RaftKitOptions): RaftKitOptions {
+  const { view, disk, ids, roles } = options;
+  if (ids === undefined && roles === undefined) return options;
+  const roleOf = new Map(Object.entries(roles ?? {}).flatMap(([role, own]) => [own].flat().map((one) => [one, role])));
+  const names = new Map(Object.entries(ids ?? {}).map(([name, id]) => [String(id), name]));
+  // An unknown id becomes a string, so that it is refused instead of being taken for one of barksim's.
+  const nameOf = (id: RaftNode | null | undefined): any =>
+    id === undefined ? id : (names.get(String(id)) ?? (!id || id === -1 ? null : String(id)));
+  const listOf = (byId: any): any =>
+    typeof byId !== 'object' || byId === null || Array.isArray(byId)
+      ? byId
+      : Object.values(ids!).map((id) => (typeof byId.get === 'function' ? byId.get(id) : byId[id]));
+  const translate = (own: RaftView): RaftView => {
+    const result: any = { ...own, role: roleOf.get(own.role) ?? own.role };
+    if (ids === undefined) return result;
+    for (const field of ['votedFor', 'leader'] as const) if (field in own) result[field] = nameOf(own[field]);
+    for (const field of ['matchIndex', 'nextIndex'] as const) if (field in own) result[field] = listOf(own[field]);
+    if (own.members?.voters === undefined) return result;
+    const { voters, outgoing, learners } = own.members;
+    const members = { voters: voters.map(nameOf), outgoing: outgoing?.map(nameOf), learners: learners?.map(nameOf) };
+    return { ...result, members };
+  };
+  return {
+    ...options,
+    view(state) {
+      const own = view(state);
+      return typeof own === 'object' && own !== null ? translate(own) : own;
+    },
+    ...(ids !== undefined &&
+      typeof disk === 'object' && {
+        disk: {
+          ...disk,
+          hardState(durable) {
+            const stored = disk.hardState(durable);
+            return stored && { term: stored.term, votedFor: nameOf(stored.votedFor) };
+          },
+        },
+      }),
+  };
+}

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { findJsonFrame, PayloadReader } from '../src/payload-reader.ts';
+
+const newReader = () => new PayloadReader((bytes) => findJsonFrame(bytes) ?? undefined);
+const JSON_TEXT = `{"text":"}\\"${'x'.repeat(109)}"}`;
+
+it.each([
+  ['lines', `${JSON_TEXT}\n`],
+  ['nothing between them', JSON_TEXT],
+  ['a big-endian length that looks like a brace', `\0\0\0{${JSON_TEXT}`],
+  ['a little-endian length', `|\0\0\0${JSON_TEXT}`],
+  ['a length in digits', `123#${JSON_TEXT}`],
+])('finds JSON messages with %s, byte by byte', (_name, frame) => {
+  const reader = newReader();
+  const found = [...frame.repeat(2)].flatMap((byte) => reader.read('client', byte));
+  expect(found.map(({ bytes }) => bytes)).toEqual([JSON_TEXT, JSON_TEXT]);
+});
+
+it('gives a reply of HTTP its request', () => {
+  const reader = newReader();
+  const [request] = reader.read('client', 'POST /vote HTTP/1.1\r\ncontent-length: 2\r\n\r\n{}');
+  expect(reader.read('server', 'HTTP/1.1 200 OK\r\n\r\nyes')).toEqual([]);
+  expect(reader.close()).toEqual([{ type: 'http', path: '/vote', status: 200, bytes: 'yes', request }]);
+});
+
+it('joins and unmasks the fragments of a WebSocket', () => {
+  const reader = newReader();
+  reader.read('client', 'GET / HTTP/1.1\r\nupgrade: websocket\r\n\r\n');
+  expect(reader.read('server', 'HTTP/1.1 101 OK\r\n\r\n\x81\x02hi')).toEqual([{ type: 'websocket', bytes: 'hi' }]);
+  expect(reader.read('client', '\x01\x81\x01\0\0\0`\x89\0\x80\x01b')).toEqual([{ type: 'websocket', bytes: 'ab' }]);
+});
