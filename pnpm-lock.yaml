@@ -169,6 +169,9 @@ importers:
       fengari:
         specifier: 0.1.5
         version: 0.1.5
+      fflate:
+        specifier: 0.8.4
+        version: 0.8.4
       oxc-resolver:
         specifier: 11.25.0
         version: 11.25.0

@@ -1,9 +1,14 @@
 // @ts-check
-/** `npm run install-test-tools`: installs the programs without which some tests are skipped. It needs apt-get. */
+/**
+ * `npm run install-test-tools`: installs the programs without which some tests are skipped. It needs apt-get.
+ * `--editor` adds code-server for a long test, and needs micromamba.
+ */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the script must look where the tests look
 import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the same
+import { CODE_SERVER_PREFIX, findCodeServer } from '../packages/barksim/test/support/find-code-server.mjs';
 
 const POSTGRES_PROGRAMS = ['postgres', ...[15, 16, 17, 18].map((major) => `/usr/lib/postgresql/${major}/bin/postgres`)];
 
@@ -66,4 +71,13 @@ if (missing.length === 0) {
       'system. For Chrome in an unusual place, set CHROMIUM to its path.',
   );
   process.exitCode = 3;
+}
+
+if (process.argv.includes('--editor') && findCodeServer() === undefined) {
+  const options = ['--yes', '--quiet', '--prefix', CODE_SERVER_PREFIX, '--channel', 'conda-forge'];
+  spawnSync('micromamba', ['create', ...options, 'code-server'], { stdio: 'inherit' });
+  if (findCodeServer() === undefined) {
+    console.error('Cannot install code-server from conda-forge. Install micromamba, or put code-server on PATH.');
+    process.exitCode = 3;
+  }
 }

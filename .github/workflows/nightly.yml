@@ -28,7 +28,8 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
-      - run: npm run install-test-tools
+      - uses: mamba-org/setup-micromamba@v2
+      - run: npm run install-test-tools -- --editor
       - run: npm run fetch-oracles
       - run: npm run test:long
         env:

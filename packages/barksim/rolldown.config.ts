@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { strToU8, zipSync } from 'fflate';
 import type { BuildOptions, Plugin } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import license, { type Dependency } from 'rollup-plugin-license';
@@ -133,6 +134,19 @@ const javaScriptTemplate: Plugin = {
   },
 };
 
+/** The extension for VS Code, which `barksim debug --install-extension` installs. A VSIX file is a ZIP archive. */
+const editorExtension: Plugin = {
+  name: 'editor-extension',
+  buildStart() {
+    const files = ['package.json', 'extension.js', 'README.md'].map((name) => {
+      const text = fs.readFileSync(fileAt(`../../editors/vscode/${name}`), 'utf8');
+      return [`extension/${name}`, strToU8(text)];
+    });
+    const source = zipSync(Object.fromEntries(files), { mtime: '2026-01-01T00:00' });
+    this.emitFile({ type: 'asset', fileName: 'barksim.vsix', source });
+  },
+};
+
 /** The licenses of the bundled packages. Most require that copies include their text. */
 function licenseTexts(dependencies: readonly Dependency[]): string {
   return dependencies
@@ -182,6 +196,7 @@ export const code: BuildOptions = {
     copiedSqlite,
     copiedNativeFiles,
     javaScriptTemplate,
+    editorExtension,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
   ],
   output: {

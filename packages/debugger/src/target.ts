@@ -24,6 +24,8 @@ export interface DebugTarget {
   readonly untilMicros?: Micros;
   /** The violation in the failure file. The session prints a warning if the run has another one. */
   readonly recorded?: ReportedViolation;
+  /** The source files that were modified after the failure file. The session names them. */
+  readonly changedSources?: readonly string[];
   /** Set if the shrinker made the run from another one. */
   readonly foundIn?: NonNullable<Failure['foundIn']>;
   /** Without it, the run has no steps by line. */

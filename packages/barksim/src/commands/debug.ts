@@ -15,11 +15,13 @@ import { shrunkFileOf } from '@barksim/fuzzer';
 import { isSourceFile } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
+import { findChangedSources } from '../input/changed-sources.ts';
 import { readFailure } from '../input/failure-file.ts';
 import { asSeed } from '../input/option-values.ts';
 import { isRecordingFolder, readRecording } from '../input/recording-folder.ts';
 import { UsageError } from '../usage-error.ts';
 import { completeOption, defineCommand, refuseOptions, type CommandContext } from './command.ts';
+import { installExtension } from './install-extension.ts';
 import { runLimited } from './limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
 import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from './shared-options.ts';
@@ -47,6 +49,12 @@ export const debugCommand = defineCommand({
     ...TARGET_OPTIONS,
     lines: { type: 'boolean', describe: 'Type commands line by line, instead of using the whole terminal' },
     'seed-time': SEED_TIME_OPTION,
+    'install-extension': {
+      type: 'string',
+      requiresArg: false,
+      conflicts: [...Object.keys(TARGET_OPTIONS), 'lines', 'seed-time', 'dap'],
+      describe: 'Install the extension in VS Code, or in the editor with the command =COMMAND',
+    },
     dap: {
       type: 'boolean',
       conflicts: [...Object.keys(TARGET_OPTIONS), 'lines', 'seed-time'],
@@ -60,6 +68,7 @@ export const debugCommand = defineCommand({
   ],
   async execute(context, args) {
     const { target: words = [] } = args;
+    if (args['install-extension'] !== undefined) return installExtension(context.terminal, args['install-extension']);
     if (args.dap === true && words.length > 0)
       throw new UsageError('--dap takes no target: the editor chooses the run');
     if (args.dap === true) return serveEditor(context);
@@ -137,8 +146,9 @@ async function findRuns(
   }
   const open = async (file: string, suffix = ''): Promise<FoundRun> => {
     const { failure, scenario, catalogUrl } = await readFailure(catalog, file, context.terminal);
-    const target = targetOfFailure(scenario, failure);
-    return { target, description: `${printable(nameTarget(target))}${suffix}`, catalogUrl };
+    const target = { ...targetOfFailure(scenario, failure), changedSources: findChangedSources(file) };
+    const warning = target.changedSources.length > 0 ? ' (the source has changed since)' : '';
+    return { target, description: `${printable(nameTarget(target))}${suffix}${warning}`, catalogUrl };
   };
   const small = shrunkFileOf(name);
   if (!isScreen || !fs.existsSync(small)) return [await open(name)];

@@ -127,5 +127,7 @@ async function replayInInspector(
 
 /** The folder of the bundle is not in `node_modules` if the package is linked. */
 function isUserCode(url: string): boolean {
-  return url.startsWith('file:') && !url.includes('/node_modules/') && !url.startsWith(new URL('.', import.meta.url).href);
+  return (
+    url.startsWith('file:') && !url.includes('/node_modules/') && !url.startsWith(new URL('.', import.meta.url).href)
+  );
 }

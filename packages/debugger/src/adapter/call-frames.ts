@@ -31,10 +31,6 @@ export function listCallFrames(activity: RunActivity, event: number): CallFrame[
   return frames;
 }
 
-export function sourceOf({ file }: SourcePlace): DebugProtocol.Source {
-  return { name: path.basename(file), path: path.resolve(file) };
-}
-
 /** Returns the events in which a line of a file makes a call or prints. */
 export function findEventsOfLine({ calls, output }: RunActivity, file: string, line: number): number[] {
   const isHere = (place: SourcePlace | undefined): boolean =>

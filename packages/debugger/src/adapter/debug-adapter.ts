@@ -2,16 +2,16 @@
  * Lets editors step through a run, with the Debug Adapter Protocol.
  *
  * - Nodes are threads. The last thread has the events without a node, such as faults.
- * - The current event is the top frame of its thread. Below it are the events that led to it.
- * - If the event has a call of a process, frames at the user's lines come first, and steps go from request to request.
- * - The source is a text with a line for each event.
+ * - The stack has the lines that have led to the current one, also on other nodes. Below them are the events.
+ * - The source of the events is a text with a line for each.
  */
 import type { Readable, Writable } from 'node:stream';
-import { callFromEventLoop } from '@barksim/sim-core';
+import { callFromEventLoop, listenToHeartbeat } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugTarget } from '../target.ts';
 import { DebuggedRun } from './debugged-run.ts';
-import { ProtocolStream } from './protocol-stream.ts';
+import { Progress } from './progress.ts';
+import { messageOf, ProtocolStream } from './protocol-stream.ts';
 
 export interface DebugAdapterOptions {
   readonly input: Readable;
@@ -23,6 +23,10 @@ export interface DebugAdapterOptions {
 const CAPABILITIES: DebugProtocol.Capabilities = {
   supportsConfigurationDoneRequest: true,
   supportsStepBack: true,
+  supportsConditionalBreakpoints: true,
+  supportsLogPoints: true,
+  supportsEvaluateForHovers: true,
+  supportsCancelRequest: true,
   supportsRestartFrame: true,
   supportsGotoTargetsRequest: true,
   supportsFunctionBreakpoints: true,
@@ -41,6 +45,8 @@ export async function startDebugAdapter({ input, output, findTarget }: DebugAdap
   let run: DebuggedRun | undefined;
   await new Promise<void>((resolve) => {
     const launch = async (request: DebugProtocol.Request): Promise<void> => {
+      const progress = new Progress(stream);
+      const stopListening = listenToHeartbeat(({ events }) => progress.show(`running, event ${events}`, false));
       try {
         const target = await findTarget(request.arguments as Readonly<Record<string, unknown>>);
         run = await callFromEventLoop(() => new DebuggedRun(target, stream));
@@ -48,6 +54,9 @@ export async function startDebugAdapter({ input, output, findTarget }: DebugAdap
         stream.sendEvent('initialized');
       } catch (error) {
         stream.refuse(request, messageOf(error));
+      } finally {
+        stopListening();
+        progress.end();
       }
     };
     input.once('end', resolve);
@@ -62,14 +71,11 @@ export async function startDebugAdapter({ input, output, findTarget }: DebugAdap
       } else if (run === undefined) {
         stream.refuse(request, `${request.command} needs a run: send launch first`);
       } else {
-        run.handle(request);
+        void run.handle(request);
       }
     });
   });
   // An open input would keep the process alive.
   input.destroy();
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  await run?.close();
 }

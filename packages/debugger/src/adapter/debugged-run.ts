@@ -1,8 +1,10 @@
 /** Answers the requests of an editor about a run. */
-import { findCause, nodeStatuses, shownState, type TraceLine } from '@barksim/sim-core/internal';
+import { findCause, nodeStatuses, shownState } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
+import type { LineDebugger } from '../lines/line-debugger.ts';
+import { CanceledError, type Direction, type MoveResult, type StepKind } from '../lines/line-types.ts';
 import { findMainCall, searchCalls } from '../model/find-calls.ts';
 import { summaryOf } from '../model/run-event.ts';
 import { describeBeforeAndAfter, describeChange, type ChangeLine } from '../rendering/changes.ts';
@@ -13,16 +15,10 @@ import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 import { Breakpoints, type Stop } from './breakpoints.ts';
-import {
-  addCall,
-  addCalls,
-  addConsole,
-  findEventsOfLine,
-  listCallFrames,
-  sourceOf,
-  type CallFrame,
-} from './call-frames.ts';
-import type { ProtocolStream } from './protocol-stream.ts';
+import { addCall, addCalls, addConsole, findEventsOfLine, listCallFrames, type CallFrame } from './call-frames.ts';
+import { describeMoment, LineView, sourceAt } from './line-view.ts';
+import { Progress } from './progress.ts';
+import { messageOf, type ProtocolStream } from './protocol-stream.ts';
 import { RunDocument } from './run-document.ts';
 import { Variables, type StatePlace } from './variables.ts';
 
@@ -34,83 +30,153 @@ const MAX_FRAMES = 20;
 const DOCUMENT = 1;
 
 /** Gets the arguments of a request, and returns the body of the response. */
-type Handler = (request: any) => object | void;
+type Handler = (request: any) => object | void | Promise<object | void>;
+
+/** Why the run has stopped. */
+interface Arrival {
+  readonly reason: string;
+  readonly hitBreakpointIds?: readonly number[];
+}
+
+/** Gets the arguments of a request, and moves the cursor. */
+type Move = (request: any) => Promise<Arrival>;
+
+/** The arguments of the request `barksimStep`, which has the steps that the protocol lacks. */
+interface StepArguments {
+  readonly kind: StepKind | 'event' | 'request';
+  readonly direction: Direction;
+}
+
+const STEP_KINDS: readonly string[] = ['over', 'into', 'out', 'message', 'event', 'request'];
 
 export class DebuggedRun {
   readonly #cursor: DebugCursor;
   readonly #session: DebugSession;
+  readonly #lines: LineDebugger;
+  readonly #lineView: LineView;
   readonly #stream: ProtocolStream;
+  readonly #progress: Progress;
   readonly #document: RunDocument;
   readonly #variables = new Variables();
   readonly #breakpoints = new Breakpoints();
-  /** What to report after the response. */
-  #stopped: { readonly reason: string; readonly description?: string } | undefined;
+  /** Undefined until the line debugger has told whether the run has code of the user. */
+  #isByLine: boolean | undefined;
+  #isAtViolation = false;
+  #requestsInProgress = 0;
+  /** Ends when the moves so far have ended. */
+  #moved: Promise<void> = Promise.resolve();
 
   constructor(target: DebugTarget, stream: ProtocolStream) {
-    const { cursor, session } = openSession(target, false, () => WIDTH);
+    const { cursor, session, lines } = openSession(target, false, () => WIDTH);
     this.#cursor = cursor;
     this.#session = session;
+    this.#lines = lines;
+    this.#lineView = new LineView(lines);
     this.#stream = stream;
+    this.#progress = new Progress(stream);
     this.#document = new RunDocument(cursor.model);
+    lines.onProgress = ({ phase, event, lastEvent }) =>
+      this.#progress.show(phase === 'loading' ? phase : `${phase}, event ${event} of ${lastEvent}`, true);
+    const changes = session.describeChanges(target);
+    if (changes.length > 0) this.#tell(changes.join(' '));
     const { violation } = cursor.timeline;
     if (violation === undefined) return;
     const filter = { filter: 'violation', label: `Violation of ${violation.property}`, default: true };
     stream.sendEvent('capabilities', { capabilities: { exceptionBreakpointFilters: [filter] } });
   }
 
-  handle(request: DebugProtocol.Request): void {
-    const handler = this.#handlers[request.command];
-    if (handler === undefined) {
-      this.#stream.refuse(request, `barksim does not support ${request.command}`);
-      return;
-    }
+  async handle(request: DebugProtocol.Request): Promise<void> {
+    const [move, handler] = [this.#moves[request.command], this.#handlers[request.command]];
+    this.#requestsInProgress += 1;
     try {
-      this.#stream.respond(request, handler(request.arguments ?? {}) ?? {});
+      if (move !== undefined) {
+        // The editor offers Pause from the response until the stop.
+        this.#stream.respond(request, request.command === 'continue' ? { allThreadsContinued: true } : {});
+        await (this.#moved = this.#moved.then(() => this.#move(move, request.arguments ?? {})));
+      } else if (handler === undefined) this.#stream.refuse(request, `barksim does not support ${request.command}`);
+      else this.#stream.respond(request, (await handler(request.arguments ?? {})) ?? {});
     } catch (error) {
-      this.#stream.refuse(request, error instanceof Error ? error.message : String(error));
+      // The editor shows the error of an expression in the place of its value.
+      this.#stream.refuse(
+        request,
+        messageOf(error),
+        request.command !== 'evaluate' && !(error instanceof CanceledError),
+      );
     }
-    const stopped = this.#stopped;
-    this.#stopped = undefined;
-    if (stopped !== undefined)
-      this.#stream.sendEvent('stopped', { ...stopped, threadId: this.#currentThread, allThreadsStopped: true });
+    this.#requestsInProgress -= 1;
+    if (this.#requestsInProgress === 0) this.#progress.end();
   }
 
-  readonly #handlers: Readonly<Record<string, Handler>> = {
-    configurationDone: () => {
+  close(): Promise<void> {
+    return this.#lines.close();
+  }
+
+  readonly #moves: Readonly<Record<string, Move>> = {
+    configurationDone: async () => {
       const { violation } = this.#cursor.timeline;
-      if (violation === undefined) this.#goTo(0, 'entry');
-      else this.#goTo(violation.eventIndex, 'exception');
+      if (violation === undefined) return { reason: 'entry' };
+      // The run is there even if the user cancels the search for the line.
+      this.#cursor.moveTo(violation.eventIndex);
+      return this.#goTo(violation.eventIndex, 'exception');
+    },
+    next: () => this.#step({ kind: 'over', direction: 'forward' }),
+    stepBack: () => this.#step({ kind: 'over', direction: 'back' }),
+    stepIn: () => this.#step({ kind: 'into', direction: 'forward' }),
+    stepOut: () => this.#step({ kind: 'out', direction: 'forward' }),
+    barksimStep: (step: StepArguments) => this.#step(step),
+    continue: () => this.#resume('forward'),
+    reverseContinue: () => this.#resume('back'),
+    restartFrame: async ({ frameId }: DebugProtocol.RestartFrameArguments) => {
+      const line = this.#lineView.findFrame(frameId);
+      if (line !== undefined) return this.#arrive(await this.#lines.goToStop(line.index));
+      const { event, frame } = this.#findFrame(frameId);
+      return this.#goTo(frame?.call.start.eventIndex ?? event, 'goto');
+    },
+    goto: ({ targetId }: DebugProtocol.GotoArguments) => this.#goTo(targetId, 'goto'),
+  };
+
+  readonly #handlers: Readonly<Record<string, Handler>> = {
+    pause: () => this.#lines.cancel(),
+    // Editors also cancel single requests, such as those of a hover. That must not end a move.
+    cancel: ({ progressId }: DebugProtocol.CancelArguments) => {
+      if (progressId !== undefined) this.#lines.cancel();
     },
     threads: () => ({ threads: this.#listThreads() }),
     stackTrace: (request: DebugProtocol.StackTraceArguments) => this.#describeStack(request),
-    scopes: ({ frameId }: DebugProtocol.ScopesArguments) => ({ scopes: this.#describeScopes(frameId) }),
-    variables: ({ variablesReference }: DebugProtocol.VariablesArguments) => ({
-      variables: this.#variables.childrenOf(variablesReference),
+    scopes: async ({ frameId }: DebugProtocol.ScopesArguments) => {
+      const frame = this.#lineView.findFrame(frameId);
+      if (frame === undefined) return { scopes: this.#describeScopes(frameId) };
+      const parts = this.#variables.add(() =>
+        this.#describeScopes(frame.event + 1).map(({ name, variablesReference }) => ({
+          name,
+          value: '',
+          variablesReference,
+        })),
+      );
+      const event = { name: `Event ${frame.event}`, variablesReference: parts, expensive: true };
+      return { scopes: [...(await this.#lineView.describeScopes(frame)), event] };
+    },
+    variables: async ({ variablesReference }: DebugProtocol.VariablesArguments) => ({
+      variables:
+        (await this.#lineView.describeVariables(variablesReference)) ?? this.#variables.childrenOf(variablesReference),
     }),
     source: () => ({ content: this.#document.text }),
-
-    next: () => this.#goTo(this.#findStep('next'), 'step'),
-    stepBack: () => this.#goTo(this.#findStep('previous'), 'step'),
-    stepIn: () => this.#goTo(this.#cursor.model.findEffect(this.#cursor.position) ?? this.#cursor.position + 1, 'step'),
-    stepOut: () => this.#goTo(this.#findNextOfNode() ?? this.#cursor.end, 'step'),
-    continue: () => {
-      this.#stopAt(this.#breakpoints.findNext(this.#cursor), this.#cursor.end);
-      return { allThreadsContinued: true };
-    },
-    reverseContinue: () => this.#stopAt(this.#breakpoints.findPrevious(this.#cursor), 0),
-    restartFrame: ({ frameId }: DebugProtocol.RestartFrameArguments) => {
-      const { event, frame } = this.#findFrame(frameId);
-      this.#goTo(frame?.call.start.eventIndex ?? event, 'goto');
-    },
     gotoTargets: ({ source, line }: DebugProtocol.GotoTargetsArguments) => ({
       targets: this.#eventsAt(source, line).map((event) => ({ id: event, label: `event ${event}`, line })),
     }),
-    goto: ({ targetId }: DebugProtocol.GotoArguments) => this.#goTo(targetId, 'goto'),
 
-    setBreakpoints: ({ source, breakpoints = [] }: DebugProtocol.SetBreakpointsArguments) => {
+    setBreakpoints: async ({ source, breakpoints = [] }: DebugProtocol.SetBreakpointsArguments) => {
+      const file = fileOf(source);
+      if (file !== undefined && (await this.#hasLines()))
+        return { breakpoints: await this.#lineView.setBreakpoints(file, breakpoints) };
       const events = breakpoints.map(({ line }) => this.#eventsAt(source, line));
-      this.#breakpoints.eventsByFile.set(fileOf(source), events.flat());
-      return { breakpoints: breakpoints.map(({ line }, at) => ({ verified: events[at]!.length > 0, line })) };
+      this.#breakpoints.eventsByFile.set(file, events.flat());
+      const message = file === undefined ? 'the run has no such event' : 'this run has no steps by line in this file';
+      return {
+        breakpoints: breakpoints.map(({ line }, at) =>
+          events[at]!.length > 0 ? { verified: true, line } : { verified: false, line, message },
+        ),
+      };
     },
     setFunctionBreakpoints: ({ breakpoints }: DebugProtocol.SetFunctionBreakpointsArguments) => {
       const parsed = breakpoints.map(({ name }) => this.#parseCriterion(name));
@@ -138,14 +204,7 @@ export class DebuggedRun {
       return { exceptionId: property, description: `expected: ${expected}\nseen: ${seen}`, breakMode: 'always' };
     },
 
-    evaluate: ({ expression }: DebugProtocol.EvaluateArguments) => {
-      const { position } = this.#cursor;
-      const { lines, isInvalid, isEnd } = this.#session.execute(expression);
-      if (isInvalid) throw new Error(lines.join('\n').replace(/^error: /, ''));
-      if (isEnd) this.#stream.sendEvent('terminated');
-      if (this.#cursor.position !== position) this.#goTo(this.#cursor.position, 'goto');
-      return { result: lines.join('\n'), variablesReference: 0 };
-    },
+    evaluate: (request: DebugProtocol.EvaluateArguments) => this.#evaluate(request),
     completions: ({ text, column }: DebugProtocol.CompletionsArguments) => {
       const [candidates, started] = this.#session.complete(text.slice(0, column - 1));
       return {
@@ -159,15 +218,119 @@ export class DebuggedRun {
     },
   };
 
-  #goTo(event: number, reason: string): void {
-    this.#cursor.moveTo(event);
+  async #hasLines(): Promise<boolean> {
+    try {
+      return (this.#isByLine ??= this.#lines.isAvailable && (await this.#lines.files()).length > 0);
+    } catch (error) {
+      if (error instanceof CanceledError) throw error;
+      if (this.#isByLine === undefined) this.#tell(`Steps go by event: ${messageOf(error)}`);
+      return (this.#isByLine = false);
+    }
+  }
+
+  /** The editor shows an `important` text as a notification. */
+  #tell(text: string, category = 'important'): void {
+    this.#stream.sendEvent('output', { category, output: `${text}\n` });
+  }
+
+  async #move(move: Move, request: object): Promise<void> {
+    const arrival = await move(request).catch((error: unknown): Arrival => {
+      this.#tell(error instanceof CanceledError ? 'Canceled. The run is where it was.' : messageOf(error));
+      return { reason: 'pause' };
+    });
+    this.#reportStop(arrival);
+  }
+
+  #reportStop(arrival: Arrival): void {
     this.#variables.clear();
-    const { position, end, timeline } = this.#cursor;
-    const { violation } = timeline;
-    if (violation?.eventIndex === position) this.#stopped = { reason: 'exception', description: violation.seen };
-    else if (position === 0) this.#stopped = { reason, description: 'start of the run' };
-    else if (position === end) this.#stopped = { reason, description: 'end of the run' };
-    else this.#stopped = { reason };
+    const { position, end, stop, event, timeline } = this.#cursor;
+    const isAtViolation =
+      timeline.violation?.eventIndex === position && (stop === undefined || arrival.reason === 'exception');
+    this.#isAtViolation = isAtViolation;
+    const edge =
+      position === 0 ? 'start of the run' : position === end && !isAtViolation ? 'end of the run' : undefined;
+    const moment = describeMoment(stop ?? { node: event.header.node, event: position, atMicros: event.atMicros });
+    this.#stream.sendEvent('stopped', {
+      ...arrival,
+      ...(isAtViolation && { reason: 'exception' }),
+      description: (stop === undefined ? edge : undefined) ?? moment,
+      threadId: this.#currentThread,
+      allThreadsStopped: true,
+    });
+  }
+
+  #arrive({ reason, breakpoints, logs, note }: MoveResult): Arrival {
+    for (const { stop, text } of logs) {
+      const output = `${describeMoment(stop)}: ${text}\n`;
+      this.#stream.sendEvent('output', { category: 'stdout', output, source: sourceAt(stop.file), line: stop.line });
+    }
+    if (note !== undefined) this.#tell(note);
+    return reason === 'breakpoint' ? { reason, hitBreakpointIds: breakpoints } : { reason: 'step' };
+  }
+
+  /** Goes to a line of the event, if it runs one. */
+  async #goTo(event: number, reason: string, line: 'first' | 'last' = 'last'): Promise<Arrival> {
+    const isInside = event > 0 && event <= this.#cursor.end;
+    if (isInside && (await this.#hasLines())) await this.#lines.goToEvent(event, line);
+    else this.#cursor.moveTo(event);
+    return { reason };
+  }
+
+  async #step({ kind, direction }: StepArguments): Promise<Arrival> {
+    if (!STEP_KINDS.includes(kind)) throw new Error(`unknown step '${kind}': expected ${STEP_KINDS.join(', ')}`);
+    const { position, model } = this.#cursor;
+    const isForward = direction === 'forward';
+    if (kind === 'event') return this.#goTo(position + (isForward ? 1 : -1), 'step', 'first');
+    if (kind !== 'request' && (await this.#hasLines())) return this.#arrive(await this.#lines.step(kind, direction));
+    if (kind === 'request' || kind === 'over')
+      return this.#goTo(this.#findStep(isForward ? 'next' : 'previous'), 'step');
+    if (!isForward) return this.#goTo(this.#findCaller(position) ?? position, 'step');
+    const event = kind === 'out' ? (this.#findNextOfNode() ?? this.#cursor.end) : model.findEffect(position);
+    return this.#goTo(event ?? position + 1, 'step');
+  }
+
+  /** Goes to the nearest breakpoint, at a line or at an event. */
+  async #resume(direction: Direction): Promise<Arrival> {
+    const cursor = this.#cursor;
+    const isForward = direction === 'forward';
+    const isBeforeViolation = cursor.timeline.violation?.eventIndex === cursor.position && !this.#isAtViolation;
+    const stop: Stop | undefined = !isForward
+      ? this.#breakpoints.findPrevious(cursor)
+      : isBeforeViolation && this.#breakpoints.stopsAtViolation
+        ? { event: cursor.position, reason: 'exception' }
+        : this.#breakpoints.findNext(cursor);
+    const limit = stop?.event ?? (isForward ? cursor.end : 0);
+    if (await this.#hasLines()) {
+      const arrival = this.#arrive(await this.#lines.resume(direction, limit));
+      if (stop === undefined && arrival.reason !== 'breakpoint') return { reason: 'pause' };
+      if (arrival.reason === 'breakpoint') return arrival;
+    }
+    return this.#goTo(limit, stop?.reason ?? 'pause');
+  }
+
+  /** A text is JavaScript of the frame. If that fails, or the frame is an event, it is a command of the terminal. */
+  async #evaluate({ expression, frameId, context }: DebugProtocol.EvaluateArguments): Promise<object> {
+    const frame = this.#lineView.findFrame(frameId);
+    const [word = ''] = expression.trim().split(/\s/);
+    if (frame !== undefined) {
+      try {
+        const { body, note } = await this.#lineView.evaluate(expression, frame, context === 'repl');
+        if (note !== undefined) this.#tell(note, 'console');
+        return body;
+      } catch (error) {
+        const isCommand = context === 'repl' && this.#session.complete(word)[0].includes(word);
+        if (!isCommand || error instanceof CanceledError) throw error;
+      }
+    }
+    // The name of a variable, such as `s` or `next`, must not move the run.
+    if (context === 'hover' || (context === 'watch' && word !== 'state'))
+      throw new Error('the frame is no line of code');
+    const { position, stop } = this.#cursor;
+    const { lines, isInvalid, isEnd } = await this.#session.execute(expression);
+    if (isInvalid) throw new Error(lines.join('\n').replace(/^error: /, ''));
+    if (isEnd) this.#stream.sendEvent('terminated');
+    if (this.#cursor.position !== position || this.#cursor.stop !== stop) this.#reportStop({ reason: 'goto' });
+    return { result: lines.join('\n'), variablesReference: 0 };
   }
 
   /** Returns the neighboring event, or in a run with requests the start of the neighboring one. No step skips the violation. */
@@ -187,10 +350,6 @@ export class DebuggedRun {
     return event === undefined ? [] : [event];
   }
 
-  #stopAt(stop: Stop | undefined, otherwise: number): void {
-    this.#goTo(stop?.event ?? otherwise, stop?.reason ?? 'pause');
-  }
-
   #findNextOfNode(): number | undefined {
     const { node } = this.#cursor.event.header;
     return node === undefined ? undefined : this.#cursor.findNext({ node });
@@ -205,13 +364,13 @@ export class DebuggedRun {
   }
 
   /** Nodes count from 1. The last thread has the events without a node. */
-  #threadOf({ node }: TraceLine): number {
+  #threadOf(node: string | undefined): number {
     const { nodes } = this.#cursor.vocabulary;
     return node === undefined ? nodes.length + 1 : nodes.indexOf(node) + 1;
   }
 
   get #currentThread(): number {
-    return this.#threadOf(this.#cursor.event.header);
+    return this.#threadOf(this.#cursor.stop?.node ?? this.#cursor.event.header.node);
   }
 
   #listThreads(): DebugProtocol.Thread[] {
@@ -233,16 +392,19 @@ export class DebuggedRun {
     return listCallFrames(this.#cursor.model.activity, event).map(({ name, place }, at) => ({
       id: event + 1 + (at + 1) * (this.#cursor.end + 1),
       name,
-      source: sourceOf(place),
+      source: sourceAt(place.file),
       line: place.line,
       column: 1,
       canRestart: true,
     }));
   }
 
-  #describeStack({ threadId, startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments): object {
+  async #describeStack({ threadId, startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments): Promise<object> {
     let event = this.#lastEventOf(threadId);
-    const frames = event === undefined ? [] : this.#describeCallFrames(event);
+    const node = threadId === this.#currentThread ? undefined : this.#cursor.vocabulary.nodes[threadId - 1];
+    const isByLine = this.#isByLine === true && event !== undefined;
+    const frames = isByLine ? await this.#lineView.describeStack(node) : [];
+    if (frames.length === 0 && event !== undefined) frames.push(...this.#describeCallFrames(event));
     const maxFrames = frames.length + MAX_FRAMES;
     const end = levels === 0 ? maxFrames : startFrame + levels;
     while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {

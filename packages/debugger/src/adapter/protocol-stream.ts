@@ -39,9 +39,9 @@ export class ProtocolStream {
     this.#send({ type: 'response', request_seq: seq, command, success: true, body });
   }
 
-  /** The editor shows the message to the user. */
-  refuse({ seq, command }: DebugProtocol.Request, message: string): void {
-    const error = { id: 1, format: '{text}', variables: { text: message }, showUser: true };
+  /** With `showUser`, the editor shows the message as a notification. */
+  refuse({ seq, command }: DebugProtocol.Request, message: string, showUser = true): void {
+    const error = { id: 1, format: '{text}', variables: { text: message }, showUser };
     this.#send({ type: 'response', request_seq: seq, command, success: false, message, body: { error } });
   }
 
@@ -50,4 +50,8 @@ export class ProtocolStream {
     const text = JSON.stringify({ seq: this.#sequence, ...message });
     this.#output.write(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
   }
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }

@@ -20,6 +20,8 @@ export interface CommandAnswer {
   readonly isEnd: boolean;
 }
 
+const MAX_CHANGED_FILES = 3;
+
 export class DebugSession {
   readonly #context: CommandContext;
   /** The last command line if it was a navigation command, otherwise empty. */
@@ -37,9 +39,17 @@ export class DebugSession {
       ...(violation === undefined
         ? ['No property was violated in this run.']
         : describeViolation(violation, this.#context)),
-      ...this.#describeDifference(target.recorded),
+      ...this.describeChanges(target),
       ...showPosition(this.#context),
     ];
+  }
+
+  /** Returns sentences about what has changed since the failure was saved. */
+  describeChanges({ recorded, changedSources: files = [] }: DebugTarget): string[] {
+    const others = files.length > MAX_CHANGED_FILES ? ` and ${files.length - MAX_CHANGED_FILES} more` : '';
+    const names = printable(files.slice(0, MAX_CHANGED_FILES).join(', ')) + others;
+    const changed = `${this.#context.style.palette.error('The source has changed since the failure was saved:')} ${names}.`;
+    return [...(files.length > 0 ? [changed] : []), ...this.#describeDifference(recorded)];
   }
 
   #describeDifference(recorded: ReportedViolation | undefined): string[] {

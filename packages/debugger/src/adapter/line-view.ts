@@ -1,0 +1,91 @@
+/** Translates the frames, values and breakpoints of the line debugger for an editor. */
+import path from 'node:path';
+import { formatMicros } from '@barksim/sim-core';
+import type { DebugProtocol } from '@vscode/debugprotocol';
+import type { LineStop } from '../cursor/debug-cursor.ts';
+import type { LineDebugger } from '../lines/line-debugger.ts';
+import type { LineFrame, LineValue } from '../lines/line-types.ts';
+
+/** The ids of frames and values of lines are above this one. Those of events are below. */
+const FIRST_ID = 1_000_000_000;
+
+/** A condition may start with the nodes of its breakpoint: `@n1 @n2 term > 3`. */
+const NODES = /^\s*(?:@\S+\s*)*/;
+
+export class LineView {
+  readonly #lines: LineDebugger;
+  readonly #frames: LineFrame[] = [];
+
+  constructor(lines: LineDebugger) {
+    this.#lines = lines;
+  }
+
+  /** Returns undefined for the frame of an event. */
+  findFrame(id: number | undefined): LineFrame | undefined {
+    return id === undefined ? undefined : this.#frames[id - FIRST_ID - 1];
+  }
+
+  /** Each part of the stack that belongs to another event starts with a label. */
+  async describeStack(node?: string): Promise<DebugProtocol.StackFrame[]> {
+    const frames = await this.#lines.stack(node);
+    return frames.flatMap((frame, at): DebugProtocol.StackFrame[] => {
+      const add = (): number => FIRST_ID + this.#frames.push(frame);
+      const { functionName, file, line, link } = frame;
+      const name = at === 0 ? `${functionName} (${describeMoment(frame)})` : functionName;
+      const shown = { id: add(), name, source: sourceAt(file), line, column: 1, canRestart: true };
+      if (link === undefined || link === 'call' || (link !== 'message' && frame.event === frames[at - 1]!.event))
+        return [shown];
+      const label = `${link} from ${describeMoment(frame)}`;
+      return [{ id: add(), name: label, line: 0, column: 0, presentationHint: 'label' }, shown];
+    });
+  }
+
+  async describeScopes({ id }: LineFrame): Promise<DebugProtocol.Scope[]> {
+    return (await this.#lines.scopes(id)).map(({ name, reference }) => ({
+      name,
+      variablesReference: FIRST_ID + reference,
+      expensive: false,
+    }));
+  }
+
+  /** Returns undefined for a value of an event. */
+  async describeVariables(reference: number): Promise<DebugProtocol.Variable[] | undefined> {
+    if (reference <= FIRST_ID) return undefined;
+    const variables = await this.#lines.variables(reference - FIRST_ID);
+    return variables.map((each) => ({ name: each.name, value: each.text, ...describeValue(each) }));
+  }
+
+  async evaluate(expression: string, { id }: LineFrame, allowsSideEffects: boolean) {
+    const value = await this.#lines.evaluate(expression, { frame: id, allowsSideEffects });
+    return { body: { result: value.text, ...describeValue(value) }, note: value.note };
+  }
+
+  async setBreakpoints(
+    file: string,
+    wanted: readonly DebugProtocol.SourceBreakpoint[],
+  ): Promise<DebugProtocol.Breakpoint[]> {
+    const requests = wanted.map(({ line, condition = '', logMessage }) => {
+      const [prefix] = NODES.exec(condition)!;
+      const nodes = prefix.match(/[^@,\s]+/g) ?? undefined;
+      return { line, logMessage, nodes, condition: condition.slice(prefix.length) || undefined };
+    });
+    return (await this.#lines.setBreakpoints(file, requests)).map(({ id, line, problem }) =>
+      problem === undefined
+        ? { id, line, verified: true }
+        : { id, line, verified: false, reason: 'failed', message: problem },
+    );
+  }
+}
+
+/** Returns a text such as `n2, event 618, 1.500000s`. */
+export function describeMoment({ node, event, atMicros }: Pick<LineStop, 'node' | 'event' | 'atMicros'>): string {
+  return [node ?? [], `event ${event}`, formatMicros(atMicros)].flat().join(', ');
+}
+
+export function sourceAt(file: string): DebugProtocol.Source {
+  return { name: path.basename(file), path: path.resolve(file) };
+}
+
+function describeValue({ type, reference }: LineValue): { type: string; variablesReference: number } {
+  return { type, variablesReference: reference === 0 ? 0 : FIRST_ID + reference };
+}
