@@ -1,5 +1,8 @@
-/** Answers the requests of an editor about a run. */
-import { findCause, nodeStatuses, shownState } from '@barksim/sim-core/internal';
+/**
+ * Answers the requests of an editor about a run. Reading an event may execute the run, which is not possible in a
+ * microtask. After an `await`, such code therefore goes through `callFromEventLoop`.
+ */
+import { callFromEventLoop, findCause, nodeStatuses, shownState } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
@@ -169,7 +172,7 @@ export class DebuggedRun {
       const file = fileOf(source);
       if (file !== undefined && (await this.#hasLines()))
         return { breakpoints: await this.#lineView.setBreakpoints(file, breakpoints) };
-      const events = breakpoints.map(({ line }) => this.#eventsAt(source, line));
+      const events = await callFromEventLoop(() => breakpoints.map(({ line }) => this.#eventsAt(source, line)));
       this.#breakpoints.eventsByFile.set(file, events.flat());
       const message = file === undefined ? 'the run has no such event' : 'this run has no steps by line in this file';
       return {
@@ -234,11 +237,11 @@ export class DebuggedRun {
   }
 
   async #move(move: Move, request: object): Promise<void> {
-    const arrival = await move(request).catch((error: unknown): Arrival => {
+    const arrival = await callFromEventLoop(() => move(request)).catch((error: unknown): Arrival => {
       this.#tell(error instanceof CanceledError ? 'Canceled. The run is where it was.' : messageOf(error));
       return { reason: 'pause' };
     });
-    this.#reportStop(arrival);
+    await callFromEventLoop(() => this.#reportStop(arrival));
   }
 
   #reportStop(arrival: Arrival): void {
@@ -278,15 +281,19 @@ export class DebuggedRun {
 
   async #step({ kind, direction }: StepArguments): Promise<Arrival> {
     if (!STEP_KINDS.includes(kind)) throw new Error(`unknown step '${kind}': expected ${STEP_KINDS.join(', ')}`);
-    const { position, model } = this.#cursor;
+    const { position } = this.#cursor;
     const isForward = direction === 'forward';
     if (kind === 'event') return this.#goTo(position + (isForward ? 1 : -1), 'step', 'first');
     if (kind !== 'request' && (await this.#hasLines())) return this.#arrive(await this.#lines.step(kind, direction));
-    if (kind === 'request' || kind === 'over')
-      return this.#goTo(this.#findStep(isForward ? 'next' : 'previous'), 'step');
-    if (!isForward) return this.#goTo(this.#findCaller(position) ?? position, 'step');
-    const event = kind === 'out' ? (this.#findNextOfNode() ?? this.#cursor.end) : model.findEffect(position);
-    return this.#goTo(event ?? position + 1, 'step');
+    return this.#goTo(await callFromEventLoop(() => this.#findEvent(kind, isForward)), 'step');
+  }
+
+  /** Returns the event to which a step leads in a run without lines. */
+  #findEvent(kind: StepKind | 'request', isForward: boolean): number {
+    const { position, end, model } = this.#cursor;
+    if (kind === 'request' || kind === 'over') return this.#findStep(isForward ? 'next' : 'previous');
+    if (!isForward) return this.#findCaller(position) ?? position;
+    return kind === 'out' ? (this.#findNextOfNode() ?? end) : (model.findEffect(position) ?? position + 1);
   }
 
   /** Goes to the nearest breakpoint, at a line or at an event. */
@@ -326,10 +333,10 @@ export class DebuggedRun {
     if (context === 'hover' || (context === 'watch' && word !== 'state'))
       throw new Error('the frame is no line of code');
     const { position, stop } = this.#cursor;
-    const { lines, isInvalid, isEnd } = await this.#session.execute(expression);
+    const { lines, isInvalid, isEnd } = await callFromEventLoop(() => this.#session.execute(expression));
     if (isInvalid) throw new Error(lines.join('\n').replace(/^error: /, ''));
     if (isEnd) this.#stream.sendEvent('terminated');
-    if (this.#cursor.position !== position || this.#cursor.stop !== stop) this.#reportStop({ reason: 'goto' });
+    if (this.#cursor.position !== position || this.#cursor.stop !== stop) await callFromEventLoop(() => this.#reportStop({ reason: 'goto' }));
     return { result: lines.join('\n'), variablesReference: 0 };
   }
 
@@ -399,11 +406,19 @@ export class DebuggedRun {
     }));
   }
 
-  async #describeStack({ threadId, startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments): Promise<object> {
-    let event = this.#lastEventOf(threadId);
+  async #describeStack(request: DebugProtocol.StackTraceArguments): Promise<object> {
+    const { threadId } = request;
     const node = threadId === this.#currentThread ? undefined : this.#cursor.vocabulary.nodes[threadId - 1];
-    const isByLine = this.#isByLine === true && event !== undefined;
+    const isByLine = this.#isByLine === true && this.#lastEventOf(threadId) !== undefined;
     const frames = isByLine ? await this.#lineView.describeStack(node) : [];
+    return callFromEventLoop(() => this.#addEventFrames(frames, request));
+  }
+
+  #addEventFrames(
+    frames: DebugProtocol.StackFrame[],
+    { threadId, startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,
+  ): object {
+    let event = this.#lastEventOf(threadId);
     if (frames.length === 0 && event !== undefined) frames.push(...this.#describeCallFrames(event));
     const maxFrames = frames.length + MAX_FRAMES;
     const end = levels === 0 ? maxFrames : startFrame + levels;
