@@ -336,7 +336,8 @@ export class DebuggedRun {
     const { lines, isInvalid, isEnd } = await callFromEventLoop(() => this.#session.execute(expression));
     if (isInvalid) throw new Error(lines.join('\n').replace(/^error: /, ''));
     if (isEnd) this.#stream.sendEvent('terminated');
-    if (this.#cursor.position !== position || this.#cursor.stop !== stop) await callFromEventLoop(() => this.#reportStop({ reason: 'goto' }));
+    if (this.#cursor.position !== position || this.#cursor.stop !== stop)
+      await callFromEventLoop(() => this.#reportStop({ reason: 'goto' }));
     return { result: lines.join('\n'), variablesReference: 0 };
   }
 
