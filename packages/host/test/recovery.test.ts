@@ -152,6 +152,29 @@ test('the journal frees the space of compacted records, and keeps old cells', as
   expect(contentsOf(openDisk(directory))).toEqual(before);
 });
 
+test.for(['is idle', 'restarts'])('the journal gives back its only segment if the node %s', async (when, context) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  context.onTestFinished(() => void vi.useRealTimers());
+  const directory = temporaryDirectory();
+  let disk = openDisk(directory);
+  disk.cell('a').write('old');
+  for (let i = 0; i < 20; i += 1) disk.log('a').append('x'.repeat(50_000));
+  await durable(disk);
+  disk.log('a').compactTo(21);
+  const before = contentsOf(disk);
+  if (when === 'restarts') {
+    await disk.close();
+    disk = openDisk(directory);
+  }
+  vi.runOnlyPendingTimers();
+  await durable(disk);
+  await disk.close();
+  const journal = path.join(directory, 'journal');
+  const sizes = fs.readdirSync(journal).map((name) => fs.statSync(path.join(journal, name)).size);
+  expect(Math.max(...sizes)).toBeLessThan(1_000);
+  expect(contentsOf(openDisk(directory))).toEqual(before);
+});
+
 test('the monotonic clock continues exactly after a restart, and never steps back after a reboot', () => {
   const file = path.join(temporaryDirectory(), 'clock');
   let [boot, uptime, wall] = ['first', 500e6, 9e9];

@@ -159,6 +159,13 @@ export class Journal<Head> {
     writeAt(this.#mark, 0, [mark]);
   }
 
+  /** Ends the newest segment early, so that it can be removed. The new one is durable before it is the only one. */
+  startSegment(): void {
+    if (this.#segments.at(-1)!.start === this.end) return;
+    this.#openSegment(this.end);
+    syncPathNow(this.#directory);
+  }
+
   /** Wait for the result before removing the next segment, so that a crash leaves no gap. */
   async removeOldestSegment(): Promise<void> {
     const { descriptor, start } = this.#segments.shift()!;

@@ -11,6 +11,10 @@ import { withDiskErrors } from './system-calls.ts';
 import { ValueStore, type StoredChange } from './value-store.ts';
 
 const DEFAULT_SEGMENT_BYTES = 16 * 2 ** 20;
+/** Time from a write until the disk looks for garbage by itself. No sync may follow, and the segment may never fill. */
+const SWEEP_DELAY_MILLIS = 5_000;
+/** A smaller journal is not worth a new segment. */
+const MIN_SWEPT_BYTES = 64 * 2 ** 10;
 
 export interface DiskOwner {
   onPrefetched(timer: Typed): void;
@@ -34,6 +38,7 @@ export class RealDisk implements Disk {
   #syncing: Promise<void> | undefined;
   #isCollecting = false;
   #removal: Promise<void> | undefined;
+  #sweepTimer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
   /** Recovers from a crash. Everything that the disk then shows is durable. */
@@ -41,6 +46,7 @@ export class RealDisk implements Disk {
     const onWrite = (bytes: number): void => {
       this.#writtenCount += 1;
       this.unsyncedBytes += bytes;
+      this.#scheduleSweep();
     };
     this.#directory = directory;
     this.#owner = owner;
@@ -56,6 +62,7 @@ export class RealDisk implements Disk {
       if (change[0] === 'file' && !wasSynced) this.#files.recover(change[1]);
     });
     this.#journal.markSynced(this.#journal.end);
+    this.#scheduleSweep();
   }
 
   log<Record>(name: string): Log<Record> {
@@ -118,6 +125,7 @@ export class RealDisk implements Disk {
   /** Does not sync, like the end of a process. */
   async close(): Promise<void> {
     this.#isStopped = true;
+    clearTimeout(this.#sweepTimer);
     await this.#syncing;
     await this.#removal;
     this.#journal.close();
@@ -148,11 +156,31 @@ export class RealDisk implements Disk {
     this.#owner.onSynced((performance.now() - startedAtMillis) / 1_000, bytes);
   }
 
+  get #isMostlyGarbage(): boolean {
+    return this.#journal.bytes > 2 * this.#values.liveBytes;
+  }
+
+  #scheduleSweep(): void {
+    this.#sweepTimer ??= setTimeout(() => this.#sweep(), SWEEP_DELAY_MILLIS).unref();
+  }
+
+  /** Collects garbage, including that of the newest segment. */
+  #sweep(): void {
+    this.#sweepTimer = undefined;
+    if (this.#isStopped || !this.#isMostlyGarbage || this.#journal.bytes < MIN_SWEPT_BYTES) return;
+    try {
+      withDiskErrors('write', 'the journal', () => this.#journal.startSegment());
+      this.#collectGarbage();
+    } catch (error) {
+      if (!(error instanceof DiskError && error.code === 'ENOSPC')) this.#fail(error);
+    }
+  }
+
   /** Removes the oldest segment while more than half of the journal is garbage. */
   #collectGarbage(): void {
     const end = this.#journal.oldestSegmentEnd;
     if (this.#isStopped || this.#isCollecting || end === undefined) return;
-    if (this.#journal.bytes <= 2 * this.#values.liveBytes) return;
+    if (!this.#isMostlyGarbage) return;
     try {
       withDiskErrors('write', 'the journal', () => this.#values.copyEntriesBefore(end));
     } catch (error) {
