@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { BarkfsClient } from '../src/client.ts';
 import { writeBackup } from '../src/cluster/backup-file.ts';
 import { withNewNode } from '../src/cluster/change-cluster.ts';
-import { readCluster } from '../src/cluster/cluster-folder.ts';
+import { readCluster, revisionOf } from '../src/cluster/cluster-folder.ts';
 import { createCluster } from '../src/cluster/create-cluster.ts';
 import { drainServer, removeServer } from '../src/operator/servers.ts';
 import { runBarkfs } from './test-cluster.ts';
@@ -53,10 +53,25 @@ test.each([
   expect(contents()).toEqual(before);
 });
 
-test.each([drainServer, removeServer])('$name refuses while the chunks of a newer backup are kept', async (command) => {
-  const cluster = readCluster(folder);
-  const status = { ...cluster, leader: { voters: [], orphans: 0 } };
-  const client = { status: () => Promise.resolve(status) } as unknown as BarkfsClient;
-  await expect(command(folder, client, 'cs1')).rejects.toThrow('cs1 may have chunks that a newer backup needs');
-  expect(readCluster(folder)).toEqual(cluster);
+test.each([
+  ['drain', drainServer, true],
+  ['remove', removeServer, false],
+] as const)('%s asks the masters, and changes nothing if they refuse', async (_, command, isUp) => {
+  const hosts = { master: ['127.0.0.1'], chunkserver: Array<string>(4).fill('127.0.0.1'), gateway: ['127.0.0.1'] };
+  const large = fileOf(command.name);
+  await createCluster(large, { hosts, port: 1 });
+  const cluster = readCluster(large);
+  const nodes = cluster.nodes.map((node) => ({
+    ...node,
+    isUp: isUp || node.name !== 'cs1',
+    revision: revisionOf(cluster),
+  }));
+  const registered = [...nodes.keys()].filter((id) => nodes[id]!.isUp);
+  const leader = { voters: [], draining: [], registered, counts: { unavailable: 0, underReplicated: 0 } };
+  const client = {
+    status: () => Promise.resolve({ ...cluster, nodes, leader }),
+    operate: ({ f }: { f: string }) => Promise.reject(new Error(`${f} is refused`)),
+  } as unknown as BarkfsClient;
+  await expect(command(large, client, 'cs1')).rejects.toThrow('drain is refused');
+  expect(readCluster(large)).toEqual(cluster);
 });

@@ -65,7 +65,9 @@ const DRILLS: Readonly<Record<string, Drill>> = {
 /** Runs before a command of the page. */
 const CHECKS: Readonly<Record<string, () => Promise<void>>> = {
   async 'barkfs purge --orphans'() {
-    expect((await cluster.client.status()).leader!.orphans).toBeGreaterThan(0);
+    const { orphans, registered } = (await cluster.client.status()).leader!;
+    expect(orphans).toBeGreaterThan(0);
+    await expect(cluster.client.operate({ f: 'drain', server: registered[0]! })).rejects.toThrow('a newer backup');
     expect(replicasWith('NEWER')).toHaveLength(3);
   },
 };

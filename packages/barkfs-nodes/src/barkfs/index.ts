@@ -10,7 +10,7 @@ export * from './metadata/apply-operation.ts';
 export { readableChunk } from './metadata/chunks.ts';
 export * from './metadata/checkpoint.ts';
 export { queryNamespace } from './metadata/namespace.ts';
-export { hiddenPath } from './metadata/path.ts';
+export { hiddenPath, isHiddenPath } from './metadata/path.ts';
 export type * from './master/master-state.ts';
 export * from './master/master-rules.ts';
 export {

@@ -104,7 +104,7 @@ export type MasterReply =
   | { readonly type: 'namespace-result'; readonly request: number; readonly result: NamespaceResult }
   /** `replicasLeft`: current replicas on the server, or null if it is not registered. */
   | { readonly type: 'drain-result'; readonly request: number; readonly replicasLeft: number | null }
-  /** Reply to `replace-master` and `purge-orphans`. */
+  /** Reply to `replace-master` and `purge-orphans`, and to a `drain` that is refused. */
   | { readonly type: 'operator-result'; readonly request: number; readonly isRefused: boolean }
   /** The texts of all pieces are the report, as JSON. */
   | {

@@ -48,6 +48,8 @@ export interface BarkfsOptions {
   readonly pushBufferBytes: number;
   /** A chunk server shortens its log once it has this many records. */
   readonly checkpointRecords: number;
+  /** It also does so this long after the last time. Records contain data, even of files that are deleted by now. */
+  readonly checkpointMicros: Micros;
   /** How long a primary waits for its secondaries before it reports an error. */
   readonly mutationTimeoutMicros: Micros;
   /** How long the master waits for replicas to adopt a version before it continues without them. */
@@ -112,6 +114,7 @@ const DEFAULTS: Omit<BarkfsOptions, 'masters' | 'chunkServers'> = {
   pushBytes: 256 * 1024,
   pushBufferBytes: 64 * 1024 * 1024,
   checkpointRecords: 64,
+  checkpointMicros: 30 * SECOND,
   mutationTimeoutMicros: 300 * MILLISECOND,
   roundTimeoutMicros: 400 * MILLISECOND,
   cloneTimeoutMicros: 1 * SECOND,

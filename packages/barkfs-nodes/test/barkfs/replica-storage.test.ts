@@ -118,6 +118,17 @@ describe('replicas on disk', () => {
     expect(host.disk.fileNames()).toEqual([]);
   });
 
+  it('leave the log of an idle server after some time', () => {
+    deliver(create(), MASTER);
+    deliver(mutation(0, 'x'), PEER);
+    const log = host.disk.log(REPLICA_LOG);
+    tick();
+    expect(log.firstIndex).toBe(1);
+    host.monotonicMicros += OPTIONS.checkpointMicros;
+    tick();
+    expect(log.firstIndex).toBe(log.lastIndex + 1);
+  });
+
   it('are lost if their cell is corrupt, and the server starts without them', () => {
     deliver(create(), MASTER);
     for (let i = 0; i <= OPTIONS.checkpointRecords; i += 1) deliver(mutation(i, 'x'), PEER);

@@ -16,6 +16,10 @@ const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> 
   ENOTEMPTY: [409, 'the directory is not empty'],
   EINVAL: [403, 'not possible for this path'],
   E2BIG: [507, 'its properties are too long'],
+  EBUSY: [
+    409,
+    'the server may have chunks that a newer backup needs. Restore that backup, or run `barkfs purge --orphans` first',
+  ],
   ENOSPC: [507, 'the disks of the chunk servers are full'],
   EIO: [500, 'all reachable replicas are corrupt'],
 };

@@ -64,7 +64,7 @@ export async function replaceMaster(
 export async function drainServer(folder: string, client: BarkfsClient, name: string): Promise<void> {
   const cluster = readCluster(folder);
   const server = idOfPresent(cluster, name, 'chunkserver');
-  requireDispensable(cluster, await statusWhenInformed(client, cluster), server);
+  requireOtherServers(cluster, await statusWhenInformed(client, cluster), server);
   for (let shownAtMillis = performance.now(); ; await sleep(POLL_MILLIS)) {
     await awaitStatus(client, ({ leader }) =>
       leader.registered.includes(server) ? undefined : `${name} is down. Start it, or run \`barkfs remove ${name}\``,
@@ -89,7 +89,7 @@ export async function removeServer(folder: string, client: BarkfsClient, name: s
   const status = await statusWhenInformed(client, cluster);
   if (status.leader.voters.includes(id)) throw new SetupError(`${name} is a voting master. Use \`barkfs replace\``);
   if (cluster.nodes[id]!.role === 'chunkserver') {
-    requireDispensable(cluster, status, id);
+    requireOtherServers(cluster, status, id);
     const { isUp } = status.nodes[id]!;
     if (isUp && !(await isDrained(client, status, id)))
       throw new SetupError(`${name} is not drained. Run \`barkfs drain ${name}\` first`);
@@ -99,6 +99,8 @@ export async function removeServer(folder: string, client: BarkfsClient, name: s
       const isRepaired = isUp || (!registered.includes(id) && counts.underReplicated === 0);
       return isRepaired ? undefined : `the replicas of ${name} are not replaced yet. Try again later`;
     });
+    // The masters have the last word, also about a server that is down: they refuse while it may have orphans.
+    await client.operate({ f: 'drain', server: id });
   }
   markRemoved(folder, name);
 }
@@ -120,13 +122,8 @@ function statusWhenInformed(client: BarkfsClient, cluster: BarkfsCluster): Promi
   });
 }
 
-function requireDispensable(cluster: BarkfsCluster, { nodes, leader }: LedStatus, leaving: number): void {
+function requireOtherServers(cluster: BarkfsCluster, { nodes, leader }: LedStatus, leaving: number): void {
   const name = cluster.nodes[leaving]!.name;
-  // The masters do not copy orphans. Even a count of 0 proves nothing, because it leaves out servers that are down.
-  if (leader.orphans !== null)
-    throw new SetupError(
-      `${name} may have chunks that a newer backup needs. Restore that backup, or run \`barkfs purge --orphans\` first`,
-    );
   const { replicationGoal } = masterOptionsOf(cluster).barkfs;
   const ids = presentNodes(cluster, 'chunkserver').map((node) => cluster.nodes.indexOf(node));
   const running = ids.filter((id) => nodes[id]!.isUp || leader.registered.includes(id));

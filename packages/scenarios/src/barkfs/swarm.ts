@@ -10,6 +10,7 @@ import { barkfsBudget, drawFaults, SWARM_FAULT_KINDS } from './swarm/draw-faults
 import { OPERATOR_COVERAGE, OPERATOR_PPM, withOperator, withOperatorFaults } from './swarm/draw-operator.ts';
 import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
 import { EXPIRY_PRESSURE_PPM, withExpiryPressure } from './swarm/expiry-pressure.ts';
+import { CHAIN_PPM, withFaultChains } from './swarm/fault-chains.ts';
 import { LEASE_PRESSURE_PPM, withLeasePressure } from './swarm/lease-pressure.ts';
 import { barkfsZoo } from './zoo/index.ts';
 
@@ -23,7 +24,7 @@ export const barkfsSwarm: Scenario = defineScenario({
     'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
     'a core of nodes is healed, and must work while the others stay faulty. In some, an operator replaces masters, drains ' +
     'and verifies chunk servers, purges files and takes backups. Some runs put leases or the expiry of files under ' +
-    'pressure. A few have no faults, and each operation must then be quick.',
+    'pressure. Some have chains of faults on one chunk server. A few have no faults, and each operation must then be quick.',
   duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
   rules: {
@@ -86,7 +87,8 @@ export const barkfsSwarm: Scenario = defineScenario({
       const plan = { settings, faults: withOperatorFaults(operator, settings, faults) };
       const random = streams.stream('plan/focus');
       if (random.chance(LEASE_PRESSURE_PPM)) return withLeasePressure(random, plan);
-      return random.chance(EXPIRY_PRESSURE_PPM) ? withExpiryPressure(random, plan) : plan;
+      if (random.chance(EXPIRY_PRESSURE_PPM)) return withExpiryPressure(random, plan);
+      return random.chance(CHAIN_PPM) ? withFaultChains(random, plan) : plan;
     },
     budget: (settings) => barkfsBudget(clusterOptions(settings)),
     simplifications: barkfsSimplifications,

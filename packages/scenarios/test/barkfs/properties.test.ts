@@ -20,6 +20,7 @@ import {
   READ_FRESHNESS,
   REPLICA_ORDER,
   REPLICATION_RESTORED,
+  REPORTS_TRUE,
   REQUESTS_ANSWERED,
   SIZE_LIMITS,
   UNIQUE_PRIMARY,
@@ -177,6 +178,44 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
       }),
     },
     REQUESTS_ANSWERED,
+  ],
+  [
+    'a chunk server whose verification stops',
+    {
+      wrapChunkServer: (server) => ({
+        ...server,
+        onTimer: (state, timer, host) =>
+          timer.type === 'verification-due' ? undefined : server.onTimer(state, timer, host),
+      }),
+    },
+    REQUESTS_ANSWERED,
+  ],
+  [
+    'a chunk server that counts a good replica as corrupt',
+    {
+      wrapChunkServer: (server) => ({
+        ...server,
+        onTimer(state, timer, host) {
+          if (timer.type === 'verification-due') state.verification!.corruptReplicas += 1;
+          server.onTimer(state, timer, host);
+        },
+      }),
+    },
+    CORRUPTION_FOUND,
+  ],
+  [
+    'a master that lists a good file as damaged',
+    {
+      wrapMaster: (master) => ({
+        ...master,
+        onMessage(state, message, from, host) {
+          const send: typeof host.send = (to, reply) =>
+            host.send(to, reply.text === '[]' ? { ...reply, text: '[{"path":"/log-a","damage":"lost"}]' } : reply);
+          master.onMessage(state, message, from, message.subject === 'damaged-files' ? wrapHost(host, { send }) : host);
+        },
+      }),
+    },
+    REPORTS_TRUE,
   ],
   ['a client that mixes two files (C4)', barkfsZoo.find(({ id }) => id === 'C4')!, WRITE_WHOLE],
 ];

@@ -25,7 +25,8 @@ import { newReplica, updateFiles } from './replica-store.ts';
 
 export function startCheckpoint(state: ChunkServerState, host: ChunkServerHost): void {
   const log = host.disk.log(REPLICA_LOG);
-  if (state.isCheckpointing || log.lastIndex - log.firstIndex < state.options.checkpointRecords) return;
+  const enough = host.clock.monotonic() < state.nextCheckpointAt ? state.options.checkpointRecords : 0;
+  if (state.isCheckpointing || log.lastIndex - log.firstIndex < enough) return;
   state.isCheckpointing = true;
   const replicas: StoredReplica[] = [];
   for (const replica of state.replicas.values()) {
@@ -66,6 +67,7 @@ function writeCell(state: ChunkServerState, replica: StoredReplica, upTo: number
 export function finishCheckpoint(state: ChunkServerState, index: number, host: ChunkServerHost): void {
   host.disk.log(REPLICA_LOG).compactTo(index + 1);
   state.checkpointedIndex = index;
+  state.nextCheckpointAt = host.clock.monotonic() + state.options.checkpointMicros;
   state.isCheckpointing = false;
 }
 

@@ -73,6 +73,7 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
     durableIndex: 0,
     checkpointedIndex: 0,
     isCheckpointing: false,
+    nextCheckpointAt: host.clock.monotonic() + options.checkpointMicros,
     dropped: new Set(),
     inFlight: [],
     clones: [],

@@ -42,6 +42,8 @@ export interface ChunkServerState {
   /** Index of the last log record that the cells of the replicas include. */
   checkpointedIndex: number;
   isCheckpointing: boolean;
+  /** When a log of any length is shortened next. */
+  nextCheckpointAt: Micros;
   /** Chunks whose replica was deleted in this session. A late request must not create it again. */
   dropped: Set<ChunkHandle>;
   /** Mutations that wait for acks of secondaries. */

@@ -79,7 +79,7 @@ function onReply(
       break;
     case 'operator-result':
       active.changesInDoubt = 0;
-      if (message.isRefused) endFailed(state, active, 'EINVAL');
+      if (message.isRefused) endFailed(state, active, active.operation.f === 'drain' ? 'EBUSY' : 'EINVAL');
       else endOk(state, active, { done: true });
       break;
     case 'report-piece':

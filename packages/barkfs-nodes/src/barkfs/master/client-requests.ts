@@ -84,6 +84,8 @@ export function onChangeApplied(
     host.send(client, { type: 'session-closed', request, session });
   } else if (operation.kind === 'purge-orphans') {
     host.send(client, { type: 'operator-result', request, isRefused: false });
+  } else if (operation.kind === 'drain' && result.kind === 'refused') {
+    host.send(client, { type: 'operator-result', request, isRefused: true });
   } else if (operation.kind === 'drain') {
     host.send(client, {
       type: 'drain-result',

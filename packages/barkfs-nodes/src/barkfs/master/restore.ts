@@ -33,6 +33,8 @@ export function formatRestoredMaster(disk: Disk, id: NodeId, masters: readonly N
     replies: { nextSession: first, sessions: [] },
     nextFileId: first,
     nextHandle: first,
+    // A server that was draining may have orphans too.
+    draining: [],
     keepsOrphans: true,
   };
   formatRestoredDisk(disk, id, { voters: masters, term: first, machine });

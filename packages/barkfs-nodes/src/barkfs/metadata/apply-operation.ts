@@ -73,11 +73,14 @@ function applyDrain(metadata: MasterMetadata, { once, server, isDraining }: Oper
   const session = useSession(metadata.replies, once);
   if (session === undefined) return { kind: 'session-closed' };
   if (admitRequest(session, once) === 'new') {
-    session.replies.set(once.request, { done: true });
-    if (isDraining) metadata.draining.add(server);
-    else metadata.draining.delete(server);
+    // Orphans are not copied. Even a server that has reported none may have some, so every server is needed.
+    const isRefused = isDraining && metadata.keepsOrphans;
+    session.replies.set(once.request, isRefused ? { errno: 'EBUSY' } : { done: true });
+    if (!isDraining) metadata.draining.delete(server);
+    else if (!isRefused) metadata.draining.add(server);
   }
-  return { kind: 'drain-set' };
+  const reply = session.replies.get(once.request);
+  return reply !== undefined && 'errno' in reply ? REFUSED : { kind: 'drain-set' };
 }
 
 function addChunk(

@@ -36,6 +36,7 @@ export type FileId = number;
  * | ENOSPC | write, append | the disks of the chunk servers are full |
  * | EIO | read | every replica that replied is corrupt |
  * | EAGAIN | all | the servers that have to reply did not do so in time |
+ * | EBUSY | drain | the masters keep orphans after a restore, and do not copy them |
  * | ESTALE | all changes | the masters have closed the client's session, and do not know whether the change was made |
  */
 export type Errno =
@@ -48,6 +49,7 @@ export type Errno =
   | 'EISDIR'
   | 'E2BIG'
   | 'ENOSPC'
+  | 'EBUSY'
   | 'EIO'
   | 'EAGAIN'
   | 'ESTALE';

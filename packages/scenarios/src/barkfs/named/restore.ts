@@ -45,10 +45,12 @@ const steps = (...operations: ClientOperation[]): ScriptStep[] => operations.map
 const store = (path: string): ScriptStep[] => steps({ f: 'create', path }, { f: 'write', path, offset: 0, data: path });
 const READS = steps(...KEPT_FILES.map((path) => ({ f: 'read', path, offset: 0, length: path.length }) as const));
 
+const DRAIN = { f: 'drain', server: CHUNK_SERVERS[0]! } as const;
+
 const SCRIPT: readonly ScriptStep[] = [
   ...store('/old-1'),
   ...store('/old-2'),
-  ...steps({ f: 'report', subject: 'backup' }),
+  ...steps(DRAIN, { f: 'report', subject: 'backup' }, { ...DRAIN, f: 'undrain' }),
   waitUntil(2 * SECOND),
   // The old masters use up handles and versions that the backup does not know.
   ...store('/orphan-1'),
@@ -59,8 +61,9 @@ const SCRIPT: readonly ScriptStep[] = [
   ...steps({ f: 'mkdir', path: '/directory' }),
   ...store('/new'),
   ...READS,
+  ...steps(DRAIN),
   waitUntil(PURGE_MICROS),
-  ...steps({ f: 'purge-orphans' }),
+  ...steps({ f: 'purge-orphans' }, DRAIN),
   waitUntil(PURGE_MICROS + SECOND),
   ...READS,
 ];
@@ -105,7 +108,7 @@ export const barkfsRestore: Scenario = defineScenario({
     'all masters are lost, and new ones start from an older backup\n' +
     'A client writes files before and after a backup. The masters are lost, and new ones start from the backup, while ' +
     'chunk servers and a new master crash. Old and new files must read back. The chunks that the backup does not know ' +
-    'must stay until the operator purges them.',
+    'must stay until the operator purges them, and the masters must refuse to drain a server until then.',
   duration: RUN_MICROS,
   faults: {
     until: 12 * SECOND,
@@ -128,6 +131,16 @@ export const barkfsRestore: Scenario = defineScenario({
   network: QUIET_NETWORK,
   disk: QUICK_DISK,
   checks: [
+    at(
+      PURGE_MICROS - 1,
+      { name: RESTORE_KEEPS_DATA, expected: 'before the purge, the masters refuse a drain, and drain no server' },
+      (_nodes, { view }) => findWrongDrain(view, 'EBUSY', []),
+    ),
+    at(
+      RUN_MICROS,
+      { name: RESTORE_KEEPS_DATA, expected: 'after the purge, the masters accept a drain' },
+      (_nodes, { view }) => findWrongDrain(view, 'ok', [DRAIN.server]),
+    ),
     at(
       PURGE_MICROS - 1,
       {
@@ -166,8 +179,19 @@ function drawFaults(random: RandomStream): Fault[] {
   return faults.sort((left, right) => left.at - right.at);
 }
 
+const restoredMetadata = (view: WorldView) =>
+  newestMetadata(view, makeBarkfsOptions({ ...TOPOLOGY, masters: NEW_MASTERS }));
+
+/** Compares the result of the latest drain, and the servers that drain now. */
+function findWrongDrain(view: WorldView, ending: 'ok' | 'EBUSY', servers: readonly NodeId[]): string | undefined {
+  const { outcome, result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
+  const draining = [...restoredMetadata(view).draining];
+  if ((outcome === 'ok' ? 'ok' : result) === ending && draining.join() === servers.join()) return undefined;
+  return `the drain ended with ${JSON.stringify(result)}, and the draining servers are [${draining.join(', ')}]`;
+}
+
 function countOrphans(view: WorldView): number {
-  const { chunks } = newestMetadata(view, makeBarkfsOptions({ ...TOPOLOGY, masters: NEW_MASTERS }));
+  const { chunks } = restoredMetadata(view);
   const handles = CHUNK_SERVERS.flatMap((server) => [...(view.stateOf(server) as ChunkServerState).replicas.keys()]);
   return handles.filter((handle) => !chunks.has(handle)).length;
 }

@@ -1,31 +1,45 @@
 /** Checks what an operator is told: that a master is replaced, that a server is verified, and the contents of reports. */
 import {
   takeCheckpoint,
+  isHiddenPath,
   type BarkfsMessage,
   type BarkfsOptions,
   type ChunkServerState,
   type ClientOperation,
   type MasterState,
   type ReportSubject,
+  type VerifyResult,
 } from '@barksim/barkfs-nodes/barkfs';
 import { formatConfiguration, isJoint } from '@barksim/barkfs-nodes/raft';
-import type { NodeId } from '@barksim/authoring';
+import { SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import {
   digest,
+  findFaultDefinition,
+  targetsOf,
   type Observer,
   type OperationRecord,
   type Reporter,
   type WorldView,
 } from '@barksim/authoring/protocols';
-import { CORRUPTION_FOUND, REPLACEMENT_COMMITTED, REPORTS_TRUE } from './property-names.ts';
+import { mayHaveCorruptReplicas } from './excuses.ts';
+import { CORRUPTION_FOUND, REPLACEMENT_COMMITTED, REPORTS_TRUE, REQUESTS_ANSWERED } from './property-names.ts';
 import { isIntact, readReplica } from './replica-view.ts';
+
+/** A server without faults verifies the few replicas of a run much faster. */
+const VERIFICATION_BOUND_MICROS = 2 * SECOND;
 
 interface OperatorObserverState {
   endedSeen: number;
   /** By client: the report in progress. */
   reports: Map<NodeId, WatchedReport>;
-  /** By server: digests of the replicas that were corrupt, and not known to be, when a verification started. */
-  unnoticed: Map<NodeId, number[]>;
+  /** By server: the latest verification. */
+  verifications: Map<NodeId, WatchedVerification>;
+}
+
+interface WatchedVerification {
+  readonly startedAtMicros: Micros;
+  /** Digests of the replicas that were corrupt at the start, and not known to be. */
+  readonly unnoticed: number[];
 }
 
 interface WatchedReport {
@@ -44,12 +58,17 @@ interface Context {
 }
 
 export function operatorObserver(view: WorldView, report: Reporter, options: BarkfsOptions): Observer {
-  const context: Context = { view, report, options, state: { endedSeen: 0, reports: new Map(), unnoticed: new Map() } };
+  const context: Context = {
+    view,
+    report,
+    options,
+    state: { endedSeen: 0, reports: new Map(), verifications: new Map() },
+  };
   return {
     onSend(from, to, message: BarkfsMessage) {
       if (message.type === 'ask-report') onAskReport(context, from, message.subject);
       else if (message.type === 'report-piece' && message.offset === 0) onReportStarted(context, from, to);
-      else if (message.type === 'verify-result') onVerifyResult(context, from, message.replicasLeft);
+      else if (message.type === 'verify-result') onVerifyResult(context, from, message);
     },
     afterEvent() {
       const { ended } = view.history;
@@ -72,11 +91,33 @@ function onAskReport(context: Context, client: NodeId, subject: ReportSubject): 
 
 function onReportStarted({ view, state }: Context, master: NodeId, client: NodeId): void {
   const watched = state.reports.get(client);
-  const { lastApplied, machine }: MasterState = view.stateOf(master);
-  if (watched === undefined || lastApplied < watched.appliedBefore) return;
-  const { replies: _replies, ...backup } = takeCheckpoint(machine);
-  const deleted = backup.deletedFiles.map((fileId) => ({ fileId, path: machine.files.get(fileId)!.deletedFrom }));
-  watched.truths.push(digest(JSON.stringify(watched.subject === 'backup' ? backup : deleted)));
+  const leader: MasterState = view.stateOf(master);
+  if (watched === undefined || leader.lastApplied < watched.appliedBefore) return;
+  watched.truths.push(digest(JSON.stringify(trueReport(leader, watched.subject))));
+}
+
+function trueReport(leader: MasterState, subject: ReportSubject): unknown {
+  if (subject === 'damaged-files') return damagedFiles(leader);
+  const { replies: _replies, ...backup } = takeCheckpoint(leader.machine);
+  if (subject === 'backup') return backup;
+  return backup.deletedFiles.map((fileId) => ({ fileId, path: leader.machine.files.get(fileId)!.deletedFrom }));
+}
+
+/** Goes by the replicas that the leader knows of, because its knowledge lags behind the disks. */
+function damagedFiles({ machine, leading }: MasterState): unknown[] {
+  const copiesOf = (handle: number, version: number): number =>
+    leading!.coordination.get(handle)?.replicas.filter((known) => !known.corrupt && known.version >= version).length ??
+    0;
+  return Array.from(machine.namespace).flatMap(([path, entry]) => {
+    if (entry.kind !== 'file' || isHiddenPath(path)) return [];
+    const stored = machine.files.get(entry.fileId)!.chunks.flatMap((handle) => {
+      const chunk = machine.chunks.get(machine.chunks.get(handle)!.origin?.source ?? handle);
+      return chunk !== undefined && chunk.version > 0 ? [chunk] : [];
+    });
+    if (stored.some((chunk) => copiesOf(chunk.handle, chunk.settledVersion) === 0)) return [{ path, damage: 'lost' }];
+    const isDegraded = stored.some((chunk) => copiesOf(chunk.handle, chunk.version) < chunk.replicationGoal);
+    return isDegraded ? [{ path, damage: 'degraded' }] : [];
+  });
 }
 
 function checkOutcome(context: Context, { client, outcome, result, ...record }: OperationRecord): void {
@@ -86,8 +127,7 @@ function checkOutcome(context: Context, { client, outcome, result, ...record }: 
   if (operation.f !== 'report') return;
   const watched = state.reports.get(client);
   state.reports.delete(client);
-  // The damage that a master knows of lags behind the disks.
-  if (outcome !== 'ok' || operation.subject === 'damaged-files') return;
+  if (outcome !== 'ok') return;
   if (watched!.truths.includes(digest(JSON.stringify(result.report)))) return;
   const expected = `the report "${operation.subject}" describes the metadata at one instant during the operation`;
   report.violation(REPORTS_TRUE, expected, `${view.nameOf(client)} got another one`, [client]);
@@ -108,14 +148,37 @@ function checkReplacement(context: Context, { leaving, joining }: { leaving: Nod
   report.violation(REPLACEMENT_COMMITTED, expected, formatConfiguration(newest.configuration), [leaving, joining]);
 }
 
-function onVerifyResult(context: Context, server: NodeId, replicasLeft: number): void {
+function onVerifyResult(context: Context, server: NodeId, { replicasLeft, corruptReplicas }: VerifyResult): void {
   const { view, report, state } = context;
   const { isStart } = view.handled as Extract<BarkfsMessage, { type: 'verify' }>;
-  if (isStart) state.unnoticed.set(server, unnoticedCorruption(context, server));
-  const before = state.unnoticed.get(server) ?? [];
-  if (replicasLeft > 0 || !unnoticedCorruption(context, server).some((replica) => before.includes(replica))) return;
-  const expected = 'a verification finds every replica that was corrupt at its start';
-  report.violation(CORRUPTION_FOUND, expected, `${view.nameOf(server)} has missed one`, [server]);
+  if (isStart || !state.verifications.has(server))
+    state.verifications.set(server, {
+      startedAtMicros: view.nowMicros,
+      unnoticed: isStart ? unnoticedCorruption(context, server) : [],
+    });
+  const { startedAtMicros, unnoticed } = state.verifications.get(server)!;
+  const name = view.nameOf(server);
+  if (corruptReplicas > 0 && !mayHaveCorruptReplicas(view, server)) {
+    const expected = 'a verification counts no corrupt replicas on a disk without faults';
+    report.violation(CORRUPTION_FOUND, expected, `${name} has counted ${corruptReplicas}`, [server]);
+  }
+  if (replicasLeft > 0) {
+    if (view.nowMicros - startedAtMicros < VERIFICATION_BOUND_MICROS || mayBeDelayed(view, server)) return;
+    const expected = `a server without faults ends a verification within ${VERIFICATION_BOUND_MICROS / SECOND} s`;
+    report.violation(REQUESTS_ANSWERED, expected, `${name} has ${replicasLeft} replicas left`, [server]);
+  } else if (unnoticedCorruption(context, server).some((replica) => unnoticed.includes(replica))) {
+    const expected = 'a verification finds every replica that was corrupt at its start';
+    report.violation(CORRUPTION_FOUND, expected, `${name} has missed one`, [server]);
+  }
+}
+
+/** Whether a fault may have hit the process or the disk of the server. A role may stand for any server. */
+function mayBeDelayed(view: WorldView, server: NodeId): boolean {
+  return view.startedFaults.some(
+    (fault) =>
+      !['links', 'clocks'].includes(findFaultDefinition(fault.kind)!.family) &&
+      targetsOf(fault).some((target) => target === server || typeof target !== 'number'),
+  );
 }
 
 function unnoticedCorruption({ view, options }: Context, server: NodeId): number[] {

@@ -1,3 +1,4 @@
+import { chainBugs } from './chains.ts';
 import { clientBugs } from './clients.ts';
 import { garbageBugs } from './garbage.ts';
 import { leaseBugs } from './leases.ts';
@@ -30,4 +31,5 @@ export const barkfsZoo: readonly PlantedBarkfsBug[] = [
   ...snapshotBugs,
   ...strictReadBugs,
   ...placementBugs,
+  ...chainBugs,
 ];

@@ -1,0 +1,92 @@
+/**
+ * Runs in which faults follow each other on one chunk server, so that each meets the recovery from the one before.
+ * Faults that are drawn independently rarely do.
+ */
+import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
+import { findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
+import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
+import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
+import { QUIET_FROM_MICROS } from './draw-settings.ts';
+
+/** Probability of such a run, in parts per million. */
+export const CHAIN_PPM = 200_000;
+
+interface Target {
+  readonly random: RandomStream;
+  readonly server: NodeId;
+  readonly masters: readonly NodeId[];
+}
+
+type DrawLink = (target: Target, window: { readonly at: Micros; readonly until: Micros }) => Fault;
+
+/** The first fault of three leaves work unfinished. It lasts until the second one. */
+const OBSTACLES: readonly DrawLink[] = [
+  ({ server }, window) => ({ kind: 'sync-hangs', nodes: [server], ...window }),
+  ({ server }, window) => ({ kind: 'stalled-disk', nodes: [server], ...window }),
+  ({ server }, window) => ({ kind: 'sync-fails', nodes: [server], ...window }),
+  ({ server }, window) => ({ kind: 'disk-full', nodes: [server], ...window }),
+  ({ server, masters }, window) => ({ kind: 'one-way-partition', from: [server], to: masters, ...window }),
+];
+
+/** The third fault of three interrupts the recovery from the second one. */
+const INTERRUPTIONS: readonly DrawLink[] = [
+  ({ server }, window) => ({ kind: 'crash', nodes: [server], ...window }),
+  ({ server, random }, window) => ({
+    kind: 'crash-at',
+    nodes: [server],
+    point: 'after-write',
+    occurrence: random.int(1, 3),
+    loss: 'power',
+    ...window,
+  }),
+];
+
+/** Changes a drawn plan. Drops its outages and faults of disks, which would use up the damage that is allowed. */
+export function withFaultChains(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
+  const busy = changeWorkloads(plan.settings, { pauseMaxMicros: 40 * MILLISECOND });
+  // The server soon finds its corrupt replicas.
+  const settings = { ...busy, options: { ...busy.options, scrubMicros: 100 * MILLISECOND } };
+  const { masters, chunkServers } = clusterOptions(settings);
+  const drawChains = random.pick([drawThreeFaults, drawLateMessages]);
+  const faults = [
+    ...plan.faults.filter(({ kind }) => ['links', 'clocks'].includes(findFaultDefinition(kind)!.family)),
+    ...drawChains({ random, server: random.pick(chunkServers), masters }),
+  ];
+  return { settings, faults: faults.sort((left, right) => left.at - right.at) };
+}
+
+/** Repeats an obstacle, a restart that keeps the page cache, and a power loss during the recovery. */
+function drawThreeFaults(target: Target): Fault[] {
+  const { random, server } = target;
+  const obstacles = [random.pick(OBSTACLES), random.pick(OBSTACLES)];
+  const faults: Fault[] = [];
+  for (let at = random.int(SECOND / 2, SECOND); at < QUIET_FROM_MICROS - SECOND;) {
+    const restartAt = at + random.int(20, 300) * MILLISECOND;
+    const lossAt = restartAt + random.int(1, random.pick([2, 20, 300]) * MILLISECOND);
+    const until = lossAt + random.int(10, 100) * MILLISECOND;
+    faults.push(
+      random.pick(obstacles)(target, { at, until: random.pick([restartAt, lossAt]) }),
+      { kind: 'restart', nodes: [server], loss: 'process', at: restartAt },
+      random.pick(INTERRUPTIONS)(target, { at: lossAt, until }),
+    );
+    // Any subset of the unsynced writes survives.
+    if (random.chance(500_000)) faults.push({ kind: 'reordered-writes', nodes: [server], at, until });
+    at = until + random.int(200, 800) * MILLISECOND;
+  }
+  return faults;
+}
+
+/**
+ * Corrupts one replica after the other, and delivers the messages between the server and the masters again, after about
+ * the time of a repair. The server stays registered, so its session does not protect it.
+ */
+function drawLateMessages({ random, server, masters }: Target): Fault[] {
+  const afterMicros = random.pick([200, 500, 1_000]) * MILLISECOND;
+  const window = { at: 0, until: QUIET_FROM_MICROS - 2 * afterMicros };
+  const replay = { kind: 'replay', ppm: 1_000_000, afterMicros, spreadMicros: afterMicros, ...window } as const;
+  const faults: Fault[] = [{ ...replay, from: masters, to: [server] }];
+  if (random.chance(300_000)) faults.push({ ...replay, from: [server], to: masters });
+  for (let at = SECOND; at < window.until; at += random.int(50, 400) * MILLISECOND)
+    faults.push({ kind: 'bit-rot', node: server, filePrefix: REPLICA_FILE_PREFIX, at });
+  return faults;
+}

@@ -1,0 +1,27 @@
+/** Known bugs that need a chain of faults on one chunk server. */
+import { wrapHost } from '@barksim/authoring/protocols';
+import { DURABILITY, LIVE_CHUNKS_KEPT, REPLICAS_STAY_INTACT } from '../properties/property-names.ts';
+import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
+
+export const chainBugs: readonly PlantedBarkfsBug[] = [
+  barkfsBug({
+    id: 'CH1',
+    summary: 'a late order to delete a corrupt replica deletes the copy that has repaired it',
+    source: 'a textbook mutation of GFS §5.2',
+    expectedProperties: [LIVE_CHUNKS_KEPT],
+    needs: ['bit-rot', 'a replay after the repair'],
+    chunkServerRules: { mayDelete: (replica, version, corrupt) => corrupt || replica.version <= version },
+  }),
+  barkfsBug({
+    id: 'CH2',
+    summary: 'a restarted chunk server takes the log that it has read for durable, and changes its files',
+    source: 'a variant of S2',
+    expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY],
+    needs: ['a slow sync', 'restart', 'power loss'],
+    wrapChunkServer: (server) => ({
+      ...server,
+      start: (host, options) =>
+        server.start(wrapHost(host, { whenDurable: (timer) => void host.after(0, timer) }), options),
+    }),
+  }),
+];
