@@ -34,6 +34,8 @@ export { wrapped } from './rendering/wrapped.ts';
 export { nameTarget, targetOfFailure, targetOfSeed, type DebugTarget, type LineSource } from './target.ts';
 export { openSession } from './session/open-session.ts';
 export type * from './lines/line-types.ts';
+export { serveLines } from './lines/serve-lines.ts';
+export { StopTracker } from './lines/stop-tracker.ts';
 export { startDebugSession } from './terminal/start-debug-session.ts';
 export { startScreen, type ScreenRun } from './screen/start-screen.ts';
 export { startDebugAdapter } from './adapter/debug-adapter.ts';

@@ -32,7 +32,7 @@ export type { ConnectionError, ConnectionEvents, Interceptor } from './tcp/tcp-c
 
 // The parts of a process that a listener can read.
 export { UNSETTLED_AWAIT, type Guest } from './guest/guest.ts';
-export { currentGuest, findCurrentGuest } from './guest/current-guest.ts';
+export { currentGuest, findCurrentGuest, isExposing } from './guest/current-guest.ts';
 export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
 export { Timeout } from './guest/guest-timers.ts';
 export { createInside } from './guest/inside-module.ts';
@@ -65,5 +65,6 @@ export {
   withProgramFrames,
 } from './source-positions.ts';
 export { keepSourceMaps } from './loader/compile-module.ts';
+export { trackStops } from './loader/stopping-modules.ts';
 export { adviseErrorListener } from './node-internals/error-events.ts';
 export { isOfPromiseHooks, isOfWritableStreams } from './node-internals/ticks.ts';

@@ -4,7 +4,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { textAt, type SourcePlace } from '@barksim/sim-core';
-import { columnWithoutCounters, isCounting } from './code-coverage/counting.ts';
+import { columnWithoutCounters, hasMarks } from './code-coverage/counting.ts';
 import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
 import { isOfPromiseHooks } from './node-internals/ticks.ts';
 
@@ -59,7 +59,7 @@ export function mapFiles(text: string, map: (file: string) => string): string {
 
 /** Moves the positions in a new stack trace to where they are without the counters of code coverage. */
 export function hideCounters(stack: string): string {
-  if (!isCounting()) return stack;
+  if (!hasMarks()) return stack;
   return stack.replace(
     PLACE,
     (place, file: string, line: string, column: string) =>

@@ -19,6 +19,7 @@ import { findChangedSources } from '../input/changed-sources.ts';
 import { readFailure } from '../input/failure-file.ts';
 import { asSeed } from '../input/option-values.ts';
 import { isRecordingFolder, readRecording } from '../input/recording-folder.ts';
+import { lineSourceOf } from '../lines/line-source.ts';
 import { UsageError } from '../usage-error.ts';
 import { completeOption, defineCommand, refuseOptions, type CommandContext } from './command.ts';
 import { installExtension } from './install-extension.ts';
@@ -76,7 +77,7 @@ export const debugCommand = defineCommand({
     const isScreen = hasScreen && args.lines !== true;
     const runs = await findRuns(context, words, args, isScreen);
     const { target, catalogUrl } = runs[0];
-    const { scenario, seed, name: _name, recorded: _recorded, ...options } = target;
+    const { scenario, seed, name: _name, recorded: _recorded, lineSource: _lineSource, ...options } = target;
     // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
     const { ended } = await runLimited({ scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] }, () => ({
       ended: isScreen
@@ -124,7 +125,10 @@ async function findRuns(
   if (words.length > 1 || !(isRecordingFolder(name) || isFailureFile(name))) {
     refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a recording: ${name} is a scenario itself`);
     const { scenario, catalogUrl } = await openScenario(context, words, args);
-    const target = targetOfSeed(scenario, args.seed ?? '0', seedOptions(scenario, args));
+    const target = {
+      ...targetOfSeed(scenario, args.seed ?? '0', seedOptions(scenario, args)),
+      lineSource: lineSourceOf(catalogUrl),
+    };
     return [{ target, description: printable(nameTarget(target)), catalogUrl }];
   }
   const kind = isRecordingFolder(name) ? 'a recording' : 'a failure file';
@@ -146,7 +150,11 @@ async function findRuns(
   }
   const open = async (file: string, suffix = ''): Promise<FoundRun> => {
     const { failure, scenario, catalogUrl } = await readFailure(catalog, file, context.terminal);
-    const target = { ...targetOfFailure(scenario, failure), changedSources: findChangedSources(file) };
+    const target = {
+      ...targetOfFailure(scenario, failure),
+      changedSources: findChangedSources(file),
+      lineSource: lineSourceOf(catalogUrl),
+    };
     const warning = target.changedSources.length > 0 ? ' (the source has changed since)' : '';
     return { target, description: `${printable(nameTarget(target))}${suffix}${warning}`, catalogUrl };
   };

@@ -13,15 +13,18 @@ const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
 
 let areHooksRegistered = false;
 
+/** Call this at most once, before any module of the user loads. */
+export async function registerTypeScriptHooks(): Promise<void> {
+  areHooksRegistered = true;
+  // Before a module can keep a reference to a function of Node.js.
+  trapModules();
+  if (registerHooks === undefined) module.register(import.meta.resolve('./typescript-hooks.js'));
+  else registerHooks(await import('./typescript-hooks.ts'));
+}
+
 /** Throws UsageError if the module cannot be loaded. The message names the line below `directory` that failed. */
 export async function importUserModule(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
-  if (!areHooksRegistered) {
-    areHooksRegistered = true;
-    // Before a module can keep a reference to a function of Node.js.
-    trapModules();
-    if (registerHooks === undefined) module.register(import.meta.resolve('./typescript-hooks.js'));
-    else registerHooks(await import('./typescript-hooks.ts'));
-  }
+  if (!areHooksRegistered) await registerTypeScriptHooks();
   const loading = importFile(file, directory);
   // The campaign watches its worker threads.
   return isMainThread ? withinLimit(loading, file) : loading;

@@ -8,6 +8,7 @@
  * A thread executes the run, and starts with the first request. Requests are answered in order. They reject with
  * `LineError` for bad input, and with `CanceledError` after `cancel`.
  */
+import fs from 'node:fs';
 import { MessageChannel, Worker, type MessagePort } from 'node:worker_threads';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { DebugTarget } from '../target.ts';
@@ -53,6 +54,12 @@ const CLOSE_MILLIS = 2_000;
 /** The stack of the main thread has about 1 MB. The stops need a little more than the plain code. */
 const STACK_MEGABYTES = 4;
 
+/** Returns a line for a terminal. */
+export function describeProgress({ phase, event, lastEvent }: LineProgress): string {
+  const what = phase === 'loading' ? 'loading the scenario' : `${phase}: event ${event} of ${lastEvent}`;
+  return `${what} (Ctrl-C cancels)`;
+}
+
 export class LineDebugger {
   /** Called a few times per second during a slow request. */
   onProgress: ((progress: LineProgress) => void) | undefined;
@@ -89,7 +96,8 @@ export class LineDebugger {
   }
 
   /** Replaces the breakpoints of a file, which is an absolute path. Returns one for each request. */
-  async setBreakpoints(file: string, requests: readonly BreakpointRequest[]): Promise<LineBreakpoint[]> {
+  async setBreakpoints(path: string, requests: readonly BreakpointRequest[]): Promise<LineBreakpoint[]> {
+    const file = fs.existsSync(path) ? fs.realpathSync(path) : path;
     const breakpoints = await this.#request('setBreakpoints', file, requests);
     this.#breakpoints.set(file, breakpoints);
     return breakpoints;

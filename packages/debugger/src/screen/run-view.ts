@@ -3,14 +3,15 @@
  *
  * Shows a row per event with a column per node. Below the rows, it shows the selected event, or the answer to a command.
  */
-import { formatMicros } from '@barksim/sim-core';
+import { callFromEventLoop, formatMicros } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import { describeProgress, type LineDebugger } from '../lines/line-debugger.ts';
 import { findMainCall } from '../model/find-calls.ts';
 import { nodesIn, summaryOf, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 import { describeActivity } from '../session/commands/show-position.ts';
-import type { DebugSession } from '../session/debug-session.ts';
+import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
 import { tellStory } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
@@ -51,6 +52,9 @@ const KEYS = [
   'tab          switch between the story and all events',
   'c            switch between events and the calls of processes',
   'n, p         go to the next or previous request',
+  '], [         go to the next or previous line',
+  '}, {         step into a call or a message, forward or back',
+  '>, <         step out of a function, forward or back',
   'o            show the console of the node',
   'v            go to the violation',
   'w            show why this event happened',
@@ -64,8 +68,15 @@ const KEYS = [
 
 const ROWS_BY_KEY = new Map(Object.entries({ up: -1, k: -1, down: 1, j: 1, home: -Infinity, end: Infinity }));
 
+const LINE_COMMANDS_BY_KEY = new Map(
+  Object.entries({ ']': 'over', '[': 'back over', '}': 'into', '{': 'back into', '>': 'out', '<': 'back out' }),
+);
+
 export class RunView {
+  /** Called when a command about lines has made progress or has ended. `error` is a defect of barksim. */
+  onChange: ((error?: Error) => void) | undefined;
   readonly #cursor: DebugCursor;
+  readonly #lines: LineDebugger;
   readonly #session: DebugSession;
   readonly #palette: Palette;
   readonly #prompt: CommandPrompt;
@@ -83,13 +94,20 @@ export class RunView {
   #details: { readonly event: number; readonly lines: readonly string[] } | undefined;
   /** Number of lines that are scrolled out above the details. */
   #scrolled = 0;
+  /** Set while a command about lines runs. */
+  #progress: string | undefined;
 
   /** `description` names the run in the first line. */
   constructor(target: DebugTarget, description: string, hasColor: boolean) {
     // Some answers are indented.
-    const { cursor, session, palette } = openSession(target, hasColor, () => this.#size.columns - 4);
+    const { cursor, lines, session, palette } = openSession(target, hasColor, () => this.#size.columns - 4);
     this.#cursor = cursor;
     this.#session = session;
+    this.#lines = lines;
+    lines.onProgress = (progress) => {
+      this.#progress = describeProgress(progress);
+      this.onChange?.();
+    };
     this.#palette = palette;
     this.#prompt = new CommandPrompt(session);
     this.#description = description;
@@ -111,8 +129,14 @@ export class RunView {
   }
 
   press(key: Key): ViewRequest | undefined {
+    if (this.#progress !== undefined) {
+      if (key.name === 'escape' || (key.ctrl && key.name === 'c')) this.#lines.cancel();
+      return undefined;
+    }
     if (key.ctrl && (key.name === 'c' || key.name === 'd')) return 'quit';
     if (this.#prompt.isOpen) return this.#type(key);
+    const lineCommand = LINE_COMMANDS_BY_KEY.get(key.sequence);
+    if (lineCommand !== undefined) return this.#execute(lineCommand);
     if (this.#calls !== undefined && this.#pressInCalls(this.#calls, key)) return undefined;
     const row = this.#rows.rowOf(this.#cursor.position);
     switch (key.name ?? key.sequence) {
@@ -205,12 +229,39 @@ export class RunView {
   #type(key: Key): ViewRequest | undefined {
     const { command, candidates = [] } = this.#prompt.press(key);
     if (candidates.length > 0) this.#show([candidates.join('  ')]);
-    if (command === undefined || command === '') return undefined;
+    return command === undefined || command === '' ? undefined : this.#execute(command);
+  }
+
+  #execute(command: string): ViewRequest | undefined {
     const { position } = this.#cursor;
     const answer = this.#session.execute(command);
+    if (answer.later !== undefined) {
+      this.#progress = `${command} ...`;
+      this.#showLater(answer.later).then(() => this.onChange?.(), this.onChange);
+      return undefined;
+    }
     if (this.#cursor.position === position) this.#show(answer.lines);
     else this.#goTo(this.#cursor.position);
     return answer.isEnd ? 'quit' : undefined;
+  }
+
+  /** Shows the answer to a command about lines. Below a new line, it shows the variables. */
+  async #showLater(later: Promise<CommandAnswer>): Promise<void> {
+    const before = this.#cursor.stop;
+    const { lines } = await later;
+    const { position, stop } = this.#cursor;
+    const locals = stop === undefined || stop === before ? undefined : await this.#session.execute('locals').later;
+    await callFromEventLoop(() => {
+      this.#calls = undefined;
+      this.#goTo(position);
+    });
+    if (stop !== undefined) this.#cursor.moveToStop(stop);
+    this.#show([...lines, ...(locals?.lines ?? [])]);
+    this.#progress = undefined;
+  }
+
+  close(): Promise<void> {
+    return this.#lines.close();
   }
 
   #show(lines: readonly string[] | undefined): void {
@@ -328,6 +379,9 @@ export class RunView {
   #drawFooter(): string {
     if (this.#prompt.isOpen) return `:${this.#prompt.text}█`;
     const { faint } = this.#palette;
+    if (this.#progress !== undefined) return faint(this.#progress);
+    if (this.#cursor.stop !== undefined)
+      return faint('[ ] line  { } into  < > out  ↑↓ event  : command  ? help  q quit');
     if (this.#calls !== undefined)
       return faint('↑↓ call  ← its request  → its calls  o console  c events  ? help  q quit');
     const other = this.#story === undefined ? '' : `  tab ${this.#rows === this.#all ? 'story' : 'all events'}`;

@@ -53,13 +53,17 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
           reject(error as Error);
         }
       };
+      // Keys can arrive faster than an event is described.
+      const drawSoon = (): void => {
+        clearImmediate(nextDraw);
+        nextDraw = setImmediate(() => attempt(draw));
+      };
       const press = (key: Key): void => {
+        open(shown).onChange = (error) => (error === undefined ? drawSoon() : reject(error));
         const request = open(shown).press(key);
         if (request === 'quit') resolve();
         if (request === 'other-run') switchRun();
-        // Keys can arrive faster than an event is described.
-        clearImmediate(nextDraw);
-        nextDraw = setImmediate(() => attempt(draw));
+        drawSoon();
       };
       emitKeypressEvents(input);
       input.setRawMode(true);
@@ -79,6 +83,8 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
     output.removeAllListeners('resize');
     input.removeAllListeners('keypress').pause();
     restore();
+    for (const view of views.values()) view.onChange = undefined;
+    await Promise.all([...views.values()].map((view) => view.close()));
   }
 }
 

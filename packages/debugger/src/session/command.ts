@@ -1,11 +1,13 @@
 /** The interface of a debugger command. Help and completion use it too. */
 import type { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import type { LineDebugger } from '../lines/line-debugger.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import type { StoryOptions } from '../story/tell-story.ts';
 
 export interface CommandContext {
   readonly cursor: DebugCursor;
+  readonly lines: LineDebugger;
   readonly branches: BranchList;
   readonly style: LineStyle;
   readonly storyOptions: StoryOptions;
@@ -18,13 +20,15 @@ export interface Command {
   readonly usage: string;
   /** Maximum number of words after the name. Default: no limit. */
   readonly maxWords?: number;
-  readonly group: 'navigation' | 'inspection' | 'branches' | 'session';
+  readonly group: 'navigation' | 'lines' | 'inspection' | 'branches' | 'session';
+  /** Whether an empty line runs it again. Default: true in the group `navigation`. */
+  readonly repeats?: boolean;
   readonly summary: string;
   /** Further lines for `help <command>`. */
   readonly details: readonly string[];
   readonly examples: readonly string[];
   /** Returns the lines to print. Throws CommandError if the arguments are invalid. `line` is the whole command as typed. */
-  run(context: CommandContext, words: readonly string[], line: string): string[];
+  run(context: CommandContext, words: readonly string[], line: string): string[] | Promise<string[]>;
   /** Returns the candidates for the next word. */
   complete?(context: CommandContext, words: readonly string[]): readonly string[];
 }

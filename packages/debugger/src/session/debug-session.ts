@@ -4,6 +4,8 @@
 import type { ReportedViolation } from '@barksim/sim-core';
 import { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import type { LineDebugger } from '../lines/line-debugger.ts';
+import { LineError } from '../lines/line-types.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import { printable } from '../rendering/printable.ts';
 import type { StoryOptions } from '../story/tell-story.ts';
@@ -18,6 +20,8 @@ export interface CommandAnswer {
   readonly isInvalid: boolean;
   /** Whether the session ends. */
   readonly isEnd: boolean;
+  /** The real answer of a command about lines. This one is then empty. */
+  readonly later?: Promise<CommandAnswer>;
 }
 
 const MAX_CHANGED_FILES = 3;
@@ -27,8 +31,8 @@ export class DebugSession {
   /** The last command line if it was a navigation command, otherwise empty. */
   #lastNavigation = '';
 
-  constructor(cursor: DebugCursor, style: LineStyle, storyOptions: StoryOptions) {
-    this.#context = { cursor, style, storyOptions, branches: new BranchList(cursor.timeline) };
+  constructor(cursor: DebugCursor, lines: LineDebugger, style: LineStyle, storyOptions: StoryOptions) {
+    this.#context = { cursor, lines, style, storyOptions, branches: new BranchList(cursor.timeline) };
   }
 
   /** Returns the lines to print before the first command. */
@@ -74,17 +78,25 @@ export class DebugSession {
       const command = findCommand(name);
       const extra = words[command.maxWords ?? Infinity];
       if (extra !== undefined) throw new CommandError(`unexpected word '${extra}'; usage: ${command.usage}`);
-      this.#lastNavigation = command.group === 'navigation' ? line : '';
-      return { lines: command.run(this.#context, words, line), isInvalid: false, isEnd: command === quit };
+      this.#lastNavigation = (command.repeats ?? command.group === 'navigation') ? line : '';
+      const answerOf = (lines: readonly string[]): CommandAnswer => ({
+        lines,
+        isInvalid: false,
+        isEnd: command === quit,
+      });
+      const lines = command.run(this.#context, words, line);
+      if (Array.isArray(lines)) return answerOf(lines);
+      return { ...answerOf([]), later: lines.then(answerOf, (error) => this.#refuse(error)) };
     } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
-      this.#lastNavigation = '';
-      return {
-        lines: [`${this.#context.style.palette.error('error:')} ${error.message}`],
-        isInvalid: true,
-        isEnd: false,
-      };
+      return this.#refuse(error);
     }
+  }
+
+  #refuse(error: unknown): CommandAnswer {
+    if (!(error instanceof CommandError || error instanceof LineError)) throw error;
+    this.#lastNavigation = '';
+    const message = error instanceof LineError ? printable(error.message) : error.message;
+    return { lines: [`${this.#context.style.palette.error('error:')} ${message}`], isInvalid: true, isEnd: false };
   }
 
   /** Repeats the last command if it was a navigation command. */

@@ -29,5 +29,5 @@ export function openSession(target: DebugTarget, hasColor: boolean, width: () =>
     describe: (payload, node) => cursor.model.nodes.inspectorOf(node).describe?.(payload as Typed),
   };
   const lines = new LineDebugger(target, cursor);
-  return { cursor, lines, session: new DebugSession(cursor, style, target), palette };
+  return { cursor, lines, session: new DebugSession(cursor, lines, style, target), palette };
 }

@@ -7,6 +7,7 @@
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { callFromEventLoop } from '@barksim/sim-core';
+import { describeProgress, type LineDebugger } from '../lines/line-debugger.ts';
 import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
@@ -24,6 +25,7 @@ export interface DebugSessionOptions {
 }
 
 const DEFAULT_WIDTH = 120;
+const CLEAR_LINE = '\r\x1b[2K';
 const EXIT_INVALID_COMMAND = 2;
 
 /** Resolves to the exit status: 0, or 2 if a script has an invalid command. */
@@ -31,12 +33,21 @@ export async function startDebugSession(options: DebugSessionOptions): Promise<n
   const { target, input, output, hasColor } = options;
   const isTerminal = options.isTerminal ?? (isTty(input) && isTty(output));
   const width = options.width ?? (isTerminal ? terminalWidth(output) : DEFAULT_WIDTH);
-  const { session } = openSession(target, hasColor, () => width);
+  const { session, lines } = openSession(target, hasColor, () => width);
   print(output, session.greet(target));
-  return isTerminal ? await runInteractively(session, input, output) : await runScript(session, input, output);
+  try {
+    return isTerminal ? await runInteractively(session, lines, input, output) : await runScript(session, input, output);
+  } finally {
+    await lines.close();
+  }
 }
 
-async function runInteractively(session: DebugSession, input: Readable, output: Writable): Promise<number> {
+async function runInteractively(
+  session: DebugSession,
+  lineDebugger: LineDebugger,
+  input: Readable,
+  output: Writable,
+): Promise<number> {
   const lines = createInterface({
     input,
     output,
@@ -47,26 +58,42 @@ async function runInteractively(session: DebugSession, input: Readable, output: 
   });
   lines.setPrompt(session.prompt());
   lines.prompt();
-  const execute = (line: string): void => {
-    const answer = line.trim() === '' ? session.repeat() : session.execute(line);
+  /** The commands that have been typed, and have not ended. */
+  let pendingCount = 0;
+  let isClosed = false;
+  let hasProgress = false;
+  lineDebugger.onProgress = (progress) => {
+    hasProgress = true;
+    output.write(`${CLEAR_LINE}${describeProgress(progress)}`);
+  };
+  lines.on('SIGINT', () => (pendingCount > 0 ? lineDebugger.cancel() : lines.close()));
+  const execute = async (line: string): Promise<void> => {
+    if (isClosed) return;
+    const first = await callFromEventLoop(() => (line.trim() === '' ? session.repeat() : session.execute(line)));
+    const answer = (await first.later) ?? first;
+    if (hasProgress) output.write(CLEAR_LINE);
+    hasProgress = false;
+    pendingCount -= 1;
     print(output, answer.lines);
-    if (answer.isEnd) {
-      lines.close();
-      return;
-    }
+    if (answer.isEnd) lines.close();
+    if (isClosed) return;
     lines.setPrompt(session.prompt());
     lines.prompt();
   };
   await new Promise<void>((resolve, reject) => {
-    lines.on('close', resolve);
-    // Without `for await`, which would execute the commands in promise reactions (`callFromEventLoop`).
+    let executed = Promise.resolve();
+    lines.on('close', () => {
+      isClosed = true;
+      resolve();
+    });
     lines.on('line', (line) => {
-      try {
-        execute(line);
-      } catch (error) {
-        reject(error as Error);
-        lines.close();
-      }
+      pendingCount += 1;
+      executed = executed
+        .then(() => execute(line))
+        .catch((error: Error) => {
+          reject(error);
+          lines.close();
+        });
     });
   });
   return 0;
@@ -80,7 +107,8 @@ async function runScript(session: DebugSession, input: Readable, output: Writabl
   for await (const line of lines) {
     if (line.trim() === '') continue;
     print(output, [session.prompt() + line]);
-    const answer = await callFromEventLoop(() => session.execute(line));
+    const first = await callFromEventLoop(() => session.execute(line));
+    const answer = (await first.later) ?? first;
     print(output, answer.lines);
     if (answer.isInvalid) status = EXIT_INVALID_COMMAND;
     if (answer.isEnd) break;

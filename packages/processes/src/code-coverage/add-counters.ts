@@ -13,7 +13,8 @@ import { findStatements, withoutLinking, type Site } from './sites.ts';
 /** Counted modules get their `Counters` under this name. */
 const COUNTERS = '__barksim_counters__';
 
-const mark = (text: string): string => (text === '' ? '' : `/*barksim(*/${text}/*)barksim*/`);
+/** Marks a text that barksim inserts. */
+export const mark = (text: string): string => (text === '' ? '' : `/*barksim(*/${text}/*)barksim*/`);
 const MARKED = /\/\*barksim\(\*\/.*?\/\*\)barksim\*\//g;
 
 /** The last parameter of the function around a counted module. */

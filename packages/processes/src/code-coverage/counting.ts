@@ -45,6 +45,23 @@ export function isCounting(): boolean {
   return loaded !== undefined;
 }
 
+let hidesAlways = false;
+
+/** For the thread of the line debugger, whose stops are marked like counters. */
+export function hideMarksAlways(): void {
+  hidesAlways = true;
+}
+
+/** Whether the code of programs has marked texts, which they must not see. */
+export function hasMarks(): boolean {
+  return hidesAlways || isCounting();
+}
+
+/** `lines` are those of the script that runs. */
+export function noteMarkedLines(file: string, lines: readonly string[]): void {
+  linesByFile.set(file, lines);
+}
+
 export function startCounting(): void {
   loaded = new Map();
 }
@@ -71,7 +88,7 @@ function coverageOf(places: readonly CountedPlace[], counts: Float64Array): Code
 /** Returns the counters of a module for this run. */
 export function countersOf(module: CountedModule): Counters {
   if (!loaded!.has(module)) loaded!.set(module, new Counters(module.places.length));
-  linesByFile.set(module.file, module.lines);
+  noteMarkedLines(module.file, module.lines);
   return loaded!.get(module)!;
 }
 

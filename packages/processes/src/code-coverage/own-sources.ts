@@ -5,11 +5,12 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /** Processes see another working directory. */
-const PROJECT_DIRECTORY = process.cwd();
+export const PROJECT_DIRECTORY = process.cwd();
 /** Has the programs of simulated servers. It is not in `node_modules` if the package is linked. */
 export const BARKSIM_DIRECTORY = path.dirname(fileURLToPath(import.meta.url)) + path.sep;
 
-const PACKAGE_OR_TEST = /[\\/]node_modules[\\/]|\.(?:sim|test|spec)\.\w+$/;
+const PACKAGE = /[\\/]node_modules[\\/]/;
+const TEST = /\.(?:sim|test|spec)\.\w+$/;
 const MAP_COMMENT = /^\/\/[#@] sourceMappingURL=(\S+)\s*$/gm;
 const INLINE_MAP = /^data:[^,]*;base64,/;
 
@@ -27,9 +28,15 @@ export type Locate = (line: number, column: number) => Place | undefined;
  * `text` is the module before barksim compiles it, and `maps` lead back to it. Returns undefined unless the module is
  * the user's, and its lines are known.
  */
-export function locatorOf(file: string, text: string, maps: readonly SourceMapPayload[]): Locate | undefined {
-  if (!isOwnFile(file)) return undefined;
-  const sources = readSourceMap(file, text);
+export function locatorOf(
+  file: string,
+  text: string,
+  maps: readonly SourceMapPayload[],
+  includesTests = false,
+): Locate | undefined {
+  const isWanted = (each: string): boolean => isOwnFile(each) && (includesTests || !TEST.test(each));
+  if (!isWanted(file)) return undefined;
+  const sources = readSourceMap(file, text, isWanted);
   // A hook, a planted bug or the process itself may have changed the text.
   if (sources === undefined && countLines(text) !== countLines(fs.readFileSync(file, 'utf8'))) return undefined;
   const steps = maps.map((map) => new SourceMap(map));
@@ -38,9 +45,17 @@ export function locatorOf(file: string, text: string, maps: readonly SourceMapPa
     let place: Place | undefined = { file, line, column };
     for (const step of steps) place &&= follow(step, place);
     if (sources === undefined) return place && { ...place, file: name };
-    place &&= follow(sources.map, place);
-    const source = place && sources.names.get(place.file);
-    return source === undefined ? undefined : { ...place!, file: source };
+    place &&= followMaps(sources)(place.line, place.column);
+    return place && { ...place, file: nameOf(place.file) };
+  };
+}
+
+/** Returns a locator whose paths are absolute. */
+export function followMaps({ map, files }: Sources): Locate {
+  return (line, column) => {
+    const place = follow(map, { file: '', line, column });
+    const file = place && files.get(place.file);
+    return file === undefined ? undefined : { ...place!, file };
   };
 }
 
@@ -62,14 +77,14 @@ function follow(map: SourceMap, { line, column }: Place): Place | undefined {
     : { file: entry.originalSource, line: entry.originalLine, column: entry.originalColumn };
 }
 
-interface Sources {
+export interface Sources {
   readonly map: SourceMap;
-  /** The relative paths of the user's files, by their name in the map. */
-  readonly names: ReadonlyMap<string, string>;
+  /** The absolute paths of the wanted files, by their name in the map. */
+  readonly files: ReadonlyMap<string, string>;
 }
 
-/** Returns undefined unless the module names a valid source map that leads to a file of the user. */
-function readSourceMap(file: string, text: string): Sources | undefined {
+/** Returns undefined unless the module names a valid source map that leads to a wanted file. */
+export function readSourceMap(file: string, text: string, isWanted: (source: string) => boolean): Sources | undefined {
   const [, url] = [...text.matchAll(MAP_COMMENT)].at(-1) ?? [];
   if (url === undefined) return undefined;
   try {
@@ -77,20 +92,20 @@ function readSourceMap(file: string, text: string): Sources | undefined {
     const base = isInline ? pathToFileURL(file) : new URL(url, pathToFileURL(file));
     const json = isInline ? Buffer.from(url.replace(INLINE_MAP, ''), 'base64') : fs.readFileSync(base);
     const payload = JSON.parse(json.toString()) as SourceMapPayload;
-    const names = new Map<string, string>();
+    const files = new Map<string, string>();
     for (const source of payload.sources) {
       const found = new URL(payload.sourceRoot ? `${payload.sourceRoot}/${source}` : source, base);
       const original = found.protocol === 'file:' ? fileURLToPath(found) : '';
-      if (isOwnFile(original)) names.set(source, nameOf(original));
+      if (isWanted(original)) files.set(source, original);
     }
-    return names.size === 0 ? undefined : { map: new SourceMap(payload), names };
+    return files.size === 0 ? undefined : { map: new SourceMap(payload), files };
   } catch {
     return undefined;
   }
 }
 
 function isOwnFile(file: string): boolean {
-  return !PACKAGE_OR_TEST.test(file) && !file.startsWith(BARKSIM_DIRECTORY) && fs.existsSync(file);
+  return !PACKAGE.test(file) && !file.startsWith(BARKSIM_DIRECTORY) && fs.existsSync(file);
 }
 
 function nameOf(file: string): string {

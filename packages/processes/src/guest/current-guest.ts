@@ -31,6 +31,11 @@ export function setExposingGuest(guest: Guest | null): void {
   exposing = guest;
 }
 
+/** Whether a function that a program has passed to `expose` is running. */
+export function isExposing(): boolean {
+  return exposing !== null;
+}
+
 /** Returns the globals of the process whose code is running. */
 export function findCurrentGlobals(): GuestGlobals | undefined {
   return (current ?? exposing)?.globals;

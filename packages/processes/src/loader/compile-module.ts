@@ -7,7 +7,7 @@ import type { SourceMapPayload } from 'node:module';
 import vm from 'node:vm';
 import { moduleRunnerTransformSync, type OxcError, type SourceMap } from 'oxc-transform';
 import { addCounters, COUNTERS_PARAMETER } from '../code-coverage/add-counters.ts';
-import { countersOf, isCounting } from '../code-coverage/counting.ts';
+import { countersOf, isCounting, noteMarkedLines } from '../code-coverage/counting.ts';
 import { locatorOf } from '../code-coverage/own-sources.ts';
 import { checkLoop } from '../guest/busy-loops.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
@@ -23,6 +23,7 @@ import { DYNAMIC_IMPORT, FUNCTION, redirectEvaluatedImports } from './evaluated-
 import { isTypeScript } from './find-module.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
 import { SourceCache } from './source-cache.ts';
+import { tracksStops, withStops } from './stopping-modules.ts';
 
 export type ModuleFormat = 'module' | 'commonjs';
 
@@ -133,6 +134,7 @@ function compile(file: string, text: string, { format, isRequired, isDebugged, i
     source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
   }
   const locate = isCounted ? outsideOfGuests(() => locatorOf(file, text, maps)) : undefined;
+  const hasStops = tracksStops() && !file.includes('/node_modules/');
   registerSource(file, maps);
   const build = (body: string): CompiledModule['instantiate'] => {
     const counted = locate && addCounters(body, format, locate);
@@ -144,15 +146,18 @@ function compile(file: string, text: string, { format, isRequired, isDebugged, i
     const map =
       isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
     const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;
+    if (hasStops) noteMarkedLines(file, (start + code).split(LINE_END));
     const module = counted && { file, lines: (start + code).split(LINE_END), places: counted.places };
     return (importDynamically, functionConstructor) =>
       create(PAUSES, checkLoop, importDynamically, functionConstructor, module && countersOf(module)) as ModuleFunction;
   };
   let instantiate: CompiledModule['instantiate'];
   try {
-    instantiate = build(addLoopCounters(source));
+    instantiate = build(
+      addLoopCounters(hasStops ? outsideOfGuests(() => withStops(source, { file, text, maps, format })) : source),
+    );
   } catch {
-    // Throws again, unless a counter was misplaced.
+    // Throws again, unless a counter or a stop was misplaced.
     instantiate = build(source);
   }
   return {

@@ -19,7 +19,7 @@ import { SIMULATED_WATCH, watchPrototype } from '../bindings/fs/file-watching.ts
 import { parserList, SIMULATED_PARSER_LIST } from '../bindings/http-parsers.ts';
 import { SimulatedResponse } from '../bindings/http.ts';
 import { nameBinding, SIMULATED_NAME_CALLS } from '../bindings/name-binding.ts';
-import { endCounting, isCounting, startCounting, textWithoutCounters } from '../code-coverage/counting.ts';
+import { endCounting, hasMarks, startCounting, textWithoutCounters } from '../code-coverage/counting.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { combineSignals } from '../globals/combined-signals.ts';
 import { DECORATOR_HELPERS } from '../globals/decorators.ts';
@@ -248,7 +248,7 @@ export const processRealm: Realm = {
     replaced = [
       ...allReplacements.map(([owner, key, property]) => replace(owner, key, property)),
       ...OWN_GLOBALS.map(replaceOwnGlobal),
-      ...(isCounting() ? [replace(Function.prototype, 'toString', { value: textWithoutCounters })] : []),
+      ...(hasMarks() ? [replace(Function.prototype, 'toString', { value: textWithoutCounters })] : []),
     ];
     // Test runners have listeners of their own, which would report the errors of processes as failures of the test.
     otherListeners = ['unhandledRejection', 'uncaughtException'].map((event) => [

@@ -136,13 +136,14 @@ export class Timeline {
    * no properties, but ends with the same violation as the run.
    *
    * `listen` gets the world before it executes any event, and returns a function that receives the trace. The trace
-   * contains at least the events after `index`, and for event 0 also the boot.
+   * contains at least the events after `index`, and for event 0 also the boot. `tracesActivity` adds the lines of
+   * `traceActivity`.
    *
    * Like all methods, throws RangeError if there is no such event, and DivergenceError if the run is nondeterministic.
    */
-  worldAt(index: number, listen?: (world: World) => (line: TraceLine) => void): World {
+  worldAt(index: number, listen?: (world: World) => (line: TraceLine) => void, tracesActivity = false): World {
     this.#check(index);
-    const tracing = listen === undefined ? {} : { trace: (line: TraceLine) => trace?.(line) };
+    const tracing = listen === undefined ? {} : { trace: (line: TraceLine) => trace?.(line), tracesActivity };
     const world: World = this.#source.create({ isObserved: false, countsOccurrences: true, ...tracing });
     const trace = listen?.(world);
     const isBootTraced = listen !== undefined && index === 0;

@@ -6,6 +6,7 @@ import { CALLS } from './calls.ts';
 import { CAUSES } from './causes.ts';
 import { history } from './history.ts';
 import { disk, INSPECTION } from './inspection.ts';
+import { LINES } from './lines.ts';
 import { NAVIGATION } from './navigation.ts';
 import { query } from './query.ts';
 import { TEXT } from './text.ts';
@@ -55,6 +56,7 @@ const help: Command = {
 
 export const COMMANDS: readonly Command[] = [
   ...NAVIGATION,
+  ...LINES,
   ...INSPECTION,
   ...CAUSES,
   ...CALLS,
@@ -81,7 +83,7 @@ export function findCommand(name: string): Command {
 function listCommands(heading: (text: string) => string): string[] {
   const width = Math.max(...COMMANDS.map((command) => titleOf(command).length));
   const lines: string[] = [];
-  for (const group of ['navigation', 'inspection', 'branches', 'session'] as const) {
+  for (const group of ['navigation', 'lines', 'inspection', 'branches', 'session'] as const) {
     lines.push(heading(group));
     for (const command of COMMANDS) {
       if (command.group === group) lines.push(`  ${titleOf(command).padEnd(width)}  ${command.summary}`);

@@ -3,6 +3,7 @@ import { didYouMean, SECOND } from '@barksim/sim-core';
 import type { EventCriterion } from '../../cursor/event-criterion.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
 import { parseCall } from './calls.ts';
+import { LINE_STEPS, stepByLine } from './lines.ts';
 import { showPosition } from './show-position.ts';
 
 const step: Command = {
@@ -23,14 +24,18 @@ const step: Command = {
 
 const back: Command = {
   names: ['back', 'b'],
-  usage: 'back [n]',
-  maxWords: 1,
+  usage: 'back [over | into | out] [n]',
+  maxWords: 2,
   group: 'navigation',
-  summary: 'go back by one event, or by n',
-  details: [],
-  examples: ['back', 'b 10'],
+  summary: 'go back by one event, or by n, or reverse a step by line',
+  details: ['Right after a step by line, its reverse undoes it. `back over` undoes a step of any kind.'],
+  examples: ['back', 'b 10', 'back over', 'back out'],
+  complete: () => LINE_STEPS,
   run(context, words) {
     const { cursor } = context;
+    const kind = LINE_STEPS.find((each) => each === words[0]);
+    if (kind !== undefined) return stepByLine(context, kind, 'back', words[1]);
+    if (words.length > 1) throw new CommandError(`unexpected word '${words[1]}'; usage: ${this.usage}`);
     if (cursor.position === 0) return ['This is the start of the run.'];
     cursor.moveTo(cursor.position - parseCount(words[0], 1, 1, 'number of steps'));
     return showPosition(context);

@@ -1,0 +1,21 @@
+/** The thread of the line debugger. It loads the scenario with stops in its code, and answers `LineDebugger`. */
+import module from 'node:module';
+import { serveLines, StopTracker } from '@barksim/debugger';
+import { isExposing, trackStops } from '@barksim/processes';
+import type { Scenario } from '@barksim/sim-core';
+import { registerTypeScriptHooks } from '../config/import-user-module.ts';
+
+/** Undefined in Node.js 20. */
+const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
+
+const tracker = new StopTracker(isExposing);
+trackStops(tracker);
+// Later hooks get the results of earlier ones.
+await registerTypeScriptHooks();
+if (registerHooks === undefined) module.register(import.meta.resolve('./stop-hooks.js'));
+else registerHooks(await import('./stop-hooks.ts'));
+
+await serveLines(tracker, async (catalogUrl, name) => {
+  const catalog = (await import(catalogUrl)) as { findScenario(name: string): Scenario | undefined };
+  return catalog.findScenario(name);
+});

@@ -1,0 +1,48 @@
+/**
+ * A module hook that adds the stops of the line debugger to the code of state machines: the user's modules, and the
+ * built-in programs. Node.js can call it from a thread of its own, like `typescript-hooks.ts`.
+ */
+import fs from 'node:fs';
+import type { LoadFnOutput, LoadHookContext } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { addLineStops, followMaps, readSourceMap, type Locate } from '@barksim/processes/line-stops';
+
+/** The sources of Raft and BarkFS, and of their known bugs. */
+const BUILT_IN = /[\\/](?:barkfs-nodes[\\/]src|scenarios[\\/]src[\\/]\w+[\\/]zoo)[\\/]/;
+const BUNDLE = new URL('.', import.meta.url).href;
+
+type Awaitable<Value> = Value | Promise<Value>;
+
+export function load(
+  url: string,
+  context: LoadHookContext,
+  nextLoad: (url: string, context?: Partial<LoadHookContext>) => Awaitable<LoadFnOutput>,
+): Awaitable<LoadFnOutput> {
+  const loaded = nextLoad(url, context);
+  const isBundled = url.startsWith(BUNDLE);
+  if (!url.startsWith('file:') || (!isBundled && url.includes('/node_modules/'))) return loaded;
+  const change = (module: LoadFnOutput): LoadFnOutput => {
+    const { format, source } = module;
+    if ((format !== 'module' && format !== 'commonjs') || !source) return module;
+    const code = typeof source === 'string' ? source : new TextDecoder().decode(source as Uint8Array);
+    const locate = isBundled ? locateBuiltIn(fileURLToPath(url), code) : locateOwn(fileURLToPath(url), code);
+    if (locate === undefined) return module;
+    return { ...module, source: addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: false }) };
+  };
+  return loaded instanceof Promise ? loaded.then(change) : change(loaded);
+}
+
+function locateOwn(file: string, code: string): Locate {
+  const isOwn = (source: string): boolean => !source.includes('node_modules') && fs.existsSync(source);
+  const sources = readSourceMap(file, code, isOwn);
+  return sources === undefined ? (line, column) => ({ file, line, column }) : followMaps(sources);
+}
+
+/** The published package has no sources. Its lines are those of the bundle, which is not minified. */
+function locateBuiltIn(file: string, code: string): Locate | undefined {
+  const sources = readSourceMap(file, code, (source) => BUILT_IN.test(source));
+  if (sources === undefined) return undefined;
+  const locate = followMaps(sources);
+  if ([...sources.files.values()].every((source) => fs.existsSync(source))) return locate;
+  return (line, column) => locate(line, column) && { file, line, column };
+}

@@ -1,0 +1,256 @@
+/** Answers the requests of `LineDebugger`. An answer yields each stop at which it needs the run to be paused. */
+import type { Arrival, LineRequests, Position } from './line-protocol.ts';
+import { INTERPOLATION, LineBreakpoints } from './line-breakpoints.ts';
+import {
+  LineError,
+  type Direction,
+  type FrameId,
+  type LineBreakpoint,
+  type LineScope,
+  type LineValue,
+  type LogMessage,
+  type StepKind,
+} from './line-types.ts';
+import { EvaluationError, type Pause } from './pause.ts';
+import type { Recording } from './recording.ts';
+import { END } from './replayer.ts';
+import type { StopTracker } from './stop-tracker.ts';
+import { detailsOf, hasParts, partsOf, textOf, typeOf } from './values.ts';
+
+/** Gets the pause at the stop that it has yielded, or the fingerprint at `END`. */
+export type Answer<Result> = Generator<number, Result, any>;
+
+type Answers = {
+  [Name in keyof LineRequests]: (...operands: Parameters<LineRequests[Name]>) => Answer<ReturnType<LineRequests[Name]>>;
+};
+
+/** How to find a value again, in any execution. */
+interface Reference {
+  readonly frame: FrameId;
+  readonly root: { readonly scope: LineScope['name'] } | { readonly expression: string };
+  /** Indexes into the parts of each value. */
+  readonly path: readonly number[];
+}
+
+interface ForwardStep {
+  readonly kind: StepKind;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** What the breakpoints of a stop do. */
+interface Outcome {
+  readonly stop: number;
+  readonly breakpoints: number[];
+  readonly logs: LogMessage[];
+  note?: string;
+}
+
+export interface RecordedRun {
+  readonly recording: Recording;
+  readonly tracker: StopTracker;
+  readonly nodes: readonly string[];
+  /** Whether executions share no objects. State machines share those of their modules and of checkpoints. */
+  readonly isIsolated: boolean;
+}
+
+const NOTHING = { breakpoints: [], logs: [] } as const;
+/** Going back evaluates the conditions of this many stops in one execution, and then of four times as many. */
+const FIRST_BATCH = 16;
+
+const NO_LINE: Readonly<Record<Direction, (kind: StepKind) => string>> = {
+  forward: (kind) =>
+    kind === 'message'
+      ? 'No line of yours gets a message of this line. It sends none, or the message is lost.'
+      : 'No line runs after this one.',
+  back: (kind) =>
+    kind === 'message'
+      ? 'No message of a line of yours has led here.'
+      : kind === 'out'
+        ? 'No line of yours has led to this function.'
+        : 'No line runs before this one.',
+};
+
+/* oxlint-disable require-yield -- all answers have one type */
+export class LineAnswers implements Answers {
+  readonly #run: RecordedRun;
+  readonly #recording: Recording;
+  readonly #breakpoints: LineBreakpoints;
+  readonly #references: Reference[] = [];
+  /** The steps that have led to the position, so that steps back can undo them. */
+  #trail: ForwardStep[] = [];
+
+  constructor(run: RecordedRun) {
+    this.#run = run;
+    this.#recording = run.recording;
+    this.#breakpoints = new LineBreakpoints(run.recording, run.tracker.statements, run.nodes);
+  }
+
+  *files(): Answer<string[]> {
+    return [...this.#run.tracker.statements.keys()];
+  }
+
+  *setBreakpoints(...operands: Parameters<LineRequests['setBreakpoints']>): Answer<LineBreakpoint[]> {
+    return this.#breakpoints.set(...operands);
+  }
+
+  *step({ event, stop }: Position, kind: StepKind, direction: Direction): Answer<Arrival> {
+    const recording = this.#recording;
+    const trail = this.#trail.at(-1)?.to === stop ? this.#trail : [];
+    const last = trail.at(-1);
+    const isUndo = direction === 'back' && last !== undefined && (kind === 'over' || kind === last.kind);
+    let to: number;
+    if (isUndo) to = last.from;
+    else if (stop !== undefined) to = recording.step(stop, kind, direction);
+    else if (direction === 'forward') to = recording.startOf(event);
+    else if (kind !== 'message') to = recording.startOf(event + 1) - 1;
+    else if (recording.startOf(event) === recording.startOf(event + 1)) to = -1;
+    else to = recording.step(recording.startOf(event), kind, direction);
+    if (to < 0 || to >= recording.length) return { ...NOTHING, reason: 'none', note: NO_LINE[direction](kind) };
+    const arrival = yield* this.goToStop(to);
+    if (isUndo) trail.pop();
+    else if (direction === 'forward' && stop !== undefined) trail.push({ kind, from: stop, to });
+    this.#trail = isUndo || direction === 'forward' ? trail : [];
+    return arrival;
+  }
+
+  *resume({ event, stop }: Position, direction: Direction, limitEvent: number): Answer<Arrival> {
+    const recording = this.#recording;
+    const logs: LogMessage[] = [];
+    const isForward = direction === 'forward';
+    // The nodes boot before the first position.
+    const here = isForward && event === 0 ? 0 : recording.startOf(event + 1);
+    let next = stop === undefined ? here - Number(!isForward) : stop + (isForward ? 1 : -1);
+    const end = recording.startOf(isForward || limitEvent > 0 ? limitEvent + 1 : 0);
+    const isInRange = (): boolean => (isForward ? next < end : next >= end);
+    for (let size = isForward ? 1 : FIRST_BATCH; isInRange(); size *= isForward ? 1 : 4) {
+      const batch: number[] = [];
+      for (let isCertain = false; !isCertain && batch.length < size && isInRange(); next += isForward ? 1 : -1) {
+        const breakpoints = this.#breakpoints.at(next);
+        if (breakpoints === undefined || breakpoints.length === 0) continue;
+        batch.push(next);
+        isCertain = breakpoints.some(({ condition, logMessage }) => !condition && !logMessage);
+      }
+      const outcomes: Outcome[] = [];
+      for (const each of isForward ? batch : batch.toReversed()) outcomes.push(yield* this.#test(each));
+      for (const { stop: found, logs: own, ...outcome } of isForward ? outcomes : outcomes.toReversed()) {
+        logs.push(...own);
+        if (outcome.breakpoints.length > 0)
+          return { ...(yield* this.goToStop(found)), ...outcome, reason: 'breakpoint', logs };
+      }
+    }
+    return { ...NOTHING, reason: 'limit', logs };
+  }
+
+  *#test(stop: number): Answer<Outcome> {
+    const outcome: Outcome = { stop, breakpoints: [], logs: [] };
+    const frame = { stop, depth: 0 };
+    for (const { id, condition, logMessage } of this.#breakpoints.at(stop)!) {
+      const pause: Pause = condition || logMessage ? yield stop : undefined;
+      try {
+        if (condition && !this.#evaluate(pause, frame, condition)) continue;
+      } catch (error) {
+        if (!(error instanceof LineError)) throw error;
+        outcome.note = `The condition of breakpoint ${id} has failed: ${error.message}.`;
+        outcome.breakpoints.push(id);
+        continue;
+      }
+      if (!logMessage) {
+        outcome.breakpoints.push(id);
+        continue;
+      }
+      const text = logMessage.replace(INTERPOLATION, (_all, expression: string) => {
+        try {
+          const value = this.#evaluate(pause, frame, expression);
+          return typeof value === 'string' ? value : textOf(value);
+        } catch (error) {
+          if (!(error instanceof LineError)) throw error;
+          return `<${error.message}>`;
+        }
+      });
+      outcome.logs.push({ stop: this.#recording.describe(stop), text });
+    }
+    return outcome;
+  }
+
+  *goToEvent(event: number, end: 'first' | 'last'): Answer<Arrival> {
+    const [first, next] = [this.#recording.startOf(event), this.#recording.startOf(event + 1)];
+    if (first === next) return { ...NOTHING, reason: 'limit' };
+    return yield* this.goToStop(end === 'first' ? first : next - 1);
+  }
+
+  *goToStop(stop: number): Answer<Arrival> {
+    if (!(stop >= 0 && stop < this.#recording.length)) throw new LineError(`the run has no stop ${stop}`);
+    yield stop;
+    return { ...NOTHING, reason: 'step', stop: this.#recording.describe(stop) };
+  }
+
+  *stack({ event, stop }: Position, node: string | undefined): Answer<ReturnType<LineRequests['stack']>> {
+    let top = stop ?? (node === undefined ? -1 : this.#recording.startOf(event + 1) - 1);
+    while (node !== undefined && top >= 0 && this.#recording.functionOf(top).node !== node) top -= 1;
+    return top < 0 ? [] : this.#recording.stack(top);
+  }
+
+  *scopes(frame: FrameId): Answer<LineScope[]> {
+    const pause: Pause = yield frame.stop;
+    return [...pause.scopes(frame.depth).keys()].map((name) => ({
+      name,
+      reference: this.#references.push({ frame, root: { scope: name }, path: [] }),
+    }));
+  }
+
+  *variables(id: number): Answer<ReturnType<LineRequests['variables']>> {
+    const reference = this.#references[id - 1];
+    if (reference === undefined) throw new LineError(`unknown reference ${id}`);
+    const { frame, root, path } = reference;
+    const pause: Pause = yield frame.stop;
+    let parts =
+      'scope' in root
+        ? [...(pause.scopes(frame.depth).get(root.scope) ?? [])]
+        : partsOf(this.#evaluateAnyway(pause, frame, root.expression), pause.inspector);
+    for (const at of path) parts = partsOf(parts[at]?.[1], pause.inspector);
+    return parts.map(([name, value], at) => ({ name, ...this.#describe(value, { frame, root, path: [...path, at] }) }));
+  }
+
+  *evaluate(
+    ...[expression, frame, { allowsSideEffects }]: Parameters<LineRequests['evaluate']>
+  ): Answer<ReturnType<LineRequests['evaluate']>> {
+    const pause: Pause = yield frame.stop;
+    const value = allowsSideEffects
+      ? this.#evaluateAnyway(pause, frame, expression)
+      : this.#evaluate(pause, frame, expression);
+    return {
+      ...this.#describe(value, { frame, root: { expression }, path: [] }),
+      details: detailsOf(value),
+      ...(pause.isSpoiled && {
+        note: 'The expression may have side effects. They are undone, and the run is the same.',
+      }),
+    };
+  }
+
+  *fingerprint(): Answer<string> {
+    return yield END;
+  }
+
+  #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string, isPure = true): unknown {
+    const { file } = depth === 0 ? this.#recording.functionOf(stop) : this.#recording.stack(stop)[depth]!;
+    return pause.evaluate(depth, expression, this.#run.tracker.imports.get(file) ?? {}, isPure);
+  }
+
+  #evaluateAnyway(pause: Pause, frame: FrameId, expression: string): unknown {
+    try {
+      return this.#evaluate(pause, frame, expression);
+    } catch (error) {
+      if (!(error instanceof EvaluationError && error.hasSideEffects && this.#run.isIsolated)) throw error;
+      return this.#evaluate(pause, frame, expression, false);
+    }
+  }
+
+  #describe(value: unknown, reference: Reference): LineValue {
+    return {
+      text: textOf(value),
+      type: typeOf(value),
+      reference: hasParts(value) ? this.#references.push(reference) : 0,
+    };
+  }
+}

@@ -1,0 +1,110 @@
+/** Binds breakpoints to the lines of a recording. Reads no file: during a pause, `node:fs` has the disk of a node. */
+import vm from 'node:vm';
+import { didYouMean } from '@barksim/sim-core';
+import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';
+import type { Recording } from './recording.ts';
+import type { StopTracker } from './stop-tracker.ts';
+
+/** An expression in the message of a log point. */
+export const INTERPOLATION = /\{((?:[^{}]|\{[^{}]*\})+)\}/g;
+
+export class LineBreakpoints {
+  readonly #recording: Recording;
+  readonly #statements: StopTracker['statements'];
+  readonly #nodes: readonly string[];
+  readonly #byFile = new Map<string, readonly LineBreakpoint[]>();
+  /** The bound ones, by line. */
+  #byLine = new Map<number, LineBreakpoint[]>();
+  #count = 0;
+
+  constructor(recording: Recording, statements: StopTracker['statements'], nodes: readonly string[]) {
+    this.#recording = recording;
+    this.#statements = statements;
+    this.#nodes = nodes;
+  }
+
+  /** A breakpoint that was there before keeps its id. */
+  set(file: string, requests: readonly BreakpointRequest[]): LineBreakpoint[] {
+    const old = [...(this.#byFile.get(file) ?? [])];
+    const breakpoints = requests.map((request): LineBreakpoint => {
+      const { condition, logMessage, nodes } = request;
+      const bound = { line: this.#findLine(file, request.line) ?? request.line, condition, logMessage, nodes };
+      const at = old.findIndex((each) => keyOf(each) === keyOf(bound));
+      const id = at < 0 ? (this.#count += 1) : old.splice(at, 1)[0]!.id;
+      return { ...bound, id, file, ...this.#check(file, bound) };
+    });
+    this.#byFile.set(file, breakpoints);
+    this.#byLine = new Map();
+    for (const each of [...this.#byFile.values()].flat())
+      if (each.problem === undefined) this.#byLine.set(each.line, [...(this.#byLine.get(each.line) ?? []), each]);
+    return breakpoints;
+  }
+
+  /** Returns the breakpoints of a stop, whatever their conditions say. */
+  at(stop: number): LineBreakpoint[] | undefined {
+    const candidates = this.#byLine.get(this.#recording.lines.at(stop));
+    if (candidates === undefined) return undefined;
+    const { file, node } = this.#recording.functionOf(stop);
+    return candidates.filter((each) => each.file === file && isOnNode(each, node));
+  }
+
+  /** Returns the line itself, that of the statement which it continues, or that of the next statement. */
+  #findLine(file: string, line: number): number | undefined {
+    const statements = [...(this.#statements.get(file) ?? [])].sort(([one], [other]) => one - other);
+    const [next] = statements.find(([first]) => first >= line) ?? [];
+    const around = statements.findLast(([first, last]) => first < line && line <= last);
+    return around !== undefined && (next ?? Infinity) > around[1] ? around[0] : next;
+  }
+
+  #check(file: string, request: BreakpointRequest): Pick<LineBreakpoint, 'hits' | 'problem'> {
+    const { line, nodes = [] } = request;
+    const problem = this.#checkFile(file, line) ?? this.#checkNodes(nodes) ?? checkExpressions(request);
+    if (problem !== undefined) return { hits: 0, problem };
+    const recording = this.#recording;
+    const reached = new Set<string | undefined>();
+    let hits = 0;
+    for (let stop = 0; stop < recording.length; stop += 1) {
+      if (recording.lines.at(stop) !== line || recording.functionOf(stop).file !== file) continue;
+      const { node } = recording.functionOf(stop);
+      reached.add(node);
+      if (isOnNode(request, node)) hits += 1;
+    }
+    if (hits > 0) return { hits };
+    if (reached.size > 0) return { hits, problem: `this run reaches line ${line} only on ${[...reached].join(', ')}` };
+    return { hits, problem: `no node reaches line ${line} in this run` };
+  }
+
+  #checkFile(file: string, line: number): string | undefined {
+    if (this.#statements.has(file))
+      return this.#findLine(file, line) === undefined ? `no statement is at or after line ${line}` : undefined;
+    if (/[\\/]node_modules[\\/]/.test(file)) return 'the debugger does not stop in installed packages';
+    return 'no node runs code of this file. If it is compiled first, the compiled file needs a source map';
+  }
+
+  #checkNodes(nodes: readonly string[]): string | undefined {
+    const unknown = nodes.find((node) => !this.#nodes.includes(node));
+    if (unknown === undefined) return undefined;
+    return `unknown node '${unknown}'${didYouMean(unknown, this.#nodes) || `: expected ${this.#nodes.join(', ')}`}`;
+  }
+}
+
+function isOnNode({ nodes = [] }: BreakpointRequest, node: string | undefined): boolean {
+  return nodes.length === 0 || nodes.includes(node ?? '');
+}
+
+function keyOf({ line, condition, logMessage, nodes }: BreakpointRequest): string {
+  return JSON.stringify([line, condition, logMessage, nodes]);
+}
+
+function checkExpressions({ condition, logMessage = '' }: BreakpointRequest): string | undefined {
+  const expressions = [...logMessage.matchAll(INTERPOLATION)].map(([, expression]) => expression!);
+  for (const expression of condition ? [condition, ...expressions] : expressions) {
+    try {
+      // Private names are only valid in their class.
+      vm.compileFunction(`(${expression.replaceAll('.#', '.')}\n)`);
+    } catch (error) {
+      return `invalid expression '${expression}': ${(error as Error).message}`;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,166 @@
+/** Reads the frames of a paused run, through a session of V8's inspector in the same thread. Its calls are synchronous. */
+import { Session, type Debugger, type Runtime } from 'node:inspector';
+import vm from 'node:vm';
+import { LineError, type LineScope } from './line-types.ts';
+
+/** A variable that passes values between the inspector and this code. It is no property of the global object. */
+const SLOT = '__barksim_slot__';
+/** The variables that barksim and its compiler add. */
+const ADDED = /^__(?:barksim_|vite_ssr_)/;
+const CALL = '__barksim_call__';
+/** An expression may loop forever. */
+const EVALUATION_MILLIS = 5_000;
+
+export type Variables = Map<string, unknown>;
+
+export class Inspector {
+  readonly #session = new Session();
+  readonly #slot = vm.runInThisContext(`const ${SLOT} = {}; ${SLOT}`) as { value?: unknown };
+  #onPause: ((frames: readonly Debugger.CallFrame[]) => void) | undefined;
+
+  constructor() {
+    this.#session.connect();
+    this.#session.on('Debugger.paused', ({ params }) => {
+      this.#onPause?.(params.callFrames);
+      this.post('Runtime.releaseObjectGroup', { objectGroup: SLOT });
+      this.post('Debugger.resume');
+    });
+    this.post('Debugger.enable');
+  }
+
+  /** Calls `body` in a pause. Ignores the `debugger` statements of the user at all other times. */
+  pause(body: (frames: readonly Debugger.CallFrame[]) => void): void {
+    const errors: unknown[] = [];
+    this.#onPause = (frames) => {
+      this.#onPause = undefined;
+      try {
+        body(frames);
+      } catch (error) {
+        errors.push(error);
+      }
+    };
+    // oxlint-disable-next-line no-debugger -- only this thread's own session listens
+    debugger;
+    if (errors.length > 0) throw errors[0];
+  }
+
+  post<Result>(method: string, parameters: object = {}): Result {
+    let reply: { readonly error: Error | null; readonly result: unknown } | undefined;
+    this.#session.post(method, parameters, (error, result) => (reply = { error, result }));
+    if (reply!.error !== null) throw new LineError(reply!.error.message.replace(/^Inspector error \S+ /, ''));
+    return reply!.result as Result;
+  }
+
+  valueOf({ objectId, value, unserializableValue: text }: Runtime.RemoteObject): unknown {
+    if (objectId === undefined)
+      return text === undefined ? value : text.endsWith('n') ? BigInt(text.slice(0, -1)) : +text;
+    const functionDeclaration = `function () { 'use strict'; ${SLOT}.value = this; }`;
+    this.post('Runtime.callFunctionOn', { objectId, functionDeclaration });
+    return this.#slot.value;
+  }
+
+  /** Returns the private fields of an object, which the language cannot list. */
+  privateFieldsOf(value: object): [string, unknown][] {
+    this.#slot.value = value;
+    const { result } = this.post<Runtime.EvaluateReturnType>('Runtime.evaluate', {
+      expression: `${SLOT}.value`,
+      objectGroup: SLOT,
+    });
+    const { privateProperties = [] } = this.post<{ privateProperties?: Runtime.PropertyDescriptor[] }>(
+      'Runtime.getProperties',
+      { objectId: result.objectId, ownProperties: true, nonIndexedPropertiesOnly: true },
+    );
+    return privateProperties.flatMap(({ name, value: field }) =>
+      field === undefined ? [] : [[name, this.valueOf(field)] as [string, unknown]],
+    );
+  }
+}
+
+/** An expression has thrown, or V8 has refused it. */
+export class EvaluationError extends LineError {
+  readonly hasSideEffects: boolean;
+
+  constructor(message: string) {
+    const hasSideEffects = message.startsWith('EvalError: Possible side-effect');
+    super(hasSideEffects ? 'the expression may have side effects, which would change the run' : message);
+    this.hasSideEffects = hasSideEffects;
+  }
+}
+
+export class Pause {
+  readonly inspector: Inspector;
+  readonly stop: number;
+  /** Set once an expression with side effects has run. The execution is then no longer that of the run. */
+  isSpoiled = false;
+  readonly #unread: Debugger.CallFrame[];
+  /** The user's frames that have been found, innermost first. */
+  readonly #frames: Debugger.CallFrame[] = [];
+
+  constructor(inspector: Inspector, stop: number, frames: readonly Debugger.CallFrame[]) {
+    this.inspector = inspector;
+    this.stop = stop;
+    this.#unread = [...frames];
+  }
+
+  /** Returns the variables of a frame by scope. Inner variables hide outer ones of the same scope. */
+  scopes(depth: number): Map<LineScope['name'], Variables> {
+    const frame = this.#frameAt(depth);
+    const scopes = new Map<LineScope['name'], Variables>([['Local', new Map()]]);
+    const chain = frame.scopeChain.filter(({ type }) => type !== 'global' && type !== 'script');
+    const objects = chain.map((scope) => this.#read(scope));
+    const own = chain.findIndex(({ type }) => type === 'local');
+    // The module of a process is a function.
+    const top = objects.findIndex((each, at) => chain[at]!.type === 'module' || '__vite_ssr_import__' in each);
+    for (const [at, object] of objects.entries()) {
+      if (top >= 0 && at > top) break;
+      const isTop = top >= 0 && at >= top - Number(chain[top - 1]?.type === 'block' && top - 1 > own);
+      const name = at <= own ? 'Local' : isTop ? 'Module' : 'Closure';
+      const variables = scopes.get(name) ?? new Map<string, unknown>();
+      for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(object)))
+        if (!ADDED.test(key) && key !== 'arguments' && !variables.has(key)) variables.set(key, value);
+      if (variables.size > 0) scopes.set(name, variables);
+    }
+    const self = this.inspector.valueOf(frame.this);
+    if (self !== undefined && self !== globalThis) scopes.get('Local')!.set('this', self);
+    return scopes;
+  }
+
+  /** `imports` has the compiled expressions for imported names. Throws EvaluationError. */
+  evaluate(depth: number, expression: string, imports: Readonly<Record<string, string>>, isPure = true): unknown {
+    const { callFrameId } = this.#frameAt(depth);
+    const names: string[] = [];
+    this.isSpoiled ||= !isPure;
+    for (;;) {
+      const values = names.map((name) => imports[name]).join();
+      const { result, exceptionDetails } = this.inspector.post<Debugger.EvaluateOnCallFrameReturnType>(
+        'Debugger.evaluateOnCallFrame',
+        {
+          callFrameId,
+          expression: `((${names.join()}) => (${expression.replace(/[\s;]+$/, '')}\n))(${values})`,
+          throwOnSideEffect: isPure,
+          timeout: EVALUATION_MILLIS,
+          objectGroup: SLOT,
+        },
+      );
+      if (exceptionDetails === undefined) return this.inspector.valueOf(result);
+      const [message] = (result.description ?? String(result.value)).split('\n') as [string];
+      const [, missing = ''] = /^ReferenceError: (\S+) is not defined/.exec(message) ?? [];
+      if (!Object.hasOwn(imports, missing) || names.includes(missing)) throw new EvaluationError(message);
+      names.push(missing);
+    }
+  }
+
+  #frameAt(depth: number): Debugger.CallFrame {
+    while (this.#frames.length <= depth) {
+      const frame = this.#unread.shift();
+      if (frame === undefined) throw new LineError('this frame has no variables');
+      const own = frame.scopeChain.slice(0, frame.scopeChain.findIndex(({ type }) => type === 'local') + 1);
+      if (own.some((scope) => CALL in this.#read(scope))) this.#frames.push(frame);
+    }
+    return this.#frames[depth]!;
+  }
+
+  #read({ object }: Debugger.Scope): object {
+    return this.inspector.valueOf(object) as object;
+  }
+}

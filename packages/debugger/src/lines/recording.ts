@@ -1,0 +1,220 @@
+/**
+ * All stops of a run, in the order of their execution, and how they lead to each other. Every step is a search in it.
+ *
+ * A *stretch* is the part of a call between its start, its `await`s and its end. -1 stands for no stop.
+ */
+import type { Micros } from '@barksim/sim-core';
+import type { LineStop } from '../cursor/debug-cursor.ts';
+import type { Direction, LineFrame, StepKind } from './line-types.ts';
+
+/** A list of integers that takes four bytes for each. A run has millions of stops. */
+export class Column {
+  length = 0;
+  #values = new Int32Array(1_024);
+
+  /** Returns the index of the value. */
+  push(value: number): number {
+    if (this.length === this.#values.length) {
+      const values = new Int32Array(2 * this.length);
+      values.set(this.#values);
+      this.#values = values;
+    }
+    this.#values[this.length] = value;
+    return this.length++;
+  }
+
+  at(index: number): number {
+    return this.#values[index]!;
+  }
+
+  set(index: number, value: number): void {
+    this.#values[index] = value;
+  }
+}
+
+export interface RecordedFunction {
+  readonly file: string;
+  readonly functionName: string;
+  readonly node: string | undefined;
+}
+
+/** Chains of timers and messages reach back to the start of the run. */
+const MAX_INDIRECT_LINKS = 12;
+const MAX_FRAMES = 200;
+
+export class Recording {
+  // By stop.
+  readonly lines = new Column();
+  readonly stretches = new Column();
+  /** The previous and the next stop of the same call. */
+  readonly previous = new Column();
+  readonly next = new Column();
+
+  // By stretch.
+  /** An index of `functions`. */
+  readonly functionIds = new Column();
+  readonly firstStretches = new Column();
+  /** The stop of the call below it on the stack. */
+  readonly callers = new Column();
+
+  readonly functions: RecordedFunction[] = [];
+  /** For stretches without a caller: the stop that has set the timer or passed the callback. */
+  readonly schedulers = new Map<number, number>();
+  /** For stretches without a caller: the stop that has sent the message of their event. */
+  readonly senders = new Map<number, number>();
+  /** The stops that send messages, and the first stop that handles one of them, if any does. */
+  readonly receivers = new Map<number, number>();
+
+  // By event.
+  readonly firstStops = new Column();
+  readonly times: Micros[] = [];
+
+  get length(): number {
+    return this.lines.length;
+  }
+
+  /** Returns the first stop of an event, or else of a later one, or else `length`. */
+  startOf(event: number): number {
+    return event < this.firstStops.length ? this.firstStops.at(event) : this.length;
+  }
+
+  eventOf(stop: number): number {
+    let [low, high] = [0, this.firstStops.length - 1];
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if (this.firstStops.at(middle) <= stop) low = middle;
+      else high = middle - 1;
+    }
+    return low;
+  }
+
+  functionOf(stop: number): RecordedFunction {
+    return this.functions[this.functionIds.at(this.stretches.at(stop))]!;
+  }
+
+  describe(index: number): LineStop {
+    const event = this.eventOf(index);
+    return { index, event, atMicros: this.times[event]!, line: this.lines.at(index), ...this.functionOf(index) };
+  }
+
+  /** Returns the stop at which a step ends, or -1. */
+  step(stop: number, kind: StepKind, direction: Direction): number {
+    if (direction === 'forward') {
+      if (kind === 'message') return this.#receiverOf(stop);
+      if (kind === 'into') return this.#into(stop);
+      return this.#after(kind === 'over' ? stop : this.#lastOfCall(stop));
+    }
+    if (kind === 'message') return this.#senderOf(stop);
+    const previous = this.previous.at(stop);
+    if (kind === 'out' || previous < 0) return this.#originOf(stop)?.stop ?? (kind === 'out' ? -1 : stop - 1);
+    if (kind === 'over') return previous;
+    // The last line of a call that the previous line has made, or else of the handler whose reply it has waited for.
+    if (stop - 1 > previous && this.#isWithin(stop - 1, previous)) return stop - 1;
+    const stretch = this.stretches.at(stop);
+    const sender = stretch === this.stretches.at(previous) ? undefined : this.senders.get(stretch);
+    return sender !== undefined && sender > previous ? sender : previous;
+  }
+
+  /** Returns the stop and the lines that have led to it. */
+  stack(top: number): LineFrame[] {
+    const frames: LineFrame[] = [{ ...this.describe(top), id: { stop: top, depth: 0 } }];
+    for (let indirect = 0; indirect < MAX_INDIRECT_LINKS && frames.length < MAX_FRAMES;) {
+      const { index, id } = frames.at(-1)!;
+      const origin = this.#originOf(index);
+      if (origin === undefined) break;
+      const { stop, link } = origin;
+      if (link !== 'call') indirect += 1;
+      const frame = this.describe(stop);
+      frames.push({ ...frame, link, id: link === 'call' ? { ...id, depth: id.depth + 1 } : { stop, depth: 0 } });
+      // A timer that sets itself again.
+      if (link === 'callback' && frames.slice(0, -1).some((each) => isSameLine(each, frame))) break;
+    }
+    return frames;
+  }
+
+  #callerOf(stop: number): number {
+    return this.callers.at(this.stretches.at(stop));
+  }
+
+  /** Returns the line that has led to the call of a stop. */
+  #originOf(stop: number): { readonly stop: number; readonly link: NonNullable<LineFrame['link']> } | undefined {
+    if (this.#callerOf(stop) >= 0) return { stop: this.#callerOf(stop), link: 'call' };
+    const first = this.firstStretches.at(this.stretches.at(stop));
+    if (this.callers.at(first) >= 0) return { stop: this.callers.at(first), link: 'await' };
+    const scheduler = this.schedulers.get(first);
+    if (scheduler !== undefined) return { stop: scheduler, link: 'callback' };
+    const sender = this.senders.get(first);
+    return sender === undefined ? undefined : { stop: sender, link: 'message' };
+  }
+
+  #isWithin(stop: number, caller: number): boolean {
+    let below = this.#callerOf(stop);
+    while (below > caller) below = this.#callerOf(below);
+    return below === caller;
+  }
+
+  #lastOfCall(stop: number): number {
+    let last = stop;
+    while (this.next.at(last) >= 0) last = this.next.at(last);
+    return last;
+  }
+
+  /**
+   * Returns the next line of the call, or else of its nearest caller that goes on. After the end of a handler, that is the
+   * line that gets its reply, or else the next line that any node runs.
+   */
+  #after(stop: number): number {
+    for (let at: number | undefined = stop; at !== undefined;) {
+      let next = this.next.at(at);
+      // A caller that does not wait has gone on meanwhile.
+      while (next >= 0 && next < stop) next = this.next.at(next);
+      if (next >= 0) return next;
+      const origin = this.#originOf(at);
+      const isWaiting = origin !== undefined && this.next.at(origin.stop) > stop;
+      // A library has called a callback later, while the line that has passed it waits.
+      at = origin?.link === 'call' || origin?.link === 'await' || isWaiting ? origin.stop : undefined;
+    }
+    let next = stop + 1;
+    while (next < this.length && this.#isWithin(next, stop)) next += 1;
+    return next < this.length ? next : -1;
+  }
+
+  #into(stop: number): number {
+    if (stop + 1 < this.length && this.#callerOf(stop + 1) === stop) return stop + 1;
+    const after = this.#after(stop);
+    // At the end of a call, the line of the caller may make another call, or send a message.
+    for (let at = stop; at >= 0; at = this.next.at(at) < 0 ? this.#callerOf(at) : -1) {
+      if (stop + 1 < this.length && this.#callerOf(stop + 1) === at) return stop + 1;
+      const receiver = this.receivers.get(at) ?? -1;
+      if (receiver > stop) return receiver;
+    }
+    // A callback that a library calls while this line waits, such as the body of a transaction.
+    for (const [stretch, scheduler] of this.schedulers) {
+      if (scheduler !== stop || this.firstStretches.at(stretch) !== stretch) continue;
+      for (let at = stop + 1; at < after; at += 1) if (this.stretches.at(at) === stretch) return at;
+    }
+    return after;
+  }
+
+  /** Also finds the messages that the functions send which the line calls. */
+  #receiverOf(stop: number): number {
+    for (let at = stop; at === stop || (at < this.length && this.#isWithin(at, stop)); at += 1) {
+      const receiver = this.receivers.get(at) ?? -1;
+      if (receiver >= 0) return receiver;
+    }
+    return -1;
+  }
+
+  /** Prefers the request that is being handled to a reply that has woken its handler. */
+  #senderOf(stop: number): number {
+    const { event } = this.describe(stop);
+    const frames = this.stack(stop);
+    const sender = frames.find(({ link }) => link === 'message')?.index;
+    const bottom = frames.findLast((frame) => frame.event === event && frame.id.stop === stop)!;
+    return sender ?? this.senders.get(this.stretches.at(bottom.index)) ?? -1;
+  }
+}
+
+function isSameLine(one: LineStop, other: LineStop): boolean {
+  return one.file === other.file && one.line === other.line && one.node === other.node;
+}

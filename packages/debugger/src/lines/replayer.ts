@@ -1,0 +1,84 @@
+/**
+ * Executes a run up to a stop, and pauses it there in V8's inspector. A later stop continues the same execution. An
+ * earlier one starts another execution, from a checkpoint if the run has them.
+ */
+import type { Timeline, World } from '@barksim/sim-core/internal';
+import { LineError } from './line-types.ts';
+import { Pause, Inspector } from './pause.ts';
+import { EVENTS_AT_ONCE } from './recorder.ts';
+import type { Recording } from './recording.ts';
+import type { StopTracker } from './stop-tracker.ts';
+
+/** Stands for the end of the run, in place of a stop. */
+export const END = Infinity;
+
+export interface ReplayClient {
+  /** Called in a pause. Returns the stop to go to next, or undefined to end the execution. */
+  onPause(pause: Pause): number | undefined;
+  /** May throw, to cancel. */
+  onEvent(event: number, lastEvent: number): void;
+}
+
+export class Replayer {
+  readonly #timeline: Timeline;
+  readonly #recording: Recording;
+  readonly #tracker: StopTracker;
+  readonly #inspector = new Inspector();
+
+  constructor(timeline: Timeline, recording: Recording, tracker: StopTracker) {
+    this.#timeline = timeline;
+    this.#recording = recording;
+    this.#tracker = tracker;
+  }
+
+  /** Returns when the client wants a stop that this execution cannot reach. Returns the fingerprint at `END`. */
+  execute(first: number, client: ReplayClient): string | undefined {
+    const [timeline, recording, tracker] = [this.#timeline, this.#recording, this.#tracker];
+    const eventOf = (stop: number): number => (stop === END ? timeline.totalEvents : recording.eventOf(stop));
+    let wanted: number | undefined = first;
+    let world: World | undefined;
+    let [event, stop] = [-1, 0];
+    let failure: unknown;
+    const listener: StopTracker['listener'] = (_call, line) => {
+      if (world!.eventCount !== event) [event, stop] = [world!.eventCount, recording.startOf(world!.eventCount)];
+      if (stop++ !== wanted || line !== recording.lines.at(wanted)) return;
+      const here = wanted;
+      tracker.isFrozen = true;
+      try {
+        this.#inspector.pause((frames) => {
+          const pause = new Pause(this.#inspector, here, frames);
+          wanted = client.onPause(pause);
+          if (wanted === undefined || wanted === END) return;
+          const isFar = timeline.checkpointBefore(eventOf(wanted)) > event;
+          if (pause.isSpoiled || wanted < here || isFar) wanted = undefined;
+        });
+      } catch (error) {
+        // The program must not get it.
+        [failure, wanted] = [error, undefined];
+      }
+      tracker.isFrozen = false;
+    };
+    try {
+      const start = timeline.hasCheckpoints ? eventOf(first) - 1 : 0;
+      if (eventOf(first) > 0) world = timeline.worldAt(start);
+      tracker.listener = listener;
+      world ??= timeline.worldAt(0, (created) => ((world = created), () => {}));
+      while (wanted !== undefined && world.eventCount < eventOf(wanted)) {
+        client.onEvent(world.eventCount, eventOf(wanted));
+        timeline.advance(world, Math.min(world.eventCount + EVENTS_AT_ONCE, eventOf(wanted)));
+      }
+      if (failure !== undefined) throw failure;
+      if (wanted === undefined) return undefined;
+      if (wanted === END) return world.fingerprint.toString();
+      throw new LineError(`event ${eventOf(wanted)} runs other lines when it is repeated: check it with --verify`);
+    } catch (error) {
+      // After side effects, the rest of the event may differ.
+      if (wanted === undefined && failure === undefined) return undefined;
+      throw error;
+    } finally {
+      tracker.listener = undefined;
+      tracker.current = undefined;
+      world?.dispose();
+    }
+  }
+}

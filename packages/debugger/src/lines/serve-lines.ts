@@ -1,0 +1,137 @@
+/** The loop of the line debugger's thread. It blocks while it waits for a request, also in the middle of an event. */
+import { receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { callFromEventLoop, Timeline, type Scenario } from '@barksim/sim-core';
+import { LineAnswers, type Answer } from './line-answers.ts';
+import { SIGNAL, type LineReply, type LineRequest, type ThreadData } from './line-protocol.ts';
+import { CanceledError, LineError, type LineProgress } from './line-types.ts';
+import type { Pause } from './pause.ts';
+import { recordStops } from './recorder.ts';
+import { END, Replayer, type ReplayClient } from './replayer.ts';
+import type { StopTracker } from './stop-tracker.ts';
+
+// Taken before a run replaces them.
+const { wait, load } = Atomics;
+const { now } = Date;
+const exit = process.exit.bind(process);
+
+const PROGRESS_MILLIS = 200;
+
+/** Answers the requests of the `LineDebugger` that has started this thread, and then ends the thread. */
+export async function serveLines(
+  tracker: StopTracker,
+  findScenario: (catalogUrl: string, name: string) => Promise<Scenario | undefined>,
+): Promise<void> {
+  const data = workerData as ThreadData;
+  const server = new LineServer(data);
+  server.report({ phase: 'loading', event: 0, lastEvent: 0 });
+  const scenario = await findScenario(data.catalogUrl, data.scenario);
+  if (scenario === undefined) throw new Error(`the scenario ${data.scenario} does not exist any more`);
+  await callFromEventLoop(() => server.serve(scenario, tracker));
+  exit(0);
+}
+
+class LineServer implements ReplayClient {
+  readonly #data: ThreadData;
+  #answers!: LineAnswers;
+  #request: LineRequest | undefined;
+  #answer: Answer<unknown> | undefined;
+  /** The stop that the answer waits for. */
+  #wanted: number | undefined;
+  #lastId = 0;
+  #reportedAtMillis = 0;
+
+  constructor(data: ThreadData) {
+    this.#data = data;
+  }
+
+  serve(scenario: Scenario, tracker: StopTracker): void {
+    const { seed, options, fingerprint } = this.#data;
+    const timeline = new Timeline(scenario, seed, options);
+    if (timeline.fingerprint !== fingerprint)
+      throw new Error('the run differs when it is repeated. If a file has changed, start the debugger again');
+    const lastEvent = timeline.totalEvents;
+    // A canceled request does not end the recording, because the next one needs it too.
+    const recording = recordStops(timeline, tracker, (event) => this.report({ phase: 'recording', event, lastEvent }));
+    const world = timeline.worldAt(0);
+    const nodes = world.nodes.map(({ name }) => name);
+    const isIsolated = world.nodes.every(({ nodeKind }) => !nodeKind.canCheckpoint);
+    world.dispose();
+    this.#answers = new LineAnswers({ recording, tracker, nodes, isIsolated });
+    const replayer = new Replayer(timeline, recording, tracker);
+    for (let wanted = this.#work(); wanted !== undefined; wanted = this.#work()) {
+      try {
+        const reached = replayer.execute(wanted, this);
+        if (reached !== undefined) this.#continue(reached);
+      } catch (error) {
+        this.#fail(error);
+      }
+    }
+  }
+
+  onPause(pause: Pause): number | undefined {
+    const wanted = this.#work(pause);
+    return pause.isSpoiled && wanted === END ? undefined : wanted;
+  }
+
+  onEvent(event: number, lastEvent: number): void {
+    this.#checkCanceled();
+    this.report({ phase: 'replaying', event, lastEvent });
+  }
+
+  report(progress: LineProgress): void {
+    if (now() - this.#reportedAtMillis < PROGRESS_MILLIS) return;
+    this.#reportedAtMillis = now();
+    this.#post({ progress });
+  }
+
+  /** Answers requests until one needs another stop. Returns that stop, or undefined after `close`. */
+  #work(pause?: Pause): number | undefined {
+    for (;;) {
+      const request = (this.#request ??= this.#receive());
+      if (request.name === 'close') return undefined;
+      if (this.#answer === undefined) {
+        this.#answer = (this.#answers[request.name] as Function).apply(this.#answers, request.operands);
+        this.#continue(undefined);
+      } else if (pause !== undefined && this.#wanted === pause.stop && !pause.isSpoiled) this.#continue(pause);
+      else return this.#wanted;
+    }
+  }
+
+  #continue(reached: Pause | string | undefined): void {
+    try {
+      this.#checkCanceled();
+      const { done, value } = this.#answer!.next(reached);
+      if (done === true) this.#end({ id: this.#lastId, result: value });
+      else this.#wanted = value;
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  #checkCanceled(): void {
+    if (load(this.#data.signals, SIGNAL.canceled) >= this.#lastId) throw new CanceledError('canceled');
+  }
+
+  #fail(error: unknown): void {
+    if (!(error instanceof LineError)) throw error;
+    this.#end({ id: this.#lastId, problem: error.message });
+  }
+
+  #end(reply: LineReply): void {
+    this.#post(reply);
+    this.#request = this.#answer = this.#wanted = undefined;
+  }
+
+  #receive(): LineRequest {
+    const { signals, port } = this.#data;
+    while (load(signals, SIGNAL.sent) === this.#lastId) wait(signals, SIGNAL.sent, this.#lastId);
+    const request = receiveMessageOnPort(port)!.message as LineRequest;
+    this.#lastId = request.id;
+    this.#reportedAtMillis = now();
+    return request;
+  }
+
+  #post(reply: LineReply): void {
+    this.#data.port.postMessage(reply, []);
+  }
+}

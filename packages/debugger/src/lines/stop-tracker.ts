@@ -1,0 +1,85 @@
+/** Gets the calls that barksim has added to the user's code, and knows which of the user's functions is running. */
+
+/** A call of a function of the user. The fields after `isWaiting` belong to the listener. */
+export interface TrackedCall {
+  readonly file: string;
+  readonly functionName: string;
+  /** The next call on the stack. */
+  below: TrackedCall | undefined;
+  /** Whether it is not on the stack. */
+  isWaiting: boolean;
+  /** The stretch since it has started or last waited, or -1 before the first stop of that stretch. */
+  stretch: number;
+  firstStretch: number;
+  lastStop: number;
+}
+
+export interface StoppingModule {
+  readonly statements: Readonly<Record<string, readonly (readonly [first: number, last: number])[]>>;
+  readonly imports: Readonly<Record<string, string>>;
+}
+
+export class StopTracker {
+  /** Gets each stop. */
+  listener: ((call: TrackedCall, line: number) => void) | undefined;
+  /** While it is set, the tracker changes nothing. V8 would take that for a side effect of an expression. */
+  isFrozen = false;
+  /** The innermost call on the stack. */
+  current: TrackedCall | undefined;
+  /** The first and last lines of the statements, by file. */
+  readonly statements = new Map<string, Map<number, number>>();
+  readonly imports = new Map<string, StoppingModule['imports']>();
+  readonly #isHidden: () => boolean;
+
+  /** `isHidden` tells whether barksim itself is calling the user's code, such as a function of `expose`. */
+  constructor(isHidden: () => boolean) {
+    this.#isHidden = isHidden;
+  }
+
+  addModule({ statements, imports }: StoppingModule): void {
+    for (const [file, ranges] of Object.entries(statements)) {
+      const known = this.statements.get(file) ?? new Map<number, number>();
+      for (const [first, last] of ranges) known.set(first, Math.max(last, known.get(first) ?? 0));
+      this.statements.set(file, known);
+      this.imports.set(file, { ...this.imports.get(file), ...imports });
+    }
+  }
+
+  enter(file: string, functionName: string): TrackedCall | undefined {
+    if (this.isFrozen || this.#isHidden()) return undefined;
+    const below = this.current;
+    return (this.current = {
+      file,
+      functionName,
+      below,
+      isWaiting: false,
+      stretch: -1,
+      firstStretch: -1,
+      lastStop: -1,
+    });
+  }
+
+  reach(call: TrackedCall | undefined, line: number): void {
+    if (call === undefined || this.isFrozen) return;
+    this.resume(call, undefined);
+    this.listener?.(call, line);
+  }
+
+  leave<Value>(call: TrackedCall | undefined, value?: Value): Value | undefined {
+    if (call === undefined || call.isWaiting || this.isFrozen) return value;
+    call.isWaiting = true;
+    this.current = call.below;
+    return value;
+  }
+
+  resume<Value>(call: TrackedCall | undefined, value: Value): Value {
+    if (call === undefined || this.isFrozen) return value;
+    if (call.isWaiting) {
+      call.isWaiting = false;
+      call.below = this.current === call ? undefined : this.current;
+      call.stretch = -1;
+    }
+    this.current = call;
+    return value;
+  }
+}

@@ -1,0 +1,51 @@
+/** Describes the values of a paused run. Runs no code of the program: no getters, proxies or custom inspectors. */
+import { inspect, types } from 'node:util';
+import type { Inspector } from './pause.ts';
+
+const OPTIONS = { customInspect: false, showProxy: true, maxStringLength: 2_000 } as const;
+const MAX_TEXT_LENGTH = 200;
+const MAX_PARTS = 1_000;
+
+/** Stands for the value of an accessor. */
+const GETTER = Symbol('getter');
+
+export function textOf(value: unknown): string {
+  if (value === GETTER) return '[Getter]';
+  const text = Buffer.isBuffer(value)
+    ? `Buffer(${value.length}) ${inspect(value.toString('utf8', 0, MAX_TEXT_LENGTH))}`
+    : inspect(value, { ...OPTIONS, depth: 1, breakLength: Infinity, compact: true, maxArrayLength: 10 });
+  const [line] = text.split('\n', 1) as [string];
+  return line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH - 1)}…` : line;
+}
+
+export function detailsOf(value: unknown): string {
+  return Buffer.isBuffer(value) ? textOf(value) : inspect(value, { ...OPTIONS, depth: 3, breakLength: 96 });
+}
+
+export function typeOf(value: unknown): string {
+  if (!hasParts(value)) return value === null ? 'null' : typeof value;
+  const { value: type } = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(value) ?? {}, 'constructor') ?? {};
+  return typeof type === 'function' ? (type as Function).name : 'Object';
+}
+
+export function hasParts(value: unknown): value is object {
+  return typeof value === 'object' && value !== null && !types.isProxy(value);
+}
+
+/** Returns the entries, properties and private fields of an object. Methods that are private are left out. */
+export function partsOf(value: unknown, inspector: Inspector): [name: string, value: unknown][] {
+  if (!hasParts(value)) return [];
+  const entries: [string, unknown][] = types.isMap(value)
+    ? [...Map.prototype.entries.call(value)].map(([key, item]) => [textOf(key), item])
+    : types.isSet(value)
+      ? [...Set.prototype.values.call(value)].map((item, at) => [String(at), item])
+      : [];
+  const properties = Reflect.ownKeys(value).map((key): [string, unknown] => {
+    const property = Object.getOwnPropertyDescriptor(value, key)!;
+    return [String(key), 'value' in property ? property.value : GETTER];
+  });
+  const parts = [...entries, ...properties];
+  const left = parts.length - MAX_PARTS;
+  if (left > 0) parts.splice(MAX_PARTS, left, ['…', `${left} more: evaluate an expression to see them`]);
+  return [...parts, ...inspector.privateFieldsOf(value)];
+}

@@ -1,0 +1,273 @@
+/** Commands that step by line, set breakpoints and show variables. They answer later, because a thread runs them. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { formatMicros } from '@barksim/sim-core';
+import type { LineStop } from '../../cursor/debug-cursor.ts';
+import type { Direction, LineBreakpoint, LineFrame, MoveResult, StepKind } from '../../lines/line-types.ts';
+import { printable } from '../../rendering/printable.ts';
+import { shortened } from '../../rendering/values.ts';
+import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
+import { showPosition } from './show-position.ts';
+
+/** The steps that `back` reverses. */
+export const LINE_STEPS = ['over', 'into', 'out'] as const;
+/** Number of lines of the source before and after the current one. */
+const CONTEXT_LINES = 1;
+
+const SUMMARIES = {
+  over: 'go to the next line of this function, also after await',
+  into: 'go into the function that this line calls, or to the handler of its message',
+  out: 'go to the next line of the caller',
+};
+
+const steps = LINE_STEPS.map((kind): Command => ({
+  names: [kind],
+  usage: `${kind} [n]`,
+  maxWords: 1,
+  group: 'lines',
+  repeats: true,
+  summary: SUMMARIES[kind],
+  details: [`\`back ${kind}\` is its reverse. From an event, it goes to the first line of that event.`],
+  examples: [kind, `${kind} 3`, `back ${kind}`],
+  run: (context, words) => stepByLine(context, kind, 'forward', words[0]),
+}));
+
+export async function stepByLine(
+  context: CommandContext,
+  kind: StepKind,
+  direction: Direction,
+  count?: string,
+): Promise<string[]> {
+  let left = parseCount(count, 1, 1, 'number of steps');
+  let result: MoveResult;
+  do result = await context.lines.step(kind, direction);
+  while ((left -= 1) > 0 && result.reason !== 'none');
+  return showMove(context, result);
+}
+
+function move(name: string, summary: string, run: (context: CommandContext) => Promise<MoveResult>): Command {
+  return {
+    names: [name],
+    usage: name,
+    maxWords: 0,
+    group: 'lines',
+    repeats: true,
+    summary,
+    details: [],
+    examples: [name],
+    run: async (context) => showMove(context, await run(context)),
+  };
+}
+
+const moves = [
+  move('sender', 'go back to the line that sent the message being handled', ({ lines }) =>
+    lines.step('message', 'back'),
+  ),
+  move('receiver', 'go to the handler of the message that this line sends', ({ lines }) =>
+    lines.step('message', 'forward'),
+  ),
+  move('continue', 'go to the next breakpoint', ({ lines }) => lines.resume('forward')),
+  move('reverse', 'go back to the previous breakpoint', ({ lines }) => lines.resume('back')),
+];
+
+function showMove(context: CommandContext, { reason, breakpoints, logs, note }: MoveResult): string[] {
+  const { cursor, style } = context;
+  const said = [
+    ...logs.map(({ stop, text }) => `${describeMoment(context, stop)}  ${printable(text)}`),
+    ...(note === undefined ? [] : [printable(note)]),
+  ];
+  if (reason === 'limit') return [...said, 'No breakpoint stops the run on the way here.', ...showPosition(context)];
+  if (cursor.stop === undefined) return said;
+  const [title, ...source] = showLine(context, cursor.stop) as [string, ...string[]];
+  const hit = breakpoints.length === 0 ? '' : style.palette.faint(`  breakpoint ${breakpoints.join(', ')}`);
+  return [...said, title + hit, ...source];
+}
+
+function showLine(context: CommandContext, stop: LineStop): string[] {
+  const { palette, width } = context.style;
+  const source = fs.existsSync(stop.file) ? fs.readFileSync(stop.file, 'utf8').split(/\r?\n/) : [];
+  const first = Math.max(1, stop.line - CONTEXT_LINES);
+  const shown = source.slice(first - 1, stop.line + CONTEXT_LINES).map((text, at) => {
+    const isCurrent = first + at === stop.line;
+    const numbered = `${isCurrent ? '>' : ' '}${String(first + at).padStart(5)}  ${text.replaceAll('\t', '  ')}`;
+    return (isCurrent ? palette.strong : palette.faint)(shortened(printable(numbered.trimEnd()), width));
+  });
+  return [`${describeMoment(context, stop)}  ${describePlace(stop)}`, ...shown];
+}
+
+function describeMoment({ style: { palette } }: CommandContext, { event, atMicros, node }: LineStop): string {
+  return `${palette.strong(`#${event}`)}  ${formatMicros(atMicros)}  ${node === undefined ? 'scenario' : palette.node(node)}`;
+}
+
+function describePlace({ functionName, file, line }: LineStop): string {
+  return printable(`${functionName} (${nameOf(file)}:${line})`);
+}
+
+function nameOf(file: string): string {
+  return path.relative('', file).replaceAll(path.sep, '/');
+}
+
+const BREAK = /^\s*\S+\s+(\S+):(\d+)(?:\s+on\s+([^\s,]+(?:\s*,\s*[^\s,]+)*))?(?:\s+if\s+(.+?))?(?:\s+log\s+(.+?))?\s*$/;
+
+const setBreakpoint: Command = {
+  names: ['break'],
+  usage: 'break [<file>:<line> ...]',
+  group: 'lines',
+  summary: 'set a breakpoint, or list all',
+  details: [
+    'After the line may follow, in this order: `on NODE,NODE`, `if CONDITION` and `log MESSAGE`.',
+    'With `log`, the run does not stop. It prints the message, with the value of each {expression}.',
+    'The end of the path is enough for the file.',
+  ],
+  examples: ['break raft.mjs:71', 'break raft.mjs:71 on n1,n2 if term > 3', 'break shop.ts:16 log stock is {stock}'],
+  async run(context, words, typed) {
+    const { lines } = context;
+    if (words.length === 0)
+      return lines.breakpoints.length === 0 ? ['No breakpoint is set.'] : lines.breakpoints.map(describeBreakpoint);
+    const [, name, line, nodes, condition, logMessage] = BREAK.exec(typed) ?? [];
+    if (name === undefined || Number(line) < 1)
+      throw new CommandError('invalid breakpoint; usage: break FILE:LINE [on NODE,NODE] [if CONDITION] [log MESSAGE]');
+    const file = await findFile(context, name);
+    const others = lines.breakpoints.filter((each) => each.file === file);
+    const request = { line: Number(line), nodes: nodes?.split(/\s*,\s*/), condition, logMessage };
+    const added = (await lines.setBreakpoints(file, [...others, request])).at(-1)!;
+    if (added.problem === undefined) return [describeBreakpoint(added)];
+    await lines.setBreakpoints(file, others);
+    throw new CommandError(printable(`cannot stop at ${nameOf(file)}:${line}: ${added.problem}`));
+  },
+};
+
+/** Returns the file with this path, or the only one with stops whose path ends this way. */
+async function findFile({ lines }: CommandContext, name: string): Promise<string> {
+  if (fs.existsSync(name)) return fs.realpathSync(name);
+  const files = await lines.files();
+  const [found, ...others] = files.filter((file) => file.endsWith(path.sep + path.normalize(name)));
+  if (found !== undefined && others.length === 0) return found;
+  const candidates = (found === undefined ? files : [found, ...others]).map(nameOf);
+  const expected = `${candidates.slice(0, 8).join(', ')}${candidates.length > 8 ? ', …' : ''}` || 'a file of a node';
+  throw new CommandError(`${found === undefined ? 'unknown' : 'ambiguous'} file '${name}': expected ${expected}`);
+}
+
+function describeBreakpoint({ id, file, line, nodes, condition, logMessage, hits }: LineBreakpoint): string {
+  const parts = [nodes && `on ${nodes.join(',')}`, condition && `if ${condition}`, logMessage && `log ${logMessage}`];
+  const place = [`${nameOf(file)}:${line}`, ...parts.filter(Boolean)].join(' ');
+  return printable(`breakpoint ${id}  ${place}  (the line runs ${hits === 1 ? 'once' : `${hits} times`})`);
+}
+
+const deleteBreakpoint: Command = {
+  names: ['delete'],
+  usage: 'delete [breakpoint]',
+  maxWords: 1,
+  group: 'lines',
+  summary: 'remove a breakpoint, or all',
+  details: [],
+  examples: ['delete 2', 'delete'],
+  async run({ lines }, [word]) {
+    const all = lines.breakpoints;
+    const removed = all.filter(({ id }) => word === undefined || String(id) === word);
+    if (word !== undefined && removed.length === 0)
+      throw new CommandError(`unknown breakpoint '${word}'; type break to list them`);
+    const kept = all.filter((each) => !removed.includes(each));
+    for (const file of new Set(removed.map((each) => each.file)))
+      await lines.setBreakpoints(
+        file,
+        kept.filter((each) => each.file === file),
+      );
+    return [`Removed ${removed.length} ${removed.length === 1 ? 'breakpoint' : 'breakpoints'}.`];
+  },
+};
+
+const LINKS = { call: '', await: 'waits since', callback: 'scheduled by', message: 'sent by' };
+
+async function readStack({ lines, cursor }: CommandContext): Promise<LineFrame[]> {
+  if (cursor.stop === undefined)
+    throw new CommandError(
+      `event ${cursor.position} has ended: type into for its first line, or back into for its last`,
+    );
+  return lines.stack();
+}
+
+async function parseFrame(context: CommandContext, word: string | undefined): Promise<LineFrame> {
+  const frames = await readStack(context);
+  const frame = frames[parseCount(word, 0, 0, 'frame')];
+  if (frame === undefined) throw new CommandError(`invalid frame ${word}: expected 0 to ${frames.length - 1}`);
+  return frame;
+}
+
+const backtrace: Command = {
+  names: ['backtrace', 'bt'],
+  usage: 'backtrace',
+  maxWords: 0,
+  group: 'lines',
+  summary: 'show the lines that led to this one, also on other nodes',
+  details: [],
+  examples: ['backtrace'],
+  async run(context) {
+    return (await readStack(context)).flatMap((frame, at) => {
+      const { link = 'call' } = frame;
+      const moment = describeMoment(context, frame);
+      const heading = at === 0 ? [moment] : link === 'call' ? [] : [`${LINKS[link]} ${moment}`];
+      return [...heading, `${String(at).padStart(4)}  ${describePlace(frame)}`];
+    });
+  },
+};
+
+const goToFrame: Command = {
+  names: ['frame'],
+  usage: 'frame [n]',
+  maxWords: 1,
+  group: 'lines',
+  summary: 'go back to a line of the backtrace, or show the current line',
+  details: [],
+  examples: ['frame 3'],
+  run: async (context, [word]) =>
+    showMove(context, await context.lines.goToStop((await parseFrame(context, word)).index)),
+};
+
+const locals: Command = {
+  names: ['locals'],
+  usage: 'locals [frame]',
+  maxWords: 1,
+  group: 'lines',
+  summary: 'show the variables of this line, or of a line of the backtrace',
+  details: ['The variables of the module are left out. `print` shows them.'],
+  examples: ['locals', 'locals 3'],
+  async run(context, [word]) {
+    const { lines, style } = context;
+    const shown: string[] = [];
+    for (const { name: scope, reference } of await lines.scopes((await parseFrame(context, word)).id)) {
+      if (scope === 'Module') continue;
+      if (scope === 'Closure') shown.push(style.palette.faint('closure'));
+      for (const { name, text } of await lines.variables(reference))
+        shown.push(shortened(printable(`  ${name} = ${text}`), style.width));
+    }
+    return shown.length === 0 ? ['This function has no variables.'] : shown;
+  },
+};
+
+const print: Command = {
+  names: ['print'],
+  usage: 'print <expression>',
+  group: 'lines',
+  summary: 'evaluate JavaScript at this line',
+  details: ['The run stays the same. In a process, side effects are undone. In a state machine, they are refused.'],
+  examples: ['print lastTerm', 'print this.log.at(-1)'],
+  async run(context, _words, typed) {
+    const expression = typed.trim().replace(/^\S+\s*/, '');
+    if (expression === '') throw new CommandError(`missing expression; usage: ${this.usage}`);
+    await readStack(context);
+    const { details, note } = await context.lines.evaluate(expression, { allowsSideEffects: true });
+    return [...details.split('\n').map(printable), ...(note === undefined ? [] : [context.style.palette.faint(note)])];
+  },
+};
+
+export const LINES: readonly Command[] = [
+  ...steps,
+  ...moves,
+  setBreakpoint,
+  deleteBreakpoint,
+  backtrace,
+  goToFrame,
+  locals,
+  print,
+];

@@ -1,0 +1,246 @@
+/**
+ * Adds the stops of the line debugger to compiled code: calls of a `StopTracker` before each line, and wherever a function
+ * starts, waits or ends. Like the counters of code coverage, they keep all lines and are hidden from the program.
+ *
+ * The hooks of Node.js load this module by itself, so it imports only small files of this package.
+ */
+import { parse, type AnyNode, type Function as FunctionNode, type Program } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import { applyWraps, type Wrap } from '../instrumentation/wraps.ts';
+import { mark } from './add-counters.ts';
+import type { Locate, Place } from './own-sources.ts';
+import { entryOf, findStatements, withoutLinking, type Site } from './sites.ts';
+
+export { followMaps, readSourceMap, type Locate } from './own-sources.ts';
+
+/** The name of the tracker in all scripts of the thread. */
+export const TRACKER = '__barksim_lines__';
+/** The local variable with the `Call`. The debugger recognizes the user's frames by it. */
+const CALL = '__barksim_call__';
+
+export interface StopTracker<Call = any> {
+  addModule(module: StoppingModule): void;
+  enter(file: string, functionName: string): Call;
+  /** Runs before a line. */
+  reach(call: Call, line: number): void;
+  /** The call ends, or waits. Returns `value`. */
+  leave<Value>(call: Call, value?: Value): Value | undefined;
+  /** The call goes on. Returns `value`. */
+  resume<Value>(call: Call, value: Value): Value;
+}
+
+export interface StoppingModule {
+  /** By absolute path: the first and last line of each statement with a stop, from 1. */
+  readonly statements: Readonly<Record<string, readonly (readonly [first: number, last: number])[]>>;
+  /** The expressions that the compiler has written for imported names, by name. */
+  readonly imports: Readonly<Record<string, string>>;
+}
+
+export interface StopOptions {
+  readonly sourceType: 'module' | 'commonjs';
+  /** Returns absolute paths. */
+  readonly locate: Locate;
+  /** Whether the top level runs during a run. */
+  readonly stopsAtTopLevel: boolean;
+  /** Returns the name that starts at a place of the source. */
+  readonly nameAt?: (place: Place) => string | undefined;
+}
+
+type Body = FunctionNode | Program;
+
+/** Statements without statements of their own, except in functions. */
+const SIMPLE = /^(?:(?:Expression|Return|Throw)Statement|VariableDeclaration)$/;
+const LOOP = /^(?:For(?:In|Of)?|While|DoWhile)Statement$/;
+
+const isBody = ({ type }: AnyNode): boolean => type === 'Program' || type.includes('Function');
+
+/** Returns the code unchanged if the parser does not know its syntax. */
+export function addLineStops(code: string, options: StopOptions): string {
+  let program: Program;
+  try {
+    const { sourceType } = options;
+    const parsed = parse(code, { ecmaVersion: 'latest', sourceType, locations: true, preserveParens: true });
+    program = withoutLinking(parsed, code);
+  } catch {
+    return code;
+  }
+  return new StopWriter(code, options).write(program);
+}
+
+class StopWriter {
+  readonly #code: string;
+  readonly #options: StopOptions;
+  readonly #wraps: Wrap[] = [];
+  readonly #statements: Record<string, [number, number][]> = {};
+  readonly #imports: Record<string, string> = {};
+  readonly #parents = new Map<AnyNode, AnyNode | undefined>();
+
+  constructor(code: string, options: StopOptions) {
+    this.#code = code;
+    this.#options = options;
+  }
+
+  write(program: Program): string {
+    fullAncestor(program, (node, _state, ancestors) => {
+      // The walk may visit a node as several types.
+      this.#parents.set(node as AnyNode, ancestors.findLast((each) => each !== node) as AnyNode | undefined);
+    });
+    const sites = new Map<AnyNode, Site[]>();
+    for (const site of findStatements(program)) {
+      const body = this.#bodyAround(site.named);
+      if (!sites.has(body)) sites.set(body, []);
+      sites.get(body)!.push(site);
+    }
+    if (!this.#options.stopsAtTopLevel) sites.delete(program);
+    const files = new Map([...sites].map(([body, own]) => [body, this.#addStops(own)]));
+    for (const node of this.#parents.keys()) {
+      if (node === program) continue;
+      this.#noteImport(node);
+      if (files.get(this.#bodyAround(node)) !== undefined) this.#addWaiting(node);
+    }
+    for (const [body, file] of files) if (file !== undefined) this.#addCall(body as Body, file);
+    if (this.#wraps.length === 0) return this.#code;
+    const module: StoppingModule = { statements: this.#statements, imports: this.#imports };
+    const start = startOf(program);
+    this.#wrap({ start, end: start }, `;${TRACKER}.addModule(${literalOf(module)});`);
+    return applyWraps(this.#code, this.#wraps);
+  }
+
+  #bodyAround(node: AnyNode): AnyNode {
+    const parent = this.#parents.get(node)!;
+    return isBody(parent) ? parent : this.#bodyAround(parent);
+  }
+
+  #wrap({ start, end }: Pick<Wrap, 'start' | 'end'>, before: string, after = ''): void {
+    this.#wraps.push({ start, end, before: mark(before), after: mark(after) });
+  }
+
+  #placeOf({ loc }: AnyNode, side: 'start' | 'end'): Place | undefined {
+    const { line, column } = loc![side];
+    return this.#options.locate(line - 1, side === 'start' ? column : column - 1);
+  }
+
+  /** Returns the file of the body, or undefined if it has no stops. */
+  #addStops(sites: readonly Site[]): string | undefined {
+    let last: Place | undefined;
+    for (const site of sites.toSorted((one, other) => one.start - other.start)) {
+      const { named, form } = site;
+      const place = this.#placeOf(named, 'start');
+      if (place === undefined || place.file !== (last ?? place).file) continue;
+      if (place.line === last?.line && !this.#startsIteration(named)) continue;
+      last = place;
+      const end = form === 'expression' || SIMPLE.test(named.type) ? this.#placeOf(named, 'end') : undefined;
+      const stop = this.#stopAt(place, end);
+      if (form === 'statement') this.#wrap(site, `;${stop};`);
+      else if (form === 'branch') this.#wrap(site, `{${stop};`, '}');
+      else this.#wrap(site, `(${stop},`, ')');
+    }
+    return last?.file;
+  }
+
+  #startsIteration(node: AnyNode): boolean {
+    const parent = this.#parents.get(node)!;
+    if (parent.type === 'BlockStatement' && parent.body[0] === node) return this.#startsIteration(parent);
+    return LOOP.test(parent.type);
+  }
+
+  /** `eval` is never called. It makes V8 keep all variables, also those that no code reads any more. */
+  #stopAt({ file, line }: Place, end?: Place): string {
+    (this.#statements[file] ??= []).push([line + 1, Math.max(line, end?.line ?? 0) + 1]);
+    return `${TRACKER}.reach(${CALL},${line + 1})&&eval("")`;
+  }
+
+  #addWaiting(node: AnyNode): void {
+    const leave = `${TRACKER}.leave(${CALL}`;
+    if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
+      if (node.argument) this.#wrap(node.argument, ` ${leave},`, ')');
+      else this.#wrap(node, '', ` ${leave})`);
+      this.#wrapInside(node, `${TRACKER}.resume(${CALL},`, ')');
+    } else if (node.type === 'ForOfStatement' && node.await) {
+      this.#wrap(node.right, ` ${leave},`, ')');
+      this.#wrap(node.body, 'try{', `}finally{${leave})}`);
+    }
+  }
+
+  /** Like `#wrap`, but inside of the stop of a statement with the same range. */
+  #wrapInside(node: AnyNode, before: string, after: string): void {
+    this.#wraps.unshift({ ...rangeOf(node), before: mark(before), after: mark(after) });
+  }
+
+  #addCall(body: Body, file: string): void {
+    const name = body.type === 'Program' ? '(top level)' : this.#nameOf(body as AnyNode);
+    const enter = `const ${CALL}=${TRACKER}.enter(${literalOf(file)},${literalOf(name)});`;
+    const leave = `${TRACKER}.leave(${CALL})`;
+    if (body.type === 'Program') {
+      this.#wrap(
+        { start: startOf(body as Program), end: (body as Program).body.at(-1)!.end },
+        `;${enter}`,
+        `;${leave};`,
+      );
+      return;
+    }
+    const block = (body as FunctionNode).body;
+    if (block.type !== 'BlockStatement') return this.#wrap(block, `{${enter}try{return `, `}finally{${leave}}}`);
+    // A last stop at the closing brace shows what the last line has done.
+    const last = block.body.at(-1)!;
+    const brace = /^(?:Return|Throw)/.test(last.type) ? undefined : this.#placeOf(block, 'end');
+    const isOwnLine = brace?.file === file && brace.line > (this.#placeOf(last, 'end')?.line ?? Infinity);
+    const stop = isOwnLine ? `;${this.#stopAt(brace)}` : '';
+    const range = { start: entryOf(body as FunctionNode).start, end: block.end - 1 };
+    this.#wrap(range, `;${enter}try{`, `${stop}}finally{${leave}}`);
+  }
+
+  #nameOf(node: AnyNode): string {
+    const parent = this.#parents.get(node)!;
+    const textOf = ({ start, end }: AnyNode): string => this.#code.slice(start, end);
+    if ('id' in node && node.id?.type === 'Identifier') return node.id.name;
+    switch (parent.type) {
+      case 'MethodDefinition':
+      case 'PropertyDefinition':
+        return `${this.#nameOf(this.#parents.get(this.#parents.get(parent)!)!)}.${textOf(parent.key)}`;
+      case 'Property':
+        return parent.key.type === 'Literal' ? String(parent.key.value) : textOf(parent.key);
+      case 'VariableDeclarator':
+        return textOf(parent.id);
+      case 'AssignmentExpression':
+        return lastNameOf(textOf(parent.left));
+      case 'CallExpression':
+      case 'NewExpression': {
+        const [first] = parent.arguments;
+        const text = first?.type === 'Literal' && typeof first.value === 'string' ? `('${first.value}')` : '';
+        return `${lastNameOf(textOf(parent.callee))}${text} callback`;
+      }
+      default:
+        return '(anonymous)';
+    }
+  }
+
+  #noteImport(node: AnyNode): void {
+    const isImport = (each: AnyNode): boolean => each.type === 'Identifier' && /^__vite_ssr_import_\d/.test(each.name);
+    if (!isImport(node)) return;
+    const parent = this.#parents.get(node)!;
+    const place = this.#placeOf(node, 'start');
+    const member = parent.type === 'MemberExpression' && parent.property.type === 'Identifier' && parent.property.name;
+    const [object, whole] = [node, parent].map(({ start, end }) => this.#code.slice(start, end)) as [string, string];
+    if (member && member !== 'default') this.#imports[member] ??= whole;
+    const name = place && this.#options.nameAt?.(place);
+    if (name !== undefined && member === 'default') this.#imports[name] ??= whole;
+    else if (name !== undefined && !member) this.#imports[name] ??= object;
+  }
+}
+
+const rangeOf = ({ start, end }: AnyNode): Pick<Wrap, 'start' | 'end'> => ({ start, end });
+
+/** Returns the position after the directives, such as `'use strict'`. */
+function startOf({ body }: Program): number {
+  return body.findLast((node) => 'directive' in node && node.directive !== undefined)?.end ?? body[0]!.start;
+}
+
+function lastNameOf(expression: string): string {
+  return /([\w$#]+)\)*$/.exec(expression)?.[1] ?? '(anonymous)';
+}
+
+/** Returns code on one line, which cannot end a mark. */
+function literalOf(value: unknown): string {
+  return JSON.stringify(value).replaceAll('*', String.raw`\x2a`);
+}
