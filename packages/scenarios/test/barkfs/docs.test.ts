@@ -36,6 +36,7 @@ const SUBJECTS: Record<ClientOperation['f'] | Exclude<FileOutcome['outcome'], 'o
   EISDIR: 0,
   ENOTEMPTY: 0,
   E2BIG: 0,
+  EBUSY: 0,
   ECANCELED: 0,
   EINVAL: 0,
   ENOSPC: 0,
