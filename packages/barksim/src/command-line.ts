@@ -14,7 +14,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   'Find bugs': [
     {
       usage: 'init',
-      summary: 'Add a scenario for the service of this project, its test and a CI workflow',
+      summary: 'Add a CI workflow, and a first scenario with its test if there is none',
       load: async () => (await import('./commands/init.ts')).initCommand,
     },
     {

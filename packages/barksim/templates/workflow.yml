@@ -1,4 +1,5 @@
-# Searches for failures with seeds that no earlier run has used: briefly in pull requests, and longer every night.
+# A pull request runs the same seeds every time, and the saved failures, so it fails only for its own change.
+# Each night searches with seeds that no earlier run has used.
 name: barksim
 
 on:
@@ -17,18 +18,30 @@ defaults:
 jobs:
   fuzz:
     runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        # One job for each. Add your new scenarios here.
+        scenario: [counter]
+    env:
+      SCENARIO: ${{ matrix.scenario }}
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 24
       - run: npm ci
-      - run: npx barksim fuzz counter --seeds "${GITHUB_RUN_NUMBER}000000..${GITHUB_RUN_NUMBER}999999" --time "$TIME" --reporter github
-        env:
-          TIME: ${{ github.event_name == 'pull_request' && '1m' || '30m' }}
+      - name: Saved failures and fixed seeds
+        if: github.event_name == 'pull_request'
+        run: npx barksim fuzz "$SCENARIO" --seeds 100 --out barksim-failures --reporter github
+      - name: Saved failures and new seeds
+        if: github.event_name != 'pull_request'
+        run: npx barksim fuzz "$SCENARIO" --seeds "${GITHUB_RUN_NUMBER}000000..${GITHUB_RUN_NUMBER}999999" --time 30m --out barksim-failures --reporter github
       # To run a failure again, download its file and pass it to `barksim replay`.
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: barksim-failures
-          path: sim/failures
+          name: barksim-failures-${{ strategy.job-index }}
+          path: |
+            barksim-failures
+            sim/failures

@@ -11,10 +11,11 @@ import { firstTestOf } from '../src/init/first-test.ts';
 import { findStartCommand } from '../src/init/start-command.ts';
 import type { UserProject } from '../src/init/user-project.ts';
 import { installPackages } from './support/install-packages.ts';
-import { barksim, filesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
+import { barksim, filesIn, inShell, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 const at = (file: string): string => path.join(workingDirectory(), file);
 const read = (file: string): string => fs.readFileSync(at(file), 'utf8');
+const COUNTER = fs.readFileSync(new URL('../templates/counter.sim.ts', import.meta.url), 'utf8');
 
 describe('init', () => {
   it('writes a test that passes, and a scenario with a bug that a campaign finds', async (context) => {
@@ -43,7 +44,7 @@ describe('init', () => {
     expect(filesIn('.')).not.toContain('installed');
     expect(read('sim/counter.test.js')).toContain("require('node:test')");
     expect(read('.github/workflows/barksim.yml')).toMatch(
-      /npm install --global pnpm@10\.0\.0 && pnpm i --frozen-lockfile\n.* pnpm exec barksim fuzz counter /,
+      /npm install --global pnpm@10\.0\.0 && pnpm i --frozen-lockfile\n.* pnpm exec barksim fuzz .* pnpm exec barksim fuzz /s,
     );
     expect(stdout).toMatch(/ node --test sim\/counter\.test\.js .*\n +pnpm exec barksim fuzz counter --bug /);
   });
@@ -80,10 +81,48 @@ describe('init', () => {
   it('does not change existing files', async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
     fs.mkdirSync(at('sim'));
-    fs.writeFileSync(at('sim/counter.sim.ts'), 'mine');
+    fs.writeFileSync(at('sim/counter.test.js'), 'mine');
     const { stdout } = await barksim(['init']);
-    expect(stdout).toMatch(/counter\.sim\.ts +exists, not changed\n +sim\/counter\.test\.js +written\n/);
-    expect(read('sim/counter.sim.ts')).toBe('mine');
+    expect(stdout).toMatch(/counter\.sim\.\w+ +written\n +sim\/counter\.test\.js +exists, not changed\n/);
+    expect(read('sim/counter.test.js')).toBe('mine');
+  });
+
+  it('writes only a workflow in a project that has scenarios, and it is for those', async () => {
+    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"}}');
+    fs.mkdirSync(at('sim'));
+    for (const name of ['raft', 'store'])
+      fs.writeFileSync(at(`sim/${name}.sim.ts`), COUNTER.replace("name: 'counter'", `name: 'my/${name}'`));
+    expect(await barksim(['init'])).toMatchObject({ status: 0, stdout: expect.stringContaining('my/store') });
+    expect(filesIn('sim')).toEqual(['raft.sim.ts', 'store.sim.ts']);
+    expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["my/raft", "my/store"]');
+    expect(read('.github/workflows/barksim.yml')).not.toContain('counter');
+  });
+
+  it('gives a pull request fixed seeds and the saved failures, and a night new seeds', async (context) => {
+    skipUnlessLongRun(context);
+    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
+    await barksim(['init']);
+    // Saves a failure of a bug, and then fixes the bug.
+    const broken = "export default { ...correct, build: (plan) => correct.build(plan, 'answers-before-saving') };";
+    fs.writeFileSync(at('sim/counter.sim.ts'), COUNTER.replace('export default', 'const correct =') + broken);
+    await barksim(['fuzz', 'counter', '--bail', '--no-shrink', '--workers', '1']);
+    fs.writeFileSync(at('sim/counter.sim.ts'), COUNTER);
+    const workflow = read('.github/workflows/barksim.yml');
+    const [pullRequest, night] = ['==', '!='].map(
+      (test) =>
+        new RegExp(`event_name ${test} 'pull_request'\\n +run: npx barksim (.*) --reporter github`).exec(workflow)![1]!,
+    ) as [string, string];
+    const run = (line: string, number: number): any =>
+      JSON.parse(inShell(`SCENARIO=counter GITHUB_RUN_NUMBER=${number}; $BARKSIM ${line} --workers 1 --json`).stdout);
+    const first = run(pullRequest, 1);
+    expect(first).toMatchObject({ seedsRun: 100, fingerprint: run(pullRequest, 2).fingerprint });
+    expect(first.recorded).not.toEqual([]);
+    const [failure] = run(`${night} --bug answers-before-saving --bail --no-shrink`, 7).failures;
+    expect(failure).toMatchObject({
+      seed: expect.stringMatching(/^7\d{6}$/),
+      file: expect.stringMatching(/^barksim-failures/),
+    });
+    expect(workflow).toMatch(/path: \|\n +barksim-failures\n +sim\/failures\n$/);
   });
 
   it('writes only a dev container file with --devcontainer, and never replaces one', async () => {
@@ -122,7 +161,7 @@ describe('init in a project with a service', () => {
     expect((await barksim(['init'])).stdout).toContain('port 3000. The workload calls POST /items, GET /items.');
     expect(filesIn('sim')).toEqual(['service.sim.mjs', 'service.test.js']);
     expect(read('sim/service.sim.mjs')).toContain('status 401 without the right data: GET /secret');
-    expect(read('.github/workflows/barksim.yml')).toContain('fuzz service');
+    expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
     expect(await barksim(['fuzz', 'service', '--seeds', '10', '--workers', '1'])).toMatchObject({ status: 0 });
   });
 

@@ -1,4 +1,4 @@
-/** `barksim init`: writes a first scenario, its test and a CI workflow, in the style of the project. */
+/** `barksim init`: writes a CI workflow for the scenarios of the project. Without any, also a first one and its test. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -6,16 +6,22 @@ import { glob } from 'tinyglobby';
 import { printable, wrapped } from '@barksim/debugger';
 import { makeDirectory } from '@barksim/fuzzer';
 import { findProject, findUpwards } from '../config/project.ts';
+import { loadScenarioFiles } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { chooseFirstScenario, type FirstScenario } from '../init/first-scenario.ts';
+import { debianPackagesOf, findServers } from '../init/find-servers.ts';
+import { chooseFirstScenario } from '../init/first-scenario.ts';
 import { firstTestOf, type FirstTest } from '../init/first-test.ts';
 import { commandLine, examineProject, type UserProject } from '../init/user-project.ts';
+import { workflowOf } from '../init/workflow.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
-import { print, printError } from '../output/terminal.ts';
+import { print, printError, type Terminal } from '../output/terminal.ts';
 import { readTemplate } from '../templates.ts';
 import { UsageError } from '../usage-error.ts';
 import { defineCommand, type Command, type CommandContext } from './command.ts';
+
+/** GitHub reads workflows only at the top of the repository. */
+const WORKFLOW = '.github/workflows/barksim.yml';
 
 export const initCommand: Command = defineCommand({
   options: {
@@ -43,35 +49,34 @@ async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> 
 
 async function init({ terminal }: CommandContext): Promise<ExitStatus> {
   const project = await examineProject();
-  const { directory, packages } = project;
+  const files = await loadScenarioFiles(await findProject(project.directory));
+  const names = files.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
+  if (names.length === 0) return initFirstScenario(terminal, project);
+
+  const repository = repositoryOf(project);
+  const debianPackages = debianPackagesOf(findServers(project));
+  writeNewFiles(terminal, {
+    [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names, debianPackages }),
+  });
+  const note = `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`;
+  print(terminal, `\n${wrapped(printable(note), terminal.width)}`);
+  warnAboutInstallation(terminal, project);
+  return EXIT.pass;
+}
+
+async function initFirstScenario(terminal: Terminal, project: UserProject): Promise<ExitStatus> {
+  const { directory } = project;
   const scenario = await chooseFirstScenario(project);
   const test = firstTestOf(project, scenario);
-  const repository = path.dirname(findUpwards(directory, ['.git']) ?? path.join(directory, '.git'));
-  const files = {
+  const repository = repositoryOf(project);
+  const { name, debianPackages = [] } = scenario;
+  writeNewFiles(terminal, {
     [path.join(directory, scenario.file)]: scenario.text,
     [path.join(directory, test.file)]: test.text,
-    // GitHub reads workflows only at the top of the repository.
-    [path.join(repository, '.github/workflows/barksim.yml')]: await workflow(project, repository, scenario),
-  };
-  const rows = Object.entries(files).map(([absolute, text]) => {
-    const file = path.relative('', absolute);
-    return [file, writeNewFile(file, text) ? 'written' : 'exists, not changed'];
+    [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names: [name], debianPackages }),
   });
-  print(terminal, alignedRows(rows));
   if (scenario.note !== undefined) print(terminal, `\n${wrapped(printable(scenario.note), terminal.width)}`);
-
-  const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
-  if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repository + path.sep))
-    print(
-      terminal,
-      `\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`,
-    );
-
-  // barksim is not on npm, where its name may belong to a stranger.
-  if (!('barksim' in packages)) {
-    const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');
-    print(terminal, `\nbarksim is not a dependency of this project yet. Add it with \`${line}\`.`);
-  }
+  warnAboutInstallation(terminal, project);
 
   if (test.runnerToInstall !== undefined) {
     const line = commandLine(project, 'add', '-D', test.runnerToInstall);
@@ -114,28 +119,33 @@ function isLeftOut({ directory }: UserProject, { file, listCommand, runnerToInst
   return status === 0 && !stdout.includes(path.basename(file));
 }
 
-async function workflow(project: UserProject, repository: string, scenario: FirstScenario): Promise<string> {
-  const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
-  const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
-  const failures = hasManifest ? (await findProject(project.directory)).failures : path.resolve('sim/failures');
-  const { name, debianPackages = [] } = scenario;
-  const installation = `- run: sudo apt-get update && sudo apt-get install --yes ${debianPackages.join(' ')}\n      `;
-  return readTemplate('workflow.yml')
-    .replace('- run: npm ci', (step) => (debianPackages.length === 0 ? step : installation + step))
-    .replace('working-directory: .', `working-directory: ${inRepository(project.directory)}`)
-    .replace('path: sim/failures', `path: ${inRepository(failures)}`)
-    .replace('node-version: 24', `node-version: ${process.versions.node.split('.')[0]}`)
-    .replace('fuzz counter', `fuzz ${name}`)
-    .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
-    .replace('npx barksim', commandLine(project, 'execute-local', 'barksim'));
+function repositoryOf({ directory }: UserProject): string {
+  return path.dirname(findUpwards(directory, ['.git']) ?? path.join(directory, '.git'));
 }
 
-/** Returns the start of a command line that installs the package manager. Node.js 26 does not come with corepack. */
-function setupOf({ agent, agentVersion = 'latest' }: UserProject): string {
-  const [manager] = agent.split('@');
-  if (manager === 'npm') return '';
-  if (manager === 'yarn') return 'npm install --global --force corepack && corepack enable && ';
-  return `npm install --global ${manager}@${agentVersion} && `;
+function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
+  const { directory, packages } = project;
+  const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
+  if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repositoryOf(project) + path.sep))
+    print(
+      terminal,
+      `\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`,
+    );
+
+  // barksim is not on npm, where its name may belong to a stranger.
+  if (!('barksim' in packages)) {
+    const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');
+    print(terminal, `\nbarksim is not a dependency of this project yet. Add it with \`${line}\`.`);
+  }
+}
+
+/** Takes the texts by absolute path, and prints what happened to each. */
+function writeNewFiles(terminal: Terminal, files: Readonly<Record<string, string>>): void {
+  const rows = Object.entries(files).map(([absolute, text]) => {
+    const file = path.relative('', absolute);
+    return [file, writeNewFile(file, text) ? 'written' : 'exists, not changed'];
+  });
+  print(terminal, alignedRows(rows));
 }
 
 /** Returns false if the file exists. */

@@ -1,0 +1,43 @@
+/** The workflow for GitHub Actions that `barksim init` writes. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { DEFAULT_OUT_DIRECTORY, findProject } from '../config/project.ts';
+import { readTemplate } from '../templates.ts';
+import { commandLine, type UserProject } from './user-project.ts';
+
+export interface WorkflowOptions {
+  /** Absolute path of the top of the repository. */
+  readonly repository: string;
+  /** The names of the scenarios. */
+  readonly names: readonly string[];
+  /** The real servers that the jobs must install. */
+  readonly debianPackages: readonly string[];
+}
+
+export async function workflowOf(project: UserProject, options: WorkflowOptions): Promise<string> {
+  const { repository, names, debianPackages } = options;
+  const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
+  const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
+  const failures = hasManifest ? (await findProject(project.directory)).failures : path.resolve('sim/failures');
+  // A run that is similar to a saved failure is written beside that failure, and not to --out.
+  const uploaded = new Set([path.join(project.directory, DEFAULT_OUT_DIRECTORY), failures].map(inRepository));
+  const installation = `- run: sudo apt-get update && sudo apt-get install --yes ${debianPackages.join(' ')}\n      `;
+  return readTemplate('workflow.yml')
+    .replace('- run: npm ci', (step) => (debianPackages.length === 0 ? step : installation + step))
+    .replace('working-directory: .', () => `working-directory: ${inRepository(project.directory)}`)
+    .replace(/(?<=path: \|\n)( +).*/s, (_all, margin: string) =>
+      [...uploaded].map((each) => `${margin}${each}\n`).join(''),
+    )
+    .replace('node-version: 24', `node-version: ${process.versions.node.split('.')[0]}`)
+    .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
+    .replaceAll('npx barksim', commandLine(project, 'execute-local', 'barksim'))
+    .replace('[counter]', () => `[${names.map((name) => JSON.stringify(name)).join(', ')}]`);
+}
+
+/** Returns the start of a command line that installs the package manager. Node.js 26 does not come with corepack. */
+function setupOf({ agent, agentVersion = 'latest' }: UserProject): string {
+  const [manager] = agent.split('@');
+  if (manager === 'npm') return '';
+  if (manager === 'yarn') return 'npm install --global --force corepack && corepack enable && ';
+  return `npm install --global ${manager}@${agentVersion} && `;
+}
