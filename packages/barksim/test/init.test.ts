@@ -105,7 +105,7 @@ describe('init', () => {
     // Saves a failure of a bug, and then fixes the bug.
     const broken = "export default { ...correct, build: (plan) => correct.build(plan, 'answers-before-saving') };";
     fs.writeFileSync(at('sim/counter.sim.ts'), COUNTER.replace('export default', 'const correct =') + broken);
-    await barksim(['fuzz', 'counter', '--bail', '--no-shrink', '--workers', '1']);
+    await barksim(['fuzz', 'counter', '--bail', '--workers', '1']);
     fs.writeFileSync(at('sim/counter.sim.ts'), COUNTER);
     const workflow = read('.github/workflows/barksim.yml');
     const [pullRequest, night] = ['==', '!='].map(

@@ -3,7 +3,9 @@ import { expect, it } from 'vitest';
 import { skipForMissing } from '../../../../test-kit.ts';
 // From the build, because commands load a compiled module that prints their time.
 import { SECTIONS } from '../../dist/speed/figures.js';
-import { findBrowser } from '../../../barksim/test/support/find-browser.mjs';
+
+const FIND_BROWSER = new URL('../../../barksim/test/support/find-browser.mjs', import.meta.url).href;
+const { findBrowser } = (await import(FIND_BROWSER)) as { findBrowser(): string | undefined };
 
 it('the page has a section for each measurement, and no other', () => {
   const page = fs.readFileSync(new URL('../../../../docs/internals/performance.md', import.meta.url), 'utf8');
