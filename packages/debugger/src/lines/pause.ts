@@ -76,6 +76,15 @@ export class Inspector {
   }
 }
 
+/** Newer versions of V8 throw for a variable that is not initialized yet. */
+function readVariable(scope: object, name: string): unknown {
+  try {
+    return Reflect.get(scope, name);
+  } catch {
+    return undefined;
+  }
+}
+
 /** An expression has thrown, or V8 has refused it. */
 export class EvaluationError extends LineError {
   readonly hasSideEffects: boolean;
@@ -116,8 +125,9 @@ export class Pause {
       const isTop = top >= 0 && at >= top - Number(chain[top - 1]?.type === 'block' && top - 1 > own);
       const name = at <= own ? 'Local' : isTop ? 'Module' : 'Closure';
       const variables = scopes.get(name) ?? new Map<string, unknown>();
-      for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(object)))
-        if (!ADDED.test(key) && key !== 'arguments' && !variables.has(key)) variables.set(key, value);
+      for (const key of Object.getOwnPropertyNames(object))
+        if (!ADDED.test(key) && key !== 'arguments' && !variables.has(key))
+          variables.set(key, readVariable(object, key));
       if (variables.size > 0) scopes.set(name, variables);
     }
     const self = this.inspector.valueOf(frame.this);

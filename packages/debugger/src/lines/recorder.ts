@@ -51,7 +51,6 @@ class Recorder {
       },
     });
     this.#tracker.current = undefined;
-    this.#tracker.listener = (call, line) => this.#addStop(call, line);
     if (!timeline.hasCheckpoints) hook.enable();
     let world: World | undefined;
     try {
@@ -74,6 +73,8 @@ class Recorder {
 
   #listenTo(world: World): (line: TraceLine) => void {
     this.#world = world;
+    // The code that builds the world has no stops.
+    this.#tracker.listener = (call, line) => this.#addStop(call, line);
     for (const node of world.nodes) this.#listenToHost(node);
     return (line) => this.#trace(line);
   }

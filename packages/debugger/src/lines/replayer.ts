@@ -40,7 +40,8 @@ export class Replayer {
     let [event, stop] = [-1, 0];
     let failure: unknown;
     const listener: StopTracker['listener'] = (_call, line) => {
-      if (world!.eventCount !== event) [event, stop] = [world!.eventCount, recording.startOf(world!.eventCount)];
+      if (world === undefined) return;
+      if (world.eventCount !== event) [event, stop] = [world.eventCount, recording.startOf(world.eventCount)];
       if (stop++ !== wanted || line !== recording.lines.at(wanted)) return;
       const here = wanted;
       tracker.isFrozen = true;

@@ -12,6 +12,7 @@ import type { StopTracker } from './stop-tracker.ts';
 // Taken before a run replaces them.
 const { wait, load } = Atomics;
 const { now } = Date;
+const receive = receiveMessageOnPort;
 const exit = process.exit.bind(process);
 
 const PROGRESS_MILLIS = 200;
@@ -125,7 +126,7 @@ class LineServer implements ReplayClient {
   #receive(): LineRequest {
     const { signals, port } = this.#data;
     while (load(signals, SIGNAL.sent) === this.#lastId) wait(signals, SIGNAL.sent, this.#lastId);
-    const request = receiveMessageOnPort(port)!.message as LineRequest;
+    const request = receive(port)!.message as LineRequest;
     this.#lastId = request.id;
     this.#reportedAtMillis = now();
     return request;
