@@ -61,7 +61,11 @@ function createDebugAdapterDescriptor({ workspaceFolder, configuration: { target
   const cwd = findFolderWith('package.json', start) ?? workspaceFolder?.uri.fsPath ?? start;
   const installed = findFolderWith(PROGRAM, cwd);
   if (installed === undefined) throw new Error(`barksim is not installed in ${cwd}. Run npm install there.`);
-  return new vscode.DebugAdapterExecutable('node', [path.join(installed, PROGRAM), 'debug', '--dap'], { cwd });
+  // For the plain command `node`, VS Code would use its own runtime instead of the user's.
+  const [command, ...args] = process.platform === 'win32' ? ['node.exe'] : ['/usr/bin/env', 'node'];
+  return new vscode.DebugAdapterExecutable(command, [...args, path.join(installed, PROGRAM), 'debug', '--dap'], {
+    cwd,
+  });
 }
 
 /** Returns the folder itself, or the nearest one above it. */

@@ -25,9 +25,11 @@ function lineOf(file: string, text: string): number {
   );
 }
 
-async function findFailure(scenario: string): Promise<string> {
+/** Runs the first seed that fails in a guide. */
+async function saveFailure(scenario: string, guide: string): Promise<string> {
   installPackages();
-  const { stdout, stderr } = await barksim(['fuzz', scenario, '--bail', '--no-shrink', '--workers', '1']);
+  const [, seed] = new RegExp(`failures/${scenario}\\.seed-(\\d+)`).exec(read(`docs/guides/${guide}.md`))!;
+  const { stdout, stderr } = await barksim(['run', scenario, '--seed', seed!]);
   expect(stdout + stderr).toContain('Replay:');
   return `sim/failures/${failureFilesIn('sim/failures')[0]}`;
 }
@@ -54,7 +56,7 @@ it(
       /^```js (sim\/(?:server|raft\.sim)\.mjs)\n(.*?)^```$/gms,
     );
     for (const [, file, text] of blocks) write(file!, text!);
-    const failure = await findFailure('my-raft');
+    const failure = await saveFailure('my-raft', 'fuzz-your-raft');
     const editor = await RealEditor.open(context);
 
     const faulty = lineOf('examples/raft/raft.mjs', 'const isUpToDate');
@@ -79,7 +81,7 @@ it('shows the two racing transactions of the orders example', { timeout: TIMEOUT
   const filter = (file: string): boolean => !/node_modules|failures/.test(path.relative(ROOT, file));
   fs.cpSync(path.join(ROOT, 'examples/orders'), workingDirectory(), { recursive: true, filter });
   linkPackages(['drizzle-orm', 'pg']);
-  const failure = await findFailure('orders');
+  const failure = await saveFailure('orders', 'databases');
   const editor = await RealEditor.open(context);
 
   const update = lineOf('examples/orders/src/shop.ts', 'tx.update(products)');
