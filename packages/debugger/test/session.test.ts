@@ -95,10 +95,16 @@ describe('help', () => {
     const navigation = 'step back goto next previous violation';
     const inspection =
       'where list state changed flight timers clocks faults why blame calls call message output disk query history';
+    const lines = 'over into out sender receiver continue reverse break delete backtrace frame locals print';
     const branches = 'branch branches compare save';
-    expect(names.join(' ')).toBe(`${navigation} ${inspection} ${branches} help quit`);
+    expect(names.join(' ')).toBe(`${navigation} ${lines} ${inspection} ${branches} help quit`);
     const answers = await Promise.all(names.map((name) => answerTo(target, `help ${name}`)));
-    const examples = answers.flatMap((answer) => /examples: (.*)/.exec(answer)![1]!.split('; '));
+    // This scenario has no file, and so no lines. The tests of the command line step by line.
+    const isAboutLines = (example: string): boolean =>
+      lines.split(' ').includes(example.replace(/^back /, '').split(' ')[0]!);
+    const examples = answers
+      .flatMap((answer) => /examples: (.*)/.exec(answer)![1]!.split('; '))
+      .filter((example) => !isAboutLines(example));
     // This run has no database to query.
     const valid = examples.filter((example) => !/^quit|^query|4711|12\.5s|357/.test(example));
     const { status, transcript } = await runScript(target, [

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { describeProgress, type LineDebugger } from '../lines/line-debugger.ts';
-import type { DebugSession } from '../session/debug-session.ts';
+import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 
@@ -58,43 +58,48 @@ async function runInteractively(
   });
   lines.setPrompt(session.prompt());
   lines.prompt();
-  /** The commands that have been typed, and have not ended. */
-  let pendingCount = 0;
+  /** The commands that have been typed while a command about lines runs. Undefined if none runs. */
+  let waiting: string[] | undefined;
   let isClosed = false;
-  let hasProgress = false;
-  lineDebugger.onProgress = (progress) => {
-    hasProgress = true;
-    output.write(`${CLEAR_LINE}${describeProgress(progress)}`);
-  };
-  lines.on('SIGINT', () => (pendingCount > 0 ? lineDebugger.cancel() : lines.close()));
-  const execute = async (line: string): Promise<void> => {
-    if (isClosed) return;
-    const first = await callFromEventLoop(() => (line.trim() === '' ? session.repeat() : session.execute(line)));
-    const answer = (await first.later) ?? first;
-    if (hasProgress) output.write(CLEAR_LINE);
-    hasProgress = false;
-    pendingCount -= 1;
+  lineDebugger.onProgress = (progress) => output.write(`${CLEAR_LINE}${describeProgress(progress)}`);
+  lines.on('SIGINT', () => (waiting === undefined ? lines.close() : lineDebugger.cancel()));
+  const show = (answer: CommandAnswer): void => {
     print(output, answer.lines);
     if (answer.isEnd) lines.close();
     if (isClosed) return;
     lines.setPrompt(session.prompt());
-    lines.prompt();
+    lines.prompt(true);
   };
   await new Promise<void>((resolve, reject) => {
-    let executed = Promise.resolve();
+    const fail = (error: unknown): void => {
+      reject(error as Error);
+      lines.close();
+    };
+    const showLater = (answer: CommandAnswer): void => {
+      const typed = waiting!;
+      waiting = undefined;
+      output.write(CLEAR_LINE);
+      show(answer);
+      for (const line of typed) execute(line);
+    };
+    const execute = (line: string): void => {
+      if (isClosed) return;
+      if (waiting !== undefined) return void waiting.push(line);
+      try {
+        const answer = line.trim() === '' ? session.repeat() : session.execute(line);
+        if (answer.later === undefined) return show(answer);
+        waiting = [];
+        answer.later.then((later) => callFromEventLoop(() => showLater(later))).catch(fail);
+      } catch (error) {
+        fail(error);
+      }
+    };
     lines.on('close', () => {
       isClosed = true;
       resolve();
     });
-    lines.on('line', (line) => {
-      pendingCount += 1;
-      executed = executed
-        .then(() => execute(line))
-        .catch((error: Error) => {
-          reject(error);
-          lines.close();
-        });
-    });
+    // Without `for await`, which would execute the commands in promise reactions (`callFromEventLoop`).
+    lines.on('line', execute);
   });
   return 0;
 }
