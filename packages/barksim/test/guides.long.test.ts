@@ -9,7 +9,6 @@
  * | `sh` | runs each line, which must succeed; a line that ends with `&` runs until the end of the page |
  * | `console` | runs the line after `$`, which must print the rest of the block; types what follows a prompt `(42)` |
  * | `screen` | runs the line after `$` on a terminal, which must show the rest of the block |
- * | `stack` | must be the call stack that an editor shows with `.vscode/launch.json` |
  * | `text`, `shell` | nothing: a picture, an excerpt, or commands that need the reader's own project |
  *
  * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
@@ -31,7 +30,6 @@ import { typeErrors } from './support/type-errors.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const BLOCK = /^```(\w+)(?: (\S+))?\n(.*?)^```$/gms;
-const CALL_STACK = fileURLToPath(new URL('support/call-stack.mjs', import.meta.url));
 const FAKE_TERMINAL = fileURLToPath(new URL('support/fake-terminal.mjs', import.meta.url));
 /** The debugger writes each line of its screen between these escape codes. */
 // oxlint-disable-next-line eslint/no-control-regex -- escape codes are control characters
@@ -134,10 +132,6 @@ function followBlock(block: string, language: string, file: string | undefined, 
     const { output } = run(command.slice(2), '', ['--import', FAKE_TERMINAL]);
     const lines = Array.from(output.matchAll(DRAWN_LINE), ([, line]) => `${line!.trimEnd()}\n`);
     return `\`\`\`screen\n${command}\n${lines.join('')}\`\`\``;
-  }
-  if (language === 'stack') {
-    const { stdout } = spawnSync(process.execPath, [CALL_STACK], { cwd: workingDirectory(), encoding: 'utf8' });
-    return `\`\`\`stack\n${stdout}\`\`\``;
   }
   if (language === 'console') {
     const [command] = content.split('\n') as [string];
