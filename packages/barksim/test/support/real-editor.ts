@@ -95,8 +95,9 @@ export class RealEditor {
 
   /** Waits until the top frame has this text. Returns its whole text, with the file and the line. */
   async awaitStop(text: RegExp): Promise<string> {
-    const top = this.page.locator('.debug-call-stack .monaco-list-row.selected .stack-frame', { hasText: text });
-    return (await top.first().textContent())!;
+    // Only the top frame names its event.
+    const top = this.page.locator('.debug-call-stack .stack-frame', { hasText: /, event \d+, [\d.]+s\)/ });
+    return (await top.filter({ hasText: text }).first().textContent())!;
   }
 
   /** Returns the answer of the debug console. */
