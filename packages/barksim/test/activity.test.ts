@@ -379,27 +379,18 @@ describe('the debugger', () => {
     await terminal.press('q');
   });
 
-  it("stops an editor at the user's lines", async () => {
+  it('shows an editor the call of an event, and the events that led to it', async () => {
     const editor = new Editor(target);
     await editor.request('launch');
     await editor.request('configurationDone');
     await editor.event('stopped');
-    const stackAfter = async (command: string): Promise<any[]> => {
-      await editor.request(command);
-      const { threadId } = await editor.event('stopped');
-      return (await editor.request('stackTrace', { threadId })).stackFrames;
-    };
-    const [request] = await stackAfter('next');
-    expect(request).toMatchObject({ name: 'c3 customer: POST /orders', line: 2, source: { name: 'customer.ts' } });
-
-    const source = { path: path.join(path.dirname(request.source.path), 'shop.ts') };
-    const set = await editor.request('setBreakpoints', { source, breakpoints: [{ line: 8 }, { line: 2 }] });
-    expect(set.breakpoints).toMatchObject([{ verified: true }, { verified: false }]);
-    const [write, parent, ...earlier] = await stackAfter('reverseContinue');
-    expect([write, parent]).toMatchObject([{ name: 'c2 shop: write orders.json', line: 8, source }, { line: 2 }]);
-    expect(earlier.map(({ name }) => name).join('\n')).toContain('shop receives POST /orders');
-    expect(earlier.map(({ name }) => name).join('\n')).not.toContain('receives connection request');
-    const { scopes } = await editor.request('scopes', { frameId: parent.id });
+    await editor.request('evaluate', { expression: 'next call write', context: 'repl' });
+    const { threadId } = await editor.event('stopped');
+    const { stackFrames } = await editor.request('stackTrace', { threadId });
+    const names = stackFrames.map(({ name }: { name: string }) => name).join('\n');
+    expect(names).toContain('shop receives POST /orders');
+    expect(names).not.toContain('receives connection request');
+    const { scopes } = await editor.request('scopes', { frameId: stackFrames[0].id });
     const { variables } = await editor.request('variables', scopes[0]);
     expect(variables).toContainEqual(expect.objectContaining({ name: 'request', value: '{"item": "book"}' }));
     await editor.request('disconnect');

@@ -1,5 +1,7 @@
 /** The thread of the line debugger. It loads the scenario with stops in its code, and answers `LineDebugger`. */
+import { Console } from 'node:console';
 import module from 'node:module';
+import { Writable } from 'node:stream';
 import { serveLines, StopTracker } from '@barksim/debugger';
 import { isExposing, trackStops } from '@barksim/processes';
 import type { Scenario } from '@barksim/sim-core';
@@ -7,6 +9,9 @@ import { registerTypeScriptHooks } from '../config/import-user-module.ts';
 
 /** Undefined in Node.js 20. */
 const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
+
+// The output of the scenario was shown when the main thread ran it. Here it would pile up with each execution.
+globalThis.console = new Console(new Writable({ write: (_chunk, _encoding, done) => done() }));
 
 const tracker = new StopTracker(isExposing);
 trackStops(tracker);

@@ -13,8 +13,8 @@ export interface Stop {
 export class Breakpoints {
   /** Whether to stop at the violation. */
   stopsAtViolation = true;
-  /** The events at the lines of each file. The document of the run has no file. */
-  readonly eventsByFile = new Map<string | undefined, readonly number[]>();
+  /** The events that have a breakpoint in the document of the run. */
+  events: readonly number[] = [];
   criteria: readonly EventCriterion[] = [];
   places: readonly StatePlace[] = [];
 
@@ -22,7 +22,7 @@ export class Breakpoints {
   findNext(cursor: DebugCursor): Stop | undefined {
     const { position, timeline } = cursor;
     const stops = this.#listStops(
-      [...this.eventsByFile.values()].flat().filter((event) => event > position),
+      this.events.filter((event) => event > position),
       this.criteria.map((criterion) => cursor.findNext(criterion)),
       this.places.map(({ node, path }) => findNextWrite(timeline, idOf(node, cursor), path, position)),
       this.#violationOf(cursor, (event) => event > position),
@@ -34,7 +34,7 @@ export class Breakpoints {
     const { position, timeline } = cursor;
     if (position === 0) return undefined;
     const stops = this.#listStops(
-      [...this.eventsByFile.values()].flat().filter((event) => event < position),
+      this.events.filter((event) => event < position),
       this.criteria.map((criterion) => cursor.findPrevious(criterion)),
       this.places.map(({ node, path }) => findLastWrite(timeline, idOf(node, cursor), path, position - 1) || undefined),
       this.#violationOf(cursor, (event) => event < position),

@@ -18,7 +18,7 @@ import type { DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 import { Breakpoints, type Stop } from './breakpoints.ts';
-import { addCall, addCalls, addConsole, findEventsOfLine, listCallFrames, type CallFrame } from './call-frames.ts';
+import { addCall, addCalls, addConsole } from './call-variables.ts';
 import { describeMoment, LineView, sourceAt } from './line-view.ts';
 import { Progress } from './progress.ts';
 import { messageOf, type ProtocolStream } from './protocol-stream.ts';
@@ -132,8 +132,7 @@ export class DebuggedRun {
     restartFrame: async ({ frameId }: DebugProtocol.RestartFrameArguments) => {
       const line = this.#lineView.findFrame(frameId);
       if (line !== undefined) return this.#arrive(await this.#lines.goToStop(line.index));
-      const { event, frame } = this.#findFrame(frameId);
-      return this.#goTo(frame?.call.start.eventIndex ?? event, 'goto');
+      return this.#goTo(frameId - 1, 'goto');
     },
     goto: ({ targetId }: DebugProtocol.GotoArguments) => this.#goTo(targetId, 'goto'),
   };
@@ -148,9 +147,9 @@ export class DebuggedRun {
     stackTrace: (request: DebugProtocol.StackTraceArguments) => this.#describeStack(request),
     scopes: async ({ frameId }: DebugProtocol.ScopesArguments) => {
       const frame = this.#lineView.findFrame(frameId);
-      if (frame === undefined) return { scopes: this.#describeScopes(frameId) };
+      if (frame === undefined) return { scopes: this.#describeScopes(frameId - 1) };
       const parts = this.#variables.add(() =>
-        this.#describeScopes(frame.event + 1).map(({ name, variablesReference }) => ({
+        this.#describeScopes(frame.event).map(({ name, variablesReference }) => ({
           name,
           value: '',
           variablesReference,
@@ -173,7 +172,7 @@ export class DebuggedRun {
       if (file !== undefined && (await this.#hasLines()))
         return { breakpoints: await this.#lineView.setBreakpoints(file, breakpoints) };
       const events = await callFromEventLoop(() => breakpoints.map(({ line }) => this.#eventsAt(source, line)));
-      this.#breakpoints.eventsByFile.set(file, events.flat());
+      if (file === undefined) this.#breakpoints.events = events.flat();
       const message = file === undefined ? 'the run has no such event' : 'this run has no steps by line in this file';
       return {
         breakpoints: breakpoints.map(({ line }, at) =>
@@ -246,6 +245,7 @@ export class DebuggedRun {
 
   #reportStop(arrival: Arrival): void {
     this.#variables.clear();
+    this.#lineView.clear();
     const { position, end, stop, event, timeline } = this.#cursor;
     const isAtViolation =
       timeline.violation?.eventIndex === position && (stop === undefined || arrival.reason === 'exception');
@@ -339,7 +339,8 @@ export class DebuggedRun {
     if (context === 'hover' || (context === 'watch' && word !== 'state'))
       throw new Error('the frame is no line of code');
     const { position, stop } = this.#cursor;
-    const { lines, isInvalid, isEnd } = await callFromEventLoop(() => this.#session.execute(expression));
+    const answer = await callFromEventLoop(() => this.#session.execute(expression));
+    const { lines, isInvalid, isEnd } = (await answer.later) ?? answer;
     if (isInvalid) throw new Error(lines.join('\n').replace(/^error: /, ''));
     if (isEnd) this.#stream.sendEvent('terminated');
     if (this.#cursor.position !== position || this.#cursor.stop !== stop)
@@ -356,11 +357,9 @@ export class DebuggedRun {
     return (violation - position) * (event - violation) > 0 ? violation : event;
   }
 
-  /** Returns the events at a line of the document or of a user's file. */
+  /** Returns the event at a line of the document, if it has one. */
   #eventsAt(source: DebugProtocol.Source | undefined, line: number): number[] {
-    const file = fileOf(source);
-    if (file !== undefined) return [...new Set(findEventsOfLine(this.#cursor.model.activity, file, line))];
-    const event = this.#document.eventAt(line);
+    const event = fileOf(source) === undefined ? this.#document.eventAt(line) : undefined;
     return event === undefined ? [] : [event];
   }
 
@@ -395,24 +394,6 @@ export class DebuggedRun {
     return [...nodes, { id: nodes.length + 1, name: 'simulator' }];
   }
 
-  /** The id of a frame is the index of its event plus 1. Each frame of its calls adds the number of events. */
-  #findFrame(id: number): { readonly event: number; readonly frame: CallFrame | undefined } {
-    const count = this.#cursor.end + 1;
-    const event = (id - 1) % count;
-    return { event, frame: listCallFrames(this.#cursor.model.activity, event)[Math.floor((id - 1) / count) - 1] };
-  }
-
-  #describeCallFrames(event: number): DebugProtocol.StackFrame[] {
-    return listCallFrames(this.#cursor.model.activity, event).map(({ name, place }, at) => ({
-      id: event + 1 + (at + 1) * (this.#cursor.end + 1),
-      name,
-      source: sourceAt(place.file),
-      line: place.line,
-      column: 1,
-      canRestart: true,
-    }));
-  }
-
   async #describeStack(request: DebugProtocol.StackTraceArguments): Promise<object> {
     const { threadId } = request;
     const node = threadId === this.#currentThread ? undefined : this.#cursor.vocabulary.nodes[threadId - 1];
@@ -426,7 +407,6 @@ export class DebuggedRun {
     { threadId, startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,
   ): object {
     let event = this.#lastEventOf(threadId);
-    if (frames.length === 0 && event !== undefined) frames.push(...this.#describeCallFrames(event));
     const maxFrames = frames.length + MAX_FRAMES;
     const end = levels === 0 ? maxFrames : startFrame + levels;
     while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {
@@ -452,6 +432,7 @@ export class DebuggedRun {
     return node === undefined ? undefined : this.#cursor.findPrevious({ node });
   }
 
+  /** The id of its frame is the index of the event plus 1. */
   #describeFrame(event: number): DebugProtocol.StackFrame {
     const name = `#${event} ${summaryOf(this.#cursor.model.eventAt(event))}`;
     const line = this.#document.lineOf(event);
@@ -460,17 +441,16 @@ export class DebuggedRun {
     return { ...frame, source: { name: `${this.#cursor.timeline.scenario.name}.barksim`, sourceReference: DOCUMENT } };
   }
 
-  #describeScopes(frameId: number): DebugProtocol.Scope[] {
-    const { event, frame } = this.#findFrame(frameId);
+  #describeScopes(event: number): DebugProtocol.Scope[] {
     const { activity } = this.#cursor.model;
-    const call = frame?.call ?? findMainCall(activity, event);
+    const call = findMainCall(activity, event);
     const { header, change } = this.#cursor.timeline.eventAt(event);
     const scope = (name: string, variablesReference: number, expensive = false): DebugProtocol.Scope[] =>
       variablesReference === 0 ? [] : [{ name, variablesReference, expensive }];
     const { data } = header;
     return [
       ...scope('Call', call === undefined ? 0 : addCall(this.#variables, call)),
-      ...scope('Console', addConsole(this.#variables, activity, event, frame?.call.node ?? header.node)),
+      ...scope('Console', addConsole(this.#variables, activity, event, header.node)),
       ...scope('Calls', addCalls(this.#variables, activity, event)),
       ...scope('Changed', change === undefined ? 0 : this.#variables.add(() => describeChange(change).map(toVariable))),
       ...scope('State', this.#addState(event, header.node)),

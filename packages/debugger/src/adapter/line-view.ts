@@ -14,7 +14,8 @@ const NODES = /^\s*(?:@\S+\s*)*/;
 
 export class LineView {
   readonly #lines: LineDebugger;
-  readonly #frames: LineFrame[] = [];
+  readonly #frames = new Map<number, LineFrame>();
+  #lastId = FIRST_ID;
 
   constructor(lines: LineDebugger) {
     this.#lines = lines;
@@ -22,14 +23,22 @@ export class LineView {
 
   /** Returns undefined for the frame of an event. */
   findFrame(id: number | undefined): LineFrame | undefined {
-    return id === undefined ? undefined : this.#frames[id - FIRST_ID - 1];
+    return id === undefined ? undefined : this.#frames.get(id);
+  }
+
+  /** Forgets the frames of earlier stops. */
+  clear(): void {
+    this.#frames.clear();
   }
 
   /** Each part of the stack that belongs to another event starts with a label. */
   async describeStack(node?: string): Promise<DebugProtocol.StackFrame[]> {
     const frames = await this.#lines.stack(node);
     return frames.flatMap((frame, at): DebugProtocol.StackFrame[] => {
-      const add = (): number => FIRST_ID + this.#frames.push(frame);
+      const add = (): number => {
+ this.#frames.set((this.#lastId += 1), frame);
+ return this.#lastId;
+ };
       const { functionName, file, line, link } = frame;
       const name = at === 0 ? `${functionName} (${describeMoment(frame)})` : functionName;
       const shown = { id: add(), name, source: sourceAt(file), line, column: 1, canRestart: true };

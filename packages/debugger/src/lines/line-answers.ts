@@ -13,11 +13,10 @@ import {
 } from './line-types.ts';
 import { EvaluationError, type Pause } from './pause.ts';
 import type { Recording } from './recording.ts';
-import { END } from './replayer.ts';
 import type { StopTracker } from './stop-tracker.ts';
 import { detailsOf, hasParts, partsOf, textOf, typeOf } from './values.ts';
 
-/** Gets the pause at the stop that it has yielded, or the fingerprint at `END`. */
+/** Gets the pause at the stop that it has yielded. */
 export type Answer<Result> = Generator<number, Result, any>;
 
 type Answers = {
@@ -226,10 +225,6 @@ export class LineAnswers implements Answers {
         note: 'The expression may have side effects. They are undone, and the run is the same.',
       }),
     };
-  }
-
-  *fingerprint(): Answer<string> {
-    return yield END;
   }
 
   #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string, isPure = true): unknown {

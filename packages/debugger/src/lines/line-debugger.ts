@@ -158,11 +158,6 @@ export class LineDebugger {
     return this.#request('evaluate', expression, options.frame ?? this.#topFrame, options);
   }
 
-  /** Lets the paused execution run to its end, and returns its fingerprint. The position stays. */
-  fingerprint(): Promise<string> {
-    return this.#request('fingerprint');
-  }
-
   /** Rejects all requests in progress, at once. */
   cancel(): void {
     this.#cancelCount += 1;

@@ -39,7 +39,6 @@ export interface LineRequests {
   scopes(frame: FrameId): LineScope[];
   variables(reference: number): LineVariable[];
   evaluate(expression: string, frame: FrameId, options: EvaluateOptions): Evaluation;
-  fingerprint(): string;
 }
 
 export interface LineRequest {

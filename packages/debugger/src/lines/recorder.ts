@@ -178,6 +178,7 @@ class Recorder {
     firstStretches.push(call.firstStretch);
     const caller = this.#runningStop(call.below);
     callers.push(caller);
+    if (caller >= 0 && call.below!.stretch < 0) this.#recording.afterAwaits.add(call.stretch);
     if (caller >= 0) return;
     const inherited = this.#resources.get(executionAsyncResource()) ?? this.#origin;
     if (inherited?.link === 'callback') schedulers.set(call.stretch, inherited.stop);

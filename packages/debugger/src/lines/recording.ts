@@ -58,6 +58,8 @@ export class Recording {
   readonly callers = new Column();
 
   readonly functions: RecordedFunction[] = [];
+  /** The stretches whose caller has waited since its last stop, as in `format(await query())`. */
+  readonly afterAwaits = new Set<number>();
   /** For stretches without a caller: the stop that has set the timer or passed the callback. */
   readonly schedulers = new Map<number, number>();
   /** For stretches without a caller: the stop that has sent the message of their event. */
@@ -119,13 +121,17 @@ export class Recording {
   stack(top: number): LineFrame[] {
     const frames: LineFrame[] = [{ ...this.describe(top), id: { stop: top, depth: 0 } }];
     for (let indirect = 0; indirect < MAX_INDIRECT_LINKS && frames.length < MAX_FRAMES;) {
-      const { index, id } = frames.at(-1)!;
+      const { index, id, event, atMicros } = frames.at(-1)!;
       const origin = this.#originOf(index);
       if (origin === undefined) break;
-      const { stop, link } = origin;
+      const { stop } = origin;
+      // A function that has waited has lost its callers.
+      const hasWaited = id.depth > 0 && this.afterAwaits.has(this.stretches.at(frames.at(-2)!.index));
+      const link = origin.link === 'call' && hasWaited ? 'await' : origin.link;
       if (link !== 'call') indirect += 1;
       const frame = this.describe(stop);
-      frames.push({ ...frame, link, id: link === 'call' ? { ...id, depth: id.depth + 1 } : { stop, depth: 0 } });
+      const moment = link === 'call' && { event, atMicros, id: { ...id, depth: id.depth + 1 } };
+      frames.push({ ...frame, link, id: { stop, depth: 0 }, ...moment });
       // A timer that sets itself again.
       if (link === 'callback' && frames.slice(0, -1).some((each) => isSameLine(each, frame))) break;
     }

@@ -9,9 +9,6 @@ import { EVENTS_AT_ONCE } from './recorder.ts';
 import type { Recording } from './recording.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
-/** Stands for the end of the run, in place of a stop. */
-export const END = Infinity;
-
 export interface ReplayClient {
   /** Called in a pause. Returns the stop to go to next, or undefined to end the execution. */
   onPause(pause: Pause): number | undefined;
@@ -31,10 +28,10 @@ export class Replayer {
     this.#tracker = tracker;
   }
 
-  /** Returns when the client wants a stop that this execution cannot reach. Returns the fingerprint at `END`. */
-  execute(first: number, client: ReplayClient): string | undefined {
+  /** Returns when the client wants a stop that this execution cannot reach. */
+  execute(first: number, client: ReplayClient): void {
     const [timeline, recording, tracker] = [this.#timeline, this.#recording, this.#tracker];
-    const eventOf = (stop: number): number => (stop === END ? timeline.totalEvents : recording.eventOf(stop));
+    const eventOf = (stop: number): number => recording.eventOf(stop);
     let wanted: number | undefined = first;
     let world: World | undefined;
     let [event, stop] = [-1, 0];
@@ -49,7 +46,7 @@ export class Replayer {
         this.#inspector.pause((frames) => {
           const pause = new Pause(this.#inspector, here, frames);
           wanted = client.onPause(pause);
-          if (wanted === undefined || wanted === END) return;
+          if (wanted === undefined) return;
           const isFar = timeline.checkpointBefore(eventOf(wanted)) > event;
           if (pause.isSpoiled || wanted < here || isFar) wanted = undefined;
         });
@@ -69,12 +66,11 @@ export class Replayer {
         timeline.advance(world, Math.min(world.eventCount + EVENTS_AT_ONCE, eventOf(wanted)));
       }
       if (failure !== undefined) throw failure;
-      if (wanted === undefined) return undefined;
-      if (wanted === END) return world.fingerprint.toString();
+      if (wanted === undefined) return;
       throw new LineError(`event ${eventOf(wanted)} runs other lines when it is repeated: check it with --verify`);
     } catch (error) {
       // After side effects, the rest of the event may differ.
-      if (wanted === undefined && failure === undefined) return undefined;
+      if (wanted === undefined && failure === undefined) return;
       throw error;
     } finally {
       tracker.listener = undefined;

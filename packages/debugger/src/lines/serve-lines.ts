@@ -6,7 +6,7 @@ import { SIGNAL, type LineReply, type LineRequest, type ThreadData } from './lin
 import { CanceledError, LineError, type LineProgress } from './line-types.ts';
 import type { Pause } from './pause.ts';
 import { recordStops } from './recorder.ts';
-import { END, Replayer, type ReplayClient } from './replayer.ts';
+import { Replayer, type ReplayClient } from './replayer.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 // Taken before a run replaces them.
@@ -61,8 +61,7 @@ class LineServer implements ReplayClient {
     const replayer = new Replayer(timeline, recording, tracker);
     for (let wanted = this.#work(); wanted !== undefined; wanted = this.#work()) {
       try {
-        const reached = replayer.execute(wanted, this);
-        if (reached !== undefined) this.#continue(reached);
+        replayer.execute(wanted, this);
       } catch (error) {
         this.#fail(error);
       }
@@ -70,8 +69,7 @@ class LineServer implements ReplayClient {
   }
 
   onPause(pause: Pause): number | undefined {
-    const wanted = this.#work(pause);
-    return pause.isSpoiled && wanted === END ? undefined : wanted;
+    return this.#work(pause);
   }
 
   onEvent(event: number, lastEvent: number): void {
@@ -98,7 +96,7 @@ class LineServer implements ReplayClient {
     }
   }
 
-  #continue(reached: Pause | string | undefined): void {
+  #continue(reached: Pause | undefined): void {
     try {
       this.#checkCanceled();
       const { done, value } = this.#answer!.next(reached);

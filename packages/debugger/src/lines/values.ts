@@ -1,5 +1,5 @@
-/** Describes the values of a paused run. Runs no code of the program: no getters, proxies or custom inspectors. */
-import { inspect, types } from 'node:util';
+/** Describes the values of a paused run. Calls no traps of proxies and no custom inspectors, and lists getters unread. */
+import { inspect, types, type InspectOptions } from 'node:util';
 import type { Inspector } from './pause.ts';
 
 const OPTIONS = { customInspect: false, showProxy: true, maxStringLength: 2_000 } as const;
@@ -11,15 +11,28 @@ const GETTER = Symbol('getter');
 
 export function textOf(value: unknown): string {
   if (value === GETTER) return '[Getter]';
-  const text = Buffer.isBuffer(value)
+  const text = isBuffer(value)
     ? `Buffer(${value.length}) ${inspect(value.toString('utf8', 0, MAX_TEXT_LENGTH))}`
-    : inspect(value, { ...OPTIONS, depth: 1, breakLength: Infinity, compact: true, maxArrayLength: 10 });
+    : show(value, { depth: 1, breakLength: Infinity, compact: true, maxArrayLength: 10 });
   const [line] = text.split('\n', 1) as [string];
   return line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH - 1)}…` : line;
 }
 
 export function detailsOf(value: unknown): string {
-  return Buffer.isBuffer(value) ? textOf(value) : inspect(value, { ...OPTIONS, depth: 3, breakLength: 96 });
+  return isBuffer(value) ? textOf(value) : show(value, { depth: 3, breakLength: 96 });
+}
+
+function isBuffer(value: unknown): value is Buffer {
+  return types.isUint8Array(value) && Buffer.isBuffer(value);
+}
+
+/** `inspect` reads a few properties, such as the message of an error. Their getters may throw. */
+function show(value: unknown, options: InspectOptions): string {
+  try {
+    return inspect(value, { ...OPTIONS, ...options });
+  } catch {
+    return '[unreadable]';
+  }
 }
 
 export function typeOf(value: unknown): string {
@@ -40,12 +53,15 @@ export function partsOf(value: unknown, inspector: Inspector): [name: string, va
     : types.isSet(value)
       ? [...Set.prototype.values.call(value)].map((item, at) => [String(at), item])
       : [];
-  const properties = Reflect.ownKeys(value).map((key): [string, unknown] => {
+  // A buffer may have millions of keys.
+  const length = types.isTypedArray(value) ? value.length : undefined;
+  const keys = length === undefined ? Reflect.ownKeys(value) : [...Array(Math.min(length, MAX_PARTS)).keys()];
+  const properties = keys.slice(0, MAX_PARTS).map((key): [string, unknown] => {
     const property = Object.getOwnPropertyDescriptor(value, key)!;
     return [String(key), 'value' in property ? property.value : GETTER];
   });
-  const parts = [...entries, ...properties];
-  const left = parts.length - MAX_PARTS;
-  if (left > 0) parts.splice(MAX_PARTS, left, ['…', `${left} more: evaluate an expression to see them`]);
+  const parts = [...entries, ...properties].slice(0, MAX_PARTS);
+  const left = entries.length + (length ?? keys.length) - MAX_PARTS;
+  if (left > 0) parts.push(['…', `${left} more: evaluate an expression to see them`]);
   return [...parts, ...inspector.privateFieldsOf(value)];
 }

@@ -1,4 +1,6 @@
 /** Talks to the debug adapter like an editor, and keeps a transcript. */
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { startDebugAdapter, type DebugTarget } from '../../src/index.ts';
@@ -21,16 +23,25 @@ export class Editor {
   #sequence = 0;
   #wake = (): void => {};
 
-  constructor(target: DebugTarget) {
+  /** Starts an adapter for a target, or connects to a process of `barksim debug --dap`. */
+  constructor(adapter: DebugTarget | ChildProcessWithoutNullStreams) {
     const output = new PassThrough();
+    let unread = Buffer.alloc(0);
     output.on('data', (bytes: Buffer) => {
-      // The adapter writes each message at once.
-      const [header, text] = String(bytes).split('\r\n\r\n') as [string, string];
-      if (header !== `Content-Length: ${Buffer.byteLength(text)}`) throw new Error(`invalid header ${header}`);
-      this.#received.push(JSON.parse(text) as Message);
-      this.#wake();
+      unread = Buffer.concat([unread, bytes]);
+      for (;;) {
+        const [header = '', length] = /^Content-Length: (\d+)\r\n\r\n/.exec(String(unread)) ?? [];
+        const end = header.length + Number(length);
+        if (!(end <= unread.length)) return this.#wake();
+        this.#received.push(JSON.parse(unread.toString('utf8', header.length, end)) as Message);
+        unread = unread.subarray(end);
+      }
     });
-    this.ended = startDebugAdapter({ input: this.#input, output, findTarget: async () => target });
+    if ('stdin' in adapter) {
+      this.#input.pipe(adapter.stdin);
+      adapter.stdout.pipe(output);
+      this.ended = once(adapter, 'exit').then(() => {});
+    } else this.ended = startDebugAdapter({ input: this.#input, output, findTarget: async () => adapter });
   }
 
   /** Sends a request, and returns the body of the response. */

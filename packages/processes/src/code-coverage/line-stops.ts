@@ -74,6 +74,8 @@ class StopWriter {
   readonly #statements: Record<string, [number, number][]> = {};
   readonly #imports: Record<string, string> = {};
   readonly #parents = new Map<AnyNode, AnyNode | undefined>();
+  /** The declarations of functions and with `var`, by name. */
+  readonly #hoisted = new Map<string, AnyNode[]>();
 
   constructor(code: string, options: StopOptions) {
     this.#code = code;
@@ -85,6 +87,7 @@ class StopWriter {
       // The walk may visit a node as several types.
       this.#parents.set(node as AnyNode, ancestors.findLast((each) => each !== node) as AnyNode | undefined);
     });
+    for (const node of this.#parents.keys()) this.#noteHoisted(node);
     const sites = new Map<AnyNode, Site[]>();
     for (const site of findStatements(program)) {
       const body = this.#bodyAround(site.named);
@@ -92,6 +95,8 @@ class StopWriter {
       sites.get(body)!.push(site);
     }
     if (!this.#options.stopsAtTopLevel) sites.delete(program);
+    for (const node of this.#parents.keys())
+      if (node.type === 'FunctionDeclaration' && this.#isRedeclared(node)) sites.delete(this.#bodyAround(node));
     const files = new Map([...sites].map(([body, own]) => [body, this.#addStops(own)]));
     for (const node of this.#parents.keys()) {
       if (node === program) continue;
@@ -109,6 +114,21 @@ class StopWriter {
   #bodyAround(node: AnyNode): AnyNode {
     const parent = this.#parents.get(node)!;
     return isBody(parent) ? parent : this.#bodyAround(parent);
+  }
+
+  /** The top level of a function may declare such a name again. The `try` block that it becomes may not. */
+  #isRedeclared(declaration: Extract<AnyNode, { type: 'FunctionDeclaration' }>): boolean {
+    const block = this.#parents.get(declaration)!;
+    const owner = this.#parents.get(block);
+    if (block.type !== 'BlockStatement' || !isBody(owner!)) return false;
+    const others = this.#hoisted.get(declaration.id!.name) ?? [];
+    return others.some((other) => other !== declaration && this.#bodyAround(other) === owner);
+  }
+
+  #noteHoisted(node: AnyNode): void {
+    const declared = node.type === 'VariableDeclaration' && node.kind === 'var' ? node.declarations : [];
+    for (const { id } of node.type === 'FunctionDeclaration' ? [node] : declared)
+      if (id?.type === 'Identifier') this.#hoisted.set(id.name, [...(this.#hoisted.get(id.name) ?? []), node]);
   }
 
   #wrap({ start, end }: Pick<Wrap, 'start' | 'end'>, before: string, after = ''): void {
@@ -154,8 +174,7 @@ class StopWriter {
     const leave = `${TRACKER}.leave(${CALL}`;
     if (node.type === 'AwaitExpression' || node.type === 'YieldExpression') {
       if (node.argument) this.#wrap(node.argument, ` ${leave},`, ')');
-      else this.#wrap(node, '', ` ${leave})`);
-      this.#wrapInside(node, `${TRACKER}.resume(${CALL},`, ')');
+      this.#wrapInside(node, `${TRACKER}.resume(${CALL},`, node.argument ? ')' : ` ${leave}))`);
     } else if (node.type === 'ForOfStatement' && node.await) {
       this.#wrap(node.right, ` ${leave},`, ')');
       this.#wrap(node.body, 'try{', `}finally{${leave})}`);
@@ -164,7 +183,9 @@ class StopWriter {
 
   /** Like `#wrap`, but inside of the stop of a statement with the same range. */
   #wrapInside(node: AnyNode, before: string, after: string): void {
-    this.#wraps.unshift({ ...rangeOf(node), before: mark(before), after: mark(after) });
+    // A division and the mark would start a comment.
+    const gap = this.#code[node.start - 1] === '/' ? ' ' : '';
+    this.#wraps.unshift({ ...rangeOf(node), before: gap + mark(before), after: mark(after) });
   }
 
   #addCall(body: Body, file: string): void {

@@ -1,45 +1,13 @@
-/** Shows the calls of processes in an editor: as stack frames at the user's lines, and as variables. */
-import path from 'node:path';
-import type { SourcePlace } from '@barksim/sim-core';
+/** Shows the calls and the output of processes in an editor, as variables. */
 import type { CallContent } from '@barksim/wire';
 import type { DebugProtocol } from '@vscode/debugprotocol';
-import { findMainCall } from '../model/find-calls.ts';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
 import { describeDuration, linesOf } from '../calls/call-text.ts';
 import { formatBody } from '../calls/format-body.ts';
 import type { Variables } from './variables.ts';
 
-/** A line of the user's code, and the call that it has made. */
-export interface CallFrame {
-  readonly call: RunCall;
-  readonly place: SourcePlace;
-  readonly name: string;
-}
-
 /** Lists show this many of the latest calls, or of the latest output. */
 const MAX_ITEMS = 100;
-
-/** Returns the lines that have made the call of an event, and then those of the requests that led to it. */
-export function listCallFrames(activity: RunActivity, event: number): CallFrame[] {
-  const frames: CallFrame[] = [];
-  for (let call = findMainCall(activity, event); call !== undefined;) {
-    const { id, node, title, place, callers = [], parent } = call;
-    for (const each of place === undefined ? [] : [place, ...callers])
-      frames.push({ call, place: each, name: each === place ? `${id} ${node}: ${title}` : `caller of ${id}` });
-    call = activity.calls.find((each) => each.id === parent);
-  }
-  return frames;
-}
-
-/** Returns the events in which a line of a file makes a call or prints. */
-export function findEventsOfLine({ calls, output }: RunActivity, file: string, line: number): number[] {
-  const isHere = (place: SourcePlace | undefined): boolean =>
-    place?.line === line && path.resolve(place.file) === path.resolve(file);
-  return [
-    ...calls.filter(({ place, callers = [] }) => [place, ...callers].some(isHere)).map(({ start }) => start.eventIndex),
-    ...output.filter(({ place }) => isHere(place)).map(({ eventIndex }) => eventIndex),
-  ];
-}
 
 const leaf = (name: string, value: string): DebugProtocol.Variable => ({ name, value, variablesReference: 0 });
 
