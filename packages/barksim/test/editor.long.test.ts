@@ -81,6 +81,8 @@ it('shows the two racing transactions of the orders example', { timeout: TIMEOUT
   const filter = (file: string): boolean => !/node_modules|failures/.test(path.relative(ROOT, file));
   fs.cpSync(path.join(ROOT, 'examples/orders'), workingDirectory(), { recursive: true, filter });
   linkPackages(['drizzle-orm', 'pg']);
+  // As in the guide.
+  write('sim/orders.sim.ts', read('examples/orders/sim/orders.sim.ts').replace("name: 'orders',", '$& faults: [],'));
   const failure = await saveFailure('orders', 'databases');
   const editor = await RealEditor.open(context);
 
@@ -90,7 +92,7 @@ it('shows the two racing transactions of the orders example', { timeout: TIMEOUT
   const carts = new Map<string, string>();
   for (let count = 1; ; count += 1) {
     const [, cart, written] = /(\w+) (\w+ \d+)/.exec(
-      await editor.evaluate(`[${count}, cart, product, stock].slice(1).join(' ')`),
+      await editor.evaluate(`/* update ${count} */ cart + ' ' + product + ' ' + stock`),
     )!;
     await editor.takeScreenshot(`orders-transaction-${count}`);
     if ((carts.get(written!) ?? cart) !== cart) break;

@@ -14,13 +14,17 @@ test('steps follow a request from the test into TypeScript, over await, and back
     'over 2',
     'print result',
     'bt',
+    'back into',
+    'print [typeof sleep, typeof createServer].join()',
     'sender',
   ];
-  const [, stopped, entered, , result, stack, sender] = await debug(DOUBLER, commands);
+  const [, stopped, entered, , result, stack, awaited, imported, sender] = await debug(DOUBLER, commands);
   expect(stopped).toContain('test  ask (doubler.sim.ts:10)');
   expect(entered).toContain('server  createServer callback (server.ts:8)');
   expect(result).toBe("'<6>'\n");
   expect(stack).toMatch(/server.ts:10\)\nsent by .* test\n +1  ask/);
+  expect(awaited).toContain('quote (server.ts:18)');
+  expect(imported).toBe("'function,function'\n");
   expect(sender).toContain('ask (doubler.sim.ts:10)');
 });
 

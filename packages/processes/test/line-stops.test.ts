@@ -19,15 +19,30 @@ async function run(body: string, hasStops: boolean): Promise<{ result: unknown; 
 }
 
 test.each([
-  ['a yield without a value', 'function* g() { const a = yield; yield\n yield a; } const i = g(); i.next(); i.next(3); return i.next();'],
+  [
+    'a yield without a value',
+    'function* g() { const a = yield; yield\n yield a; } const i = g(); i.next(); i.next(3); return i.next();',
+  ],
   ['a delegating yield', 'function* g() { return yield* [1, 2]; } return [...g()];'],
   ['a division by an await', 'return 6/await 2;'],
   ['an await that rejects', 'try { await Promise.reject(1); } catch (error) { return error; }'],
-  ['a function that a variable declares again', 'function f() { var g; function g() { return 1; } return g(); } return f();'],
-  ['a function that is declared twice', "function f() { 'use strict'; function g() {} function g() { return 2; } return g(); } return f();"],
+  [
+    'a function that a variable declares again',
+    'function f() { var g; function g() { return 1; } return g(); } return f();',
+  ],
+  [
+    'a function that is declared twice',
+    "function f() { 'use strict'; function g() {} function g() { return 2; } return g(); } return f();",
+  ],
   ['a call before the declaration', 'return g(); function g() { return 1; }'],
-  ['a loop over an async iterator', 'let sum = 0; outer: for await (const n of [1, 2, 3]) if (n > 2) break outer; else sum += n; return sum;'],
-  ['a derived class', 'class A { a = () => 1; static { this.b = 2; } } class B extends A { constructor() { super(); } } return [new B().a(), B.b];'],
+  [
+    'a loop over an async iterator',
+    'let sum = 0; outer: for await (const n of [1, 2, 3]) if (n > 2) break outer; else sum += n; return sum;',
+  ],
+  [
+    'a derived class',
+    'class A { a = () => 1; static { this.b = 2; } } class B extends A { constructor() { super(); } } return [new B().a(), B.b];',
+  ],
   ['lines without semicolons', 'let a = 1\n;[a] = [2]\nif (a) a++\nelse a--\ndo a++\nwhile (a < 5)\nreturn a'],
   ['an arrow function that returns an object', 'return await (async (a) => ({ a: await a }))(1);'],
 ])('code with %s has the same result with stops', async (_name, body) => {

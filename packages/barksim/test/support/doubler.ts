@@ -56,4 +56,3 @@ export async function debug(target: readonly string[], commands: readonly string
 }
 
 export const DOUBLER = ['doubler.sim.ts', '--seed', 'no-faults'];
-

@@ -90,7 +90,9 @@ export class RealEditor {
   async #pick(typed: string, wanted: string): Promise<void> {
     await this.page.keyboard.press('F1');
     await this.page.locator('.quick-input-box input').fill(typed);
-    await this.find('.quick-input-list .monaco-list-row', wanted).click();
+    // A tooltip may cover the row.
+    await this.find('.quick-input-list .monaco-list-row.focused', wanted).waitFor();
+    await this.page.keyboard.press('Enter');
   }
 
   /** Waits until the top frame has this text. Returns its whole text, with the file and the line. */

@@ -267,7 +267,7 @@ export class DebuggedRun {
       const output = `${describeMoment(stop)}: ${text}\n`;
       this.#stream.sendEvent('output', { category: 'stdout', output, source: sourceAt(stop.file), line: stop.line });
     }
-    if (note !== undefined) this.#tell(note);
+    if (note !== undefined) this.#tell(note, reason === 'step' ? 'console' : 'important');
     return reason === 'breakpoint' ? { reason, hitBreakpointIds: breakpoints } : { reason: 'step' };
   }
 

@@ -36,9 +36,9 @@ export class LineView {
     const frames = await this.#lines.stack(node);
     return frames.flatMap((frame, at): DebugProtocol.StackFrame[] => {
       const add = (): number => {
- this.#frames.set((this.#lastId += 1), frame);
- return this.#lastId;
- };
+        this.#frames.set((this.#lastId += 1), frame);
+        return this.#lastId;
+      };
       const { functionName, file, line, link } = frame;
       const name = at === 0 ? `${functionName} (${describeMoment(frame)})` : functionName;
       const shown = { id: add(), name, source: sourceAt(file), line, column: 1, canRestart: true };

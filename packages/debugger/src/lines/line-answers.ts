@@ -110,7 +110,9 @@ export class LineAnswers implements Answers {
     if (isUndo) trail.pop();
     else if (direction === 'forward' && stop !== undefined) trail.push({ kind, from: stop, to });
     this.#trail = isUndo || direction === 'forward' ? trail : [];
-    return arrival;
+    const isOnward = direction === 'forward' && (kind === 'over' || kind === 'out');
+    if (!isOnward || stop === undefined || !recording.leavesCallers(stop, kind)) return arrival;
+    return { ...arrival, note: 'That function and its callers run no more lines. This is the next line of the run.' };
   }
 
   *resume({ event, stop }: Position, direction: Direction, limitEvent: number): Answer<Arrival> {

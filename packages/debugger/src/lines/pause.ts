@@ -138,26 +138,23 @@ export class Pause {
   /** `imports` has the compiled expressions for imported names. Throws EvaluationError. */
   evaluate(depth: number, expression: string, imports: Readonly<Record<string, string>>, isPure = true): unknown {
     const { callFrameId } = this.#frameAt(depth);
-    const names: string[] = [];
+    const isVariable = (name: string): boolean => [...this.scopes(depth).values()].some((scope) => scope.has(name));
+    const words = [...new Set(expression.match(/[\w$]+/g))];
+    const names = words.filter((word) => Object.hasOwn(imports, word) && !isVariable(word));
+    const values = names.map((name) => imports[name]).join();
     this.isSpoiled ||= !isPure;
-    for (;;) {
-      const values = names.map((name) => imports[name]).join();
-      const { result, exceptionDetails } = this.inspector.post<Debugger.EvaluateOnCallFrameReturnType>(
-        'Debugger.evaluateOnCallFrame',
-        {
-          callFrameId,
-          expression: `((${names.join()}) => (${expression.replace(/[\s;]+$/, '')}\n))(${values})`,
-          throwOnSideEffect: isPure,
-          timeout: EVALUATION_MILLIS,
-          objectGroup: SLOT,
-        },
-      );
-      if (exceptionDetails === undefined) return this.inspector.valueOf(result);
-      const [message] = (result.description ?? String(result.value)).split('\n') as [string];
-      const [, missing = ''] = /^ReferenceError: (\S+) is not defined/.exec(message) ?? [];
-      if (!Object.hasOwn(imports, missing) || names.includes(missing)) throw new EvaluationError(message);
-      names.push(missing);
-    }
+    const { result, exceptionDetails } = this.inspector.post<Debugger.EvaluateOnCallFrameReturnType>(
+      'Debugger.evaluateOnCallFrame',
+      {
+        callFrameId,
+        expression: `((${names.join()}) => (${expression.replace(/[\s;]+$/, '')}\n))(${values})`,
+        throwOnSideEffect: isPure,
+        timeout: EVALUATION_MILLIS,
+        objectGroup: SLOT,
+      },
+    );
+    if (exceptionDetails === undefined) return this.inspector.valueOf(result);
+    throw new EvaluationError((result.description ?? String(result.value)).split('\n')[0]!);
   }
 
   #frameAt(depth: number): Debugger.CallFrame {

@@ -33,8 +33,6 @@ class Recorder {
   readonly #resources = new WeakMap<object, Origin | undefined>();
   /** The stops that have started calls, such as HTTP requests, by the id of the call. */
   readonly #calls = new Map<string, number>();
-  /** The stops whose receiver is certain, because a protocol has told it. */
-  readonly #answered = new Set<number>();
   #world!: World;
   /** Of the current event. */
   #origin: Origin | undefined;
@@ -184,20 +182,21 @@ class Recorder {
     if (inherited?.link === 'callback') schedulers.set(call.stretch, inherited.stop);
     // The reply that ends an `await` comes with the event.
     const isResumed = call.stretch !== call.firstStretch;
-    const arrived = isResumed || inherited?.link === 'callback' ? this.#origin : inherited;
+    // Only a request outlasts its event. What follows a reply later, such as the next step of a test, does not handle it.
+    const arrived = !isResumed && inherited?.link === 'request' ? inherited : this.#origin;
     if (arrived !== undefined && arrived.link !== 'callback') this.#addArrival(call.stretch, arrived, node);
   }
 
   #addArrival(stretch: number, { stop, link }: Origin, node: string | undefined): void {
-    const { senders, receivers, schedulers, length } = this.#recording;
+    const { senders, receivers, requests, schedulers, length } = this.#recording;
     // A server without lines has answered a line of this node.
     if (link === 'relay' && this.#recording.functionOf(stop).node === node) {
       if (!schedulers.has(stretch)) schedulers.set(stretch, stop);
       return;
     }
     senders.set(stretch, stop);
-    const isBetter = link === 'request' ? !this.#answered.has(stop) : (receivers.get(stop) ?? -1) < 0;
+    const isBetter = link === 'request' ? !requests.has(stop) : (receivers.get(stop) ?? -1) < 0;
     if (isBetter) receivers.set(stop, length);
-    if (link === 'request') this.#answered.add(stop);
+    if (link === 'request') requests.add(stop);
   }
 }

@@ -66,6 +66,8 @@ export class Recording {
   readonly senders = new Map<number, number>();
   /** The stops that send messages, and the first stop that handles one of them, if any does. */
   readonly receivers = new Map<number, number>();
+  /** The stops whose message is a request, as its protocol has told. */
+  readonly requests = new Set<number>();
 
   // By event.
   readonly firstStops = new Column();
@@ -111,7 +113,7 @@ export class Recording {
     if (kind === 'out' || previous < 0) return this.#originOf(stop)?.stop ?? (kind === 'out' ? -1 : stop - 1);
     if (kind === 'over') return previous;
     // The last line of a call that the previous line has made, or else of the handler whose reply it has waited for.
-    if (stop - 1 > previous && this.#isWithin(stop - 1, previous)) return stop - 1;
+    if (stop - 1 > previous && this.#isAwaitedBy(stop - 1, previous)) return stop - 1;
     const stretch = this.stretches.at(stop);
     const sender = stretch === this.stretches.at(previous) ? undefined : this.senders.get(stretch);
     return sender !== undefined && sender > previous ? sender : previous;
@@ -159,17 +161,36 @@ export class Recording {
     return below === caller;
   }
 
+  /** Like `#isWithin`, but also after the call has waited. */
+  #isAwaitedBy(stop: number, caller: number): boolean {
+    let origin = this.#originOf(stop);
+    while (origin !== undefined && origin.link !== 'message' && origin.stop > caller)
+      origin = this.#originOf(origin.stop);
+    return origin?.stop === caller && origin.link !== 'message';
+  }
+
   #lastOfCall(stop: number): number {
     let last = stop;
     while (this.next.at(last) >= 0) last = this.next.at(last);
     return last;
   }
 
-  /**
-   * Returns the next line of the call, or else of its nearest caller that goes on. After the end of a handler, that is the
-   * line that gets its reply, or else the next line that any node runs.
-   */
+  /** Whether a step over or out of a line finds no later line of its call or its callers. */
+  leavesCallers(stop: number, kind: 'over' | 'out'): boolean {
+    return this.#nextOfCallers(kind === 'over' ? stop : this.#lastOfCall(stop)) < 0;
+  }
+
+  /** After the end of a handler, returns the next line that any node runs. */
   #after(stop: number): number {
+    const own = this.#nextOfCallers(stop);
+    if (own >= 0) return own;
+    let next = stop + 1;
+    while (next < this.length && this.#isAwaitedBy(next, stop)) next += 1;
+    return next < this.length ? next : -1;
+  }
+
+  /** Returns the next line of the call, or else of its nearest caller that goes on, or of the line that gets its reply. */
+  #nextOfCallers(stop: number): number {
     for (let at: number | undefined = stop; at !== undefined;) {
       let next = this.next.at(at);
       // A caller that does not wait has gone on meanwhile.
@@ -180,9 +201,7 @@ export class Recording {
       // A library has called a callback later, while the line that has passed it waits.
       at = origin?.link === 'call' || origin?.link === 'await' || isWaiting ? origin.stop : undefined;
     }
-    let next = stop + 1;
-    while (next < this.length && this.#isWithin(next, stop)) next += 1;
-    return next < this.length ? next : -1;
+    return -1;
   }
 
   #into(stop: number): number {
@@ -217,7 +236,8 @@ export class Recording {
     const frames = this.stack(stop);
     const sender = frames.find(({ link }) => link === 'message')?.index;
     const bottom = frames.findLast((frame) => frame.event === event && frame.id.stop === stop)!;
-    return sender ?? this.senders.get(this.stretches.at(bottom.index)) ?? -1;
+    if (sender !== undefined && this.requests.has(sender)) return sender;
+    return this.senders.get(this.stretches.at(bottom.index)) ?? sender ?? -1;
   }
 }
 

@@ -42,8 +42,7 @@ export interface StopOptions {
   readonly locate: Locate;
   /** Whether the top level runs during a run. */
   readonly stopsAtTopLevel: boolean;
-  /** Returns the name that starts at a place of the source. */
-  readonly nameAt?: (place: Place) => string | undefined;
+  readonly imports?: StoppingModule['imports'];
 }
 
 type Body = FunctionNode | Program;
@@ -72,7 +71,6 @@ class StopWriter {
   readonly #options: StopOptions;
   readonly #wraps: Wrap[] = [];
   readonly #statements: Record<string, [number, number][]> = {};
-  readonly #imports: Record<string, string> = {};
   readonly #parents = new Map<AnyNode, AnyNode | undefined>();
   /** The declarations of functions and with `var`, by name. */
   readonly #hoisted = new Map<string, AnyNode[]>();
@@ -100,12 +98,11 @@ class StopWriter {
     const files = new Map([...sites].map(([body, own]) => [body, this.#addStops(own)]));
     for (const node of this.#parents.keys()) {
       if (node === program) continue;
-      this.#noteImport(node);
       if (files.get(this.#bodyAround(node)) !== undefined) this.#addWaiting(node);
     }
     for (const [body, file] of files) if (file !== undefined) this.#addCall(body as Body, file);
     if (this.#wraps.length === 0) return this.#code;
-    const module: StoppingModule = { statements: this.#statements, imports: this.#imports };
+    const module: StoppingModule = { statements: this.#statements, imports: this.#options.imports ?? {} };
     const start = startOf(program);
     this.#wrap({ start, end: start }, `;${TRACKER}.addModule(${literalOf(module)});`);
     return applyWraps(this.#code, this.#wraps);
@@ -234,19 +231,6 @@ class StopWriter {
       default:
         return '(anonymous)';
     }
-  }
-
-  #noteImport(node: AnyNode): void {
-    const isImport = (each: AnyNode): boolean => each.type === 'Identifier' && /^__vite_ssr_import_\d/.test(each.name);
-    if (!isImport(node)) return;
-    const parent = this.#parents.get(node)!;
-    const place = this.#placeOf(node, 'start');
-    const member = parent.type === 'MemberExpression' && parent.property.type === 'Identifier' && parent.property.name;
-    const [object, whole] = [node, parent].map(({ start, end }) => this.#code.slice(start, end)) as [string, string];
-    if (member && member !== 'default') this.#imports[member] ??= whole;
-    const name = place && this.#options.nameAt?.(place);
-    if (name !== undefined && member === 'default') this.#imports[name] ??= whole;
-    else if (name !== undefined && !member) this.#imports[name] ??= object;
   }
 }
 

@@ -1,11 +1,13 @@
 /** Compiles the user's modules with the stops of the line debugger. Only its thread does so. */
-import fs from 'node:fs';
 import type { SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
 import { hideMarksAlways } from '../code-coverage/counting.ts';
 import { addLineStops, TRACKER, type StopTracker } from '../code-coverage/line-stops.ts';
-import { locatorOf, PROJECT_DIRECTORY, type Locate, type Place } from '../code-coverage/own-sources.ts';
+import { locatorOf, PROJECT_DIRECTORY, type Locate } from '../code-coverage/own-sources.ts';
+
+const IMPORT = /\bimport\s*(?!\s|type\s)([\w$\s,{}*]+?)\s*from\s*['"](.+?)['"]/g;
+const COMPILED_IMPORT = /\b(__vite_ssr_import_\d+__) = (?:await)?\s*__vite_ssr_import__\(['"](.+?)['"]/g;
 
 let isTracked = false;
 
@@ -36,10 +38,21 @@ export function withStops(code: string, { file, text, maps, format }: Module): s
     const place = relative(line, column);
     return place && { ...place, file: path.resolve(PROJECT_DIRECTORY, place.file) };
   };
-  const lines = new Map<string, string[]>();
-  const nameAt = ({ file: source, line, column }: Place): string | undefined => {
-    if (!lines.has(source)) lines.set(source, fs.readFileSync(source, 'utf8').split('\n'));
-    return /^[\w$]+/.exec(lines.get(source)![line]?.slice(column) ?? '')?.[0];
-  };
-  return addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: true, nameAt });
+  return addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: true, imports: findImports(text, code) });
+}
+
+/** Returns the expression that the compiler has made of each imported name. */
+function findImports(text: string, code: string): Record<string, string> {
+  const variables = new Map([...code.matchAll(COMPILED_IMPORT)].map(([, variable, source]) => [source, variable]));
+  const imports: Record<string, string> = {};
+  for (const [, clause, source] of text.matchAll(IMPORT)) {
+    const variable = variables.get(source);
+    if (variable === undefined) continue;
+    const [unnamed = '', named = ''] = clause!.split(/[{}]/);
+    for (const [, star, name] of unnamed.matchAll(/(\*\s*as\s+)?([\w$]+)/g))
+      imports[name!] ??= star ? variable : `${variable}.default`;
+    for (const [, exported, name] of named.matchAll(/(?:type\s+)?([\w$]+)(?:\s+as\s+([\w$]+))?/g))
+      imports[name ?? exported!] ??= `${variable}.${exported}`;
+  }
+  return imports;
 }

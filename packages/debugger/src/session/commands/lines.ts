@@ -12,7 +12,7 @@ import { showPosition } from './show-position.ts';
 /** The steps that `back` reverses. */
 export const LINE_STEPS = ['over', 'into', 'out'] as const;
 /** Number of lines of the source before and after the current one. */
-const CONTEXT_LINES = 1;
+const CONTEXT_LINES = { move: 1, frame: 7 };
 
 const SUMMARIES = {
   over: 'go to the next line of this function, also after await',
@@ -70,7 +70,8 @@ const moves = [
   move('reverse', 'go back to the previous breakpoint', ({ lines }) => lines.resume('back')),
 ];
 
-function showMove(context: CommandContext, { reason, breakpoints, logs, note }: MoveResult): string[] {
+function showMove(context: CommandContext, result: MoveResult, around = CONTEXT_LINES.move): string[] {
+  const { reason, breakpoints, logs, note } = result;
   const { cursor, style } = context;
   const said = [
     ...logs.map(({ stop, text }) => `${describeMoment(context, stop)}  ${printable(text)}`),
@@ -78,16 +79,16 @@ function showMove(context: CommandContext, { reason, breakpoints, logs, note }: 
   ];
   if (reason === 'limit') return [...said, 'No breakpoint stops the run on the way here.', ...showPosition(context)];
   if (cursor.stop === undefined) return said;
-  const [title, ...source] = showLine(context, cursor.stop) as [string, ...string[]];
+  const [title, ...source] = showLine(context, cursor.stop, around) as [string, ...string[]];
   const hit = breakpoints.length === 0 ? '' : style.palette.faint(`  breakpoint ${breakpoints.join(', ')}`);
   return [...said, title + hit, ...source];
 }
 
-function showLine(context: CommandContext, stop: LineStop): string[] {
+function showLine(context: CommandContext, stop: LineStop, around: number): string[] {
   const { palette, width } = context.style;
   const source = fs.existsSync(stop.file) ? fs.readFileSync(stop.file, 'utf8').split(/\r?\n/) : [];
-  const first = Math.max(1, stop.line - CONTEXT_LINES);
-  const shown = source.slice(first - 1, stop.line + CONTEXT_LINES).map((text, at) => {
+  const first = Math.max(1, stop.line - around);
+  const shown = source.slice(first - 1, stop.line + around).map((text, at) => {
     const isCurrent = first + at === stop.line;
     const numbered = `${isCurrent ? '>' : ' '}${String(first + at).padStart(5)}  ${text.replaceAll('\t', '  ')}`;
     return (isCurrent ? palette.strong : palette.faint)(shortened(printable(numbered.trimEnd()), width));
@@ -217,11 +218,11 @@ const goToFrame: Command = {
   usage: 'frame [n]',
   maxWords: 1,
   group: 'lines',
-  summary: 'go back to a line of the backtrace, or show the current line',
+  summary: 'go back to a line of the backtrace, or show the source around this one',
   details: [],
   examples: ['frame 3'],
   run: async (context, [word]) =>
-    showMove(context, await context.lines.goToStop((await parseFrame(context, word)).index)),
+    showMove(context, await context.lines.goToStop((await parseFrame(context, word)).index), CONTEXT_LINES.frame),
 };
 
 const locals: Command = {
@@ -230,16 +231,20 @@ const locals: Command = {
   maxWords: 1,
   group: 'lines',
   summary: 'show the variables of this line, or of a line of the backtrace',
-  details: ['The variables of the module are left out. `print` shows them.'],
+  details: ['Of the variables of the module, it lists only the names. `print` shows their values.'],
   examples: ['locals', 'locals 3'],
   async run(context, [word]) {
     const { lines, style } = context;
     const shown: string[] = [];
     for (const { name: scope, reference } of await lines.scopes((await parseFrame(context, word)).id)) {
-      if (scope === 'Module') continue;
+      const variables = await lines.variables(reference);
+      if (scope === 'Module') {
+        const names = variables.filter(({ type }) => type !== 'function').map(({ name }) => name);
+        if (names.length > 0) shown.push(style.palette.faint(shortened(`module: ${names.join(', ')}`, style.width)));
+        continue;
+      }
       if (scope === 'Closure') shown.push(style.palette.faint('closure'));
-      for (const { name, text } of await lines.variables(reference))
-        shown.push(shortened(printable(`  ${name} = ${text}`), style.width));
+      for (const { name, text } of variables) shown.push(shortened(printable(`  ${name} = ${text}`), style.width));
     }
     return shown.length === 0 ? ['This function has no variables.'] : shown;
   },
