@@ -77,3 +77,10 @@ test('an editor stops on a condition, reads the frames that wait, and types comm
   await editor.request('disconnect');
   await editor.ended;
 });
+
+test('a condition may read what V8 suspects of side effects', async () => {
+  const commands = ['break doubler.sim.ts:11 if response.ok && response.url.endsWith("/2")', 'continue', 'print asked'];
+  const [, stopped, asked] = await debug(DOUBLER, commands);
+  expect(stopped).not.toContain('has failed');
+  expect(asked).toBe('2\n');
+});

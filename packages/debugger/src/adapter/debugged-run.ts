@@ -327,8 +327,8 @@ export class DebuggedRun {
     const [word = ''] = expression.trim().split(/\s/);
     if (frame !== undefined) {
       try {
-        const { body, note } = await this.#lineView.evaluate(expression, frame, context === 'repl');
-        if (note !== undefined) this.#tell(note, 'console');
+        const { body, note } = await this.#lineView.evaluate(expression, frame);
+        if (note !== undefined && context === 'repl') this.#tell(note, 'console');
         return body;
       } catch (error) {
         const isCommand = context === 'repl' && this.#session.complete(word)[0].includes(word);

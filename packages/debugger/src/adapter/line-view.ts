@@ -64,8 +64,8 @@ export class LineView {
     return variables.map((each) => ({ name: each.name, value: each.text, ...describeValue(each) }));
   }
 
-  async evaluate(expression: string, { id }: LineFrame, allowsSideEffects: boolean) {
-    const value = await this.#lines.evaluate(expression, { frame: id, allowsSideEffects });
+  async evaluate(expression: string, { id }: LineFrame) {
+    const value = await this.#lines.evaluate(expression, id);
     return { body: { result: value.text, ...describeValue(value) }, note: value.note };
   }
 

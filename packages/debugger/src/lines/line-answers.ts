@@ -208,38 +208,32 @@ export class LineAnswers implements Answers {
     let parts =
       'scope' in root
         ? [...(pause.scopes(frame.depth).get(root.scope) ?? [])]
-        : partsOf(this.#evaluateAnyway(pause, frame, root.expression), pause.inspector);
+        : partsOf(this.#evaluate(pause, frame, root.expression), pause.inspector);
     for (const at of path) parts = partsOf(parts[at]?.[1], pause.inspector);
     return parts.map(([name, value], at) => ({ name, ...this.#describe(value, { frame, root, path: [...path, at] }) }));
   }
 
-  *evaluate(
-    ...[expression, frame, { allowsSideEffects }]: Parameters<LineRequests['evaluate']>
-  ): Answer<ReturnType<LineRequests['evaluate']>> {
+  *evaluate(expression: string, frame: FrameId): Answer<ReturnType<LineRequests['evaluate']>> {
     const pause: Pause = yield frame.stop;
-    const value = allowsSideEffects
-      ? this.#evaluateAnyway(pause, frame, expression)
-      : this.#evaluate(pause, frame, expression);
+    const value = this.#evaluate(pause, frame, expression);
     return {
       ...this.#describe(value, { frame, root: { expression }, path: [] }),
       details: detailsOf(value),
       ...(pause.isSpoiled && {
-        note: 'The expression may have side effects. They are undone, and the run is the same.',
+        note: 'The expression may have side effects. If it has any, they are undone, and the run is the same.',
       }),
     };
   }
 
-  #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string, isPure = true): unknown {
+  /** V8 also suspects plain reads, such as `response.status`. After those, too, the next request gets a new execution. */
+  #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string): unknown {
     const { file } = depth === 0 ? this.#recording.functionOf(stop) : this.#recording.stack(stop)[depth]!;
-    return pause.evaluate(depth, expression, this.#run.tracker.imports.get(file) ?? {}, isPure);
-  }
-
-  #evaluateAnyway(pause: Pause, frame: FrameId, expression: string): unknown {
+    const imports = this.#run.tracker.imports.get(file) ?? {};
     try {
-      return this.#evaluate(pause, frame, expression);
+      return pause.evaluate(depth, expression, imports, true);
     } catch (error) {
       if (!(error instanceof EvaluationError && error.hasSideEffects && this.#run.isIsolated)) throw error;
-      return this.#evaluate(pause, frame, expression, false);
+      return pause.evaluate(depth, expression, imports, false);
     }
   }
 

@@ -78,7 +78,7 @@ export class LineBreakpoints {
     if (this.#statements.has(file))
       return this.#findLine(file, line) === undefined ? `no statement is at or after line ${line}` : undefined;
     if (/[\\/]node_modules[\\/]/.test(file)) return 'the debugger does not stop in installed packages';
-    return 'no node runs code of this file. If it is compiled first, the compiled file needs a source map';
+    return 'no node runs lines of this file. In compiled code, stop in the source, which needs a source map';
   }
 
   #checkNodes(nodes: readonly string[]): string | undefined {

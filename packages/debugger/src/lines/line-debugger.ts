@@ -9,6 +9,7 @@
  * `LineError` for bad input, and with `CanceledError` after `cancel`.
  */
 import fs from 'node:fs';
+import { basename } from 'node:path';
 import { MessageChannel, Worker, type MessagePort } from 'node:worker_threads';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { DebugTarget } from '../target.ts';
@@ -26,7 +27,6 @@ import {
   LineError,
   type BreakpointRequest,
   type Direction,
-  type EvaluateOptions,
   type Evaluation,
   type FrameId,
   type LineBreakpoint,
@@ -70,6 +70,7 @@ export class LineDebugger {
   readonly #breakpoints = new Map<string, readonly LineBreakpoint[]>();
   /** Ends when the moves so far have ended. */
   #moves: Promise<unknown> = Promise.resolve();
+  readonly #openedAtMillis = Date.now();
   #cancelCount = 0;
   #thread: Thread | undefined;
   /** Set once the thread has ended. */
@@ -154,8 +155,8 @@ export class LineDebugger {
   }
 
   /** Never changes the run. Rejects with LineError if the expression throws, or if its side effects are refused. */
-  async evaluate(expression: string, options: EvaluateOptions = {}): Promise<Evaluation> {
-    return this.#request('evaluate', expression, options.frame ?? this.#topFrame, options);
+  async evaluate(expression: string, frame?: FrameId): Promise<Evaluation> {
+    return this.#request('evaluate', expression, frame ?? this.#topFrame);
   }
 
   /** Rejects all requests in progress, at once. */
@@ -201,8 +202,11 @@ export class LineDebugger {
     const moved = this.#moves.then(async () => {
       if (cancelCount !== this.#cancelCount) throw new CanceledError('canceled');
       const { stop, ...result } = await request();
-      if (stop !== undefined) this.#cursor.moveToStop(stop);
-      return result;
+      if (stop === undefined) return result;
+      this.#cursor.moveToStop(stop);
+      const isEdited = (fs.statSync(stop.file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > this.#openedAtMillis;
+      const edit = `${basename(stop.file)} has changed since the debugger started, so its lines may be off. Start it again.`;
+      return isEdited ? { ...result, note: [result.note ?? [], edit].flat().join(' ') } : result;
     });
     this.#moves = moved.catch(() => {});
     return moved;

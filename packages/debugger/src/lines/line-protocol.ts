@@ -5,7 +5,6 @@ import type { LineStop } from '../cursor/debug-cursor.ts';
 import type {
   BreakpointRequest,
   Direction,
-  EvaluateOptions,
   Evaluation,
   FrameId,
   LineBreakpoint,
@@ -38,7 +37,7 @@ export interface LineRequests {
   stack(from: Position, node: string | undefined): LineFrame[];
   scopes(frame: FrameId): LineScope[];
   variables(reference: number): LineVariable[];
-  evaluate(expression: string, frame: FrameId, options: EvaluateOptions): Evaluation;
+  evaluate(expression: string, frame: FrameId): Evaluation;
 }
 
 export interface LineRequest {

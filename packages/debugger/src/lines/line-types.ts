@@ -102,16 +102,6 @@ export interface LineVariable extends LineValue {
   readonly name: string;
 }
 
-export interface EvaluateOptions {
-  /** Default: the top frame. */
-  readonly frame?: FrameId | undefined;
-  /**
-   * Whether an expression with side effects may run in a process. The debugger then throws that execution away, so the
-   * run stays the same. Default: false, for hovers and watches. State machines always refuse side effects.
-   */
-  readonly allowsSideEffects?: boolean | undefined;
-}
-
 export interface Evaluation extends LineValue {
   /** The value in full, on several lines if it is long. */
   readonly details: string;

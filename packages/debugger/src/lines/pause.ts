@@ -136,7 +136,7 @@ export class Pause {
   }
 
   /** `imports` has the compiled expressions for imported names. Throws EvaluationError. */
-  evaluate(depth: number, expression: string, imports: Readonly<Record<string, string>>, isPure = true): unknown {
+  evaluate(depth: number, expression: string, imports: Readonly<Record<string, string>>, isPure: boolean): unknown {
     const { callFrameId } = this.#frameAt(depth);
     const isVariable = (name: string): boolean => [...this.scopes(depth).values()].some((scope) => scope.has(name));
     const words = [...new Set(expression.match(/[\w$]+/g))];

@@ -1,6 +1,7 @@
 /** Shows a run on a terminal until the user quits. */
 import { emitKeypressEvents } from 'node:readline';
 import type { Writable } from 'node:stream';
+import { withOpeningProgress } from '../session/opening-progress.ts';
 import type { DebugTarget } from '../target.ts';
 import type { Key } from './key.ts';
 import { RunView } from './run-view.ts';
@@ -38,7 +39,7 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
     if (!views.has(shown)) screen.draw([`Executing ${shown.description} ...`]);
   };
   // Before the terminal changes, because an error is printed on it.
-  open(shown);
+  withOpeningProgress(output, () => open(shown));
   const restore = restoreTerminal(() => {
     input.setRawMode(false);
     screen.leave();

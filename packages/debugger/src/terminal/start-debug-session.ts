@@ -9,6 +9,7 @@ import type { Readable, Writable } from 'node:stream';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { describeProgress, type LineDebugger } from '../lines/line-debugger.ts';
 import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
+import { CLEAR_LINE, withOpeningProgress } from '../session/opening-progress.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 
@@ -25,7 +26,6 @@ export interface DebugSessionOptions {
 }
 
 const DEFAULT_WIDTH = 120;
-const CLEAR_LINE = '\r\x1b[2K';
 const EXIT_INVALID_COMMAND = 2;
 
 /** Resolves to the exit status: 0, or 2 if a script has an invalid command. */
@@ -33,7 +33,8 @@ export async function startDebugSession(options: DebugSessionOptions): Promise<n
   const { target, input, output, hasColor } = options;
   const isTerminal = options.isTerminal ?? (isTty(input) && isTty(output));
   const width = options.width ?? (isTerminal ? terminalWidth(output) : DEFAULT_WIDTH);
-  const { session, lines } = openSession(target, hasColor, () => width);
+  const open = () => openSession(target, hasColor, () => width);
+  const { session, lines } = isTerminal ? withOpeningProgress(output, open) : open();
   print(output, session.greet(target));
   try {
     return isTerminal ? await runInteractively(session, lines, input, output) : await runScript(session, input, output);

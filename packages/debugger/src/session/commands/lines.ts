@@ -261,7 +261,7 @@ const print: Command = {
     const expression = typed.trim().replace(/^\S+\s*/, '');
     if (expression === '') throw new CommandError(`missing expression; usage: ${this.usage}`);
     await readStack(context);
-    const { details, note } = await context.lines.evaluate(expression, { allowsSideEffects: true });
+    const { details, note } = await context.lines.evaluate(expression);
     return [...details.split('\n').map(printable), ...(note === undefined ? [] : [context.style.palette.faint(note)])];
   },
 };
