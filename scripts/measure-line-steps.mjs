@@ -11,7 +11,11 @@ const child = spawn(process.execPath, [MAIN, 'debug', ...process.argv.slice(2)],
 });
 const output = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
 
-/** Returns the wall-clock time of commands. The debugger repeats a comment once they have ended. */
+/**
+ * Returns the wall-clock time of commands. The debugger repeats a comment once they have ended.
+ *
+ * @param {string[]} commands
+ */
 async function millisOf(...commands) {
   const start = performance.now();
   child.stdin.write(`${commands.join('\n')}\n# done\n`);

@@ -31,7 +31,7 @@ describe('the manifest', () => {
     // The schema ignores unknown fields, so a misspelled one would accept any value.
     const { apiVersion, kind, ...fields } = object;
     for (const wrong of withWrongLeaf(fields))
-      expect(validate({ apiVersion, kind, ...wrong }), JSON.stringify(wrong)).toThrow(/must/);
+      expect(validate({ apiVersion, kind, ...wrong }), `${JSON.stringify(wrong)}`).toThrow(/must/);
   });
 
   it('has an index for each shard, and gives both Jobs the same settings and volume', () => {

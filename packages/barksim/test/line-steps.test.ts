@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { Editor } from '../../debugger/test/support/editor.ts';
 import { debug, DOUBLER, writeDoubler } from './support/doubler.ts';
 import { MAIN, workingDirectory } from './support/spawn-barksim.ts';

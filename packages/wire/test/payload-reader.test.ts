@@ -12,7 +12,10 @@ it.each([
   ['a length in digits', `123#${JSON_TEXT}`],
 ])('finds JSON messages with %s, byte by byte', (_name, frame) => {
   const reader = newReader();
-  const found = [...frame.repeat(2)].flatMap((byte) => reader.read('client', byte));
+  const found = frame
+    .repeat(2)
+    .split('')
+    .flatMap((byte) => reader.read('client', byte));
   expect(found.map(({ bytes }) => bytes)).toEqual([JSON_TEXT, JSON_TEXT]);
 });
 

@@ -105,6 +105,7 @@ export class RealEditor {
   /** Returns the answer of the debug console. */
   async evaluate(expression: string): Promise<string> {
     await this.run('Debug Console: Focus on Debug Console View');
+    await this.page.locator('.repl-input-wrapper').click();
     await this.page.keyboard.insertText(expression);
     await this.page.keyboard.press('Enter');
     const row = this.page.locator('.repl .monaco-list-row', { hasText: expression }).last();

@@ -237,7 +237,10 @@ export class RunView {
     const answer = this.#session.execute(command);
     if (answer.later !== undefined) {
       this.#progress = `${command} ...`;
-      this.#showLater(answer.later).then(() => this.onChange?.(), this.onChange);
+      this.#showLater(answer.later).then(
+        () => this.onChange?.(),
+        (error) => this.onChange?.(error),
+      );
       return undefined;
     }
     if (this.#cursor.position === position) this.#show(answer.lines);
