@@ -5,6 +5,9 @@ import { arrangeRows, chooseEvents, describeGap, findLastAtMost, type Level } fr
 /** A run of eight events. Event 7 is the violation, and event 3 led to it through event 5. */
 const RUN: RunOverview = {
   nodeNames: ['n1', 'n2'],
+  replicas: [],
+  splits: [],
+  lastSent: [],
   events: Array.from({ length: 8 }, (_, index): OverviewEvent => {
     const cause = new Map([
       [7, 5],
