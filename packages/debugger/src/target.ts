@@ -3,7 +3,7 @@ import type { Failure, Micros, Plan, ReportedViolation, RunOptions, Scenario } f
 import { WorldSource } from '@barksim/sim-core/internal';
 import { nameRun } from './report/run-name.ts';
 
-/** What a thread needs to load the scenario of a run. */
+/** The modules with which a thread loads the scenario of a run. */
 export interface LineSource {
   /** URL of the program that calls `serveLines`. */
   readonly threadUrl: string;

@@ -37,7 +37,7 @@ interface ForwardStep {
   readonly to: number;
 }
 
-/** What the breakpoints of a stop do. */
+/** The result of testing the breakpoints of a stop. */
 interface Outcome {
   readonly stop: number;
   readonly breakpoints: number[];

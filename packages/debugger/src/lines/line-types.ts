@@ -1,4 +1,4 @@
-/** What the line debugger takes and returns. All of it is plain data, because it passes between threads. */
+/** The arguments and results of the line debugger. They are plain data, because they pass between threads. */
 import type { LineStop } from '../cursor/debug-cursor.ts';
 
 export type Direction = 'forward' | 'back';

@@ -182,7 +182,7 @@ class Recorder {
     if (inherited?.link === 'callback') schedulers.set(call.stretch, inherited.stop);
     // The reply that ends an `await` comes with the event.
     const isResumed = call.stretch !== call.firstStretch;
-    // Only a request outlasts its event. What follows a reply later, such as the next step of a test, does not handle it.
+    // Only a request outlasts its event. Later code, such as the next step of a test, does not handle a reply.
     const arrived = !isResumed && inherited?.link === 'request' ? inherited : this.#origin;
     if (arrived !== undefined && arrived.link !== 'callback') this.#addArrival(call.stretch, arrived, node);
   }
