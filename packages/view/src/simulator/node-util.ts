@@ -6,8 +6,12 @@ interface InspectOptions {
   readonly maxStringLength?: number;
 }
 
+/** A string, or else a key that is an integer. Node.js quotes such a key, and the library does not. */
+const STRING_OR_INTEGER_KEY = /'(?:\\.|[^'\\])*'|(?<=[{,] )(\d+)(?=: )/g;
+
 export function inspect(value: unknown, { depth = 2, maxStringLength = Infinity }: InspectOptions = {}): string {
-  return objectInspect(value, { depth, maxStringLength });
+  const text = objectInspect(value, { depth, maxStringLength });
+  return text.replace(STRING_OR_INTEGER_KEY, (found, key?: string) => (key === undefined ? found : `'${key}'`));
 }
 
 /** The page uses no colors of terminals. */
