@@ -456,6 +456,8 @@ class Definition {
     };
     const endRules = combineEndRules(cluster.endRules, ruleFacts);
     const servers = cluster.serversByGroup(this.#faults.on);
+    // In a map that outlives the run, each world would survive minor collections (docs/internals/performance.md).
+    const observed = new WeakMap<WorldView, readonly (Observer | undefined)[]>();
     const spec: WorldSpec = {
       nodes: this.#nodesOf(cluster, bug, replaced, rules),
       network: this.#networkFor(plan),
@@ -463,9 +465,13 @@ class Definition {
       budget: forRun(this.#faultOptions.budget, settings) ?? this.#faults.budget(servers.flat()),
       roles: cluster.roles(this.#rolesFor(plan), settings),
       ...(checkers.some(({ observe }) => observe !== undefined) && {
-        observer: (view, report) => this.#observe(checkers, view, report, checked),
+        observer: (view, report) => {
+          const observers = this.#observe(checkers, view, report, checked);
+          observed.set(view, observers);
+          return combineObservers(observers.filter((each) => each !== undefined));
+        },
       }),
-      deadlines: checkers.flatMap(({ deadline }) => deadline?.(checked) ?? []),
+      deadlines: checkers.flatMap(({ deadline }, at) => deadline?.(checked, (view) => observed.get(view)?.[at]) ?? []),
       ...(endRules && { endRules }),
       ...(checks.phase && { liveness: demandOf(checks.phase, servers, this.#locate) }),
       quietFromMicros,
@@ -473,10 +479,9 @@ class Definition {
     return this.#test?.addTo(spec, cluster, ruleFacts) ?? spec;
   }
 
-  #observe(checkers: readonly Checker[], view: WorldView, report: Reporter, run: CheckedRun): Observer {
+  #observe(checkers: readonly Checker[], view: WorldView, report: Reporter, run: CheckedRun) {
     const checking = checkingReporter(report, view, this.#locate);
-    const create = ({ observe }: Checker): Observer | [] => observe?.(view, checking, run) ?? [];
-    return combineObservers(callOptions(this.#locate, () => checkers.flatMap(create)));
+    return callOptions(this.#locate, () => checkers.map(({ observe }) => observe?.(view, checking, run)));
   }
 
   /** Runs with drawn faults and the usual date share the compiled programs of a fixed cluster. */

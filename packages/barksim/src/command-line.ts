@@ -126,16 +126,19 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
     const entries = Object.values(GROUPS).flat();
     const commands = await Promise.all(entries.map((entry) => loadIfNamed(entry, args)));
     const parser = createParser(line, commands);
+    let execute: (() => ExitStatus | Promise<ExitStatus>) | undefined;
     for (const command of commands) {
       // Without a description, because the epilogue lists the commands.
       parser.command(
         command.usage,
         false,
         (own) => addOptions(own, command),
-        async (parsed) => void (status = await command.execute!({ catalog, terminal }, parsed)),
+        // For an asynchronous handler, yargs would first lay out the whole help text.
+        (parsed) => void (execute = () => command.execute!({ catalog, terminal }, parsed)),
       );
     }
     await parser.parseAsync([...args]);
+    status = (await execute?.()) ?? status;
   } catch (error) {
     return reportError(line, error);
   }

@@ -132,6 +132,7 @@ class SearchView implements WorldView {
   readonly nowMicros: Micros;
   readonly handled = undefined;
   readonly handledFrom = -1;
+  readonly isStateUntouched = false;
   readonly eventCount = 0;
   readonly history: History;
   readonly #nodes: readonly NodeSpec[];

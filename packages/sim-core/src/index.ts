@@ -46,6 +46,7 @@ export {
   activityOfGroups,
   isEmptyRun,
   addCounts,
+  CountSum,
   describeOutcomes,
   totalActivity,
   NOTHING_TESTED,

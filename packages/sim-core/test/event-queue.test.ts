@@ -54,7 +54,7 @@ describe('the event queue', () => {
         const popBoth = (): void => {
           const expected = reference.pop();
           if (expected === undefined) return;
-          expect(queue.nextTime()).toBe(expected.time);
+          expect([queue.isDueBy(expected.time - 1), queue.isDueBy(expected.time)]).toEqual([false, true]);
           queue.pop();
           expect(queue.time).toBe(expected.time);
           expectNumbered(queue, expected.sequence);
@@ -77,7 +77,7 @@ describe('the event queue', () => {
     );
   });
 
-  it('keeps the order when it grows beyond its initial capacity', () => {
+  it('keeps the order of thousands of entries', () => {
     const queue = new EventQueue();
     const reference = new SortedReference();
     for (let i = 0; i < 5_000; i += 1) {
@@ -93,11 +93,11 @@ describe('the event queue', () => {
 
   it('is empty after the last entry', () => {
     const queue = new EventQueue();
-    expect(queue.nextTime()).toBe(Infinity);
+    expect(queue.isDueBy(Infinity)).toBe(false);
     pushNumbered(queue, 5, 0, 0);
     queue.pop();
     expect(queue.size).toBe(0);
-    expect(queue.nextTime()).toBe(Infinity);
+    expect(queue.isDueBy(Infinity)).toBe(false);
   });
 
   it('lists its entries in order, without removing them', () => {

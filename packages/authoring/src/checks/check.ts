@@ -40,8 +40,8 @@ export interface Checker {
   readonly needsEvents?: boolean;
   /** Creates the observer of a run. */
   readonly observe?: (view: WorldView, report: Reporter, run: CheckedRun) => Observer;
-  /** Returns what must hold at a virtual time. */
-  readonly deadline?: (run: CheckedRun) => Deadline;
+  /** Returns what must hold at a virtual time. `observerOf` returns what `observe` has created for a world. */
+  readonly deadline?: (run: CheckedRun, observerOf: (view: WorldView) => Observer | undefined) => Deadline;
   /** Ends some runs with a liveness phase. */
   readonly phase?: LivenessOptions;
   /** Gives a group roles, faults and words for stories. */

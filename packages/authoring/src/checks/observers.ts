@@ -1,8 +1,10 @@
 /** The check `observer`, and the one observer that the engine gets. A mistake in one could let a scenario pass untested. */
 import {
+  addCounts,
   checkName,
   ContractError,
   ScenarioError,
+  type NodeId,
   type Observer,
   type Plan,
   type Reporter,
@@ -37,7 +39,7 @@ export function observer<Settings = any>(create: CreateObserver<Settings>): Chec
   });
 }
 
-/** The `afterEvent` of an observer that has nothing to do then. It is never called. */
+/** The `afterEvent` of an observer that has nothing to do then. */
 export function ignoreEvent(): void {}
 
 const REQUIRED = ['afterEvent', 'save', 'load'] as const;
@@ -73,39 +75,61 @@ export function checkingReporter(report: Reporter, { nodeCount }: WorldView, loc
   };
 }
 
-/** The engine calls one observer. This one calls all of these, in order. */
-export function combineObservers(observers: readonly Observer[]): Observer {
-  const listeners = observers.filter((each) => each.afterEvent !== ignoreEvent);
-  const watchers = observers.filter((each) => each.onSend !== undefined);
-  return {
-    afterEvent(node) {
-      for (const each of listeners) refuseText(each.afterEvent(node));
-    },
-    afterAbort(node) {
-      for (const each of observers) refuseText(each.afterAbort?.(node));
-    },
-    ...(watchers.length > 0 && {
-      onSend(from, to, message) {
-        for (const each of watchers) refuseText(each.onSend!(from, to, message));
-      },
-    }),
-    onBoot(node) {
-      for (const each of observers) refuseText(each.onBoot?.(node));
-    },
-    atTheEnd() {
-      for (const each of observers) refuseText(each.atTheEnd?.());
-    },
-    countChecks() {
-      const counts: Record<string, number> = {};
-      for (const [name, count] of observers.flatMap((each) => Object.entries(each.countChecks?.() ?? {})))
-        counts[name] = (Object.hasOwn(counts, name) ? counts[name]! : 0) + count;
-      return counts;
-    },
-    save: () => observers.map((each) => each.save()),
-    load(saved: readonly unknown[]) {
-      for (const [position, each] of observers.entries()) each.load(saved[position]);
-    },
-  };
+/** The engine calls one observer. The result calls all of these, in order. */
+export function combineObservers([first = NO_OBSERVER, ...others]: readonly Observer[]): Observer {
+  return new ObserverPair(first, others.length > 1 ? combineObservers(others) : (others[0] ?? NO_OBSERVER));
+}
+
+const NO_OBSERVER: Observer = { afterEvent: ignoreEvent, save() {}, load() {} };
+
+/** V8 can inline these calls, but not those in a loop over a list. */
+class ObserverPair implements Observer {
+  readonly #first: Observer;
+  readonly #second: Observer;
+
+  constructor(first: Observer, second: Observer) {
+    this.#first = first;
+    this.#second = second;
+  }
+
+  afterEvent(node: NodeId): void {
+    refuseText(this.#first.afterEvent(node));
+    refuseText(this.#second.afterEvent(node));
+  }
+
+  afterAbort(node: NodeId): void {
+    refuseText(this.#first.afterAbort?.(node));
+    refuseText(this.#second.afterAbort?.(node));
+  }
+
+  onSend(from: NodeId, to: NodeId, message: unknown): void {
+    refuseText(this.#first.onSend?.(from, to, message));
+    refuseText(this.#second.onSend?.(from, to, message));
+  }
+
+  onBoot(node: NodeId): void {
+    refuseText(this.#first.onBoot?.(node));
+    refuseText(this.#second.onBoot?.(node));
+  }
+
+  atTheEnd(): void {
+    refuseText(this.#first.atTheEnd?.());
+    refuseText(this.#second.atTheEnd?.());
+  }
+
+  countChecks(): Readonly<Record<string, number>> {
+    const [first, second] = [this.#first.countChecks?.(), this.#second.countChecks?.()];
+    return first && second ? addCounts(first, second) : (first ?? second ?? {});
+  }
+
+  save(): unknown {
+    return [this.#first.save(), this.#second.save()];
+  }
+
+  load([first, second]: readonly unknown[]): void {
+    this.#first.load(first);
+    this.#second.load(second);
+  }
 }
 
 /** The condition of `always` reports in this way, so the mistake is likely. */

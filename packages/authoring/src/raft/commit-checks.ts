@@ -1,6 +1,6 @@
 /** Checks the commit index (§5.3, §5.4.2). The log of the node is already known. */
-import { committedAt, findEntry, moveToHead, removeRowsBelow, rowAt } from './entry-table.ts';
-import { holds, termAt } from './known-node.ts';
+import { committedAt, findEntry, moveToHead, removeRowsBelow } from './entry-table.ts';
+import { holds, termAt, type KnownNode } from './known-node.ts';
 import { hasSameContent } from './log-checks.ts';
 import { countIn, isQuorum, type Members } from './quorums.ts';
 import { NO_TERM, show } from './view-reader.ts';
@@ -12,25 +12,61 @@ const COMMITS_PER_CLEANUP = 256;
 /** The table keeps no rows for a node whose log ends this many entries before the start of another log. */
 const FAR_BEHIND = 1_000;
 
-export function checkIndexOrder(run: WatchedRun, node: number, view: RaftView): void {
-  const known = run.memory.nodes[node]!;
-  const { commitIndex = 0, lastApplied = commitIndex, snapshotIndex } = view;
-  if (known.isKnown && (commitIndex < known.commitIndex! || lastApplied < known.lastApplied!)) {
-    const [what, from, to] =
-      commitIndex < known.commitIndex!
-        ? ['commit', known.commitIndex, commitIndex]
-        : ['applied', known.lastApplied, lastApplied];
-    run.violation('raft/monotone-commit', `the ${what} index of ${run.name(node)} goes from ${from} to ${to}`, [node]);
-  }
+/** Runs before the known indexes change. */
+export function checkIndexOrder(
+  run: WatchedRun,
+  node: number,
+  known: KnownNode,
+  commitIndex: number,
+  lastApplied: number | undefined,
+  snapshotIndex: number | undefined,
+): void {
+  const applied = lastApplied ?? commitIndex;
+  if (known.isKnown && (commitIndex < known.commitIndex! || applied < known.lastApplied!))
+    reportStepBack(run, node, commitIndex, applied);
   // A snapshot index of 0 may stand for no snapshot.
   const fitsSnapshot =
     snapshotIndex === undefined ||
-    (known.firstIndex - 1 <= Math.max(snapshotIndex, 0) && (snapshotIndex <= lastApplied || snapshotIndex === 0));
-  if (fitsSnapshot && lastApplied <= commitIndex && commitIndex <= known.lastIndex) return;
+    (known.firstIndex - 1 <= Math.max(snapshotIndex, 0) && (snapshotIndex <= applied || snapshotIndex === 0));
+  if (!fitsSnapshot || applied > commitIndex || commitIndex > known.lastIndex)
+    reportIndexes(run, node, { commitIndex, lastApplied, snapshotIndex });
+}
+
+function reportStepBack(run: WatchedRun, node: number, commitIndex: number, lastApplied: number): void {
+  const known = run.memory.nodes[node]!;
+  const [what, from, to] =
+    commitIndex < known.commitIndex!
+      ? ['commit', known.commitIndex, commitIndex]
+      : ['applied', known.lastApplied, lastApplied];
+  run.violation('raft/monotone-commit', `the ${what} index of ${run.name(node)} goes from ${from} to ${to}`, [node]);
+}
+
+function reportIndexes(run: WatchedRun, node: number, { commitIndex, lastApplied, snapshotIndex }: Partial<RaftView>) {
+  const known = run.memory.nodes[node]!;
   const snapshot = snapshotIndex === undefined ? '' : `compacted ${known.firstIndex - 1}, snapshot ${snapshotIndex}, `;
-  const applied = view.lastApplied === undefined ? '' : `applied ${lastApplied}, `;
+  const applied = lastApplied === undefined ? '' : `applied ${lastApplied}, `;
   const seen = `${run.name(node)} has ${snapshot}${applied}committed ${commitIndex}, last index ${known.lastIndex}`;
   run.violation('raft/index-order', seen, [node]);
+}
+
+/**
+ * Runs when the commit index of a node has grown. `lead` says whether the node was the leader of its term during the
+ * event. `before` is its configuration before the event.
+ */
+export function followNewCommit(
+  run: WatchedRun,
+  node: number,
+  log: readonly unknown[],
+  commitIndex: number,
+  lead: 'stays' | 'partly' | 'never',
+  before: Members,
+): void {
+  const { entries } = run.memory;
+  const { lastCommitted } = entries;
+  if (lead === 'stays') checkOwnTerm(run, node, commitIndex);
+  else if (lead === 'never' && commitIndex > lastCommitted) checkFollowerCommit(run, node, commitIndex);
+  followCommit(run, node, log, commitIndex);
+  if (lead !== 'never' && entries.lastCommitted > lastCommitted) checkNewCommit(run, node, before);
 }
 
 /**
@@ -60,27 +96,30 @@ export function followCommit(run: WatchedRun, node: number, log: readonly unknow
   const from = Math.max(known.isKnown ? known.commitIndex! + 1 : 0, firstIndex, entries.first);
   for (let index = from; index <= last; index += 1) {
     const entry = log[index - firstIndex];
-    const term = termAt(known, index);
-    const head = rowAt(entries, index);
-    if (head !== undefined && head.committedBy >= 0) {
-      if (head.entry !== entry) compareCommitted(run, node, index, entry);
-      continue;
-    }
-    const same = findEntry(entries, index, term);
-    if (same === undefined) continue;
-    moveToHead(entries, index, same);
-    same.entry = entry;
-    same.committedBy = node;
-    same.committedInTerm = known.term;
-    same.committedInEvent = run.world.eventCount;
-    // Initial entries, such as a sentinel, do not show that the cluster commits.
-    if (!known.isKnown) continue;
-    memory.commitCount += 1;
-    if (memory.commitCount % COMMITS_PER_CLEANUP === 0) cleanUp(run);
+    const committed = committedAt(entries, index);
+    if (committed === undefined) recordCommit(run, node, index, entry);
+    else if (committed.entry !== entry) compareCommitted(run, node, index, entry);
   }
   if (last <= entries.lastCommitted) return;
   entries.lastCommitted = last;
   memory.committers = undefined;
+}
+
+/** Runs for the first node that commits an entry. */
+function recordCommit(run: WatchedRun, node: number, index: number, entry: unknown): void {
+  const { memory } = run;
+  const known = memory.nodes[node]!;
+  const same = findEntry(memory.entries, index, termAt(known, index));
+  if (same === undefined) return;
+  moveToHead(memory.entries, index, same);
+  same.entry = entry;
+  same.committedBy = node;
+  same.committedInTerm = known.term;
+  same.committedInEvent = run.world.eventCount;
+  // Initial entries, such as a sentinel, do not show that the cluster commits.
+  if (!known.isKnown) return;
+  memory.commitCount += 1;
+  if (memory.commitCount % COMMITS_PER_CLEANUP === 0) cleanUp(run);
 }
 
 function compareCommitted(run: WatchedRun, node: number, index: number, entry: unknown): void {
@@ -100,16 +139,16 @@ function compareCommitted(run: WatchedRun, node: number, index: number, entry: u
   );
 }
 
-/** Runs before `followCommit`, for a node that has not been leader during the event. */
-export function checkFollowerCommit(run: WatchedRun, node: number, commitIndex: number): void {
+/** Runs before `followCommit`, for a node that is the first to commit, and has not been leader during the event. */
+function checkFollowerCommit(run: WatchedRun, node: number, commitIndex: number): void {
   const { entries, ledTerm, unseenTerm, nodes } = run.memory;
-  if (commitIndex <= entries.lastCommitted || ledTerm < 0 || nodes[node]!.term <= unseenTerm) return;
+  if (ledTerm < 0 || nodes[node]!.term <= unseenTerm) return;
   const seen = `${run.name(node)} commits entry ${commitIndex}, but no leader has committed more than ${entries.lastCommitted}`;
   run.violation('raft/commit-follows-leader', seen, [node], 0, run.entry(commitIndex, node));
 }
 
 /** Runs for a node that has been the leader of its term during the whole event. */
-export function checkOwnTerm(run: WatchedRun, node: number, commitIndex: number): void {
+function checkOwnTerm(run: WatchedRun, node: number, commitIndex: number): void {
   const known = run.memory.nodes[node]!;
   const term = termAt(known, commitIndex);
   if (term === known.term || term === NO_TERM) return;
@@ -121,7 +160,7 @@ export function checkOwnTerm(run: WatchedRun, node: number, commitIndex: number)
  * Checks the last committed entry, which the leader has just committed. `before` is its configuration before the event.
  * The view does not say whether the commit or the change of the configuration came first, so either may be the quorum.
  */
-export function checkNewCommit(run: WatchedRun, leader: number, before: Members): void {
+function checkNewCommit(run: WatchedRun, leader: number, before: Members): void {
   const { memory } = run;
   const { nodes } = memory;
   const { term, members } = nodes[leader]!;

@@ -27,8 +27,6 @@ export interface KnownNode {
   hasEverLostData: boolean;
   /** Pairs of terms in consecutive views. The node may have been a candidate in the terms between them. */
   termJumps: [number, number][];
-  /** Its term before the last change of its role, vote or log. */
-  termBefore: number;
   /** Of a candidate: the nodes whose votes it has received. */
   receivedVotes: number;
   /** When it last received AppendEntries of its term, by its own clock. Undefined after a boot. */
@@ -40,8 +38,13 @@ export interface KnownNode {
   /** The latest term in which it has acknowledged entries, and the highest index. */
   ackedTerm: number;
   ackedIndex: number;
+  /** The latest term in which it has sent an ack without an index. */
+  vagueAckTerm: number;
   /** Like `ackedIndex`, but a loss of data resets it. */
   promisedIndex: number;
+  /** The event of its last ack, and `promisedIndex` before that event. */
+  ackedInEvent: number;
+  promisedBeforeEvent: number;
 }
 
 export function newKnownNode(members: Members): KnownNode {
@@ -63,14 +66,16 @@ export function newKnownNode(members: Members): KnownNode {
     hasLostData: false,
     hasEverLostData: false,
     termJumps: [],
-    termBefore: 0,
     receivedVotes: 0,
     heardAtMicros: undefined,
     sentTerm: 0,
     sentVote: NOBODY,
     ackedTerm: 0,
     ackedIndex: -1,
+    vagueAckTerm: -1,
     promisedIndex: -1,
+    ackedInEvent: 0,
+    promisedBeforeEvent: -1,
   };
 }
 

@@ -9,14 +9,34 @@ import { termAt, type KnownNode } from './known-node.ts';
 import { NOBODY } from './quorums.ts';
 import { isSameData } from './same-data.ts';
 import { NO_TERM, show } from './view-reader.ts';
+import type { RaftView } from './views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
+/** Stands for the log of a view that has none. */
+export const NO_LOG: readonly unknown[] = [];
+
 /**
- * Follows the log of a node, whose term and role are already known. `first` is the index of `log[0]`. Returns whether
- * the node has removed entries.
+ * Whether the log still has all known entries. A truncated log may have got as many new ones, so the last entry is
+ * compared too.
  */
-export function followLog(run: WatchedRun, node: number, log: readonly unknown[], first: number, keepsLead: boolean) {
+export function continuesLog(known: KnownNode, log: readonly unknown[], firstIndex: number): boolean {
+  const { length } = known.terms;
+  return (
+    firstIndex === known.firstIndex && log?.length >= length && (length === 0 || log[length - 1] === known.lastEntry)
+  );
+}
+
+/** The node before the event. */
+interface Before {
+  readonly term: number;
+  /** Whether it has been the leader of this term during the whole event. */
+  readonly keepsLead: boolean;
+}
+
+/** Follows any change of a log. The term and role of the node are already known. Returns whether it has removed entries. */
+export function followLog(run: WatchedRun, node: number, view: RaftView, before: Before): boolean {
   const known = run.memory.nodes[node]!;
+  const { log = NO_LOG, firstIndex: first = 1 } = view;
   const last = first + log.length - 1;
   let changed = first;
   let isTruncated = false;
@@ -28,7 +48,7 @@ export function followLog(run: WatchedRun, node: number, log: readonly unknown[]
       while (changed > floor && termAt(known, changed - 1) !== run.reader.termOf(node, log[changed - 1 - first]))
         changed -= 1;
       isTruncated = changed <= known.lastIndex;
-      if (isTruncated) checkTruncation(run, node, changed, keepsLead);
+      if (isTruncated) checkTruncation(run, node, changed, before);
       // Another entry of the same term may have replaced this one.
       changed -= 1;
     }
@@ -41,33 +61,42 @@ export function followLog(run: WatchedRun, node: number, log: readonly unknown[]
   known.firstIndex = first;
   known.lastIndex = last;
   known.lastEntry = log.length === 0 ? undefined : log[log.length - 1];
-  let termBefore = changed > first ? terms[changed - 1 - first]! : NO_TERM;
-  for (let index = changed; index <= last; index += 1) {
-    termBefore = checkEntry(run, node, index, log[index - first], termBefore);
-    terms.push(termBefore);
-  }
+  followNewEntries(run, node, known, log);
   // A snapshot has replaced the start of the log. The rest must continue the committed entries (§7).
   const base = hasSkipped && last >= first ? committedAt(run.memory.entries, first - 1) : undefined;
   if (base !== undefined && run.memory.shown.has('snapshotIndex')) checkEntry(run, node, first, log[0], base.term);
   return isTruncated;
 }
 
+/** Follows the entries behind the known ones. */
+export function followNewEntries(run: WatchedRun, node: number, known: KnownNode, log: readonly unknown[]): void {
+  const { terms, firstIndex } = known;
+  for (let at = terms.length; at < log.length; at += 1) {
+    known.lastIndex = firstIndex + log.length - 1;
+    known.lastEntry = log[at];
+    terms[at] = checkEntry(run, node, firstIndex + at, known.lastEntry, at === 0 ? NO_TERM : terms[at - 1]!);
+  }
+}
+
 /** Runs before the known log changes. */
-function checkTruncation(run: WatchedRun, node: number, from: number, keepsLead: boolean): void {
+function checkTruncation(run: WatchedRun, node: number, from: number, before: Before): void {
   const { nodes, entries } = run.memory;
   const known = nodes[node]!;
   const removal = `${run.name(node)} removes or replaces entry ${from}`;
-  if (keepsLead) run.violation('raft/leader-append-only', `${removal} while it leads term ${known.term}`, [node]);
+  if (before.keepsLead)
+    run.violation('raft/leader-append-only', `${removal} while it leads term ${known.term}`, [node]);
   const committed = committedAt(entries, from);
   // The leader of a term before the commit may lack the entry (figure 8).
   // A process may have removed it first, and then moved to a later term in the same event.
-  const term = run.hasProcesses ? known.termBefore : known.term;
+  const term = run.hasProcesses ? before.term : known.term;
   if (committed?.term === termAt(known, from) && committed.committedInTerm <= term) {
     const seen = `${removal} of term ${committed.term}, which ${run.name(committed.committedBy)} has committed`;
     run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent, run.entry(from, node));
   }
-  if (known.ackedTerm === known.term && from <= known.promisedIndex) {
-    const seen = `${removal}, although it has acknowledged entry ${known.promisedIndex} in this term ${known.term}`;
+  // An ack of this event may have come after the removal.
+  const promised = known.ackedInEvent === run.world.eventCount ? known.promisedBeforeEvent : known.promisedIndex;
+  if (known.ackedTerm === known.term && from <= promised) {
+    const seen = `${removal}, although it has acknowledged entry ${promised} in this term ${known.term}`;
     run.violation('raft/durable-ack', seen, [node]);
   }
 }

@@ -5,16 +5,23 @@ import type { RaftView } from './views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
 export function checkMatchIndexes(run: WatchedRun, leader: number, view: RaftView): void {
-  for (let peer = 0; peer < run.reader.count; peer += 1) checkMatchIndex(run, leader, peer, view);
+  for (let peer = 0; peer < run.reader.count; peer += 1)
+    checkMatchIndex(run, leader, peer, view.matchIndex, view.nextIndex);
 }
 
-export function checkMatchIndex(run: WatchedRun, leader: number, peer: number, view: RaftView): void {
+export function checkMatchIndex(
+  run: WatchedRun,
+  leader: number,
+  peer: number,
+  matchIndex: RaftView['matchIndex'],
+  nextIndex: RaftView['nextIndex'],
+): void {
   const { reader, memory } = run;
   const known = memory.nodes[leader]!;
   const before = known.matchIndex[peer]!;
   // 0 stands for no entry, also in most logs that count from 0.
-  const match = Math.max(reader.progress(leader, 'matchIndex', view.matchIndex, peer) ?? 0, 0);
-  const next = reader.progress(leader, 'nextIndex', view.nextIndex, peer) ?? Infinity;
+  const match = Math.max(reader.progress(leader, 'matchIndex', matchIndex, peer) ?? 0, 0);
+  const next = reader.progress(leader, 'nextIndex', nextIndex, peer) ?? match + 1;
   if (peer === leader || (match === before && (next > match || match === 0))) return;
   known.matchIndex[peer] = match;
   const problem = findProblem(run, leader, peer, before, next);
@@ -31,7 +38,7 @@ function findProblem(run: WatchedRun, leader: number, peer: number, before: numb
   if (match < before) return follower.hasEverLostData ? undefined : `it was ${before} before`;
   if (next <= match) return `next index ${next}`;
   if (match > known.lastIndex) return `its own log ends at entry ${known.lastIndex}`;
-  if (seesAcks) {
+  if (seesAcks && follower.vagueAckTerm < known.term) {
     const acked = follower.ackedTerm === known.term ? follower.ackedIndex : 0;
     if (match <= acked || follower.ackedTerm > known.term) return undefined;
     return `${run.name(peer)} has acknowledged ${acked > 0 ? `only entry ${acked}` : 'no entry'} in that term`;

@@ -6,7 +6,7 @@
  */
 import { isEligible } from './election-checks.ts';
 import { committedAt } from './entry-table.ts';
-import { describeEntryAt, holds, leads, termAt } from './known-node.ts';
+import { describeEntryAt, holds, leads, termAt, type KnownNode } from './known-node.ts';
 import type { RaftProperty } from './properties.ts';
 import { has, NOBODY } from './quorums.ts';
 import { senderOfEvent } from './receipt-checks.ts';
@@ -25,21 +25,41 @@ export interface Claim {
   readonly entryTerm: number;
 }
 
+type MessageOf<Type> = Extract<RaftMessageView, { readonly type: Type }>;
+
 /** Returns the claim that is left to check. */
 export function checkSent(run: WatchedRun, from: number, to: number, message: RaftMessageView): Claim | undefined {
-  const known = run.memory.nodes[from]!;
+  const { type } = message;
+  if (type === 'append-entries') return checkAppendEntries(run, from, to, message);
+  if (type === 'append-reply') return checkAppendReply(run, from, to, message);
   const { term } = message;
-  if (term > known.sentTerm) checkSentTerm(run, from, term);
-  if (message.type === 'append-entries') {
-    const { prevLogIndex: index, prevLogTerm: entryTerm } = message;
-    if (index <= 0 || (entryTerm !== NO_TERM && termAt(known, index) === entryTerm)) return undefined;
-    return { property: 'raft/previous-entry', from, to, term, index, entryTerm };
-  }
-  if (message.type === 'append-reply' && message.success && message.matchIndex !== null)
-    return checkAck(run, from, to, term, message.matchIndex);
-  if (message.type === 'request-vote') run.knownTerm(term).candidates |= 1 << from;
-  if (message.type === 'vote') checkVote(run, from, to, term, message.granted);
+  followSentTerm(run, from, term);
+  if (type === 'request-vote') run.knownTerm(term).candidates |= 1 << from;
+  if (type === 'vote') checkVote(run, from, to, term, message.granted);
   return undefined;
+}
+
+function checkAppendEntries(run: WatchedRun, from: number, to: number, message: MessageOf<'append-entries'>) {
+  const { term, prevLogIndex: index, prevLogTerm: entryTerm } = message;
+  const known = followSentTerm(run, from, term);
+  if (index <= 0 || (entryTerm !== NO_TERM && termAt(known, index) === entryTerm)) return undefined;
+  return { property: 'raft/previous-entry', from, to, term, index, entryTerm } satisfies Claim;
+}
+
+function checkAppendReply(run: WatchedRun, from: number, to: number, message: MessageOf<'append-reply'>) {
+  const { term } = message;
+  const known = followSentTerm(run, from, term);
+  if (!message.success) return undefined;
+  if (message.matchIndex !== null) return checkAck(run, from, to, term, message.matchIndex);
+  known.vagueAckTerm = Math.max(known.vagueAckTerm, term);
+  return undefined;
+}
+
+/** Returns the sender. */
+function followSentTerm(run: WatchedRun, from: number, term: number): KnownNode {
+  const known = run.memory.nodes[from]!;
+  if (term > known.sentTerm) checkSentTerm(run, from, term);
+  return known;
 }
 
 function checkSentTerm(run: WatchedRun, from: number, term: number): void {
@@ -79,8 +99,7 @@ function checkVote(run: WatchedRun, voter: number, candidate: number, term: numb
 
 /** Runs when a voter refuses the candidate that has its vote. It may be replying to a request of an earlier term. */
 function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
-  const request =
-    !run.hasProcesses && senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
+  const request = senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
   if (request?.type !== 'request-vote' || request.term !== term || term <= run.memory.unseenTerm) return;
   const known = run.memory.nodes[voter]!;
   const { leader } = run.knownTerm(term);
@@ -95,6 +114,9 @@ function checkAck(run: WatchedRun, from: number, to: number, term: number, index
   memory.seesAcks = true;
   if (term < known.ackedTerm || index <= 0 || (term === known.ackedTerm && index <= known.promisedIndex))
     return undefined;
+  if (known.ackedInEvent !== run.world.eventCount || term !== known.ackedTerm)
+    known.promisedBeforeEvent = term === known.ackedTerm ? known.promisedIndex : -1;
+  known.ackedInEvent = run.world.eventCount;
   known.ackedIndex = term === known.ackedTerm ? Math.max(known.ackedIndex, index) : index;
   known.ackedTerm = term;
   known.promisedIndex = index;
@@ -102,16 +124,22 @@ function checkAck(run: WatchedRun, from: number, to: number, term: number, index
   const entryTerm = leads(leader, term) ? termAt(leader, index) : NO_TERM;
   if (!reader.hasDisk) return { property: 'raft/durable-ack', from, to, term, index, entryTerm };
   const stored = reader.storedTermAt(from, index);
-  if (stored !== NO_TERM && (stored === entryTerm || entryTerm === NO_TERM)) return undefined;
+  if (stored === NO_TERM || (stored !== entryTerm && entryTerm !== NO_TERM))
+    checkMissingEntry(run, { property: 'raft/durable-ack', from, to, term, index, entryTerm }, stored);
+  return undefined;
+}
+
+/** Runs if the disk lacks an entry that the node acknowledges. `stored` is the term that it has at this index. */
+function checkMissingEntry(run: WatchedRun, { property, from, to, term, index, entryTerm }: Claim, stored: number) {
+  const { reader } = run;
+  const known = run.memory.nodes[from]!;
   // In a later term, the follower may have replaced the entry since.
-  if (reader.isInStoredSnapshot(from, index) || known.term > term || reader.storedState(from).term > term)
-    return undefined;
-  if (stored === NO_TERM && run.hadSilentDiskFault(from)) return undefined;
+  if (reader.isInStoredSnapshot(from, index) || known.term > term || reader.storedState(from).term > term) return;
+  if (stored === NO_TERM && run.hadSilentDiskFault(from)) return;
   const problem =
     stored === NO_TERM ? 'no such entry' : `one of term ${stored}, and the leader one of term ${entryTerm}`;
   const seen = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}, but its disk has ${problem}`;
-  run.violation('raft/durable-ack', seen, [from, to], 0, run.entry(index, from));
-  return undefined;
+  run.violation(property, seen, [from, to], 0, run.entry(index, from));
 }
 
 /** Runs after the event in which the message was sent. */

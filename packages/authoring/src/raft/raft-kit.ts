@@ -6,7 +6,6 @@ import {
   ContractError,
   rememberCaller,
   type OptionNames,
-  type WorldView,
 } from '@barksim/sim-core';
 import { defineCheck, type Check } from '../checks/check.ts';
 import { areProcesses, serversOf, type Kit } from '../checks/kit.ts';
@@ -84,7 +83,6 @@ export function raftKit<State = any, Entry = any, Message = any>(
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
   };
-  const observers = new WeakMap<WorldView, RaftObserver>();
   return defineCheck(() => ({
     propertyNames: PROPERTY_NAMES,
     kit: guide,
@@ -96,12 +94,9 @@ export function raftKit<State = any, Entry = any, Message = any>(
         faultsEndMicros: faultsEnd ? facts.faultsEndMicros : null,
         isExplored: plan.isExplored === true,
       };
-      if (run.isExplored) return observeStates(kit, world, report, run);
-      const observer = new RaftObserver(kit, world, report, run);
-      observers.set(world, observer);
-      return observer;
+      return run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run);
     },
-    deadline: ({ facts, patience }) => ({
+    deadline: ({ facts, patience }, observerOf) => ({
       property: 'raft/recovery',
       expected: PROPERTIES['raft/recovery'].expected,
       atMicros: facts.durationMicros,
@@ -109,7 +104,10 @@ export function raftKit<State = any, Entry = any, Message = any>(
       patience: patience.isBound
         ? patience
         : { ...patience, limitMicros: Math.max(patience.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)) },
-      check: (world) => observers.get(world)?.describeNoRecovery(),
+      check(world) {
+        const observer = observerOf(world);
+        return observer instanceof RaftObserver ? observer.describeNoRecovery() : undefined;
+      },
     }),
   }));
 }

@@ -3,16 +3,14 @@ import type { Micros, NodeId, Observer, Reporter, WorldView } from '@barksim/sim
 import type { KitRun } from '../checks/kit.ts';
 import {
   checkCommitKept,
-  checkFollowerCommit,
   checkIndexOrder,
-  checkNewCommit,
-  checkOwnTerm,
   followCommit,
   followCompactedCommit,
+  followNewCommit,
 } from './commit-checks.ts';
 import { checkCompleteness, checkElection, followRole } from './election-checks.ts';
 import { isCampaigning, type KnownNode } from './known-node.ts';
-import { followLog } from './log-checks.ts';
+import { continuesLog, followLog, followNewEntries, NO_LOG } from './log-checks.ts';
 import { checkMatchIndex, checkMatchIndexes } from './match-checks.ts';
 import { checkClaim, checkSent, type Claim } from './message-checks.ts';
 import { PacketReader, type Sent } from './packets.ts';
@@ -50,13 +48,18 @@ export class RaftObserver implements Observer {
 
   afterEvent(id: NodeId): void {
     const node = id - this.#firstId;
-    // A sync may end on the disk of a node that is down.
-    if (node < 0 || node >= this.#count || !this.#run.world.isUp(id)) return;
-    this.#follow(node);
-    if (this.#packets !== undefined) for (const reply of this.#replies.splice(0)) checkReply(this.#run, reply);
-    if (this.#claims.length === 0) return;
+    if (node < 0 || node >= this.#count) return;
+    const { world } = this.#run;
+    if (!world.isStateUntouched && world.isUp(id)) this.#follow(node);
+    if (this.#claims.length + this.#replies.length > 0) this.#checkSent(node);
+  }
+
+  #checkSent(node: number): void {
+    if (this.#replies.length > 0) this.#followMembers(node, this.#run.reader.view(node)?.members);
+    for (const reply of this.#replies) checkReply(this.#run, reply);
     for (const claim of this.#claims) checkClaim(this.#run, claim);
     this.#claims = [];
+    this.#replies = [];
   }
 
   onSend(fromId: NodeId, toId: NodeId, sent: unknown): void {
@@ -104,91 +107,113 @@ export class RaftObserver implements Observer {
     memory.unseenTerm = Math.max(memory.unseenTerm, known.term + 1);
   }
 
+  /**
+   * Most events only append entries, or advance indexes. The view is never passed on here, so that V8 need not allocate
+   * it.
+   */
   #follow(node: number): void {
     const run = this.#run;
     const known = run.memory.nodes[node]!;
     const view = run.reader.view(node);
-    if (view === undefined) return known.isKnown ? this.#loseSight(node) : undefined;
-    if (!known.isKnown) return this.#followBoot(node, view);
+    if (view === undefined || !known.isKnown) return this.#followSight(node);
     const { term } = known;
-    const hasNewRole =
-      view.term !== term ||
-      view.role !== known.role ||
-      view.votedFor !== known.votedFor ||
-      view.leader !== known.leader;
-    const hasNewIndex = view.commitIndex !== known.commitIndex || view.lastApplied !== known.lastApplied;
-    const hasNewLog = !hasKnownLog(known, view);
-    if ((view.hasLostData === true) !== known.hasLostData) this.#followLoss(node, view);
-    if (hasNewRole || hasNewIndex || hasNewLog) this.#followChange(node, view, hasNewRole, hasNewLog);
-    if (known.role === 'leader' && view.matchIndex !== undefined) {
+    const { log = NO_LOG, commitIndex, lastApplied, matchIndex } = view;
+    const isSameRole =
+      view.term === term &&
+      view.role === known.role &&
+      view.votedFor === known.votedFor &&
+      view.leader === known.leader;
+    const hasNewIndex = commitIndex !== known.commitIndex || lastApplied !== known.lastApplied;
+    if ((view.hasLostData === true) !== known.hasLostData) this.#followLoss(node, view.hasLostData);
+    if (!isSameRole || !continuesLog(known, log, view.firstIndex ?? 1)) {
+      this.#followChange(node, !isSameRole);
+    } else if (hasNewIndex || log.length > known.terms.length) {
+      const { members, role } = known;
+      run.reader.checkIndexes(node, view.log, known.firstIndex, commitIndex, lastApplied, view.snapshotIndex);
+      if (role !== 'follower') this.#followMembers(node, view.members);
+      followNewEntries(run, node, known, log);
+      if (view.log !== undefined) checkIndexOrder(run, node, known, commitIndex!, lastApplied, view.snapshotIndex);
+      if (view.log !== undefined && commitIndex! > known.commitIndex!)
+        followNewCommit(run, node, log, commitIndex!, role === 'leader' ? 'stays' : 'never', members);
+      this.#endChange(known, commitIndex, lastApplied);
+    }
+    if (matchIndex !== undefined && known.role === 'leader') {
       const peer = senderOfEvent(run);
-      if (peer !== NOBODY) this.#followMatch(node, peer, view);
+      if (peer !== NOBODY && matchIndex[peer]! < known.matchIndex[peer]!) this.#followMembers(node, view.members);
+      if (peer !== NOBODY) checkMatchIndex(run, node, peer, matchIndex, view.nextIndex);
     }
     // Most events need no look at their message.
     const mayReact = term < run.memory.sentTerm || isCampaigning(known) || run.kit.electionMicros !== undefined;
-    if (mayReact && this.#seesMessages) checkReceived(run, node, term);
+    if (!mayReact || !this.#seesMessages) return;
+    this.#followMembers(node, view.members);
+    checkReceived(run, node, term);
   }
 
-  #followLoss(node: number, view: RaftView): void {
-    this.#run.memory.nodes[node]!.hasLostData = view.hasLostData === true;
-    if (view.hasLostData === true) checkLoss(this.#run, node);
+  /** Runs if the node has no view, or had none. */
+  #followSight(node: number): void {
+    const view = this.#run.reader.view(node);
+    if (view !== undefined) this.#followBoot(node, view);
+    else if (this.#run.memory.nodes[node]!.isKnown) this.#loseSight(node);
   }
 
-  #followMatch(leader: number, peer: number, view: RaftView): void {
-    const known = this.#run.memory.nodes[leader]!;
-    if (view.matchIndex![peer]! < known.matchIndex[peer]!) this.#followMembers(leader, view);
-    checkMatchIndex(this.#run, leader, peer, view);
+  #followLoss(node: number, hasLostData = false): void {
+    this.#run.memory.nodes[node]!.hasLostData = hasLostData === true;
+    if (hasLostData === true) checkLoss(this.#run, node);
   }
 
-  #followMembers(node: number, view: RaftView): void {
+  /** The configuration of a follower is read only when a check needs it. */
+  #followMembers(node: number, shown: RaftView['members']): void {
     const known = this.#run.memory.nodes[node]!;
-    const members = this.#run.reader.members(node, view, known.members);
+    const members = this.#run.reader.members(node, shown, known.members);
     if (members === known.members) return;
     known.members = members;
     // A node that is added again starts without a match index.
     known.matchIndex.fill(0);
   }
 
-  #followChange(node: number, view: RaftView, hasNewRole: boolean, hasNewLog: boolean): void {
+  /** Runs if the role has changed, or if the log has lost entries at either end. */
+  #followChange(node: number, hasNewRole: boolean): void {
     const run = this.#run;
-    const { memory } = run;
+    const { memory, reader } = run;
     const known = memory.nodes[node]!;
-    const { members, term } = known;
-    known.termBefore = term;
-    const wasLeader = known.role === 'leader';
+    const view = reader.view(node)!;
+    const { log, firstIndex = 1, commitIndex, lastApplied, snapshotIndex } = view;
+    const { members, term, role } = known;
     const isElected = hasNewRole && followRole(run, node, view);
-    const keepsLead = wasLeader && known.role === 'leader' && !isElected;
-    const { log, commitIndex = 0 } = view;
-    run.reader.checkIndexes(node, view);
-    this.#followMembers(node, view);
-    if (hasNewLog && keepsLead && log !== undefined) followCompactedCommit(run, node, view, members);
-    if (hasNewLog && followLog(run, node, log ?? [], view.firstIndex ?? 1, keepsLead)) checkCommitKept(run);
+    const keepsLead = role === 'leader' && known.role === 'leader' && !isElected;
+    reader.checkIndexes(node, log, firstIndex, commitIndex, lastApplied, snapshotIndex);
+    this.#followMembers(node, view.members);
+    if (keepsLead && log !== undefined) followCompactedCommit(run, node, view, members);
+    if (followLog(run, node, view, { keepsLead, term })) checkCommitKept(run);
     if (isElected) {
       known.matchIndex = memory.nodes.map(() => 0);
-      checkElection(run, node, known.term === term ? members : known.members);
+      checkElection(run, node, known.term === term && role !== 'follower' ? members : known.members);
       checkMatchIndexes(run, node, view);
     }
-    if (log !== undefined) checkIndexOrder(run, node, view);
-    if (log !== undefined && commitIndex > known.commitIndex!) {
-      const { lastCommitted } = memory.entries;
-      if (!wasLeader && !isElected) checkFollowerCommit(run, node, commitIndex);
-      else if (known.term === term && wasLeader) checkOwnTerm(run, node, commitIndex);
-      followCommit(run, node, log, commitIndex);
-      if ((wasLeader || isElected) && memory.entries.lastCommitted > lastCommitted) checkNewCommit(run, node, members);
+    if (log !== undefined) checkIndexOrder(run, node, known, commitIndex!, lastApplied, snapshotIndex);
+    if (log !== undefined && commitIndex! > known.commitIndex!) {
+      const lead =
+        role === 'leader' && known.term === term ? 'stays' : role === 'leader' || isElected ? 'partly' : 'never';
+      followNewCommit(run, node, log, commitIndex!, lead, role === 'follower' ? known.members : members);
     }
-    known.commitIndex = view.commitIndex;
-    known.lastApplied = view.lastApplied;
-    if (!memory.hasRecovered && run.world.nowMicros >= this.#faultsEndMicros) followRecovery(run);
+    this.#endChange(known, commitIndex, lastApplied);
+  }
+
+  #endChange(known: KnownNode, commitIndex: number | undefined, lastApplied: number | undefined): void {
+    const run = this.#run;
+    known.commitIndex = commitIndex;
+    known.lastApplied = lastApplied;
+    if (!run.memory.hasRecovered && run.world.nowMicros >= this.#faultsEndMicros) followRecovery(run);
   }
 
   #followBoot(node: number, view: RaftView): void {
     if (hasUnreadableTerm(this.#run, node, view)) return;
     this.#run.reader.checkShape(node, view);
-    for (const [field, value] of Object.entries(view))
-      if (value !== undefined) this.#run.memory.shown.add(field as Source);
+    for (const field in view)
+      if (view[field as keyof RaftView] !== undefined) this.#run.memory.shown.add(field as Source);
     const isElected = learnNode(this.#run, node, view);
     if (isElected) checkElection(this.#run, node, this.#run.memory.nodes[node]!.members);
-    this.#followLoss(node, view);
+    this.#followLoss(node, view.hasLostData);
     checkRestart(this.#run, node);
   }
 
@@ -196,6 +221,8 @@ export class RaftObserver implements Observer {
   describeNoRecovery(): string | undefined {
     const run = this.#run;
     if (run.memory.hasRecovered || run.kit.except?.includes('raft/recovery') === true) return undefined;
+    for (const [node, { isKnown }] of run.memory.nodes.entries())
+      if (isKnown && run.isUp(node)) this.#followMembers(node, run.reader.view(node)?.members);
     if (run.world.nowMicros <= this.#faultsEndMicros || !canRecover(run)) return undefined;
     followRecovery(run);
     return run.memory.hasRecovered ? undefined : describeNodes(run);
@@ -263,25 +290,18 @@ export function observeStates(kit: KitDefinition, world: WorldView, report: Repo
 function learnNode(run: WatchedRun, node: number, view: RaftView): boolean {
   const { reader, memory } = run;
   const known = memory.nodes[node]!;
-  reader.checkIndexes(node, view);
+  const { log, firstIndex = 1, commitIndex, lastApplied, snapshotIndex } = view;
+  reader.checkIndexes(node, log, firstIndex, commitIndex, lastApplied, snapshotIndex);
   const isLeader = followRole(run, node, view);
-  known.members = reader.members(node, view, known.members);
+  known.members = reader.members(node, view.members, known.members);
   known.matchIndex = memory.nodes.map(() => 0);
-  followLog(run, node, view.log ?? [], view.firstIndex ?? 1, false);
-  if (view.log !== undefined) {
-    checkIndexOrder(run, node, view);
-    followCommit(run, node, view.log, view.commitIndex!);
+  followLog(run, node, view, { keepsLead: false, term: known.term });
+  if (log !== undefined) {
+    checkIndexOrder(run, node, known, commitIndex!, lastApplied, snapshotIndex);
+    followCommit(run, node, log, commitIndex!);
   }
-  known.commitIndex = view.commitIndex;
-  known.lastApplied = view.lastApplied;
+  known.commitIndex = commitIndex;
+  known.lastApplied = lastApplied;
   known.isKnown = true;
   return isLeader;
-}
-
-/** A truncated log may have got as many new entries, so the last entry is compared too. */
-function hasKnownLog(known: KnownNode, { log, firstIndex = 1 }: RaftView): boolean {
-  if (log === undefined) return true;
-  const length = log?.length;
-  const hasSameRange = firstIndex === known.firstIndex && firstIndex + length - 1 === known.lastIndex;
-  return hasSameRange && (length === 0 || log[length - 1] === known.lastEntry);
 }

@@ -73,9 +73,8 @@ export class ViewReader {
   checkShape(node: number, view: RaftView): void {
     const owner = `the view of ${this.nameOf(node)}`;
     if (typeof view !== 'object') this.refuse(`${owner} is ${show(view)}: expected an object such as { term, role }`);
-    checkArguments(this.#kit.locate, () => {
-      for (const field of Object.keys(view)) checkName(field, Object.keys(FIELDS), `field '${field}' in ${owner}`);
-    });
+    for (const field of Object.keys(view).filter((each) => !Object.hasOwn(FIELDS, each)))
+      checkArguments(this.#kit.locate, () => checkName(field, Object.keys(FIELDS), `field '${field}' in ${owner}`));
     // A field that is there but undefined is probably misspelled at its source. It would turn checks off.
     if (view.log === undefined && ('log' in view || 'commitIndex' in view))
       this.#refuseField(node, 'log', view.log, 'an array');
@@ -94,7 +93,14 @@ export class ViewReader {
       this.#refuseField(node, 'votedFor', undefined, 'the vote of this leader, or null');
   }
 
-  checkIndexes(node: number, { log, firstIndex = 1, commitIndex, lastApplied = 0, snapshotIndex = 0 }: RaftView): void {
+  checkIndexes(
+    node: number,
+    log: RaftView['log'],
+    firstIndex: number,
+    commitIndex: number | undefined,
+    lastApplied = 0,
+    snapshotIndex = 0,
+  ): void {
     if (log === undefined) return;
     if (!Array.isArray(log)) this.#refuseField(node, 'log', log, 'an array');
     if (!isAtLeast(firstIndex, 0)) this.#refuseField(node, 'firstIndex', firstIndex, 'an integer from 0');
@@ -118,7 +124,10 @@ export class ViewReader {
   position(node: number, field: string, named: RaftNode | null | undefined): number {
     if (named === null || named === undefined || named === -1) return NOBODY;
     const position = typeof named === 'number' ? named - this.firstId : this.#names.indexOf(named);
-    if (position >= 0 && position < this.count) return position;
+    return position >= 0 && position < this.count ? position : this.#refuseNode(node, field, named);
+  }
+
+  #refuseNode(node: number, field: string, named: RaftNode): never {
     const ids = `an id from ${this.firstId} to ${this.firstId + this.count - 1}`;
     return this.#refuseField(
       node,
@@ -129,7 +138,7 @@ export class ViewReader {
   }
 
   /** Returns `previous` if the configuration is the same. */
-  members(node: number, { members }: RaftView, previous: Members): Members {
+  members(node: number, members: RaftView['members'], previous: Members): Members {
     if (members === undefined) return this.everybody;
     if (members?.voters === undefined) this.#refuseField(node, 'members', members, '{ voters, outgoing, learners }');
     const voters = this.#setOf(node, 'members.voters', members.voters);
@@ -152,7 +161,10 @@ export class ViewReader {
     if (entry === undefined || entry === null) return NO_TERM;
     const { termOf } = this.#kit;
     const term = termOf === undefined ? entry.term : this.#call('`termOf`', termOf, entry);
-    if (isAtLeast(term, 0)) return term;
+    return isAtLeast(term, 0) ? term : this.#refuseEntry(node, entry, term);
+  }
+
+  #refuseEntry(node: number, entry: unknown, term: unknown): never {
     return this.refuse(
       `the \`log\` of ${this.nameOf(node)} has an entry whose term is ${show(term)}: expected an integer in ` +
         `\`entry.term\`, or from the option \`termOf\`; the entry is ${show(entry)}`,
@@ -172,7 +184,10 @@ export class ViewReader {
       this.#refuseThrown('`message`', error);
     }
     const field = view === undefined ? undefined : findInvalidField(view);
-    if (field === undefined) return view;
+    return field === undefined ? view : this.#refuseMessage(view, field);
+  }
+
+  #refuseMessage(view: unknown, field: string): never {
     return this.refuse(
       `invalid \`${field}\` in the result of \`message\`, ${show(view)}: expected a RaftMessageView, or undefined`,
     );
@@ -240,21 +255,26 @@ function isAtLeast(value: unknown, least: number): value is number {
 }
 
 function findInvalidField(view: RaftMessageView): string | undefined {
-  if (!isAtLeast(view.term, 0)) return 'term';
+  // Each case reads the term itself. V8 reads fields faster where objects have one shape.
   switch (view.type) {
     case 'append-entries':
+      if (!isAtLeast(view.term, 0)) return 'term';
       if (!isAtLeast(view.prevLogIndex, -1)) return 'prevLogIndex';
       return isAtLeast(view.prevLogTerm, -1) ? undefined : 'prevLogTerm';
     case 'append-reply':
+      if (!isAtLeast(view.term, 0)) return 'term';
       if (view.success === false) return undefined;
       if (view.success !== true) return 'success';
       return view.matchIndex === null || isAtLeast(view.matchIndex, -1) ? undefined : 'matchIndex';
     case 'request-vote':
+      if (!isAtLeast(view.term, 0)) return 'term';
       if (!isAtLeast(view.lastLogIndex, -1)) return 'lastLogIndex';
       return isAtLeast(view.lastLogTerm, -1) ? undefined : 'lastLogTerm';
     case 'vote':
+      if (!isAtLeast(view.term, 0)) return 'term';
       return typeof view.granted === 'boolean' ? undefined : 'granted';
     default:
+      if (!isAtLeast(view.term, 0)) return 'term';
       return view.type === 'other' ? undefined : 'type';
   }
 }

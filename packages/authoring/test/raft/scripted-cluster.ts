@@ -40,6 +40,7 @@ export class ScriptedCluster {
     startedFaults: [] as Fault[],
     handled: undefined as unknown,
     handledFrom: -1,
+    isStateUntouched: false,
     eventCount: 1,
     nowMicros: 0,
   };

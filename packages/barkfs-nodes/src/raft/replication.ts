@@ -79,7 +79,7 @@ function sendFrom(core: RaftCore, state: RaftState, peer: NodeId, limit: number,
     term: state.currentTerm,
     prevLogIndex,
     prevLogTerm: termAt(state, prevLogIndex),
-    entries: count === 0 ? NO_ENTRIES : state.log.slice(from, from + count),
+    entries: entriesOf(state.log, from, count),
     leaderCommit: state.commitIndex,
     memberSession: state.memberSession[peer]!,
   });
@@ -90,13 +90,19 @@ function sendFrom(core: RaftCore, state: RaftState, peer: NodeId, limit: number,
   return true;
 }
 
+/** Most messages have one entry or none, and `slice` is slow for those. */
+function entriesOf(log: readonly LogEntry[], from: number, count: number): readonly LogEntry[] {
+  if (count === 0) return NO_ENTRIES;
+  return count === 1 ? [log[from]!] : log.slice(from, from + count);
+}
+
 /**
  * Sends no entries, to find out whether the logs match before `nextIndex`. Messages in flight no longer occupy the
  * window, because they may be lost.
  */
 function sendProbe(core: RaftCore, state: RaftState, peer: NodeId, host: RaftHost): void {
   state.mode[peer] = 'probe';
-  state.inflight[peer]!.length = 0;
+  if (state.inflight[peer]!.length > 0) state.inflight[peer] = [];
   sendFrom(core, state, peer, 0, host);
 }
 

@@ -1,5 +1,5 @@
-/** Adapts the number of seeds per batch, so that a batch takes about 80 ms. */
-const TARGET_MILLIS = 80;
+/** Adapts the number of seeds per batch, so that a batch takes about 250 ms. */
+const TARGET_MILLIS = 250;
 const MAX_SEEDS = 1_000;
 
 export class BatchSize {

@@ -4,9 +4,9 @@
 import { performance } from 'node:perf_hooks';
 import type { Gap } from '@barksim/sim-core';
 import {
-  addCounts,
   collectRuns,
   ContractError,
+  CountSum,
   NO_FAULTS,
   nodeKindsOf,
   NOTHING_TESTED,
@@ -121,7 +121,7 @@ export function runBatch(
   // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
   if (sample !== undefined) trapModules();
   const startedAt = performance.now();
-  const coverage = new Map<string, number>();
+  const coverage = new CountSum<BatchResult['coverage']>();
   const faults = new FaultCounter();
   const fingerprint = new FingerprintSum();
   const failing: ViolatingSeed[] = [];
@@ -131,8 +131,8 @@ export function runBatch(
   const fingerprints = new Map<string, string>();
   let broken: BrokenSeed | undefined;
   let coldMismatch: string | undefined;
-  let tested = NOTHING_TESTED;
-  let codeCoverage: CodeCoverage | undefined = task.codeCoverage === true ? {} : undefined;
+  const tested = new CountSum<Tested>().add(NOTHING_TESTED);
+  const codeCoverage = task.codeCoverage === true ? new CountSum<CodeCoverage>() : undefined;
   let gaps: readonly Gap[] = [];
   let remarks: readonly CountedRemark[] = [];
   let seedsRun = 0;
@@ -162,10 +162,10 @@ export function runBatch(
     events += report.events;
     simulatedMicros += report.simulatedMicros;
     fingerprint.addRun(report);
-    for (const [name, count] of Object.entries(report.coverage)) coverage.set(name, (coverage.get(name) ?? 0) + count);
+    coverage.add(report.coverage);
     faults.addRun(report);
-    tested = addCounts(tested, report.tested);
-    codeCoverage &&= addCounts(codeCoverage, report.codeCoverage ?? {});
+    tested.add(report.tested);
+    codeCoverage?.add(report.codeCoverage ?? {});
     remarks = addRemarks(remarks, remarksOf(report));
     const [violation] = judged.violations;
     for (const each of judged.violations) {
@@ -193,10 +193,10 @@ export function runBatch(
     seedsRun,
     events,
     simulatedMicros,
-    coverage: Object.fromEntries(coverage),
-    codeCoverage,
+    coverage: coverage.result(),
+    codeCoverage: codeCoverage?.result(),
     faults: faults.result(),
-    tested,
+    tested: tested.result(),
     gaps,
     fingerprint: fingerprint.result(),
     failing,

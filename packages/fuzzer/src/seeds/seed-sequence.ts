@@ -32,13 +32,13 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
 
 /** Number of seeds at the start of a campaign that are in its sample. */
 const FIRST_SAMPLED = 3n;
-/** A strict run of state machines takes five times as long. Whole ones would take the first seconds of every campaign. */
-const FIRST_SAMPLED_EVENTS = 3_000;
+/** A strict run of state machines takes ten times as long. Whole ones would take the first seconds of every campaign. */
+const FIRST_SAMPLED_EVENTS = 1_000;
 /**
- * Multiples of these numbers are in the sample too, as whole runs. That adds 2 to 4 % to a campaign: a strict run of
+ * Multiples of these numbers are in the sample too, as whole runs. That adds about 2 % to a campaign: a strict run of
  * processes takes little longer than a plain one. Neither number is a multiple of 3, so the sample has each mix of faults.
  */
-const SAMPLE_STEPS = { stateMachines: 500n, processes: 61n };
+const SAMPLE_STEPS = { stateMachines: 1_000n, processes: 61n };
 
 /** Whether this is the run without faults, or one of the first seeds. All shards of a campaign agree on this. */
 export function isAmongFirst({ first, firstOfAll = first }: SeedSequence, seed: string): boolean {

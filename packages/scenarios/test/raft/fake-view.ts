@@ -153,6 +153,7 @@ export function handle(
 }
 
 class FakeView implements WorldView {
+  readonly isStateUntouched = false;
   readonly nodeCount = 7;
   readonly history: FakeCluster['history'];
   readonly #cluster: FakeCluster;

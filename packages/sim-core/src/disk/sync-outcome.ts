@@ -33,9 +33,9 @@ export function drawSyncOutcome({ syncFailures, syncLies }: DiskConditions, owne
 
 /** Makes the oldest writes durable, until `left` writes remain. */
 export function writeBack(pending: PendingWrites, left: number, disk: SimDisk, owner: DiskOwner): void {
-  const misdirected = disk.conditions === null ? [] : disk.conditions.misdirectedWrites;
+  const misdirected = disk.conditions?.misdirectedWrites;
   while (pending.length > left) {
-    if (misdirected.length === 0) pending.makeOldestDurable();
+    if (misdirected === undefined || misdirected.length === 0) pending.makeOldestDurable();
     else if (writeMisdirected(pending, misdirected, disk, owner.stream('misdirected-write')))
       owner.hadEffect('misdirected-write');
   }

@@ -86,8 +86,9 @@ export function runUnlessCrashed(node: SimNode, world: World, body: () => void):
   return false;
 }
 
-/** Calls `send` to release a message that awaited a sync. This is when its crash points are reached. */
-export function sendReleased(node: SimNode, send: () => void): void {
+/** Sends a message that awaited a sync. This is when its crash points are reached. */
+export function sendReleased(node: SimNode, world: World, to: NodeId, code: number, message: Typed): void {
+  const send = (): void => world.transmit(node.id, to, code, message);
   const host = node.programHost;
   if (host instanceof WatchedHost) host.around('send', send);
   else send();

@@ -12,6 +12,7 @@ import type { Execution } from './moment.ts';
 import type { SimNode } from './sim-node.ts';
 
 interface ViewedWorld extends Execution {
+  readonly isStateUntouched: boolean;
   readonly faults: { readonly faults: readonly AnyFault[]; readonly fired: readonly number[] };
 }
 
@@ -88,6 +89,10 @@ export class View implements WorldView {
   get handledFrom(): NodeId {
     const { kind, source } = this.#world.queue;
     return kind === MESSAGE ? source : -1;
+  }
+
+  get isStateUntouched(): boolean {
+    return this.#world.isStateUntouched;
   }
 
   get startedFaults(): readonly AnyFault[] {

@@ -1,34 +1,48 @@
 /**
- * The event queue: a binary heap, ordered by time, tie and sequence number. The tie is random, so that the seed decides
- * the order of simultaneous events. The sequence number orders entries with equal ties.
+ * The event queue, ordered by time, tie and sequence number. The tie is random, so that the seed decides the order of
+ * simultaneous events. The sequence number orders entries with equal ties.
  *
- * The entries are stored as a struct of arrays, so that an event does not allocate an object. Tie (20 bits) and
- * sequence number (32 bits) share one double.
+ * Most entries are due a few events after they are added, while faults and long timers wait. So the earliest entries
+ * are a sorted list, which is short, and only the others are in a binary heap.
  */
+import { asSmallInteger } from '../small-integer.ts';
 import type { Micros } from '../time.ts';
 
 const TWO_TO_32 = 4_294_967_296;
-const FIRST_CAPACITY = 256;
+
+/** An entry that belongs further back in the list goes to the heap, and so do the entries behind it. */
+const MAX_STEPS = 32;
 
 /** The maximum tie. Entries with this tie come after almost all others at the same time. */
 export const LAST_TIE = 0xf_ffff;
 
+/** Entries are reused, so that an event does not allocate an object. */
+class Entry {
+  time: Micros = 0;
+  /** The next entry of the list, or the next unused one. Null in the heap. */
+  next: Entry | null = null;
+  tie = 0;
+  sequence = 0;
+  kind = 0;
+  node = 0;
+  source = 0;
+  code = 0;
+  ticket = 0;
+  payload: unknown = undefined;
+}
+
 export class EventQueue {
   size = 0;
   #sequence = 0;
-  #heapTime = new Float64Array(FIRST_CAPACITY);
-  #heapOrder = new Float64Array(FIRST_CAPACITY);
-  #heapSlot = new Int32Array(FIRST_CAPACITY);
-  #freeSlots: number[] = [];
-  #slotCount = 0;
-  #kinds: number[] = [];
-  #nodes: number[] = [];
-  #sources: number[] = [];
-  #codes: number[] = [];
-  #tickets: number[] = [];
-  #payloads: unknown[] = [];
+  /** The start of the list. Null only if the queue is empty. */
+  #first: Entry | null = null;
+  /** All of these come after the list. */
+  #heap: Entry[] = [];
+  /** The time of the earliest entry in the heap. */
+  #heapMicros: Micros = Infinity;
+  #unused: Entry | null = null;
 
-  // The fields of the last popped entry. A result object would be an allocation per event.
+  // The fields of the last popped entry.
   time: Micros = 0;
   kind = 0;
   node = 0;
@@ -40,9 +54,9 @@ export class EventQueue {
   ticket = 0;
   payload: unknown = undefined;
 
-  /** Returns the time of the earliest entry, or Infinity if the queue is empty. */
-  nextTime(): Micros {
-    return this.size === 0 ? Infinity : (this.#heapTime[0] as number);
+  /** Whether the earliest entry is due at or before the time. */
+  isDueBy(time: Micros): boolean {
+    return this.#first !== null && this.#first.time <= time;
   }
 
   /** `tie` is an integer from 0 to `LAST_TIE`. */
@@ -56,137 +70,115 @@ export class EventQueue {
     ticket: number,
     payload: unknown,
   ): void {
+    const entry = this.#unused ?? new Entry();
+    this.#unused = entry.next;
+    entry.time = asSmallInteger(time);
+    entry.tie = tie;
+    entry.sequence = this.#sequence;
+    entry.kind = kind;
+    entry.node = node;
+    entry.source = source;
+    entry.code = code;
+    entry.ticket = ticket;
+    entry.payload = payload;
     // The sequence number wraps around after 2^32 entries. The queue never contains two entries that far apart.
-    const order = tie * TWO_TO_32 + this.#sequence;
-    this.#sequence = this.#sequence === 0xffff_ffff ? 0 : this.#sequence + 1;
-    this.#insert(time, order, kind, node, source, code, ticket, payload);
+    this.#sequence = (this.#sequence + 1) >>> 0;
+    this.#insert(entry);
   }
 
-  #insert(
-    time: Micros,
-    order: number,
-    kind: number,
-    node: number,
-    source: number,
-    code: number,
-    ticket: number,
-    payload: unknown,
-  ): void {
-    let slot: number;
-    if (this.#freeSlots.length > 0) {
-      slot = this.#freeSlots.pop() as number;
-    } else {
-      slot = this.#slotCount++;
-      if (slot === this.#heapTime.length) this.#grow();
+  #insert(entry: Entry): void {
+    this.size += 1;
+    let previous = this.#first;
+    if (previous === null || isBefore(entry, previous)) {
+      entry.next = previous;
+      this.#first = entry;
+      return;
     }
-    this.#kinds[slot] = kind;
-    this.#nodes[slot] = node;
-    this.#sources[slot] = source;
-    this.#codes[slot] = code;
-    this.#tickets[slot] = ticket;
-    this.#payloads[slot] = payload;
-    this.#siftUp(this.size++, time, order, slot);
+    if (entry.time >= this.#heapMicros && !isBefore(entry, this.#heap[0]!)) return this.#addToHeap(entry);
+    let { next } = previous;
+    for (let steps = 0; next !== null && !isBefore(entry, next); steps += 1) {
+      if (steps === MAX_STEPS) return this.#cutList(previous, entry);
+      previous = next;
+      next = next.next;
+    }
+    entry.next = next;
+    previous.next = entry;
   }
 
   /** Removes the earliest entry and copies it to the fields above. The queue must not be empty. */
   pop(): void {
-    const slot = this.#heapSlot[0] as number;
-    this.time = this.#heapTime[0] as number;
-    this.kind = this.#kinds[slot] as number;
-    this.node = this.#nodes[slot] as number;
-    this.source = this.#sources[slot] as number;
-    this.code = this.#codes[slot] as number;
-    this.ticket = this.#tickets[slot] as number;
-    this.payload = this.#payloads[slot];
-    this.#payloads[slot] = undefined;
-    this.#freeSlots.push(slot);
-    const last = --this.size;
-    if (last > 0) {
-      this.#siftDown(this.#heapTime[last] as number, this.#heapOrder[last] as number, this.#heapSlot[last] as number);
+    const entry = this.#first!;
+    this.time = entry.time;
+    this.kind = entry.kind;
+    this.node = entry.node;
+    this.source = entry.source;
+    this.code = entry.code;
+    this.ticket = entry.ticket;
+    this.payload = entry.payload;
+    this.size -= 1;
+    this.#first = entry.next ?? this.#takeFromHeap();
+    entry.payload = undefined;
+    entry.next = this.#unused;
+    this.#unused = entry;
+  }
+
+  /** Moves the entries behind `last` to the heap, together with a new one. */
+  #cutList(last: Entry, added: Entry): void {
+    added.next = last.next;
+    last.next = null;
+    for (let entry: Entry | null = added; entry !== null;) {
+      const next: Entry | null = entry.next;
+      this.#addToHeap(entry);
+      entry = next;
     }
   }
 
-  #siftUp(start: number, time: Micros, order: number, slot: number): void {
-    const times = this.#heapTime;
-    const orders = this.#heapOrder;
-    const slots = this.#heapSlot;
-    let at = start;
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      const parentTime = times[parent] as number;
-      if (parentTime < time || (parentTime === time && (orders[parent] as number) < order)) break;
-      times[at] = parentTime;
-      orders[at] = orders[parent] as number;
-      slots[at] = slots[parent] as number;
-      at = parent;
-    }
-    times[at] = time;
-    orders[at] = order;
-    slots[at] = slot;
+  #addToHeap(entry: Entry): void {
+    entry.next = null;
+    this.#heap.push(entry);
+    this.#siftUp(this.#heap.length - 1, entry);
   }
 
-  /**
-   * Fills the hole at the root with an entry from the bottom. Moves the hole down to the bottom first, then sifts the
-   * entry up, which rarely moves it. This needs one comparison per level, without a branch that the CPU would
-   * mispredict.
-   */
-  #siftDown(time: Micros, order: number, slot: number): void {
-    const times = this.#heapTime;
-    const orders = this.#heapOrder;
-    const slots = this.#heapSlot;
-    const last = this.size - 1;
+  /** Moves the hole at the root down to the bottom, and fills it with the last entry, which then rarely moves up. */
+  #takeFromHeap(): Entry | null {
+    const heap = this.#heap;
+    const last = heap.pop();
+    if (last === undefined || heap.length === 0) {
+      this.#heapMicros = Infinity;
+      return last ?? null;
+    }
+    const earliest = heap[0]!;
     let hole = 0;
-    let child = 1;
-    while (child < last) {
-      const left = times[child] as number;
-      const right = times[child + 1] as number;
-      if (left === right) child += Number((orders[child + 1] as number) < (orders[child] as number));
-      else child += Number(right < left);
-      times[hole] = times[child] as number;
-      orders[hole] = orders[child] as number;
-      slots[hole] = slots[child] as number;
-      hole = child;
-      child = 2 * hole + 1;
-    }
-    if (child === last) {
-      times[hole] = times[child] as number;
-      orders[hole] = orders[child] as number;
-      slots[hole] = slots[child] as number;
+    for (let child = 1; child < heap.length; child = 2 * hole + 1) {
+      if (child + 1 < heap.length && isBefore(heap[child + 1]!, heap[child]!)) child += 1;
+      heap[hole] = heap[child]!;
       hole = child;
     }
-    this.#siftUp(hole, time, order, slot);
+    this.#siftUp(hole, last);
+    return earliest;
   }
 
-  #grow(): void {
-    const capacity = this.#heapTime.length * 2;
-    const times = new Float64Array(capacity);
-    times.set(this.#heapTime);
-    this.#heapTime = times;
-    const orders = new Float64Array(capacity);
-    orders.set(this.#heapOrder);
-    this.#heapOrder = orders;
-    const slots = new Int32Array(capacity);
-    slots.set(this.#heapSlot);
-    this.#heapSlot = slots;
+  #siftUp(start: number, entry: Entry): void {
+    const heap = this.#heap;
+    let at = start;
+    while (at > 0 && isBefore(entry, heap[(at - 1) >> 1]!)) {
+      heap[at] = heap[(at - 1) >> 1]!;
+      at = (at - 1) >> 1;
+    }
+    heap[at] = entry;
+    this.#heapMicros = heap[0]!.time;
   }
 
   /** Returns a copy of all entries, earliest first. */
   entries(): QueueEntry[] {
-    const entries: QueueEntry[] = [];
-    for (let at = 0; at < this.size; at += 1) {
-      const slot = this.#heapSlot[at] as number;
-      entries.push({
-        time: this.#heapTime[at] as number,
-        order: this.#heapOrder[at] as number,
-        kind: this.#kinds[slot] as number,
-        node: this.#nodes[slot] as number,
-        source: this.#sources[slot] as number,
-        code: this.#codes[slot] as number,
-        ticket: this.#tickets[slot] as number,
-        payload: this.#payloads[slot],
-      });
-    }
-    return entries.sort((a, b) => a.time - b.time || a.order - b.order);
+    const entries = [...this.#heap];
+    for (let entry = this.#first; entry !== null; entry = entry.next) entries.push(entry);
+    return entries
+      .map(({ time, tie, sequence, kind, node, source, code, ticket, payload }) => {
+        const order = tie * TWO_TO_32 + sequence;
+        return { time, order, kind, node, source, code, ticket, payload };
+      })
+      .sort((a, b) => a.time - b.time || a.order - b.order);
   }
 
   save(): { sequence: number; entries: QueueEntry[] } {
@@ -195,19 +187,25 @@ export class EventQueue {
 
   load(saved: { sequence: number; entries: readonly QueueEntry[] }): void {
     this.size = 0;
-    this.#freeSlots = [];
-    this.#slotCount = 0;
-    for (const entry of saved.entries) {
-      const { time, order, kind, node, source, code, ticket, payload } = entry;
-      this.#insert(time, order, kind, node, source, code, ticket, payload);
+    this.#first = null;
+    this.#heap = [];
+    this.#heapMicros = Infinity;
+    for (const { time, order, kind, node, source, code, ticket, payload } of saved.entries) {
+      this.#sequence = order >>> 0;
+      this.push(time, Math.floor(order / TWO_TO_32), kind, node, source, code, ticket, payload);
     }
     this.#sequence = saved.sequence;
   }
 }
 
+function isBefore(one: Entry, other: Entry): boolean {
+  if (one.time !== other.time) return one.time < other.time;
+  return one.tie === other.tie ? one.sequence < other.sequence : one.tie < other.tie;
+}
+
 export interface QueueEntry {
   readonly time: Micros;
-  /** Tie and sequence number. */
+  /** Tie (20 bits) and sequence number (32 bits). */
   readonly order: number;
   readonly kind: number;
   readonly node: number;

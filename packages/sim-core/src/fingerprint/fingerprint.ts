@@ -17,7 +17,7 @@ export class Fingerprint {
     high = (high << 13) | (high >>> 19);
     high = Math.imul(high ^ (time / TWO_TO_32) ^ (kind + (node << 4) + (code << 14)), 0xc2b2ae35);
     high ^= high >>> 15;
-    this.#low = Math.imul(this.#low ^ high, 0x27d4eb2f) + high;
+    this.#low = (Math.imul(this.#low ^ high, 0x27d4eb2f) + high) | 0;
     this.#high = high;
   }
 
@@ -29,7 +29,7 @@ export class Fingerprint {
   mixDigest(value: number): void {
     const high = Math.imul(this.#high ^ value, 0x9e3779b1);
     this.#high = high ^ (high >>> 16);
-    this.#low = Math.imul(this.#low ^ this.#high, 0x27d4eb2f) + value;
+    this.#low = (Math.imul(this.#low ^ this.#high, 0x27d4eb2f) + value) | 0;
   }
 
   /** Returns 16 hexadecimal digits. */

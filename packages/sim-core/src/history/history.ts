@@ -78,7 +78,9 @@ export class SimHistory implements History {
     if (record === undefined || record.client !== client) {
       throw new RangeError(`operation ${id} is not open for this client: expected each operation to end once`);
     }
-    this.#open.splice(at, 1);
+    // Faster than `splice`, which creates an array.
+    for (let next = at + 1; next < this.#open.length; next += 1) this.#open[next - 1] = this.#open[next]!;
+    this.#open.pop();
     record.outcome = outcome;
     record.result = result;
     const { eventIndex, atMicros } = this.#position();

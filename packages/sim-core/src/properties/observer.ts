@@ -2,8 +2,7 @@
  * Observers check properties from outside the nodes. They see the state and the disk of every node, even of nodes that
  * are down.
  *
- * An observer is called after every event, and should look only at the node that the event touched. Put all properties
- * of a protocol into one observer: a list of observers is twice as slow (docs/internals/performance.md).
+ * An observer is called after every event, and should look only at the node that the event touched.
  */
 import type { Disk } from '../disk/disk.ts';
 import type { DurableView } from '../disk/durable-image.ts';
@@ -43,6 +42,8 @@ export interface WorldView {
   readonly handled: unknown;
   /** The sender of that message, or -1 if the event does not handle a message. */
   readonly handledFrom: NodeId;
+  /** Whether the current event is a sync that has run no handler. It may have released messages, but changes no state. */
+  readonly isStateUntouched: boolean;
   /** Number of events executed. */
   readonly eventCount: number;
   readonly history: History;

@@ -46,13 +46,28 @@ export function refusedPortOf(outcome: string): string | undefined {
 
 /** Adds two objects whose leaves are counts, such as two `Tested`. */
 export function addCounts<Tree extends object>(left: Tree, right: Tree): Tree {
-  const sums = new Map<string, number | object>(Object.entries(left));
-  for (const [key, value] of Object.entries(right) as [string, any][]) {
-    const before: any = sums.get(key);
-    if (before === undefined) sums.set(key, value);
-    else sums.set(key, typeof value === 'number' ? before + value : addCounts(before, value));
+  return new CountSum<Tree>().add(left).add(right).result();
+}
+
+/** Adds up many objects whose leaves are counts. Unlike `addCounts`, it does not copy the sum each time. */
+export class CountSum<Tree extends object> {
+  readonly #sums = new Map<string, number | CountSum<object>>();
+
+  add(tree: Tree): this {
+    for (const key of Object.keys(tree)) {
+      const value: any = tree[key as keyof Tree];
+      const before: any = this.#sums.get(key);
+      if (typeof value === 'number') this.#sums.set(key, (before ?? 0) + value);
+      else if (before === undefined) this.#sums.set(key, new CountSum().add(value));
+      else before.add(value);
+    }
+    return this;
   }
-  return Object.fromEntries(sums) as Tree;
+
+  result(): Tree {
+    const sums = Array.from(this.#sums, ([key, sum]) => [key, typeof sum === 'number' ? sum : sum.result()]);
+    return Object.fromEntries(sums) as Tree;
+  }
 }
 
 /** The counts of a run in progress. */

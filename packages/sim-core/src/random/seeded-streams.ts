@@ -17,9 +17,14 @@ export interface RandomStreams {
  * in front prevents that. seedrandom also ignores the high byte of each character, so the high bytes are appended.
  */
 function rootState(seed: string): StreamState {
+  if (recent?.seed === seed) return recent.state;
   const generator = seedrandom(`${seed.length}:${seed}${highBytes(seed)}`);
-  return [generator.int32(), generator.int32(), generator.int32(), generator.int32()];
+  recent = { seed, state: [generator.int32(), generator.int32(), generator.int32(), generator.int32()] };
+  return recent.state;
 }
+
+/** seedrandom is slow to start, and a run needs its state twice: for the plan, and for the world. */
+let recent: { readonly seed: string; readonly state: StreamState } | undefined;
 
 /** Returns the high byte of each character, or an empty string if all are 0. */
 function highBytes(text: string): string {

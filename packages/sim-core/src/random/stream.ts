@@ -2,6 +2,7 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { RandomGenerator } from 'pure-rand/types/RandomGenerator';
+import { asSmallInteger } from '../small-integer.ts';
 
 /** The state of a stream: 128 bits, as four signed 32-bit integers. */
 export type StreamState = readonly [number, number, number, number];
@@ -21,7 +22,7 @@ export class Stream implements RandomStream {
     if (!(high >= low) || high - low > Number.MAX_SAFE_INTEGER) {
       throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^53 - 1 apart`);
     }
-    return uniformInt(this.#generator, low, high);
+    return asSmallInteger(uniformInt(this.#generator, low, high));
   }
 
   chance(ppm: number): boolean {

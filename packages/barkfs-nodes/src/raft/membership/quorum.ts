@@ -19,12 +19,15 @@ export function majorityIndex(voters: readonly NodeId[], matchIndex: readonly nu
   const count = voters.length;
   if (count === 0) return Infinity;
   const needed = quorumSize(count);
+  // Strict runs freeze `voters`. V8 then reads it slowly in all runs, so it is read only once.
+  const reached = new Array<number>(count);
+  for (let at = 0; at < count; at += 1) reached[at] = matchIndex[voters[at]!]!;
   let best = 0;
   for (let at = 0; at < count; at += 1) {
-    const index = matchIndex[voters[at]!]!;
+    const index = reached[at]!;
     if (index <= best) continue;
     let holders = 0;
-    for (let other = 0; other < count; other += 1) if (matchIndex[voters[other]!]! >= index) holders += 1;
+    for (let other = 0; other < count; other += 1) if (reached[other]! >= index) holders += 1;
     if (holders >= needed) best = index;
   }
   return best;

@@ -147,6 +147,7 @@ export class ExtensionObserver implements Observer {
       return;
     }
     const watched = this.#watched[node]!;
+    if (this.#view.isStateUntouched && this.#sent.by < 0 && watched.trackedFor === 0) return;
     const state: RaftState = this.#view.stateOf(node);
     const { log } = state;
     const { length } = log;
@@ -178,7 +179,7 @@ export class ExtensionObserver implements Observer {
       this.#onChange(event);
     }
     if (this.#sent.by >= 0) {
-      checkExpiredSessions(event, this.#store);
+      if (this.#sent.expiredSessions.length > 0) checkExpiredSessions(event, this.#store);
       this.#sent.clear();
     }
   }
