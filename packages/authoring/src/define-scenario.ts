@@ -106,8 +106,9 @@ class Definition {
   readonly #testDefinition: TestDefinition | undefined;
   /** Undefined if the nodes or the checks depend on the settings. */
   readonly #fixedCluster: Cluster | undefined;
-  /** The compiled nodes of the fixed cluster, by bug. */
-  readonly #compiled = new Map<string | undefined, readonly NodeSpec[]>();
+  /** The most recent results. A run needs its cluster several times, and runs with equal settings share it. */
+  #lastNodes: { cluster: Cluster; bug: string | undefined; nodes: readonly NodeSpec[] } | undefined;
+  #lastCluster: (Pick<Plan, 'settings'> & { nodeCounts: Plan['nodeCounts']; cluster: Cluster }) | undefined;
   /** The checks of the most recent settings. A run needs them several times. */
   #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
   #rehearsal: Rehearsal | undefined;
@@ -372,12 +373,15 @@ class Definition {
 
   readonly #clusterFor: ClusterFor = ({ settings, nodeCounts }) => {
     if (nodeCounts === undefined && this.#fixedCluster !== undefined) return this.#fixedCluster;
+    const last = this.#lastCluster;
+    if (last !== undefined && last.settings === settings && last.nodeCounts === nodeCounts) return last.cluster;
     const { nodes } = this.#options;
     const groups = forRun(nodes, settings);
     const { kit } = this.#checksFor(settings);
     const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit, test: this.#test };
     const cluster = new Cluster(groups, changes);
     checkSuitsExtension(groups, this.#extension);
+    this.#lastCluster = { settings, nodeCounts, cluster };
     return cluster;
   };
 
@@ -484,11 +488,12 @@ class Definition {
     return callOptions(this.#locate, () => checkers.map(({ observe }) => observe?.(view, checking, run)));
   }
 
-  /** Runs with drawn faults and the usual date share the compiled programs of a fixed cluster. */
+  /** Runs with drawn faults and the usual date share the compiled programs of their cluster. */
   #nodesOf(cluster: Cluster, bug: string | undefined, replaced: Programs, rules: RunRules): readonly NodeSpec[] {
     const isUsual = rules.hasDrawnFaults && rules.startDateMillis === this.#startDateMillis;
-    if (cluster !== this.#fixedCluster || !isUsual) return cluster.specify(replaced, rules);
-    if (!this.#compiled.has(bug)) this.#compiled.set(bug, cluster.specify(replaced, rules));
-    return this.#compiled.get(bug)!;
+    if (!isUsual) return cluster.specify(replaced, rules);
+    if (this.#lastNodes?.cluster !== cluster || this.#lastNodes.bug !== bug)
+      this.#lastNodes = { cluster, bug, nodes: cluster.specify(replaced, rules) };
+    return this.#lastNodes.nodes;
   }
 }

@@ -120,11 +120,11 @@ export function compileProgram(
 ): AnyProgram {
   const { on = {}, timers = {} } = table;
   // A restored checkpoint has new hosts, and does not boot them.
-  const nodes = new WeakMap<Host, Node>();
+  const nodes: { readonly host: Host; readonly node: Node }[] = [];
   const nodeOf = (host: Host): Node => {
-    let node = nodes.get(host);
-    if (node === undefined) nodes.set(host, (node = createNode(copyingHost(host), group, roster, timers)));
-    return node;
+    if (nodes[host.id]?.host !== host)
+      nodes[host.id] = { host, node: createNode(copyingHost(host), group, roster, timers) };
+    return nodes[host.id]!.node;
   };
   return {
     kind: group,

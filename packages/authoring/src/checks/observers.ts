@@ -44,13 +44,17 @@ export function ignoreEvent(): void {}
 
 const REQUIRED = ['afterEvent', 'save', 'load'] as const;
 const HOOKS = ['afterEvent', 'afterAbort', 'onSend', 'onBoot', 'atTheEnd'] as const;
+/** Each run creates its observers again. */
+const checkedPrototypes = new WeakSet<object>();
 
 /** Throws ContractError if a method is missing, misspelled or asynchronous. */
 function checkObserver(created: Observer): Observer {
   const missing = REQUIRED.find((method) => typeof created?.[method] !== 'function');
   if (missing !== undefined)
     throw new ContractError(`an observer has no method ${missing}(): expected at least ${REQUIRED.join(', ')}`);
-  const names = [created, Object.getPrototypeOf(created) ?? {}].flatMap((each) => Object.getOwnPropertyNames(each));
+  const prototype = Object.getPrototypeOf(created) ?? Object.prototype;
+  const owners = checkedPrototypes.has(prototype) ? [created] : [created, prototype];
+  const names = owners.flatMap((each) => Object.getOwnPropertyNames(each));
   for (const name of names.filter((each) => /^(on|after|at(The)?End$)/i.test(each))) {
     const method: unknown = created[name as keyof Observer];
     if (typeof method !== 'function') continue;
@@ -58,6 +62,7 @@ function checkObserver(created: Observer): Observer {
     if (method.constructor.name === 'AsyncFunction')
       throw new ContractError(`${name}() of an observer is async, but nothing waits for it: expected no async`);
   }
+  checkedPrototypes.add(prototype);
   return created;
 }
 

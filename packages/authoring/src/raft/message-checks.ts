@@ -10,7 +10,7 @@ import { describeEntryAt, holds, leads, termAt, type KnownNode } from './known-n
 import type { RaftProperty } from './properties.ts';
 import { has, NOBODY } from './quorums.ts';
 import { senderOfEvent } from './receipt-checks.ts';
-import { NO_TERM } from './view-reader.ts';
+import { findInvalidField, findInvalidInAppend, findInvalidInReply, NO_TERM, type MessageOf } from './view-reader.ts';
 import type { RaftMessageView } from './views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
@@ -25,13 +25,12 @@ export interface Claim {
   readonly entryTerm: number;
 }
 
-type MessageOf<Type> = Extract<RaftMessageView, { readonly type: Type }>;
-
-/** Returns the claim that is left to check. */
+/** Validates the message too. Returns the claim that is left to check. */
 export function checkSent(run: WatchedRun, from: number, to: number, message: RaftMessageView): Claim | undefined {
   const { type } = message;
   if (type === 'append-entries') return checkAppendEntries(run, from, to, message);
   if (type === 'append-reply') return checkAppendReply(run, from, to, message);
+  run.reader.checkMessage(message, findInvalidField(message));
   const { term } = message;
   followSentTerm(run, from, term);
   if (type === 'request-vote') run.knownTerm(term).candidates |= 1 << from;
@@ -40,6 +39,7 @@ export function checkSent(run: WatchedRun, from: number, to: number, message: Ra
 }
 
 function checkAppendEntries(run: WatchedRun, from: number, to: number, message: MessageOf<'append-entries'>) {
+  run.reader.checkMessage(message, findInvalidInAppend(message));
   const { term, prevLogIndex: index, prevLogTerm: entryTerm } = message;
   const known = followSentTerm(run, from, term);
   if (index <= 0 || (entryTerm !== NO_TERM && termAt(known, index) === entryTerm)) return undefined;
@@ -47,6 +47,7 @@ function checkAppendEntries(run: WatchedRun, from: number, to: number, message: 
 }
 
 function checkAppendReply(run: WatchedRun, from: number, to: number, message: MessageOf<'append-reply'>) {
+  run.reader.checkMessage(message, findInvalidInReply(message));
   const { term } = message;
   const known = followSentTerm(run, from, term);
   if (!message.success) return undefined;

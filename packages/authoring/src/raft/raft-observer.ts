@@ -29,8 +29,9 @@ export class RaftObserver implements Observer {
   readonly #firstId: NodeId;
   readonly #count: number;
   readonly #seesMessages: boolean;
-  /** Infinity if faults never end. */
-  readonly #faultsEndMicros: Micros;
+  /** Null if faults never end. */
+  readonly #faultsEndMicros: Micros | null;
+  readonly #hasElectionTimeout: boolean;
   /** Of the messages of the current event. */
   #claims: Claim[] = [];
   #replies: Reply[] = [];
@@ -43,7 +44,8 @@ export class RaftObserver implements Observer {
     this.#count = run.servers.length;
     this.#seesMessages = kit.message !== undefined && !run.hasProcesses;
     this.#packets = kit.message && run.hasProcesses ? new PacketReader(kit, this.#run.reader) : undefined;
-    this.#faultsEndMicros = run.faultsEndMicros ?? Infinity;
+    this.#faultsEndMicros = run.faultsEndMicros;
+    this.#hasElectionTimeout = kit.electionMicros !== undefined;
   }
 
   afterEvent(id: NodeId): void {
@@ -67,7 +69,7 @@ export class RaftObserver implements Observer {
     const to = toId - this.#firstId;
     if (from < 0 || from >= this.#count || to < 0 || to >= this.#count) return;
     if (!this.#seesMessages) return this.#readPacket(from, to, sent as Sent);
-    const message = this.#run.reader.message(sent);
+    const message = this.#run.reader.uncheckedMessage(sent);
     const claim = message === undefined ? undefined : checkSent(this.#run, from, to, message);
     if (claim !== undefined) this.#claims.push(claim);
   }
@@ -143,7 +145,7 @@ export class RaftObserver implements Observer {
       if (peer !== NOBODY) checkMatchIndex(run, node, peer, matchIndex, view.nextIndex);
     }
     // Most events need no look at their message.
-    const mayReact = term < run.memory.sentTerm || isCampaigning(known) || run.kit.electionMicros !== undefined;
+    const mayReact = term < run.memory.sentTerm || isCampaigning(known) || this.#hasElectionTimeout;
     if (!mayReact || !this.#seesMessages) return;
     this.#followMembers(node, view.members);
     checkReceived(run, node, term);
@@ -203,7 +205,8 @@ export class RaftObserver implements Observer {
     const run = this.#run;
     known.commitIndex = commitIndex;
     known.lastApplied = lastApplied;
-    if (!run.memory.hasRecovered && run.world.nowMicros >= this.#faultsEndMicros) followRecovery(run);
+    const endMicros = this.#faultsEndMicros;
+    if (endMicros !== null && !run.memory.hasRecovered && run.world.nowMicros >= endMicros) followRecovery(run);
   }
 
   #followBoot(node: number, view: RaftView): void {
@@ -223,7 +226,7 @@ export class RaftObserver implements Observer {
     if (run.memory.hasRecovered || run.kit.except?.includes('raft/recovery') === true) return undefined;
     for (const [node, { isKnown }] of run.memory.nodes.entries())
       if (isKnown && run.isUp(node)) this.#followMembers(node, run.reader.view(node)?.members);
-    if (run.world.nowMicros <= this.#faultsEndMicros || !canRecover(run)) return undefined;
+    if (run.world.nowMicros <= (this.#faultsEndMicros ?? Infinity) || !canRecover(run)) return undefined;
     followRecovery(run);
     return run.memory.hasRecovered ? undefined : describeNodes(run);
   }

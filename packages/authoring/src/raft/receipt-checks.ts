@@ -5,7 +5,7 @@
 import { describeEnd, isEligible } from './election-checks.ts';
 import { isCampaigning } from './known-node.ts';
 import { allOf, countIn, has, isQuorum, NOBODY } from './quorums.ts';
-import type { RaftMessageView } from './views.ts';
+import type { MessageOf } from './view-reader.ts';
 import type { WatchedRun } from './watched-run.ts';
 
 /** Returns the Raft node whose message the event delivers, or `NOBODY`. */
@@ -40,7 +40,7 @@ export function checkReceived(run: WatchedRun, node: number, termBefore: number)
   }
 }
 
-type VoteRequest = Extract<RaftMessageView, { readonly type: 'request-vote' }>;
+type VoteRequest = MessageOf<'request-vote'>;
 
 export function checkVoteGranted(run: WatchedRun, voter: number, candidate: number, request: VoteRequest): void {
   const known = run.memory.nodes[voter]!;

@@ -10,6 +10,8 @@ export interface KitDefinition extends RaftKitOptions {
   readonly locate: () => string | undefined;
 }
 
+export type MessageOf<Type> = Extract<RaftMessageView, { readonly type: Type }>;
+
 /** The term of an entry that is missing or unknown. */
 export const NO_TERM = -1;
 
@@ -177,19 +179,24 @@ export class ViewReader {
   }
 
   message(message: unknown): RaftMessageView | undefined {
-    let view: RaftMessageView | undefined;
-    try {
-      view = this.#kit.message?.(message) ?? undefined;
-    } catch (error) {
-      this.#refuseThrown('`message`', error);
-    }
-    const field = view === undefined ? undefined : findInvalidField(view);
-    return field === undefined ? view : this.#refuseMessage(view, field);
+    const view = this.uncheckedMessage(message);
+    if (view !== undefined) this.checkMessage(view, findInvalidField(view));
+    return view;
   }
 
-  #refuseMessage(view: unknown, field: string): never {
-    return this.refuse(
-      `invalid \`${field}\` in the result of \`message\`, ${show(view)}: expected a RaftMessageView, or undefined`,
+  uncheckedMessage(message: unknown): RaftMessageView | undefined {
+    try {
+      return this.#kit.message?.(message) ?? undefined;
+    } catch (error) {
+      return this.#refuseThrown('`message`', error);
+    }
+  }
+
+  /** Throws if there is an invalid field. */
+  checkMessage(view: RaftMessageView, invalidField: string | undefined): void {
+    if (invalidField === undefined) return;
+    this.refuse(
+      `invalid \`${invalidField}\` in the result of \`message\`, ${show(view)}: expected a RaftMessageView, or undefined`,
     );
   }
 
@@ -254,29 +261,32 @@ function isAtLeast(value: unknown, least: number): value is number {
   return Number.isInteger(value) && (value as number) >= least;
 }
 
-function findInvalidField(view: RaftMessageView): string | undefined {
-  // Each case reads the term itself. V8 reads fields faster where objects have one shape.
+export function findInvalidField(view: RaftMessageView): string | undefined {
+  if (view.type === 'append-entries') return findInvalidInAppend(view);
+  if (view.type === 'append-reply') return findInvalidInReply(view);
+  if (!isAtLeast(view.term, 0)) return 'term';
   switch (view.type) {
-    case 'append-entries':
-      if (!isAtLeast(view.term, 0)) return 'term';
-      if (!isAtLeast(view.prevLogIndex, -1)) return 'prevLogIndex';
-      return isAtLeast(view.prevLogTerm, -1) ? undefined : 'prevLogTerm';
-    case 'append-reply':
-      if (!isAtLeast(view.term, 0)) return 'term';
-      if (view.success === false) return undefined;
-      if (view.success !== true) return 'success';
-      return view.matchIndex === null || isAtLeast(view.matchIndex, -1) ? undefined : 'matchIndex';
     case 'request-vote':
-      if (!isAtLeast(view.term, 0)) return 'term';
       if (!isAtLeast(view.lastLogIndex, -1)) return 'lastLogIndex';
       return isAtLeast(view.lastLogTerm, -1) ? undefined : 'lastLogTerm';
     case 'vote':
-      if (!isAtLeast(view.term, 0)) return 'term';
       return typeof view.granted === 'boolean' ? undefined : 'granted';
     default:
-      if (!isAtLeast(view.term, 0)) return 'term';
       return view.type === 'other' ? undefined : 'type';
   }
+}
+
+export function findInvalidInAppend(view: MessageOf<'append-entries'>): string | undefined {
+  if (!isAtLeast(view.term, 0)) return 'term';
+  if (!isAtLeast(view.prevLogIndex, -1)) return 'prevLogIndex';
+  return isAtLeast(view.prevLogTerm, -1) ? undefined : 'prevLogTerm';
+}
+
+export function findInvalidInReply(view: MessageOf<'append-reply'>): string | undefined {
+  if (!isAtLeast(view.term, 0)) return 'term';
+  if (view.success === false) return undefined;
+  if (view.success !== true) return 'success';
+  return view.matchIndex === null || isAtLeast(view.matchIndex, -1) ? undefined : 'matchIndex';
 }
 
 const MAX_SHOWN = 120;

@@ -6,7 +6,6 @@
  * transfer, linearizable reads, client sessions, and recovery from damaged disks. `docs/reference/raft.md` has an
  * overview.
  */
-import type { NodeId } from '@barksim/authoring';
 import type { NodeProgram } from '@barksim/authoring/protocols';
 import { keyValueService } from './kv/machine.ts';
 import { onAppendEntries } from './append-entries.ts';
@@ -60,7 +59,7 @@ export function makeRaftProgram(
     timerTypes: [...RAFT_TIMER_TYPES, ...(leaderProgram?.timerTypes ?? [])],
     format: (disk, id) => formatRaftDisk(disk, id),
     start: (host, options) => start(core, host, options),
-    onMessage: (state, message, from, host) => onMessage(core, state, message, from, host),
+    onMessage: messageHandlerOf(core),
     onTimer: (state, timer, host) => onTimer(core, state, timer, host),
   };
 }
@@ -168,62 +167,64 @@ function filled<T>(length: number, value: T): T[] {
   return items;
 }
 
-function onMessage(core: RaftCore, state: RaftState, message: RaftMessage, from: NodeId, host: RaftHost): void {
-  if (state.isRetired) return;
-  switch (message.type) {
-    case 'append-entries':
-      return onAppendEntries(core, state, message, from, host);
-    case 'append-reply':
-      onAppendReply(core, state, message, from, host);
-      if (state.isChangeUnfinished) finishChange(core, state, host);
-      return;
-    case 'entries-lost':
-      return onEntriesLost(core, state, message, from, host);
-    case 'client-request':
-      return onClientRequest(core, state, message, from, host);
-    case 'request-vote':
-      return onRequestVote(core, state, message, from, host);
-    case 'vote':
-      return onVote(core, state, message, from, host);
-    case 'pre-vote-request':
-      return onPreVoteRequest(core, state, message, from, host);
-    case 'pre-vote':
-      return onPreVote(core, state, message, from, host);
-    case 'install-snapshot':
-      return onInstallSnapshot(core, state, message, from, host);
-    case 'install-snapshot-chunk':
-      return onInstallSnapshotChunk(core, state, message, from, host);
-    case 'snapshot-chunk-reply':
-      return onChunkReply(core, state, message, from, host);
-    case 'snapshot-reply':
-      onSnapshotReply(core, state, message, from, host);
-      if (state.isChangeUnfinished) finishChange(core, state, host);
-      return;
-    case 'change-request':
-      return onChangeRequest(core, state, message, from, host);
-    case 'read-request':
-      return onReadRequest(core, state, message, from, host);
-    case 'read-round':
-      return onReadRound(core, state, message, from, host);
-    case 'read-round-reply':
-      return onReadRoundReply(core, state, message, from, host);
-    case 'read-index-request':
-      return onReadIndexRequest(core, state, message, from, host);
-    case 'read-index-reply':
-      return onReadIndexReply(core, state, message, host);
-    case 'transfer-leadership':
-      return onTransferLeadership(core, state, message, host);
-    case 'timeout-now':
-      return onTimeoutNow(core, state, message, host);
-    case 'change-reply':
-    case 'client-reply':
-    case 'session-expired':
-    case 'not-leader':
-      // Clients and operators handle these messages.
-      return;
-    default:
-      core.service?.onMessage(state, message, from, host);
-  }
+function messageHandlerOf(core: RaftCore): RaftProgram['onMessage'] {
+  return (state, message, from, host) => {
+    if (state.isRetired) return;
+    switch (message.type) {
+      case 'append-entries':
+        return onAppendEntries(core, state, message, from, host);
+      case 'append-reply':
+        onAppendReply(core, state, message, from, host);
+        if (state.isChangeUnfinished) finishChange(core, state, host);
+        return;
+      case 'entries-lost':
+        return onEntriesLost(core, state, message, from, host);
+      case 'client-request':
+        return onClientRequest(core, state, message, from, host);
+      case 'request-vote':
+        return onRequestVote(core, state, message, from, host);
+      case 'vote':
+        return onVote(core, state, message, from, host);
+      case 'pre-vote-request':
+        return onPreVoteRequest(core, state, message, from, host);
+      case 'pre-vote':
+        return onPreVote(core, state, message, from, host);
+      case 'install-snapshot':
+        return onInstallSnapshot(core, state, message, from, host);
+      case 'install-snapshot-chunk':
+        return onInstallSnapshotChunk(core, state, message, from, host);
+      case 'snapshot-chunk-reply':
+        return onChunkReply(core, state, message, from, host);
+      case 'snapshot-reply':
+        onSnapshotReply(core, state, message, from, host);
+        if (state.isChangeUnfinished) finishChange(core, state, host);
+        return;
+      case 'change-request':
+        return onChangeRequest(core, state, message, from, host);
+      case 'read-request':
+        return onReadRequest(core, state, message, from, host);
+      case 'read-round':
+        return onReadRound(core, state, message, from, host);
+      case 'read-round-reply':
+        return onReadRoundReply(core, state, message, from, host);
+      case 'read-index-request':
+        return onReadIndexRequest(core, state, message, from, host);
+      case 'read-index-reply':
+        return onReadIndexReply(core, state, message, host);
+      case 'transfer-leadership':
+        return onTransferLeadership(core, state, message, host);
+      case 'timeout-now':
+        return onTimeoutNow(core, state, message, host);
+      case 'change-reply':
+      case 'client-reply':
+      case 'session-expired':
+      case 'not-leader':
+        // Clients and operators handle these messages.
+        return;
+      default:
+        core.service?.onMessage(state, message, from, host);
+    }
+  };
 }
 
 function onTimer(core: RaftCore, state: RaftState, timer: RaftTimer, host: RaftHost): void {

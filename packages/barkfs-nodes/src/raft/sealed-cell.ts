@@ -30,10 +30,14 @@ export function readSealed<Value extends object>(
 }
 
 export function writeSealed(disk: Disk, name: string, value: object): void {
-  disk.cell(name).write({ ...value, seal: sealOf(name, value) });
+  const sealed: Record<string, unknown> = {};
+  // V8 is slow at adding a field to a spread object.
+  for (const key in value) sealed[key] = value[key as keyof object];
+  sealed['seal'] = sealOf(name, value);
+  disk.cell(name).write(sealed);
 }
 
 /** Hashes the structure, to avoid serializing the value. */
-function sealOf(name: string, value: object): number {
+export function sealOf(name: string, value: object): number {
   return digest([name, value]);
 }

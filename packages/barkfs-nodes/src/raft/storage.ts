@@ -6,7 +6,7 @@ import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';
 import type { LogEntry, RaftMessage, RaftTimer, Snapshot } from './messages.ts';
 import { NOBODY } from './messages.ts';
-import { readSealed, writeSealed } from './sealed-cell.ts';
+import { readSealed, sealOf, writeSealed } from './sealed-cell.ts';
 import { joinPieces, type SnapshotHead } from './snapshot-pieces.ts';
 import type { RaftState } from './state.ts';
 
@@ -28,8 +28,10 @@ export function readHardState(core: RaftCore, host: RaftHost): HardState {
   return readSealed<HardState>(host.disk, HARD_STATE_CELL, core.rules.isSealIntact) ?? FIRST_BOOT;
 }
 
-export function writeHardState(state: RaftState, host: RaftHost): void {
-  writeSealed(host.disk, HARD_STATE_CELL, { currentTerm: state.currentTerm, votedFor: state.votedFor });
+export function writeHardState({ currentTerm, votedFor }: RaftState, host: RaftHost): void {
+  // Like `writeSealed`, whose copy of any object is slow.
+  const seal = sealOf(HARD_STATE_CELL, { currentTerm, votedFor });
+  host.disk.cell(HARD_STATE_CELL).write({ currentTerm, votedFor, seal });
 }
 
 export function readSnapshot(core: RaftCore, host: RaftHost): Snapshot | undefined {

@@ -15,13 +15,8 @@ export const REWRITE = 7;
 export type Stored = SimLog | SimCell | SimFile;
 
 export class PendingWrites {
-  readonly #kinds: number[] = [];
-  readonly #files: Stored[] = [];
-  /** The index in a log, or the offset or new length of a file. */
-  readonly #indices: number[] = [];
-  readonly #values: unknown[] = [];
-  /** Whether the program has set a barrier after the write. */
-  readonly #barriers: boolean[] = [];
+  /** The pending writes are those from `#first` up to `#end`. */
+  #writes: PendingWrite[] = [];
   #first = 0;
   #end = 0;
 
@@ -30,116 +25,84 @@ export class PendingWrites {
   }
 
   add(kind: number, file: Stored, index: number, value: unknown): void {
-    const at = this.#end++;
-    this.#kinds[at] = kind;
-    this.#files[at] = file;
-    this.#indices[at] = index;
-    this.#values[at] = value;
-    this.#barriers[at] = false;
+    this.#writes[this.#end++] = { kind, file, index, value, isBarrier: false };
   }
 
   /** Later writes can only become durable if all earlier ones do. */
   addBarrier(): void {
-    if (this.length > 0) this.#barriers[this.#end - 1] = true;
+    if (this.length > 0) this.#writes[this.#end - 1] = { ...this.#writes[this.#end - 1]!, isBarrier: true };
   }
 
   get hasBarrier(): boolean {
-    const at = this.#barriers.indexOf(true, this.#first);
-    return at >= 0 && at < this.#end;
+    return this.all().some(({ isBarrier }) => isBarrier);
   }
 
   /** Applies the oldest write to the durable data. */
   makeOldestDurable(): void {
-    const at = this.#first++;
-    const file = this.#files[at];
-    switch (this.#kinds[at]) {
+    const { kind, file, index, value } = this.#writes[this.#first++]!;
+    switch (kind) {
       case APPEND:
-        (file as SimLog).makeAppendDurable(this.#values[at]);
-        break;
+        return (file as SimLog).makeAppendDurable(value);
       case TRUNCATE:
-        (file as SimLog).makeTruncateDurable(this.#indices[at] as number);
-        break;
+        return (file as SimLog).makeTruncateDurable(index);
       case REWRITE:
-        (file as SimLog).makeRewriteDurable(this.#indices[at] as number, this.#values[at]);
-        break;
+        return (file as SimLog).makeRewriteDurable(index, value);
       case COMPACT:
-        (file as SimLog).makeCompactDurable(this.#indices[at] as number);
-        break;
+        return (file as SimLog).makeCompactDurable(index);
       case CELL_WRITE:
-        (file as SimCell).makeWriteDurable(this.#values[at]);
-        break;
+        return (file as SimCell).makeWriteDurable(value);
       case FILE_WRITE:
-        (file as SimFile).makeWriteDurable(this.#indices[at] as number, this.#values[at] as Uint8Array);
-        break;
+        return (file as SimFile).makeWriteDurable(index, value as Uint8Array);
       case FILE_TRUNCATE:
-        (file as SimFile).makeTruncateDurable(this.#indices[at] as number);
-        break;
+        return (file as SimFile).makeTruncateDurable(index);
       default:
-        (file as SimFile).makeRemoveDurable();
+        return (file as SimFile).makeRemoveDurable();
     }
-    this.#values[at] = undefined;
   }
 
   /** Loses the data of the oldest write. Truncations and removals become durable, as with a file system's journal. */
   loseOldest(): void {
-    const kind = this.#kinds[this.#first] as number;
+    const { kind, file, value } = this.at(0);
     const isData =
-      kind === APPEND ||
-      kind === REWRITE ||
-      kind === FILE_WRITE ||
-      (kind === CELL_WRITE && this.#values[this.#first] !== undefined);
-    if (!isData) {
-      this.makeOldestDurable();
-      return;
-    }
-    if (kind === APPEND) (this.#files[this.#first] as SimLog).loseAppend();
+      kind === APPEND || kind === REWRITE || kind === FILE_WRITE || (kind === CELL_WRITE && value !== undefined);
+    if (!isData) return this.makeOldestDurable();
+    if (kind === APPEND) (file as SimLog).loseAppend();
     this.dropOldest();
   }
 
   /** Removes the oldest write without applying it. */
   dropOldest(): void {
-    this.#values[this.#first++] = undefined;
+    this.#first += 1;
   }
 
-  /** Frees the space of writes that were removed. */
+  /** Reuses the space of writes that were removed. */
   tidy(): void {
-    if (this.#first === this.#end) {
-      this.#first = 0;
-      this.#end = 0;
-    } else if (this.#first >= 1024) {
-      for (const column of [this.#kinds, this.#files, this.#indices, this.#values, this.#barriers])
-        column.copyWithin(0, this.#first, this.#end);
-      this.#end -= this.#first;
-      this.#first = 0;
-    }
+    if (this.#first >= 1024) this.#writes = this.all();
+    else if (this.#first < this.#end) return;
+    this.#end -= this.#first;
+    this.#first = 0;
   }
 
   clear(): void {
-    this.#values.fill(undefined);
+    this.#writes = [];
     this.#first = 0;
     this.#end = 0;
   }
 
   /** Returns the write at a position. The oldest is at 0. */
   at(position: number): PendingWrite {
-    const at = this.#first + position;
-    return {
-      kind: this.#kinds[at] as number,
-      file: this.#files[at] as Stored,
-      index: this.#indices[at] as number,
-      value: this.#values[at],
-      isBarrier: this.#barriers[at] as boolean,
-    };
+    return this.#writes[this.#first + position]!;
   }
 
   all(): PendingWrite[] {
-    return Array.from({ length: this.length }, (_, position) => this.at(position));
+    return this.#writes.slice(this.#first, this.#end);
   }
 }
 
 export interface PendingWrite {
   readonly kind: number;
   readonly file: Stored;
+  /** The index in a log, or the offset or new length of a file. */
   readonly index: number;
   readonly value: unknown;
   /** Whether a barrier follows the write. */

@@ -22,19 +22,21 @@ export function settleClock(node: SimNode, world: Surroundings): void {
     clock.settle(now);
     return;
   }
-  const readings = timers.deadlines.map((deadline) => clock.readingAt(deadline, now));
+  const readings = timers.slots.map(({ deadline }) => clock.readingAt(deadline, now));
   clock.settle(now);
   for (const [slot, reading] of readings.entries()) {
     // A timer that is already due waits for its turn or for the end of a pause.
-    if (timers.tokens[slot] === 0 || (timers.deadlines[slot] as Micros) <= now) continue;
+    const { token, deadline } = timers.slots[slot]!;
+    if (token === 0 || deadline <= now) continue;
     moveTimer(node, slot, clock.deadlineFor(reading, now), world);
   }
 }
 
 /** Queues the timer again. The tie has its own random stream, so that other ties do not change. */
 function moveTimer({ id, name, timers }: SimNode, slot: number, deadline: Micros, world: Surroundings): void {
-  timers.deadlines[slot] = deadline;
-  timers.queuedFor[slot] = deadline;
+  const pending = timers.slots[slot]!;
+  pending.deadline = deadline;
+  pending.queuedFor = deadline;
   const tie = world.streams.stream(`rearm/${name}`).next() >>> 12;
-  world.queue.push(deadline, tie, TIMER, id, slot, timers.codes[slot] as number, timers.newTicket(slot), undefined);
+  world.queue.push(deadline, tie, TIMER, id, slot, pending.code, timers.newTicket(slot), undefined);
 }

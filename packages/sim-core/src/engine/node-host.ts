@@ -133,7 +133,7 @@ export class NodeHost implements Host {
     const { timers, id } = this.#node;
     const deadline = this.#world.nowMicros + virtualDelay;
     const slot = timers.add(timer, code, deadline);
-    this.#world.queue.push(deadline, this.#tie(), TIMER, id, slot, code, timers.tickets[slot] as number, undefined);
+    this.#world.queue.push(deadline, this.#tie(), TIMER, id, slot, code, timers.slots[slot]!.ticket, undefined);
     return timers.idOf(slot);
   }
 
@@ -141,21 +141,13 @@ export class NodeHost implements Host {
     const { timers } = this.#node;
     const slot = timers.slotOf(id);
     if (slot < 0) return false;
-    const deadline = this.#world.nowMicros + this.#toVirtual(delay, timers.timers[slot] as Typed);
-    timers.deadlines[slot] = deadline;
-    if (deadline < (timers.queuedFor[slot] as number)) {
-      timers.queuedFor[slot] = deadline;
+    const pending = timers.slots[slot]!;
+    const deadline = this.#world.nowMicros + this.#toVirtual(delay, pending.timer!);
+    pending.deadline = deadline;
+    if (deadline < pending.queuedFor) {
+      pending.queuedFor = deadline;
       const ticket = timers.newTicket(slot);
-      this.#world.queue.push(
-        deadline,
-        this.#tie(),
-        TIMER,
-        this.#node.id,
-        slot,
-        timers.codes[slot] as number,
-        ticket,
-        undefined,
-      );
+      this.#world.queue.push(deadline, this.#tie(), TIMER, this.id, slot, pending.code, ticket, undefined);
     }
     return true;
   }
@@ -172,11 +164,7 @@ export class NodeHost implements Host {
 
   /** Checks the delay of a timer, and converts it to virtual time. */
   #toVirtual(delay: Micros, timer: Typed): Micros {
-    if (!Number.isInteger(delay) || delay < 0) {
-      throw new ContractError(
-        `${this.#node.name} set a timer with a delay of ${delay}: expected microseconds, an integer >= 0`,
-      );
-    }
+    if (!Number.isInteger(delay) || delay < 0) refuseDelay(this.#node, delay);
     const { interventions, nowMicros } = this.#world;
     const decided = interventions === null ? delay : interventions.nextTimerDelay(this.#node.name, timer.type, delay);
     return this.#node.clock.toVirtual(decided, nowMicros);
@@ -210,6 +198,12 @@ export class NodeHost implements Host {
     const sealed = this.seal(timer);
     return this.#arm(sealed, this.#world.codes.timer(sealed), delay);
   }
+}
+
+function refuseDelay({ name }: SimNode, delay: unknown): never {
+  throw new ContractError(
+    `${name} set a timer with a delay of ${String(delay)}: expected microseconds, an integer >= 0`,
+  );
 }
 
 class HostClock implements NodeClock {

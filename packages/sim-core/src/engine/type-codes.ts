@@ -6,14 +6,18 @@ import type { Typed } from '../ids.ts';
 import type { AnyProgram } from '../node-contract.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
+const NO_TYPE: string = '\0';
+
 export class TypeCodes {
   readonly messageNames: readonly string[];
   readonly timerNames: readonly string[];
   readonly #messageCodes: ReadonlyMap<string, number>;
   readonly #timerCodes: ReadonlyMap<string, number>;
-  /** Cache of the last lookup. Consecutive messages often have the same type. */
-  #recentType: string | undefined = undefined;
+  /** The last two lookups, which are often a request and its reply. V8 compares faster if both are always strings. */
+  #recentType = NO_TYPE;
   #recentCode = 0;
+  #earlierType = NO_TYPE;
+  #earlierCode = 0;
 
   constructor(programs: readonly AnyProgram[]) {
     const kinds = [...new Set(programs)];
@@ -27,8 +31,14 @@ export class TypeCodes {
   message(message: Typed): number {
     const { type } = message;
     if (type === this.#recentType) return this.#recentCode;
-    const code = this.#messageCodes.get(type);
-    if (code === undefined) return undeclared('message', message, this.messageNames);
+    return type === this.#earlierType ? this.#earlierCode : this.#lookUp(message);
+  }
+
+  #lookUp(message: Typed): number {
+    const { type } = message;
+    const code = this.#messageCodes.get(type) ?? undeclared('message', message, this.messageNames);
+    this.#earlierType = this.#recentType;
+    this.#earlierCode = this.#recentCode;
     this.#recentType = type;
     this.#recentCode = code;
     return code;

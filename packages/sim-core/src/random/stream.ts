@@ -7,6 +7,10 @@ import { asSmallInteger } from '../small-integer.ts';
 /** The state of a stream: 128 bits, as four signed 32-bit integers. */
 export type StreamState = readonly [number, number, number, number];
 
+const TWO_TO_32 = 4_294_967_296;
+const SIGN_BIT = 1 << 31;
+const MAX_SMALL_RANGE = 1 << 30;
+
 export class Stream implements RandomStream {
   #generator: RandomGenerator;
 
@@ -22,16 +26,27 @@ export class Stream implements RandomStream {
     if (!(high >= low) || high - low > Number.MAX_SAFE_INTEGER) {
       throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^53 - 1 apart`);
     }
-    return asSmallInteger(uniformInt(this.#generator, low, high));
+    const isSmall = high - low < MAX_SMALL_RANGE && Number.isInteger(high - low);
+    return asSmallInteger(isSmall ? low + this.#below(high - low + 1) : uniformInt(this.#generator, low, high));
+  }
+
+  /** Draws the same numbers as `uniformInt`, whose remainder of floats is slow. */
+  #below(count: number): number {
+    for (;;) {
+      const drawn = (this.#generator.next() ^ SIGN_BIT) >>> 0;
+      const rest = (drawn % (count >>> 0)) >>> 0;
+      // The last, incomplete round of values would favor small results.
+      if (drawn - rest + count <= TWO_TO_32) return rest;
+    }
   }
 
   chance(ppm: number): boolean {
-    return uniformInt(this.#generator, 0, 999_999) < ppm;
+    return this.#below(1_000_000) < ppm;
   }
 
   pick<T>(items: readonly T[]): T {
     if (items.length === 0) throw new RangeError('RandomStream.pick: expected at least one item');
-    return items[uniformInt(this.#generator, 0, items.length - 1)] as T;
+    return items[this.#below(items.length)] as T;
   }
 
   save(): StreamState {

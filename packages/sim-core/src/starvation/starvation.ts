@@ -140,9 +140,9 @@ export class StarvationWatch {
   #unfired(core: readonly SimNode[], nowMicros: Micros): UnfiredTimer[] {
     const found: UnfiredTimer[] = [];
     for (const { name, timers } of core) {
-      for (const [slot, timer] of timers.timers.entries()) {
-        if (timer === undefined || timers.tokens[slot] === 0 || this.#fired.has(`${name} ${timer.type}`)) continue;
-        found.push({ node: name, type: timer.type, dueInMicros: (timers.deadlines[slot] as number) - nowMicros });
+      for (const { timer, deadline } of timers.slots) {
+        if (timer === undefined || this.#fired.has(`${name} ${timer.type}`)) continue;
+        found.push({ node: name, type: timer.type, dueInMicros: deadline - nowMicros });
       }
     }
     return found;

@@ -135,7 +135,7 @@ export class CauseFinder {
     const scheduleReadEnd = host.scheduleReadEnd.bind(host);
     const note = (id: TimerId): void => {
       const slot = timers.slotOf(id);
-      const on = this.#nameOf(`${name} timer ${timers.timers[slot]?.type}`, 0);
+      const on = this.#nameOf(`${name} timer ${timers.slots[slot]?.timer?.type}`, 0);
       this.#timers.set(`${name}/${slot}`, { index: this.#world.eventCount, on });
     };
     host.after = (delay: Micros, timer: Typed): TimerId => {

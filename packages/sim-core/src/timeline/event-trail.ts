@@ -198,8 +198,8 @@ class TrailRecorder {
   #timersOf(node: SimNode | undefined): { node: string; type: string; firesAtMicros: Micros }[] {
     const nodes = node === undefined ? this.#world.nodes : [node];
     return nodes.flatMap(({ name, timers }) =>
-      timers.timers.flatMap((timer, slot) =>
-        timer === undefined ? [] : [{ node: name, type: timer.type, firesAtMicros: timers.deadlines[slot] as number }],
+      timers.slots.flatMap(({ timer, deadline }) =>
+        timer === undefined ? [] : [{ node: name, type: timer.type, firesAtMicros: deadline }],
       ),
     );
   }

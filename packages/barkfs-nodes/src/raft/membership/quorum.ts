@@ -27,7 +27,7 @@ export function majorityIndex(voters: readonly NodeId[], matchIndex: readonly nu
     const index = reached[at]!;
     if (index <= best) continue;
     let holders = 0;
-    for (let other = 0; other < count; other += 1) if (reached[other]! >= index) holders += 1;
+    for (let other = 0; other < count; other += 1) holders += Number(reached[other]! >= index);
     if (holders >= needed) best = index;
   }
   return best;

@@ -39,11 +39,14 @@ const MESSAGE_CHECKS: { readonly [Type in RaftMessage['type']]?: readonly Messag
   'transfer-leadership': [checkTransferStarts],
 };
 
+/** V8 is slow at finding that an object lacks a field. */
+const CHECKS_BY_TYPE = new Map<string, unknown>(Object.entries(MESSAGE_CHECKS));
+
 export function runChecks(checks: readonly Check[], event: RaftEvent): void {
   for (const check of checks) check(event);
 }
 
 export function runMessageChecks(event: RaftEvent, message: RaftMessage): void {
-  const checks = MESSAGE_CHECKS[message.type] as readonly MessageCheck<RaftMessage['type']>[] | undefined;
+  const checks = CHECKS_BY_TYPE.get(message.type) as readonly MessageCheck<RaftMessage['type']>[] | undefined;
   if (checks !== undefined) for (const check of checks) check(event, message);
 }

@@ -41,7 +41,8 @@ export function addCommitted(table: CommittedLog, { log, baseIndex, commitIndex 
   for (let index = table.lastCommitted + 1; index <= commitIndex; index += 1) {
     const entry = log[index - baseIndex - 1];
     if (entry === undefined) return;
-    table.rows.push({ index, entry, key: -1, valueAfter: -1, tookEffect: false, digest: 0, expiryDigest: 0 });
+    const row = { index, entry, key: -1, valueAfter: -1, tookEffect: false, digest: 0, expiryDigest: 0 };
+    table.rows[index - table.first] = row;
     table.lastCommitted = index;
   }
 }

@@ -91,6 +91,10 @@ export class LeaderDutyChecks {
     const { configuration, configurationIndex, commitIndex, matchIndex } = state;
     if (configurationIndex > commitIndex) return;
     const { voters, outgoing } = configuration;
+    let ahead = 0;
+    for (let node = 0; node < matchIndex.length; node += 1) if (matchIndex[node]! > commitIndex) ahead += 1;
+    // Usually too few nodes are ahead of the commit index.
+    if (ahead * 2 <= voters.length) return;
     const acknowledged = Math.min(
       acknowledgedByMajority(voters, matchIndex),
       outgoing.length === 0 ? Infinity : acknowledgedByMajority(outgoing, matchIndex),

@@ -8,7 +8,7 @@ import type { NodeId } from '@barksim/authoring';
 
 export function setOf(nodes: readonly NodeId[]): number {
   let set = 0;
-  for (const node of nodes) set |= 1 << node;
+  for (let at = 0; at < nodes.length; at += 1) set |= 1 << nodes[at]!;
   return set;
 }
 

@@ -251,7 +251,9 @@ export class OperationChecks {
   #operationOf(record: OperationRecord): NumberedOperation {
     const { id, client, operation, invokedOrder, outcome, result, returnedOrder } = record;
     const command: KeyValueCommand = operation;
-    return { ...command, id, client, result, invokedOrder, returnedOrder: outcome === 'ok' ? returnedOrder : Infinity };
+    // V8 is slow at adding fields to a spread object.
+    const end = outcome === 'ok' ? returnedOrder : Infinity;
+    return Object.assign({ id, client, result, invokedOrder, returnedOrder: end }, command);
   }
 }
 
