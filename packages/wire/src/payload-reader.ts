@@ -26,9 +26,14 @@ export type FindFrame = (bytes: string) => readonly [start: number, end: number]
 type Emit = (payload: Payload) => void;
 type Readers = Record<Side, (bytes: string) => void> & { close?(): void };
 
+/** An incomplete request line of HTTP/1, or an incomplete preface of HTTP/2. A reset may cut them anywhere. */
+const START_OF_HTTP = /^(?:[A-Z]+(?: [ -~]*\r?)?|PRI \* HTTP\/2\.0[\r\nSM]{0,9})$/;
+
 export class PayloadReader {
   readonly #findFrame: FindFrame;
   #readers: Readers | undefined = undefined;
+  /** The first bytes of the client, until they show the protocol. */
+  #start = '';
   #found: Payload[] = [];
 
   /** `findFrame` cuts a connection that is neither HTTP nor HTTP/2. */
@@ -38,8 +43,13 @@ export class PayloadReader {
 
   /** Returns the messages that end in these bytes. */
   read(from: Side, bytes: string): Payload[] {
-    const plain = bytes.startsWith(TLS_HELLO_START) ? bytes.slice(bytes.indexOf('\n') + 1) : bytes;
+    let plain = bytes.startsWith(TLS_HELLO_START) ? bytes.slice(bytes.indexOf('\n') + 1) : bytes;
     this.#found = [];
+    if (from === 'client') {
+      plain = this.#start + plain;
+      this.#start = this.#readers === undefined && START_OF_HTTP.test(plain) ? plain : '';
+      if (this.#start !== '') return [];
+    }
     if (plain !== '') (this.#readers ??= this.#detect(plain))[from](plain);
     return this.#found;
   }

@@ -32,3 +32,10 @@ it('joins and unmasks the fragments of a WebSocket', () => {
   expect(reader.read('server', 'HTTP/1.1 101 OK\r\n\r\n\x81\x02hi')).toEqual([{ type: 'websocket', bytes: 'hi' }]);
   expect(reader.read('client', '\x01\x81\x01\0\0\0`\x89\0\x80\x01b')).toEqual([{ type: 'websocket', bytes: 'ab' }]);
 });
+
+it('waits for the end of a request line that a reset has cut', () => {
+  const reader = new PayloadReader(() => expect.unreachable());
+  expect(reader.read('client', 'POST /append-entries HTTP')).toEqual([]);
+  const found = reader.read('client', '/1.1\r\ncontent-length: 2\r\n\r\n{}');
+  expect(found).toEqual([{ type: 'http', path: '/append-entries', bytes: '{}' }]);
+});

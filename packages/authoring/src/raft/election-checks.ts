@@ -45,7 +45,9 @@ function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView
     const seen = `${name} changes its vote in term ${term} from ${run.name(before.vote)} to ${run.name(vote)}`;
     run.violation('raft/vote-once', seen, [node, before.vote, vote]);
   }
-  if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader' && before.vote !== node)
+  // A node that has stored its vote for itself may stand and win between two views, unless votes are events.
+  const mayHaveStood = before.vote === node && (run.hasProcesses || isQuorum(1 << node, before.members));
+  if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader' && !mayHaveStood)
     run.violation('raft/role-transitions', `${name} changes from ${before.role} to leader in term ${term}`, [node]);
 }
 

@@ -14,7 +14,7 @@ import { continuesLog, followLog, followNewEntries, NO_LOG } from './log-checks.
 import { checkMatchIndex, checkMatchIndexes } from './match-checks.ts';
 import { checkClaim, checkSent, type Claim } from './message-checks.ts';
 import { PacketReader, type Sent } from './packets.ts';
-import { PROPERTIES, PROPERTY_NAMES, type Source } from './properties.ts';
+import { PROPERTIES, PROPERTY_NAMES, type RaftProperty, type Source } from './properties.ts';
 import { NOBODY } from './quorums.ts';
 import { checkReceived, senderOfEvent } from './receipt-checks.ts';
 import { canRecover, describeNodes, followRecovery } from './recovery-check.ts';
@@ -244,7 +244,7 @@ export class RaftObserver implements Observer {
     for (const name of PROPERTY_NAMES) {
       const { needs } = PROPERTIES[name];
       if (!needs.every(isGiven) || kit.except?.includes(name) === true) continue;
-      if (name === 'raft/waits-for-leader' && this.#run.hasProcesses) continue;
+      if (this.#run.hasProcesses && !isShownByProcesses(name, memory)) continue;
       const count = needs.includes('log') ? memory.commitCount : memory.electionCount;
       if (name !== 'raft/recovery') counts[name] = needs.includes('message') && memory.sentTerm === 0 ? 0 : count;
       else if (memory.hasRecovered) counts[name] = 1;
@@ -260,6 +260,12 @@ export class RaftObserver implements Observer {
     this.#run.memory = saved;
     this.#claims = [];
   }
+}
+
+/** The delivery of a message to a process proves nothing. Only a reply shows that it has handled a request. */
+function isShownByProcesses(name: RaftProperty, { seesRequests }: Memory): boolean {
+  if (name === 'raft/later-term-adopted' || name === 'raft/grants-vote') return seesRequests;
+  return name !== 'raft/waits-for-leader';
 }
 
 /** For an exhaustive search, which has states and no past. Checks each state as if all nodes had just booted. */

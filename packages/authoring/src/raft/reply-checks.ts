@@ -31,6 +31,7 @@ export function checkReply(run: WatchedRun, { from, to, message, request }: Repl
   const known = nodes[from]!;
   if (request === undefined || !known.isKnown || known.hasLostData || !has(allOf(known.members), to)) return;
   const { term } = request;
+  run.memory.seesRequests = true;
   // A busy node may refuse a request without handling it.
   if (request.type === 'append-entries' && !isRefusal(message) && message.term < term && known.term < term) {
     const seen = `${run.name(from)} accepts AppendEntries of term ${term} from ${run.name(to)}, and stays in term ${known.term}`;

@@ -10,8 +10,9 @@ export function withKitSpelling(options: RaftKitOptions): RaftKitOptions {
   // An unknown id becomes a string, so that it is refused instead of being taken for one of barksim's.
   const nameOf = (id: RaftNode | null | undefined): any =>
     id === undefined ? id : (names.get(String(id)) ?? (!id || id === -1 ? null : String(id)));
+  // An array is indexed by id only if it is longer than the group, as with ids from 1.
   const listOf = (byId: any): any =>
-    typeof byId !== 'object' || byId === null || Array.isArray(byId)
+    typeof byId !== 'object' || byId === null || (Array.isArray(byId) && byId.length <= names.size)
       ? byId
       : Object.values(ids!).map((id) => (typeof byId.get === 'function' ? byId.get(id) : byId[id]));
   const translate = (own: RaftView): RaftView => {

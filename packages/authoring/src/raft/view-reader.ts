@@ -55,6 +55,10 @@ export class ViewReader {
     this.hasDisk = this.#disk !== undefined;
     this.everybody = { voters: (1 << this.count) - 1, outgoing: 0, learners: 0 };
     if (this.count > MAX_SERVERS) this.refuse(`the group has ${this.count} nodes: expected at most ${MAX_SERVERS}`);
+    // The shrinker may remove the last nodes.
+    const named = Object.keys(kit.ids ?? {});
+    if (kit.ids !== undefined && this.#names.some((name, node) => name !== named[node]))
+      this.refuse(`\`ids\` has ${named.join(', ')}: expected ${this.#names.join(', ')}, in this order`);
   }
 
   nameOf(node: number): string {

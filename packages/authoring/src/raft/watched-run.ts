@@ -43,6 +43,8 @@ export interface Memory {
   /** Whether `message` has described a vote, or an ack. Only then does a missing one mean anything. */
   seesVotes: boolean;
   seesAcks: boolean;
+  /** Whether a process has sent a reply whose request is known. */
+  seesRequests: boolean;
   /** Up to this term, an interrupted handler may have done what no view has shown. */
   unseenTerm: number;
   /** The last committed index when the faults ended. Undefined before. */
@@ -89,6 +91,7 @@ export class WatchedRun {
       sentTerm: 0,
       seesVotes: false,
       seesAcks: false,
+      seesRequests: false,
       unseenTerm: -1,
       recoveryIndex: undefined,
       hasRecovered: false,

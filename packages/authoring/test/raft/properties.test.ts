@@ -106,6 +106,11 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ],
   [
     'raft/role-transitions',
+    'a candidate gives up, and then wins',
+    () => cluster().stand(0, 1).change(0, { role: 'follower' }).change(0, { role: 'leader' }),
+  ],
+  [
+    'raft/role-transitions',
     'a candidate ignores its leader',
     () =>
       cluster(MESSAGES)
@@ -374,6 +379,27 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
     () =>
       cluster().stand(0, 1).change(0, { term: 2, role: 'follower', votedFor: null }).change(1, { term: 1, leader: 0 }),
   ],
+  [
+    'a follower that replaces entries and acknowledges the new ones in one event',
+    () => {
+      const scripted = cluster(MESSAGES)
+        .elect(0, 1)
+        .change(0, { log: entries(1) })
+        .elect(2, 2, [1])
+        .change(2, { log: entries(2) });
+      scripted.change(0, { term: 2, role: 'follower', votedFor: null }).observer.onSend!(0, 2, ack(2, 1));
+      return scripted.change(0, { log: entries(2) });
+    },
+  ],
+  [
+    'a match index after an ack that has no index',
+    () =>
+      cluster(MESSAGES)
+        .replicate()
+        .send(1, 0, ack(1, 1))
+        .send(1, 0, { type: 'append-reply', term: 1, success: true, matchIndex: null })
+        .receive(0, 1, ack(1, 2), { matchIndex: [0, 2, 0] }),
+  ],
   ['no recovery without a quorum', () => ended(afterAbort(afterAbort(cluster(), 0), 1))],
   [
     'an old leader that replaces an entry which a later one has committed elsewhere',
@@ -432,6 +458,7 @@ it.each<[string, Partial<RaftKitOptions>, object]>([
   ['`votedFor` of n1 is undefined', {}, { role: 'leader', votedFor: undefined }],
   ['`log` of n1 is {}: expected an array', {}, { log: {}, commitIndex: 0 }],
   ['or from the option `termOf`', {}, { log: [{ Term: 1 }], commitIndex: 0 }],
+  ['`ids` has n2, n1, n3: expected n1, n2, n3, in this order', { ids: { n2: 2, n1: 1, n3: 3 } }, {}],
   ['`members.voters` of n1 is 7', {}, { members: { voters: [7] } }],
   ['`view` of n1 has thrown TypeError', { view: (state) => state.raft.view }, {}],
   ['`disk` has no `termAt`', { disk: { hardState: () => undefined } }, { log: [], commitIndex: 0 }],

@@ -58,7 +58,7 @@ export class ScriptedCluster {
     this.#boots = servers.map(() => 0);
     const { observe, deadline } = raftKit({ group: 'n', view: (view) => view, ...options })(() => undefined);
     const facts = { faultsEndMicros: 100, durationMicros: 200 };
-    this.recovery = deadline!({ facts, patience: { isBound: true } } as unknown as CheckedRun);
+    this.recovery = deadline!({ facts, patience: { isBound: true } } as unknown as CheckedRun, () => this.observer);
     this.observer = observe!(
       this.world as unknown as WorldView,
       { violation: (property) => void this.violations.push(property), sometimes() {}, inconclusive() {} },
@@ -76,6 +76,7 @@ export class ScriptedCluster {
   change(node: number, change: Partial<RaftView<Entry>>): this {
     this.#set(node, change);
     this.observer.afterEvent(node);
+    this.world.eventCount += 1;
     return this;
   }
 

@@ -18,3 +18,7 @@ it('translates ids from 1 and roles, and does not copy the log', () => {
 it('takes 0 for no node if no node has that id', () => {
   expect(view({ term: 1, role: 3, votedFor: 0 })).toEqual({ term: 1, role: 'follower', votedFor: null });
 });
+
+it('reads an array that is longer than the group by id', () => {
+  expect(view({ term: 1, role: 'LEADER', matchIndex: [0, 7, 8, 9] })!.matchIndex).toEqual([7, 8, 9]);
+});

@@ -20,7 +20,7 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { scenario: 'raft/bench', seeds: 1_000, baseline: '2b6ed5ae' },
   { scenario: 'raft/swarm', seeds: 300, baseline: '2b6ed5ae' },
   { scenario: 'barkfs/swarm', seeds: 100, baseline: 'e82ed654' },
-  { scenario: 'counter', seeds: 50, project: 'examples/counter', baseline: 'e82ed654' },
+  { scenario: 'counter', seeds: 20, project: 'examples/counter', baseline: 'e82ed654' },
 ];
 
 export interface Cost {
@@ -45,7 +45,7 @@ export function runCampaign(checkout: string, { scenario, seeds, project }: Omit
     }
     const args = ['fuzz', scenario, '--seeds', String(seeds), '--workers', '1'];
     const { status, stdout, stderr, processorSeconds } = runTimed(checkout, [...args, '--json'], { cwd });
-    if (status !== 0)
+    if (status !== 0 || Number.isNaN(processorSeconds))
       throw new CheckoutError(`\`barksim ${args.join(' ')}\` ended with status ${status}\n${stderr}`.trim());
     return { events: (JSON.parse(stdout) as { events: number }).events, processorSeconds };
   } finally {
