@@ -76,6 +76,6 @@ type Targets = Target | readonly Targets[];
 
 /** Avoids `Array.flat`, which would take a tenth of the time to build a world. */
 function addTargets(value: Targets, targets: Target[]): void {
-  if (typeof value === 'object') for (const inner of value) addTargets(inner, targets);
+  if (typeof value === 'object') for (let at = 0; at < value.length; at += 1) addTargets(value[at]!, targets);
   else targets.push(value);
 }

@@ -139,9 +139,9 @@ class ObserverPair implements Observer {
 
 /** The condition of `always` reports in this way, so the mistake is likely. */
 function refuseText(result: unknown): void {
-  if (typeof result === 'string')
-    throw new ScenarioError(
-      `an observer returns the text '${result}': expected a call of report.violation()`,
-      undefined,
-    );
+  if (typeof result === 'string') throw textError(result);
+}
+
+function textError(text: string): ScenarioError {
+  return new ScenarioError(`an observer returns the text '${text}': expected a call of report.violation()`, undefined);
 }

@@ -51,8 +51,7 @@ export class RaftObserver implements Observer {
   afterEvent(id: NodeId): void {
     const node = id - this.#firstId;
     if (node < 0 || node >= this.#count) return;
-    const { world } = this.#run;
-    if (!world.isStateUntouched && world.isUp(id)) this.#follow(node);
+    if (!this.#run.world.isStateUntouched) this.#follow(node);
     if (this.#claims.length + this.#replies.length > 0) this.#checkSent(node);
   }
 
@@ -94,7 +93,9 @@ export class RaftObserver implements Observer {
     const node = id - this.#firstId;
     if (node < 0 || node >= this.#count) return;
     this.#claims = [];
-    Object.assign(this.#run.memory.nodes[node]!, { isKnown: false, heardAtMicros: undefined });
+    const known = this.#run.memory.nodes[node]!;
+    known.isKnown = false;
+    known.heardAtMicros = undefined;
     const view = this.#run.reader.view(node);
     if (view !== undefined) this.#followBoot(node, view);
   }
@@ -127,15 +128,15 @@ export class RaftObserver implements Observer {
       view.leader === known.leader;
     const hasNewIndex = commitIndex !== known.commitIndex || lastApplied !== known.lastApplied;
     if ((view.hasLostData === true) !== known.hasLostData) this.#followLoss(node, view.hasLostData);
-    if (!isSameRole || !continuesLog(known, log, view.firstIndex ?? 1)) {
+    const hasIndexes = !hasNewIndex || (log !== NO_LOG && Number.isInteger(commitIndex) && Number.isInteger(lastApplied ?? 0));
+    if (!isSameRole || !hasIndexes || !continuesLog(known, log, view.firstIndex ?? 1)) {
       this.#followChange(node, !isSameRole);
     } else if (hasNewIndex || log.length > known.terms.length) {
       const { members, role } = known;
-      run.reader.checkIndexes(node, view.log, known.firstIndex, commitIndex, lastApplied, view.snapshotIndex);
       if (role !== 'follower') this.#followMembers(node, view.members);
-      followNewEntries(run, node, known, log);
-      if (view.log !== undefined) checkIndexOrder(run, node, known, commitIndex!, lastApplied, view.snapshotIndex);
-      if (view.log !== undefined && commitIndex! > known.commitIndex!)
+      if (log.length > known.terms.length) followNewEntries(run, node, known, log);
+      checkIndexOrder(run, node, known, commitIndex!, lastApplied, view.snapshotIndex);
+      if (commitIndex! > known.commitIndex!)
         followNewCommit(run, node, log, commitIndex!, role === 'leader' ? 'stays' : 'never', members);
       this.#endChange(known, commitIndex, lastApplied);
     }
@@ -173,17 +174,17 @@ export class RaftObserver implements Observer {
     known.matchIndex.fill(0);
   }
 
-  /** Runs if the role has changed, or if the log has lost entries at either end. */
+  /** Follows any change, such as a new role, or a log that has lost entries at either end. */
   #followChange(node: number, hasNewRole: boolean): void {
     const run = this.#run;
     const { memory, reader } = run;
     const known = memory.nodes[node]!;
     const view = reader.view(node)!;
-    const { log, firstIndex = 1, commitIndex, lastApplied, snapshotIndex } = view;
+    const { log, commitIndex, lastApplied, snapshotIndex } = view;
     const { members, term, role } = known;
     const isElected = hasNewRole && followRole(run, node, view);
     const keepsLead = role === 'leader' && known.role === 'leader' && !isElected;
-    reader.checkIndexes(node, log, firstIndex, commitIndex, lastApplied, snapshotIndex);
+    reader.checkIndexes(node, view);
     this.#followMembers(node, view.members);
     if (keepsLead && log !== undefined) followCompactedCommit(run, node, view, members);
     if (followLog(run, node, view, { keepsLead, term })) checkCommitKept(run);
@@ -299,8 +300,8 @@ export function observeStates(kit: KitDefinition, world: WorldView, report: Repo
 function learnNode(run: WatchedRun, node: number, view: RaftView): boolean {
   const { reader, memory } = run;
   const known = memory.nodes[node]!;
-  const { log, firstIndex = 1, commitIndex, lastApplied, snapshotIndex } = view;
-  reader.checkIndexes(node, log, firstIndex, commitIndex, lastApplied, snapshotIndex);
+  const { log, commitIndex, lastApplied, snapshotIndex } = view;
+  reader.checkIndexes(node, view);
   const isLeader = followRole(run, node, view);
   known.members = reader.members(node, view.members, known.members);
   known.matchIndex = memory.nodes.map(() => 0);

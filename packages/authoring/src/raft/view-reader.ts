@@ -99,14 +99,7 @@ export class ViewReader {
       this.#refuseField(node, 'votedFor', undefined, 'the vote of this leader, or null');
   }
 
-  checkIndexes(
-    node: number,
-    log: RaftView['log'],
-    firstIndex: number,
-    commitIndex: number | undefined,
-    lastApplied = 0,
-    snapshotIndex = 0,
-  ): void {
+  checkIndexes(node: number, { log, firstIndex = 1, commitIndex, lastApplied = 0, snapshotIndex = 0 }: RaftView): void {
     if (log === undefined) return;
     if (!Array.isArray(log)) this.#refuseField(node, 'log', log, 'an array');
     if (!isAtLeast(firstIndex, 0)) this.#refuseField(node, 'firstIndex', firstIndex, 'an integer from 0');

@@ -67,7 +67,7 @@ function isIgnored(core: RaftCore, state: RaftState, request: RequestVote, host:
 }
 
 export function onVote(core: RaftCore, state: RaftState, vote: Vote, voter: NodeId, host: RaftHost): void {
-  if (core.rules.isLaterTerm(state, vote)) {
+  if (core.rules.isLaterTerm(state, vote.term, vote.type)) {
     moveToTerm(core, state, vote.term, host);
     return;
   }

@@ -190,7 +190,7 @@ export function onAppendReply(
   host: RaftHost,
 ): void {
   const { rules } = core;
-  if (rules.isLaterTerm(state, reply)) {
+  if (rules.isLaterTerm(state, reply.term, reply.type)) {
     moveToTerm(core, state, reply.term, host);
     return;
   }
@@ -209,7 +209,7 @@ export function onAppendReply(
 /** Resets the progress of a follower that has lost entries. */
 export function onEntriesLost(core: RaftCore, state: RaftState, loss: EntriesLost, peer: NodeId, host: RaftHost): void {
   const { rules } = core;
-  if (rules.isLaterTerm(state, loss)) {
+  if (rules.isLaterTerm(state, loss.term, loss.type)) {
     moveToTerm(core, state, loss.term, host);
     return;
   }
@@ -244,7 +244,7 @@ export function onSnapshotReply(
   peer: NodeId,
   host: RaftHost,
 ): void {
-  if (core.rules.isLaterTerm(state, reply)) {
+  if (core.rules.isLaterTerm(state, reply.term, reply.type)) {
     moveToTerm(core, state, reply.term, host);
     return;
   }

@@ -113,7 +113,7 @@ export function onChunkReply(
   host: RaftHost,
 ): void {
   const rules = core.rules;
-  if (rules.isLaterTerm(state, reply)) {
+  if (rules.isLaterTerm(state, reply.term, reply.type)) {
     moveToTerm(core, state, reply.term, host);
     return;
   }

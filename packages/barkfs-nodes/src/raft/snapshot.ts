@@ -96,6 +96,7 @@ function finishInstall(core: RaftCore, state: RaftState, awaited: AwaitedInstall
 /** Removes entries that are no longer needed. `appliedBefore`: value of `lastApplied` before the current event. */
 export function compactAppliedLog(core: RaftCore, state: RaftState, appliedBefore: number, host: RaftHost): void {
   const covered = Math.min(core.rules.compactionIndex(state, appliedBefore), core.rules.coveringSnapshotIndex(state));
+  if (covered <= state.baseIndex) return;
   const index = Math.min(covered, heldForTransfers(state));
   if (index > state.baseIndex) compactLog(state, index, host);
 }

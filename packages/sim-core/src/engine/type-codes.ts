@@ -31,11 +31,10 @@ export class TypeCodes {
   message(message: Typed): number {
     const { type } = message;
     if (type === this.#recentType) return this.#recentCode;
-    return type === this.#earlierType ? this.#earlierCode : this.#lookUp(message);
+    return type === this.#earlierType ? this.#earlierCode : this.#lookUp(message, type);
   }
 
-  #lookUp(message: Typed): number {
-    const { type } = message;
+  #lookUp(message: Typed, type: string): number {
     const code = this.#messageCodes.get(type) ?? undeclared('message', message, this.messageNames);
     this.#earlierType = this.#recentType;
     this.#earlierCode = this.#recentCode;

@@ -23,9 +23,7 @@ export class Stream implements RandomStream {
   }
 
   int(low: number, high: number): number {
-    if (!(high >= low) || high - low > Number.MAX_SAFE_INTEGER) {
-      throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^53 - 1 apart`);
-    }
+    if (!(high >= low) || high - low > Number.MAX_SAFE_INTEGER) refuseRange(low, high);
     const isSmall = high - low < MAX_SMALL_RANGE && Number.isInteger(high - low);
     return asSmallInteger(isSmall ? low + this.#below(high - low + 1) : uniformInt(this.#generator, low, high));
   }
@@ -56,6 +54,10 @@ export class Stream implements RandomStream {
   load(state: StreamState): void {
     this.#generator = xoroshiro128plusFromState(state);
   }
+}
+
+function refuseRange(low: number, high: number): never {
+  throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^53 - 1 apart`);
 }
 
 /** Random numbers that follow from the seed. */

@@ -20,13 +20,14 @@ export const keyValueService: RaftService = { machine: keyValueMachine };
 
 function apply(machine: KeyValueState, command: KeyValueCommand): KeyValueResult {
   const values = machine.values;
-  while (values.length <= command.key) values.push(null);
-  if (command.f === 'get') return values[command.key]!;
-  if (command.f === 'put') {
-    values[command.key] = command.value;
+  const { f, key } = command;
+  while (values.length <= key) values.push(null);
+  if (f === 'get') return values[key]!;
+  if (f === 'put') {
+    values[key] = command.value;
     return null;
   }
-  const replaces = values[command.key] === command.expected;
-  if (replaces) values[command.key] = command.value;
+  const replaces = values[key] === command.expected;
+  if (replaces) values[key] = command.value;
   return replaces;
 }

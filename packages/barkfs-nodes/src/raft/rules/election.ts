@@ -37,8 +37,8 @@ export function isLogUpToDate(state: RaftState, candidateLastIndex: number, cand
 }
 
 /** Whether a reply shows that the node's term is over (§5.1). Applies to every type of reply. */
-export function isLaterTerm(state: RaftState, reply: { readonly type: string; readonly term: number }): boolean {
-  return reply.term > state.currentTerm;
+export function isLaterTerm(state: RaftState, term: number, _messageType: string): boolean {
+  return term > state.currentTerm;
 }
 
 export function countsVote(state: RaftState, vote: Vote): boolean {

@@ -305,9 +305,10 @@ export class ExtensionObserver implements Observer {
       return;
     }
     const watched = this.#watched[from]!;
-    if (watched.hasLostDisk) this.#reportLostDisk(from, `sends ${message.type}`);
+    const { type } = message;
+    if (watched.hasLostDisk) this.#reportLostDisk(from, `sends ${type}`);
     // Nearly all messages have the first two types.
-    switch (message.type) {
+    switch (type) {
       case 'append-entries':
         if (watched.role === 'candidate')
           checkFirstProbe(this.#eventOn(from, this.#view.stateOf(from)), to, message.prevLogIndex);
@@ -318,16 +319,16 @@ export class ExtensionObserver implements Observer {
         if (this.#isQuiet) this.#checks.staleLeaders.onReply(from, to);
         break;
       default:
-        if (message.type === 'request-vote') this.#latestTerm = Math.max(this.#latestTerm, message.term);
-        this.#trackReceiver(from, to, message);
-        checkMessage(this.#eventOn(from, this.#view.stateOf(from)), to, message, this.#checks);
+        if (type === 'request-vote') this.#latestTerm = Math.max(this.#latestTerm, message.term);
+        this.#trackReceiver(from, to, type);
+        if (to < this.#clusterSize) checkMessage(this.#eventOn(from, this.#view.stateOf(from)), to, message, this.#checks);
         this.#sent.add(from, to, message, this.#clusterSize, this.#view);
     }
     if (this.#isQuiet) this.#checks.liveness.onSend(from, to, message);
   }
 
   /** Tracks the node that handles the message, or the reply to a snapshot, so that its message checks run. */
-  #trackReceiver(from: NodeId, to: NodeId, { type }: RaftMessage): void {
+  #trackReceiver(from: NodeId, to: NodeId, type: RaftMessage['type']): void {
     if (type === 'timeout-now' || type === 'read-index-request') this.#trackMessages(to);
     else if (type === 'install-snapshot' || type === 'install-snapshot-chunk') this.#trackMessages(from);
   }

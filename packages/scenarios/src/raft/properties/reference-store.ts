@@ -68,7 +68,7 @@ export function applyToReference(store: ReferenceStore, table: CommittedLog, fir
       row.tookEffect = true;
     }
     row.key = command.key;
-    row.valueAfter = store.values[command.key] ?? ABSENT;
+    row.valueAfter = store.values[row.key] ?? ABSENT;
   }
   row.digest = store.digest;
 }
@@ -133,15 +133,15 @@ export function copyEffect({ session, sequence, index, result, digest }: LastEff
 }
 
 function execute(store: ReferenceStore, command: KeyValueCommand): unknown {
-  const { key } = command;
+  const { f, key } = command;
   const values = store.values;
   while (values.length <= key) {
     values.push(null);
     store.valueDigests.push(0);
   }
   const before = values[key]!;
-  if (command.f === 'get') return before;
-  const writes = command.f === 'put' || before === command.expected;
+  if (f === 'get') return before;
+  const writes = f === 'put' || before === command.expected;
   if (writes) {
     values[key] = command.value;
     recordWrite(store.writes, key, store.lastApplied, command.value);
@@ -149,7 +149,7 @@ function execute(store: ReferenceStore, command: KeyValueCommand): unknown {
     store.digest = (store.digest - store.valueDigests[key]! + digest) | 0;
     store.valueDigests[key] = digest;
   }
-  return command.f === 'put' ? null : writes;
+  return f === 'put' ? null : writes;
 }
 
 /**

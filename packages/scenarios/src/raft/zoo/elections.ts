@@ -276,7 +276,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     source: 'a textbook mutation of §5.1: a comparison off by one',
     expectedProperties: ['raft/vote-once', LEADER_ELECTED, PRE_VOTE_POSSIBLE],
     needs: [],
-    rules: { isLaterTerm: (state, reply) => reply.term >= state.currentTerm },
+    rules: { isLaterTerm: (state, term) => term >= state.currentTerm },
   }),
   raftBug({
     id: 'E25',

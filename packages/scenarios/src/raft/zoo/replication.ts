@@ -60,7 +60,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     source: 'hashicorp/raft #666, braft MC-2, jraft #6',
     expectedProperties: [PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES, 'raft/later-term-adopted'],
     needs: ['partition', 'clock'],
-    rules: { isLaterTerm: (state, reply) => reply.type !== 'append-reply' && reply.term > state.currentTerm },
+    rules: { isLaterTerm: (state, term, type) => type !== 'append-reply' && term > state.currentTerm },
   }),
   raftBug({
     id: 'R29',

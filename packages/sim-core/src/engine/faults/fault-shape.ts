@@ -38,8 +38,9 @@ function invalidField(
   where: string,
 ): string | undefined {
   for (const name of Object.keys(fault)) {
-    const problem = name === 'kind' ? undefined : problemOfField(definition, name, fault[name], `${where}.${name}`);
-    if (problem !== undefined) return problem;
+    // Paths are only built for errors, because every world checks its plan.
+    if (name !== 'kind' && problemOfField(definition, name, fault[name], '') !== undefined)
+      return problemOfField(definition, name, fault[name], `${where}.${name}`);
   }
   return undefined;
 }
