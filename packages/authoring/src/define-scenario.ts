@@ -346,12 +346,14 @@ class Definition {
 
   /** Draws the faults of the kit. */
   #drawSituations(plan: Plan, streams: RandomStreams, endMicros: Micros, timeouts: readonly Micros[]): Plan['faults'] {
-    const { kit } = this.#checksFor(plan.settings);
+    const { kit, checkers } = this.#checksFor(plan.settings);
     if (kit === undefined) return [];
     const { roster, clients, nodeKinds } = this.#clusterFor(plan);
     const servers = serversOf(kit, roster);
     const hasProcesses = areProcesses(servers, nodeKinds);
-    const situations = kit.drawSituations(streams, { servers, hasProcesses, clients, endMicros, timeouts });
+    const mayLoseServers = checkers.length === 1 && this.#test === undefined;
+    const cluster = { servers, hasProcesses, mayLoseServers, clients, endMicros, timeouts };
+    const situations = kit.drawSituations(streams, cluster);
     return situations.filter((faults) => faults.every(({ kind }) => this.#faults.allowsInKit(kind))).flat();
   }
 

@@ -17,6 +17,7 @@ export function followRole(run: WatchedRun, node: number, view: RaftView): boole
   const isElected = role === 'leader' && !(isSameTerm && known.role === 'leader');
   // A node may stand and give up between two views. Its vote for itself remains.
   if (role === 'candidate' || role === 'leader' || vote === node) run.knownTerm(term).candidates |= 1 << node;
+  if (role !== 'follower') run.memory.firstElectionMicros ??= run.world.nowMicros;
   if (term > known.term + 1) known.termJumps.push([known.term, term]);
   if (known.role === 'candidate' && !(isSameTerm && (role === 'candidate' || role === 'leader')))
     run.knownTerm(known.term).unseenLeaders |= 1 << node;

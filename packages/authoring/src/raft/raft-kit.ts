@@ -36,6 +36,8 @@ const OPTIONS: OptionNames<RaftKitOptions> = {
 
 /** A cluster gets at least this many election timeouts to recover. */
 const RECOVERY_TIMEOUTS = 100;
+/** After those, a cluster that has had this many events is stuck. Only a quiet one may be waiting for a long timer. */
+const RECOVERY_EVENTS = 30_000;
 
 const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true, snapshotIndex: true };
 
@@ -103,7 +105,13 @@ export function raftKit<State = any, Entry = any, Message = any>(
       isEventOnlyIfMissed: true,
       patience: patience.isBound
         ? patience
-        : { ...patience, limitMicros: Math.max(patience.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)) },
+        : {
+            ...patience,
+            limitMicros: Math.max(patience.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)),
+            isExhausted: (world, waitedMicros, events) =>
+              events >= RECOVERY_EVENTS &&
+              waitedMicros >= RECOVERY_TIMEOUTS * (observerOf(world) as RaftObserver).electionMicros,
+          },
       check(world) {
         const observer = observerOf(world);
         return observer instanceof RaftObserver ? observer.describeNoRecovery() : undefined;

@@ -24,6 +24,9 @@ import type { KitDefinition } from './view-reader.ts';
 import type { RaftView } from './views.ts';
 import { WatchedRun, type Memory } from './watched-run.ts';
 
+/** The shortest election timeout that the paper suggests (§5.2). Some nodes start an election as soon as they boot. */
+const PAPER_ELECTION_MICROS: Micros = 150_000;
+
 export class RaftObserver implements Observer {
   readonly #run: WatchedRun;
   readonly #firstId: NodeId;
@@ -128,7 +131,8 @@ export class RaftObserver implements Observer {
       view.leader === known.leader;
     const hasNewIndex = commitIndex !== known.commitIndex || lastApplied !== known.lastApplied;
     if ((view.hasLostData === true) !== known.hasLostData) this.#followLoss(node, view.hasLostData);
-    const hasIndexes = !hasNewIndex || (log !== NO_LOG && Number.isInteger(commitIndex) && Number.isInteger(lastApplied ?? 0));
+    const hasIndexes =
+      !hasNewIndex || (log !== NO_LOG && Number.isInteger(commitIndex) && Number.isInteger(lastApplied ?? 0));
     if (!isSameRole || !hasIndexes || !continuesLog(known, log, view.firstIndex ?? 1)) {
       this.#followChange(node, !isSameRole);
     } else if (hasNewIndex || log.length > known.terms.length) {
@@ -219,6 +223,12 @@ export class RaftObserver implements Observer {
     if (isElected) checkElection(this.#run, node, this.#run.memory.nodes[node]!.members);
     this.#followLoss(node, view.hasLostData);
     checkRestart(this.#run, node);
+  }
+
+  /** The option `electionTimeout`, or else the time until the first election. Infinity if there has been none. */
+  get electionMicros(): Micros {
+    const { kit, memory } = this.#run;
+    return kit.electionMicros ?? Math.max(memory.firstElectionMicros ?? Infinity, PAPER_ELECTION_MICROS);
   }
 
   /** Returns undefined if the cluster has recovered, or if the faults have left none that can. */

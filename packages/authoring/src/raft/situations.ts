@@ -2,6 +2,7 @@
 import {
   CRASH_POINTS,
   MILLISECOND,
+  shuffled,
   type Fault,
   type Micros,
   type RandomStream,
@@ -26,10 +27,12 @@ interface Situation {
   readonly restarts: boolean;
   /** Whether it needs a cluster that works. Its runs have no other situation. */
   readonly isAlone?: boolean;
-  /** Whether it opens races between the awaits of a process. */
-  readonly isForProcesses?: boolean;
+  /** Default: any cluster. */
+  readonly suits?: (cluster: KitCluster) => boolean;
   readonly draw: (drawing: Drawing) => Fault[];
 }
+
+const hasProcesses = (cluster: KitCluster): boolean => cluster.hasProcesses;
 
 const SITUATIONS: readonly Situation[] = [
   { name: 'isolated-leader', ppm: 800_000, most: 4, restarts: false, draw: drawIsolatedLeader },
@@ -43,8 +46,18 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'unheard-follower', ppm: 300_000, most: 1, restarts: true, draw: drawUnheardFollower },
   { name: 'slow-follower', ppm: 500_000, most: 3, restarts: true, draw: drawSlowFollower },
   { name: 'crash-in-catch-up', ppm: 200_000, most: 1, restarts: true, draw: drawCrashInCatchUp },
-  { name: 'slow-disk', ppm: 400_000, most: 2, restarts: true, isForProcesses: true, draw: drawSlowDisk },
-  { name: 'overlapping-syncs', ppm: 500_000, most: 3, restarts: false, isForProcesses: true, draw: drawOverlaps },
+  { name: 'slow-disk', ppm: 400_000, most: 2, restarts: true, suits: hasProcesses, draw: drawSlowDisk },
+  { name: 'overlapping-syncs', ppm: 500_000, most: 3, restarts: false, suits: hasProcesses, draw: drawOverlaps },
+  { name: 'torn-election', ppm: 300_000, most: 2, restarts: true, suits: hasProcesses, draw: drawTornElection },
+  {
+    name: 'lost-minority',
+    ppm: 100_000,
+    most: 1,
+    restarts: false,
+    isAlone: true,
+    suits: ({ servers, mayLoseServers }) => mayLoseServers && servers.length >= 3,
+    draw: drawLostMinority,
+  },
 ];
 
 /** `electionMicros` is undefined if the user has not given it. */
@@ -58,8 +71,8 @@ export function drawSituations(
   const given = Math.min(electionMicros ?? guessTimeout(cluster), Math.floor(cluster.endMicros / 4));
   // Some situations have a fault for each timeout.
   const timeoutMicros = Math.max(given, MILLISECOND);
-  const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, isForProcesses, draw }) => {
-    if (isForProcesses === true && !cluster.hasProcesses) return [];
+  const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, suits, draw }) => {
+    if (suits?.(cluster) === false) return [];
     const random = streams.stream(`faults/raft/${name}`);
     if ((restarts && !mayRestart) || !random.chance(ppm)) return [];
     const drawing = { ...cluster, random, timeoutMicros };
@@ -232,6 +245,30 @@ function drawOverlaps(drawing: Drawing): Fault[] {
     };
   });
   return [{ kind: 'partition', groups: [['leader'], servers], ...cut }, ...slow];
+}
+
+/** The power fails while nodes store terms and votes. The names of their files reach the disk before the data. */
+function drawTornElection(drawing: Drawing): Fault[] {
+  const { random, servers: nodes, timeoutMicros } = drawing;
+  const { at, until } = drawWindow(drawing, 2, 4);
+  const crashAt = random.int((at + until) >> 1, until - 1);
+  return [
+    { kind: 'partition', groups: [['leader'], nodes], at, until },
+    { kind: 'slow-disk', nodes, extraMicros: random.int(timeoutMicros >> 3, timeoutMicros >> 1), at, until },
+    { kind: 'reordered-writes', nodes, ppm: 1_000_000, survivors: 'metadata', at, until },
+    { kind: 'crash', nodes, at: crashAt, until: crashAt + 1 },
+  ];
+}
+
+/** A node falls behind. When it returns, a minority of the others is lost permanently. The rest must recover alone. */
+function drawLostMinority(drawing: Drawing): Fault[] {
+  const { random, servers } = drawing;
+  const [behind, ...others] = shuffled(random, servers);
+  const { at, until } = drawWindow(drawing, 2, 6);
+  return [
+    { kind: 'partition', groups: [[behind!], others], at, until },
+    { kind: 'crash', nodes: others.slice(0, others.length >> 1), at: until - 1 },
+  ];
 }
 
 /** A follower falls behind, and crashes while it handles the entries or the snapshot that it has missed. */

@@ -47,6 +47,8 @@ export interface Memory {
   seesRequests: boolean;
   /** Up to this term, an interrupted handler may have done what no view has shown. */
   unseenTerm: number;
+  /** When a view first had a role other than follower. */
+  firstElectionMicros: number | undefined;
   /** The last committed index when the faults ended. Undefined before. */
   recoveryIndex: number | undefined;
   hasRecovered: boolean;
@@ -93,6 +95,7 @@ export class WatchedRun {
       seesAcks: false,
       seesRequests: false,
       unseenTerm: -1,
+      firstElectionMicros: undefined,
       recoveryIndex: undefined,
       hasRecovered: false,
       electionCount: 0,

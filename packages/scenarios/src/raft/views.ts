@@ -47,7 +47,12 @@ function viewMessage(message: RaftMessage): RaftMessageView | undefined {
     case 'vote':
       return message;
     case 'snapshot-reply':
-      return { type: 'append-reply', term: message.term, success: message.matchIndex > 0, matchIndex: message.matchIndex };
+      return {
+        type: 'append-reply',
+        term: message.term,
+        success: message.matchIndex > 0,
+        matchIndex: message.matchIndex,
+      };
     // A refusal has the term of the voter.
     case 'pre-vote':
       return message.granted ? undefined : { type: 'other', term: message.term };

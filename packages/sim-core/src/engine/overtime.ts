@@ -165,10 +165,12 @@ export class Overtime {
       return undefined;
     }
     const leftMicros = patience!.limitMicros - waitedMicros;
-    if (leftMicros > 0) return nowMicros + Math.min(pauseAfter(waitedMicros), leftMicros);
+    const isExhausted = patience!.isExhausted?.(view, waitedMicros, eventCount - at.eventIndex) === true;
+    if (leftMicros > 0 && !isExhausted) return nowMicros + Math.min(pauseAfter(waitedMicros), leftMicros);
     // The run goes on if the scenario accepts the violation.
     failingSince.delete(position);
-    const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(patience!.limitMicros)}`;
+    const givenMicros = leftMicros > 0 ? waitedMicros - (waitedMicros % SECOND) : patience!.limitMicros;
+    const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(givenMicros)}`;
     const separator = seen.includes('\n') ? '\n' : ' ';
     world.violation(property, expected, `${seen}${separator}(${verdict} without faults)`, [], { at });
     return undefined;

@@ -145,6 +145,8 @@ export interface Patience {
   readonly limitMicros: Micros;
   /** Whether the scenario has set the limit. Otherwise it is so long that a system which exceeds it is stuck. */
   readonly isBound: boolean;
+  /** Whether a system that has had this time, and this many events since it missed the deadline, is stuck already. */
+  readonly isExhausted?: (view: WorldView, waitedMicros: Micros, events: number) => boolean;
 }
 
 /** A violation with the names of the nodes instead of their ids. */

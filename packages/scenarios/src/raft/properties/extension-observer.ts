@@ -321,7 +321,8 @@ export class ExtensionObserver implements Observer {
       default:
         if (type === 'request-vote') this.#latestTerm = Math.max(this.#latestTerm, message.term);
         this.#trackReceiver(from, to, type);
-        if (to < this.#clusterSize) checkMessage(this.#eventOn(from, this.#view.stateOf(from)), to, message, this.#checks);
+        if (to < this.#clusterSize)
+          checkMessage(this.#eventOn(from, this.#view.stateOf(from)), to, message, this.#checks);
         this.#sent.add(from, to, message, this.#clusterSize, this.#view);
     }
     if (this.#isQuiet) this.#checks.liveness.onSend(from, to, message);
