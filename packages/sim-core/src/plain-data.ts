@@ -84,7 +84,8 @@ function copyOf(value: unknown): unknown {
       return copy;
     }
     case 'array':
-      return (value as unknown[]).map(copyOf);
+      // The array may have a method `map` of its own, as those of seamless-immutable do.
+      return Array.prototype.map.call(value, copyOf);
     case 'map':
       return new Map(Array.from(value as Map<unknown, unknown>, ([key, item]) => [copyOf(key), copyOf(item)]));
     case 'set':

@@ -26,14 +26,18 @@ export type FindFrame = (bytes: string) => readonly [start: number, end: number]
 type Emit = (payload: Payload) => void;
 type Readers = Record<Side, (bytes: string) => void> & { close?(): void };
 
-/** An incomplete request line of HTTP/1, or an incomplete preface of HTTP/2. A reset may cut them anywhere. */
-const START_OF_HTTP = /^(?:[A-Z]+(?: [ -~]*\r?)?|PRI \* HTTP\/2\.0[\r\nSM]{0,9})$/;
+/** A reset may cut the first bytes anywhere: a request line or the preface of HTTP/2, or the header of its settings. */
+const UNDECIDED: Record<Side, RegExp> = {
+  client: /^(?:[A-Z]+(?: [ -~]*\r?)?|PRI \* HTTP\/2\.0[\r\nSM]{0,9})$/,
+  // oxlint-disable-next-line no-control-regex -- Frames are binary.
+  server: /^\0(?:\0(?:[^](?:\x04\0{0,4})?)?)?$/,
+};
 
 export class PayloadReader {
   readonly #findFrame: FindFrame;
   #readers: Readers | undefined = undefined;
-  /** The first bytes of the client, until they show the protocol. */
-  #start = '';
+  /** The first bytes of each side, until they show the protocol. */
+  readonly #start = { client: '', server: '' };
   #found: Payload[] = [];
 
   /** `findFrame` cuts a connection that is neither HTTP nor HTTP/2. */
@@ -43,14 +47,11 @@ export class PayloadReader {
 
   /** Returns the messages that end in these bytes. */
   read(from: Side, bytes: string): Payload[] {
-    let plain = bytes.startsWith(TLS_HELLO_START) ? bytes.slice(bytes.indexOf('\n') + 1) : bytes;
+    const plain = bytes.startsWith(TLS_HELLO_START) ? bytes.slice(bytes.indexOf('\n') + 1) : bytes;
     this.#found = [];
-    if (from === 'client') {
-      plain = this.#start + plain;
-      this.#start = this.#readers === undefined && START_OF_HTTP.test(plain) ? plain : '';
-      if (this.#start !== '') return [];
-    }
-    if (plain !== '') (this.#readers ??= this.#detect(plain))[from](plain);
+    if (plain === '') return [];
+    if (this.#readers === undefined) this.#readStart(from, plain);
+    else this.#readers[from](plain);
     return this.#found;
   }
 
@@ -59,6 +60,14 @@ export class PayloadReader {
     this.#found = [];
     this.#readers?.close?.();
     return this.#found;
+  }
+
+  #readStart(from: Side, bytes: string): void {
+    const start = this.#start;
+    start[from] += bytes;
+    if (UNDECIDED[from].test(start[from])) return;
+    const readers = (this.#readers = this.#detect(start[from]));
+    for (const side of ['client', 'server'] as const) if (start[side] !== '') readers[side](start[side]);
   }
 
   #detect(bytes: string): Readers {

@@ -39,3 +39,9 @@ it('waits for the end of a request line that a reset has cut', () => {
   const found = reader.read('client', '/1.1\r\ncontent-length: 2\r\n\r\n{}');
   expect(found).toEqual([{ type: 'http', path: '/append-entries', bytes: '{}' }]);
 });
+
+it('waits for the rest of the settings with which a server of HTTP/2 starts', () => {
+  const reader = new PayloadReader(() => expect.unreachable());
+  expect(reader.read('server', '\0\0\0\x04\0\0\0\0')).toEqual([]);
+  expect(reader.read('client', 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n')).toEqual([]);
+});

@@ -149,7 +149,7 @@ function compareEntry(run: WatchedRun, node: number, index: number, same: KnownE
     ? [`is ${show(run.reader.contentOf(entry))}`, show(run.reader.contentOf(same.entry))]
     : [`follows an entry of term ${before}`, `one of term ${same.termBefore}`];
   const seen = `entry ${index} of term ${same.term} ${own} at ${run.name(node)}, and ${other} at ${run.name(same.holder)}`;
-  run.violation('raft/log-matching', seen, [node, same.holder], 0, run.entry(index));
+  run.violation('raft/log-matching', seen, [node, same.holder], 0, run.entry(isSamePast ? index : index - 1));
 }
 
 export function hasSameContent({ reader }: WatchedRun, one: unknown, other: unknown): boolean {

@@ -1,6 +1,6 @@
 /** Tells the events of a Raft node in the words of the paper, from its views before and after. */
 import type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
-import { describeAlone } from './packets.ts';
+import { describeAlone, isSegment, type Sent } from './packets.ts';
 import type { RaftKitOptions, RaftMembers, RaftMessageView, RaftNode, RaftView } from './views.ts';
 
 /** `own` is the narrator of the program, such as that of processes. Its sentences stay. */
@@ -10,7 +10,7 @@ export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator 
     ...own,
     event(event) {
       const [before, after] = [viewOf(event.before), viewOf(event.after)];
-      if (after) remember(event, after, narrator);
+      if (after) remember(kit, event, after, narrator);
       const sentences = after ? tell(kit, event, before ?? undefined, after) : [];
       return [...(own.event?.(event) ?? []), ...sentences];
     },
@@ -34,9 +34,17 @@ export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator 
 }
 
 /** Notes the leader of each term, and the last message on each link that the narrator can describe. */
-function remember({ node, header, memory }: NarratedEvent, view: RaftView, narrator: Narrator): void {
+function remember(
+  kit: RaftKitOptions,
+  { node, header, memory }: NarratedEvent,
+  view: RaftView,
+  narrator: Narrator,
+): void {
   if (view.role === 'leader') memory.set(`leader of term ${view.term}`, node);
-  const text = header.kind === 'message' ? narrator.message?.(header.data) : undefined;
+  if (header.kind !== 'message') return;
+  // The name of a segment, such as `connection request`, says nothing about Raft.
+  const isNamed = !isSegment(header.data as Sent) || (kit.message && describeAlone(kit, header.data as Sent));
+  const text = isNamed ? narrator.message?.(header.data) : undefined;
   if (text !== undefined && text !== header.type) memory.set(`message from ${header.from} to ${node}`, text);
 }
 

@@ -1,6 +1,6 @@
 /** Finds the messages of Raft in the datagrams and TCP segments that processes send. */
 import { findJsonFrame, PayloadReader, type FindFrame, type Payload } from '@barksim/wire';
-import type { ViewReader } from './view-reader.ts';
+import { findInvalidField, type ViewReader } from './view-reader.ts';
 import type { RaftKitOptions, RaftMessageView, RaftPacket } from './views.ts';
 
 /** A datagram or a segment. Its bytes are a string with one character for each. */
@@ -51,17 +51,19 @@ export class PacketReader {
   read(from: number, to: number, sent: Sent): FoundMessage[] {
     const route = { from: this.#reader.nameOf(from), to: this.#reader.nameOf(to), memory: this.#memory };
     if (sent.type === 'udp') {
-      const message = this.#reader.message(toPacket({ type: 'udp', bytes: sent.bytes! }, route));
-      return message === undefined ? [] : [{ message, request: undefined }];
+      const messages = this.#reader.messages(toPacket({ type: 'udp', bytes: sent.bytes! }, route));
+      return messages.map((message) => ({ message, request: undefined }));
     }
     return this.#readSegment(from, to, sent).flatMap((payload) => {
       const request = payload.request && this.#requests.get(payload.request);
       const packet = { ...toPacket(payload, route), request: request?.packet };
       // An error page is not from the Raft.
       if (packet.status! >= 400 && packet.json === undefined) return [];
-      const message = this.#reader.message(packet);
-      this.#requests.set(payload, { packet, message });
-      return message === undefined ? [] : [{ message, request: request?.message }];
+      const messages = this.#reader.messages(packet);
+      // In a batch, nothing says which request a reply belongs to.
+      const isSingle = messages.length === 1;
+      this.#requests.set(payload, { packet, message: isSingle ? messages[0] : undefined });
+      return messages.map((message) => ({ message, request: isSingle ? request?.message : undefined }));
     });
   }
 
@@ -80,16 +82,35 @@ export class PacketReader {
   }
 }
 
-/** Returns what `message` makes of one message by itself, for stories. A segment means nothing without its connection. */
+/** Whether the message is a segment of TCP. */
+export function isSegment(sent: Sent): boolean {
+  return sent.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
+}
+
+/**
+ * Returns what `message` makes of one message by itself, for stories. A segment stands for the frame with which it
+ * starts, if it has all of it.
+ */
 export function describeAlone(kit: RaftKitOptions, sent: Sent): RaftMessageView | undefined {
-  if (sent.connection !== undefined && (sent.to === 'client' || sent.to === 'server')) return undefined;
-  if (sent.type !== 'udp' || typeof sent.bytes !== 'string') return kit.message!(sent);
+  const describe = (message: unknown): RaftMessageView | undefined => [kit.message!(message)].flat()[0];
+  if (!isSegment(sent) && (sent.type !== 'udp' || typeof sent.bytes !== 'string')) return describe(sent);
   try {
-    return kit.message!(toPacket({ type: 'udp', bytes: sent.bytes }, { from: '', to: '', memory: new Map() }));
+    const bytes = isSegment(sent) ? firstFrameOf(kit, sent.bytes ?? '') : sent.bytes;
+    const type = isSegment(sent) ? 'tcp' : 'udp';
+    const route = { from: '', to: '', memory: new Map() };
+    const view = bytes === undefined ? undefined : describe(toPacket({ type, bytes }, route));
+    return view && findInvalidField(view) === undefined ? view : undefined;
   } catch {
     // It needs an earlier message. The observer reports real errors.
     return undefined;
   }
+}
+
+function firstFrameOf({ frameLength }: RaftKitOptions, bytes: string): string | undefined {
+  if (bytes === '') return undefined;
+  const frame =
+    frameLength === undefined ? findJsonFrame(bytes) : ([0, frameLength(toBuffer(bytes)) ?? Infinity] as const);
+  return frame && frame[1] <= bytes.length ? bytes.slice(...frame) : undefined;
 }
 
 function toPacket(

@@ -235,6 +235,10 @@ export class RaftObserver implements Observer {
   describeNoRecovery(): string | undefined {
     const run = this.#run;
     if (run.memory.hasRecovered || run.kit.except?.includes('raft/recovery') === true) return undefined;
+    if (run.memory.shown.size === 0 && run.world.startedFaults.length === 0)
+      run.reader.refuse(
+        '`view` has returned undefined for every node during the whole run: expected { term, role, … }',
+      );
     for (const [node, { isKnown }] of run.memory.nodes.entries())
       if (isKnown && run.isUp(node)) this.#followMembers(node, run.reader.view(node)?.members);
     if (run.world.nowMicros <= (this.#faultsEndMicros ?? Infinity) || !canRecover(run)) return undefined;

@@ -1,7 +1,14 @@
 /** Calls the functions of the user. Throws ScenarioError, with the name of the field, if a result is invalid. */
-import { checkArguments, checkName, ScenarioError, type OptionNames, type WorldView } from '@barksim/sim-core';
+import {
+  checkArguments,
+  checkName,
+  ScenarioError,
+  type DurableView,
+  type OptionNames,
+  type WorldView,
+} from '@barksim/sim-core';
 import { MAX_SERVERS, NOBODY, type Members } from './quorums.ts';
-import type { RaftDiskView, RaftKitOptions, RaftMessageView, RaftNode, RaftView } from './views.ts';
+import type { RaftDiskView, RaftKitOptions, RaftMessageView, RaftNode, RaftPacket, RaftView } from './views.ts';
 
 /** The options of a kit, and where they are written. */
 export interface KitDefinition extends RaftKitOptions {
@@ -33,6 +40,8 @@ const FIELDS: OptionNames<RaftView> = {
 
 const ROLES: readonly RaftView['role'][] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
+type OnUnreadable = (node: number, problem: string) => void;
+
 /** Nodes are positions in the group. */
 export class ViewReader {
   readonly count: number;
@@ -44,8 +53,11 @@ export class ViewReader {
   readonly #disk: RaftDiskView | undefined;
   readonly #world: WorldView;
   readonly #names: readonly string[];
+  readonly #onUnreadable: OnUnreadable;
 
-  constructor(kit: KitDefinition, world: WorldView, servers: readonly number[]) {
+  /** `onUnreadable` runs if a function of `disk` throws after a fault. */
+  constructor(kit: KitDefinition, world: WorldView, servers: readonly number[], onUnreadable: OnUnreadable) {
+    this.#onUnreadable = onUnreadable;
     this.#kit = kit;
     this.#world = world;
     this.#disk = kit.disk === 'none' ? undefined : kit.disk;
@@ -112,7 +124,8 @@ export class ViewReader {
   /** Returns the match index or next index that the leader has for the peer. */
   progress(leader: number, field: 'matchIndex' | 'nextIndex', list: RaftView['matchIndex'], peer: number) {
     if (list === undefined) return undefined;
-    if (!Array.isArray(list)) this.#refuseField(leader, field, list, 'a list in the order of the group');
+    if (!Array.isArray(list))
+      this.#refuseField(leader, field, list, 'a list in the order of the group, or the option `ids`');
     const index: number | undefined = list[peer] ?? undefined;
     if (index !== undefined && !isAtLeast(index, -1))
       this.#refuseField(leader, `${field}[${peer}]`, index, 'an integer');
@@ -175,6 +188,13 @@ export class ViewReader {
     return contentOf === undefined ? entry : this.#call('`contentOf`', contentOf, entry);
   }
 
+  /** Returns the messages in a packet of a process. */
+  messages(packet: RaftPacket): RaftMessageView[] {
+    const views = [this.uncheckedMessage(packet)].flat().filter((view) => view !== undefined);
+    for (const view of views) this.checkMessage(view, findInvalidField(view));
+    return views;
+  }
+
   message(message: unknown): RaftMessageView | undefined {
     const view = this.uncheckedMessage(message);
     if (view !== undefined) this.checkMessage(view, findInvalidField(view));
@@ -183,7 +203,7 @@ export class ViewReader {
 
   uncheckedMessage(message: unknown): RaftMessageView | undefined {
     try {
-      return this.#kit.message?.(message) ?? undefined;
+      return (this.#kit.message?.(message) ?? undefined) as RaftMessageView | undefined;
     } catch (error) {
       return this.#refuseThrown('`message`', error);
     }
@@ -205,8 +225,7 @@ export class ViewReader {
 
   /** Requires `hasDisk`. */
   storedState(node: number): { readonly term: number; readonly vote: number } {
-    const disk = this.#world.durableDiskOf(this.firstId + node);
-    const stored = this.#call('`disk.hardState`', (each) => this.#disk!.hardState(each), disk);
+    const stored = this.#readDisk(node, '`disk.hardState`', (disk) => this.#disk!.hardState(disk));
     if (stored === undefined || stored === null) return { term: 0, vote: NOBODY };
     if (!isAtLeast(stored.term, 0)) this.#refuseField(node, 'disk.hardState().term', stored.term, 'an integer from 0');
     if (stored.votedFor === undefined)
@@ -220,17 +239,32 @@ export class ViewReader {
     try {
       term = this.#disk!.termAt?.(this.#world.durableDiskOf(this.firstId + node), index) ?? NO_TERM;
     } catch (error) {
-      return this.#refuseThrown('`disk.termAt`', error);
+      this.#failToRead(node, '`disk.termAt`', error);
+      return NO_TERM;
     }
     return isAtLeast(term, NO_TERM) ? term : this.#refuseField(node, 'disk.termAt()', term, 'a term or undefined');
   }
 
   /** Requires `hasDisk`. Whether the stored snapshot covers the index. */
   isInStoredSnapshot(node: number, index: number): boolean {
-    const disk = this.#world.durableDiskOf(this.firstId + node);
-    const last = this.#call('`disk.snapshotIndex`', (each) => this.#disk!.snapshotIndex?.(each), disk) ?? -1;
+    const last = this.#readDisk(node, '`disk.snapshotIndex`', (disk) => this.#disk!.snapshotIndex?.(disk)) ?? -1;
     if (!isAtLeast(last, -1)) this.#refuseField(node, 'disk.snapshotIndex()', last, 'an index or undefined');
     return index <= last;
+  }
+
+  #readDisk<Result>(node: number, name: string, read: (disk: DurableView) => Result): Result | undefined {
+    try {
+      return read(this.#world.durableDiskOf(this.firstId + node));
+    } catch (error) {
+      this.#failToRead(node, name, error);
+      return undefined;
+    }
+  }
+
+  /** The functions read the disk as the node would. If a fault makes them throw, it could not restart either. */
+  #failToRead(node: number, name: string, error: unknown): void {
+    if (this.#world.startedFaults.length === 0) this.#refuseThrown(name, error);
+    this.#onUnreadable(node, `${name} has thrown ${String(error)}`);
   }
 
   #call<Input, Result>(name: string, read: (input: Input) => Result, input: Input): Result {

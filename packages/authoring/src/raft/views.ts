@@ -32,9 +32,9 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly frameLength?: (bytes: any) => number | undefined;
   /**
    * Describes a message between Raft nodes. Returns undefined for other messages, and for pre-votes. The message of a
-   * process is a `RaftPacket`.
+   * process is a `RaftPacket`. If it has several messages, return a list.
    */
-  readonly message?: (message: Message) => RaftMessageView | undefined;
+  readonly message?: (message: Message) => RaftMessageView | readonly (RaftMessageView | undefined)[] | undefined;
   /** Returns what a story adds to the role and log of a node, such as the state of its machine. */
   readonly describe?: (state: State) => string;
   /** The shortest election timeout. The kit's faults last a few times as long. Default: guessed from the timers. */

@@ -75,7 +75,13 @@ export class WatchedRun {
     this.hasProcesses = hasProcesses;
     this.kit = kit;
     this.world = world;
-    this.reader = new ViewReader(kit, world, servers);
+    this.reader = new ViewReader(kit, world, servers, (node, problem) =>
+      this.violation(
+        'raft/restores-disk',
+        `what a power loss would leave on the disk of ${this.name(node)} cannot be read: ${problem}`,
+        [node],
+      ),
+    );
     this.#report = report;
     this.memory = this.newMemory();
   }

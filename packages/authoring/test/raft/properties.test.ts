@@ -480,3 +480,18 @@ it('properties count as unchecked until a leader is elected, or commits', () => 
   expect(counts(withSentinel)).toMatchObject({ 'raft/log-matching': 0 });
   expect(counts(cluster({}, {}))).not.toHaveProperty(['raft/log-matching']);
 });
+
+it('a disk that cannot be read after a fault is a violation, and before one a mistake', () => {
+  const scripted = cluster({ disk: { ...DISK, hardState: (disk) => ({ ...disk.readCell('all').valueOf() }) } });
+  scripted.disks[0] = undefined as never;
+  expect(() => scripted.restart(0)).toThrow('`disk.hardState` has thrown TypeError');
+  scripted.world.startedFaults.push({ kind: 'crash', nodes: [0], at: 0, until: 1 });
+  expect(scripted.restart(0).violations[0]).toBe('raft/restores-disk');
+});
+
+it('a busy cluster is stuck after 100 election timeouts, and a quiet one gets all its time', () => {
+  const scripted = cluster({ electionTimeout: '1s' });
+  const isStuck = (seconds: number, events: number) =>
+    scripted.recovery.patience!.isExhausted!(scripted.world as never, seconds * 1e6, events);
+  expect([isStuck(100, 30_000), isStuck(99, 1e6), isStuck(300, 29_999)]).toEqual([true, false, false]);
+});

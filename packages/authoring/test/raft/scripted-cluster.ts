@@ -58,7 +58,10 @@ export class ScriptedCluster {
     this.#boots = servers.map(() => 0);
     const { observe, deadline } = raftKit({ group: 'n', view: (view) => view, ...options })(() => undefined);
     const facts = { faultsEndMicros: 100, durationMicros: 200 };
-    this.recovery = deadline!({ facts, patience: { isBound: true } } as unknown as CheckedRun, () => this.observer);
+    this.recovery = deadline!(
+      { facts, patience: { isBound: false, limitMicros: 0 } } as unknown as CheckedRun,
+      () => this.observer,
+    );
     this.observer = observe!(
       this.world as unknown as WorldView,
       { violation: (property) => void this.violations.push(property), sometimes() {}, inconclusive() {} },

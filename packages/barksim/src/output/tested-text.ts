@@ -46,7 +46,7 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
     alignedRows([['node', 'boots', 'requests'], ...nodeRows], [1]),
     '',
     ...(stepRows.length === 0 ? [] : [alignedRows([['step', 'outcomes'], ...stepRows]), '']),
-    checkRows.length === 0 ? '  no checks' : alignedRows([['check', 'runs'], ...checkRows], [1]),
+    checkRows.length === 0 ? '  no checks' : alignedRows([['check', 'times'], ...checkRows], [1]),
     '',
     ...notes.map((line) => wrapped(line, width, '  ', '    ')),
     ...describeUnknownSteps({ style, width }, tested).flatMap((text) => ['', text]),

@@ -77,20 +77,13 @@ function digestNumber(value: number): number {
 }
 
 function digestOf(value: unknown): number {
-  switch (typeof value) {
-    case 'number':
-      return digestNumber(value);
-    case 'string':
-      return digestString(value);
-    case 'boolean':
-      return mix(START, value ? TRUE : FALSE);
-    case 'undefined':
-      return mix(START, UNDEFINED);
-    case 'object':
-      return value === null ? mix(START, NULL) : digestObject(value);
-    default:
-      throw NOT_PLAIN;
-  }
+  // A switch would make V8 compute the name of the type.
+  if (typeof value === 'number') return digestNumber(value);
+  if (typeof value === 'object') return value === null ? mix(START, NULL) : digestObject(value);
+  if (typeof value === 'string') return digestString(value);
+  if (typeof value === 'boolean') return mix(START, value ? TRUE : FALSE);
+  if (value === undefined) return mix(START, UNDEFINED);
+  throw NOT_PLAIN;
 }
 
 function digestObject(value: object): number {

@@ -161,7 +161,10 @@ export class ReadDutyChecks {
   #checkConfirmed({ node, client, configurationIndex }: PendingRead, state: RaftState): void {
     const read = state.pendingReads.find((each) => each.client === client);
     if (read === undefined || configurationIndex !== state.configurationIndex) return;
-    if (!isQuorum(confirmedBy(state, read.round), voterSetsOf(state.configuration))) return;
+    const confirmed = confirmedBy(state, read.round);
+    // Usually only the leader has confirmed it.
+    if (confirmed === 1 << node && state.configuration.voters.length > 1) return;
+    if (!isQuorum(confirmed, voterSetsOf(state.configuration))) return;
     this.#report.violation(
       READS_SERVED,
       `${this.#view.nameOf(node)} serves the read of ${this.#view.nameOf(client)} as soon as a quorum has replied to round ${read.round}`,
