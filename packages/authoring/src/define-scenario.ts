@@ -351,7 +351,7 @@ class Definition {
     const { roster, clients, nodeKinds } = this.#clusterFor(plan);
     const servers = serversOf(kit, roster);
     const hasProcesses = areProcesses(servers, nodeKinds);
-    const mayLoseServers = checkers.length === 1 && this.#test === undefined;
+    const mayLoseServers = checkers.length === 1 && this.#test === undefined && this.#faults.allowsInKit('crash');
     const cluster = { servers, hasProcesses, mayLoseServers, clients, endMicros, timeouts };
     const situations = kit.drawSituations(streams, cluster);
     return situations.filter((faults) => faults.every(({ kind }) => this.#faults.allowsInKit(kind))).flat();
@@ -421,8 +421,11 @@ class Definition {
     const { settings } = plan;
     const cluster = this.#clusterFor(plan);
     const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
+    const { kit } = this.#checksFor(settings);
     const isOn: RunRules['isOn'] = (rule, subject) =>
-      isRuleOn(disable, rule, subject) && this.#test?.isExempt(rule, subject) !== true;
+      isRuleOn(disable, rule, subject) &&
+      !(kit !== undefined && subject === kit.group && kit.exemptRules.includes(rule)) &&
+      this.#test?.isExempt(rule, subject) !== true;
     // Faults that every run has may end a process too.
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');

@@ -28,7 +28,7 @@ type Readers = Record<Side, (bytes: string) => void> & { close?(): void };
 
 /** A reset may cut the first bytes anywhere: a request line or the preface of HTTP/2, or the header of its settings. */
 const UNDECIDED: Record<Side, RegExp> = {
-  client: /^(?:[A-Z]+(?: [ -~]*\r?)?|PRI \* HTTP\/2\.0[\r\nSM]{0,9})$/,
+  client: /^(?:[A-Z]{1,7}(?: (?:[/*][!-~]*(?: [HTP/\d.]{0,8}\r?)?)?)?|PRI \* HTTP\/2\.0[\r\nSM]{0,9})$/,
   // oxlint-disable-next-line no-control-regex -- Frames are binary.
   server: /^\0(?:\0(?:[^](?:\x04\0{0,4})?)?)?$/,
 };

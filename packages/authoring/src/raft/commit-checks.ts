@@ -169,7 +169,10 @@ function checkNewCommit(run: WatchedRun, leader: number, before: Members): void 
   let holders = 0;
   for (let node = 0; node < nodes.length; node += 1)
     if (nodes[node]!.ackedTerm === term && nodes[node]!.ackedIndex >= index) holders |= 1 << node;
-  if (!isQuorum(holders, before) && mayHold(run, leader, index, termAt(nodes[leader]!, index))) holders |= 1 << leader;
+  if (!isQuorum(holders, before) && mayHold(run, leader, index, termAt(nodes[leader]!, index))) {
+    holders |= 1 << leader;
+    if (run.reader.hasDisk) nodes[leader]!.ownCommitIndex = index;
+  }
   memory.committers = before;
   if (isQuorum(holders, before)) return;
   if (members !== before && !isQuorum(findHolders(run), before)) memory.committers = members;

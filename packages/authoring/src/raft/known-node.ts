@@ -42,6 +42,8 @@ export interface KnownNode {
   vagueAckTerm: number;
   /** Like `ackedIndex`, but a loss of data resets it. */
   promisedIndex: number;
+  /** The last index that it has committed as leader while its own disk held the entry. */
+  ownCommitIndex: number;
   /** The event of its last ack, and `promisedIndex` before that event. */
   ackedInEvent: number;
   promisedBeforeEvent: number;
@@ -74,6 +76,7 @@ export function newKnownNode(members: Members): KnownNode {
     ackedIndex: -1,
     vagueAckTerm: -1,
     promisedIndex: -1,
+    ownCommitIndex: -1,
     ackedInEvent: 0,
     promisedBeforeEvent: -1,
   };

@@ -33,7 +33,7 @@ function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
   });
 }
 
-/** Whether the faults have left a quorum of every configuration in use, and a network. */
+/** Whether the faults have left a quorum of the configuration of each running node, and a network. */
 export function canRecover(run: WatchedRun): boolean {
   const isCutOff = run.world.startedFaults.some((fault) => {
     const { family, isMomentary = false } = findFaultDefinition(fault.kind) ?? {};
@@ -42,7 +42,8 @@ export function canRecover(run: WatchedRun): boolean {
   });
   const usable = run.nodesWhere((known, node) => run.isUp(node) && !known.hasLostData);
   // A node that waits to be added may have no configuration.
-  return !isCutOff && run.memory.nodes.every(({ members }) => members.voters === 0 || isQuorum(usable, members));
+  const hasQuorum = ({ members }: KnownNode): boolean => members.voters === 0 || isQuorum(usable, members);
+  return !isCutOff && run.memory.nodes.every((known, node) => !run.isUp(node) || hasQuorum(known));
 }
 
 export function describeNodes(run: WatchedRun): string {

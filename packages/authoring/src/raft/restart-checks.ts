@@ -17,6 +17,7 @@ export function checkRestart(run: WatchedRun, node: number): void {
   } else if (!known.hasLostData) {
     checkTermAndVote(run, node);
     checkAcknowledged(run, node);
+    checkOwnCommit(run, node);
     if (memory.ledTerm >= 0) checkVotesKept(run, memory.ledTerm, memory.electors);
     checkCommitKept(run);
   }
@@ -41,6 +42,7 @@ function forgive(run: WatchedRun, node: number): void {
   const known = run.memory.nodes[node]!;
   known.hasEverLostData = true;
   known.promisedIndex = -1;
+  known.ownCommitIndex = -1;
 }
 
 function checkTermAndVote(run: WatchedRun, node: number): void {
@@ -72,4 +74,14 @@ function checkAcknowledged(run: WatchedRun, node: number): void {
   if (ackedTerm !== known.term || promisedIndex <= known.lastIndex) return;
   const seen = `${run.name(node)} restarts without entry ${promisedIndex}, which it has acknowledged in term ${ackedTerm}`;
   run.violation('raft/durable-ack', seen, [node]);
+}
+
+/** A leader sends itself no ack, but its own copy is a part of the quorum too. */
+function checkOwnCommit(run: WatchedRun, node: number): void {
+  const known = run.memory.nodes[node]!;
+  const index = known.ownCommitIndex;
+  const committed = committedAt(run.memory.entries, index);
+  if (committed === undefined || holds(known, index, committed.term) || run.hadDiskFault(node)) return;
+  const seen = `${run.name(node)} restarts without entry ${index}, which it has stored and committed: ${describeEntryAt(known, index)}`;
+  run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent);
 }

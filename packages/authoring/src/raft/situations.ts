@@ -24,6 +24,7 @@ interface Situation {
   readonly ppm: number;
   /** Maximum number of times that it occurs in a run. */
   readonly most: number;
+  /** Whether nodes crash. Those without a disk do not. */
   readonly restarts: boolean;
   /** Whether it needs a cluster that works. Its runs have no other situation. */
   readonly isAlone?: boolean;
@@ -48,12 +49,12 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'crash-in-catch-up', ppm: 200_000, most: 1, restarts: true, draw: drawCrashInCatchUp },
   { name: 'slow-disk', ppm: 400_000, most: 2, restarts: true, suits: hasProcesses, draw: drawSlowDisk },
   { name: 'overlapping-syncs', ppm: 500_000, most: 3, restarts: false, suits: hasProcesses, draw: drawOverlaps },
-  { name: 'torn-election', ppm: 300_000, most: 2, restarts: true, suits: hasProcesses, draw: drawTornElection },
+  { name: 'torn-files', ppm: 400_000, most: 2, restarts: true, suits: hasProcesses, draw: drawTornFiles },
   {
     name: 'lost-minority',
     ppm: 100_000,
     most: 1,
-    restarts: false,
+    restarts: true,
     isAlone: true,
     suits: ({ servers, mayLoseServers }) => mayLoseServers && servers.length >= 3,
     draw: drawLostMinority,
@@ -247,15 +248,23 @@ function drawOverlaps(drawing: Drawing): Fault[] {
   return [{ kind: 'partition', groups: [['leader'], servers], ...cut }, ...slow];
 }
 
-/** The power fails while nodes store terms and votes. The names of their files reach the disk before the data. */
-function drawTornElection(drawing: Drawing): Fault[] {
+/**
+ * The leader is cut off. The power fails during the election, or when the old leader has returned and repairs its log.
+ * Renames and truncations reach the disk before the data.
+ */
+function drawTornFiles(drawing: Drawing): Fault[] {
   const { random, servers: nodes, timeoutMicros } = drawing;
-  const { at, until } = drawWindow(drawing, 2, 4);
-  const crashAt = random.int((at + until) >> 1, until - 1);
+  const { at, until } = drawWindow(drawing, 3, 6);
+  const healsAt = Math.max(until - timeoutMicros, (at + until) >> 1);
+  const slow = random.pick([
+    { at, until: healsAt },
+    { at: healsAt, until },
+  ]);
+  const crashAt = random.int(slow.at, slow.until - 1);
   return [
-    { kind: 'partition', groups: [['leader'], nodes], at, until },
-    { kind: 'slow-disk', nodes, extraMicros: random.int(timeoutMicros >> 3, timeoutMicros >> 1), at, until },
-    { kind: 'reordered-writes', nodes, ppm: 1_000_000, survivors: 'metadata', at, until },
+    { kind: 'partition', groups: [['leader'], nodes], at, until: healsAt },
+    { kind: 'slow-disk', nodes, extraMicros: random.int(timeoutMicros >> 4, timeoutMicros >> 2), ...slow },
+    { kind: 'reordered-writes', nodes, ppm: 1_000_000, survivors: 'metadata', ...slow },
     { kind: 'crash', nodes, at: crashAt, until: crashAt + 1 },
   ];
 }

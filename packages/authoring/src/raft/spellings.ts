@@ -10,11 +10,12 @@ export function withKitSpelling(options: RaftKitOptions): RaftKitOptions {
   // An unknown id becomes a string, so that it is refused instead of being taken for one of barksim's.
   const nameOf = (id: RaftNode | null | undefined): any =>
     id === undefined ? id : (names.get(String(id)) ?? (!id || id === -1 ? null : String(id)));
-  // An array is indexed by id only if it is longer than the group, as with ids from 1.
-  const listOf = (byId: any): any =>
-    typeof byId !== 'object' || byId === null || (Array.isArray(byId) && byId.length <= names.size)
-      ? byId
-      : Object.values(ids!).map((id) => (typeof byId.get === 'function' ? byId.get(id) : byId[id]));
+  const listOf = (byId: any): any => {
+    if (Array.isArray(byId) && byId.length > names.size)
+      throw new RangeError('an array of indexes is longer than the group: expected an object or a Map by id');
+    if (typeof byId !== 'object' || byId === null || Array.isArray(byId)) return byId;
+    return Object.values(ids!).map((id) => (typeof byId.get === 'function' ? byId.get(id) : byId[id]));
+  };
   const translate = (own: RaftView): RaftView => {
     const result: any = { ...own, role: roleOf.get(own.role) ?? own.role };
     if (ids === undefined) return result;

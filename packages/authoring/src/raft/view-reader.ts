@@ -190,7 +190,7 @@ export class ViewReader {
 
   /** Returns the messages in a packet of a process. */
   messages(packet: RaftPacket): RaftMessageView[] {
-    const views = [this.uncheckedMessage(packet)].flat().filter((view) => view !== undefined);
+    const views = [this.uncheckedMessage(packet)].flat().flatMap((view) => view ?? []);
     for (const view of views) this.checkMessage(view, findInvalidField(view));
     return views;
   }
@@ -263,7 +263,9 @@ export class ViewReader {
 
   /** The functions read the disk as the node would. If a fault makes them throw, it could not restart either. */
   #failToRead(node: number, name: string, error: unknown): void {
-    if (this.#world.startedFaults.length === 0) this.#refuseThrown(name, error);
+    const isReported =
+      this.#world.startedFaults.length > 0 && this.#kit.except?.includes('raft/restores-disk') !== true;
+    if (!isReported) this.#refuseThrown(name, error);
     this.#onUnreadable(node, `${name} has thrown ${String(error)}`);
   }
 

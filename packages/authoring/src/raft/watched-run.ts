@@ -63,6 +63,11 @@ function damagesDisk(fault: AnyFault): boolean {
   return findFaultDefinition(fault.kind)?.damagesDurable?.(fault) === true;
 }
 
+/** If only metadata survives, no log has a gap. */
+function isLikeDamage(fault: AnyFault): boolean {
+  return LIKE_DAMAGE.includes(fault.kind) && !('survivors' in fault && fault.survivors === 'metadata');
+}
+
 export class WatchedRun {
   readonly kit: KitDefinition;
   readonly world: WorldView;
@@ -141,7 +146,7 @@ export class WatchedRun {
 
   /** Whether a fault may have taken data from the disk. Missing data then proves nothing. Slow. */
   hadDiskFault(node: number): boolean {
-    return this.#hadFault(node, (fault) => LIKE_DAMAGE.includes(fault.kind) || damagesDisk(fault));
+    return this.#hadFault(node, (fault) => isLikeDamage(fault) || damagesDisk(fault));
   }
 
   /** Whether a fault may have taken data that the node had reason to believe durable. Slow. */

@@ -495,3 +495,10 @@ it('a busy cluster is stuck after 100 election timeouts, and a quiet one gets al
     scripted.recovery.patience!.isExhausted!(scripted.world as never, seconds * 1e6, events);
   expect([isStuck(100, 30_000), isStuck(99, 1e6), isStuck(300, 29_999)]).toEqual([true, false, false]);
 });
+
+it('a leader must keep an entry that it has stored and committed, even if a quorum holds it without it', () => {
+  const scripted = cluster(WITH_DISK)
+    .commit()
+    .change(2, { term: 1, log: entries(1, 1) });
+  expect(scripted.restart(0, { log: [], commitIndex: 0 }).violations).toEqual(['raft/committed-entries-stay']);
+});

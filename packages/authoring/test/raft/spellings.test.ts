@@ -19,6 +19,6 @@ it('takes 0 for no node if no node has that id', () => {
   expect(view({ term: 1, role: 3, votedFor: 0 })).toEqual({ term: 1, role: 'follower', votedFor: null });
 });
 
-it('reads an array that is longer than the group by id', () => {
-  expect(view({ term: 1, role: 'LEADER', matchIndex: [0, 7, 8, 9] })!.matchIndex).toEqual([7, 8, 9]);
+it('refuses an array that is indexed by ids from 1', () => {
+  expect(() => view({ term: 1, role: 'LEADER', matchIndex: [0, 7, 8, 9] })).toThrow('longer than the group');
 });

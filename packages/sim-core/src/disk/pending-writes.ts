@@ -1,4 +1,4 @@
-/** The unsynced writes of a disk, oldest first. Stored in parallel arrays, which are reused. */
+/** The unsynced writes of a disk, oldest first. */
 import type { SimCell } from './sim-cell.ts';
 import type { SimFile } from './sim-file.ts';
 import type { SimLog } from './sim-log.ts';
