@@ -175,7 +175,7 @@ function checkNewCommit(run: WatchedRun, leader: number, before: Members): void 
   }
   memory.committers = before;
   if (isQuorum(holders, before)) return;
-  if (members !== before && !isQuorum(findHolders(run), before)) memory.committers = members;
+  if (members !== before && !isQuorum(findHolders(run, before), before)) memory.committers = members;
   checkCommitKept(run);
 }
 
@@ -184,7 +184,7 @@ export function checkCommitKept(run: WatchedRun): void {
   const { entries, committers } = run.memory;
   const committed = committedAt(entries, entries.lastCommitted);
   if (committed === undefined || committers === undefined) return;
-  const holders = findHolders(run);
+  const holders = findHolders(run, committers);
   if (isQuorum(holders, committers)) return;
   const seen =
     `${run.name(committed.committedBy)} has committed entry ${entries.lastCommitted} of term ${committed.term}, which ` +
@@ -199,14 +199,12 @@ export function checkCommitKept(run: WatchedRun): void {
 }
 
 /** Returns the nodes that hold the last committed entry, or may have held it until a fault of their disk. */
-function findHolders(run: WatchedRun): number {
+function findHolders(run: WatchedRun, members: Members): number {
   const { entries } = run.memory;
   const index = entries.lastCommitted;
   const term = committedAt(entries, index)?.term ?? NO_TERM;
-  return run.nodesWhere(
-    (known, node) =>
-      mayHold(run, node, index, term) || known.hasEverLostData || (run.reader.hasDisk && run.hadDiskFault(node)),
-  );
+  const holders = run.nodesWhere((known, node) => mayHold(run, node, index, term) || known.hasEverLostData);
+  return run.withExcused(holders, members);
 }
 
 function mayHold({ reader, memory }: WatchedRun, node: number, index: number, term: number): boolean {

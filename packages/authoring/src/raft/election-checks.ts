@@ -65,9 +65,10 @@ function checkSilence(run: WatchedRun, node: number): void {
 function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: RaftView): void {
   const { nodes, unseenTerm } = run.memory;
   const { term, log = [], firstIndex = 1 } = view;
-  const isUnseen = term <= unseenTerm || nodes[candidate]!.termJumps.some(([from, to]) => from < term && term < to);
+  const isUnseen = () =>
+    term <= unseenTerm || nodes[candidate]!.termJumps.some(([from, to]) => from < term && term < to);
   const voting = `${run.name(voter)} votes for ${run.name(candidate)} in term ${term}`;
-  if (!isUnseen && !has(run.knownTerm(term).candidates, candidate))
+  if (!has(run.knownTerm(term).candidates, candidate) && !isUnseen())
     run.violation('raft/votes-for-candidate', `${voting}, in which ${run.name(candidate)} never was a candidate`, [
       voter,
       candidate,
@@ -160,15 +161,16 @@ export function checkVotesKept(run: WatchedRun, term: number, electors: Members)
   const { reader } = run;
   // A single voter promises nothing to others.
   if (isQuorum(1 << leader, electors)) return;
-  const keepers = run.nodesWhere((known, node) => {
+  const certain = run.nodesWhere((known, node) => {
     if (known.hasEverLostData) return true;
     if (!reader.hasDisk) {
       const hasVote = known.votedFor === undefined || known.vote === leader;
       return !known.isKnown || known.term > term || (known.term === term && hasVote);
     }
     const stored = reader.storedState(node);
-    return stored.term > term || (stored.term === term && stored.vote === leader) || run.hadDiskFault(node);
+    return stored.term > term || (stored.term === term && stored.vote === leader);
   });
+  const keepers = run.withExcused(certain, electors);
   if (isQuorum(keepers, electors)) return;
   const where = reader.hasDisk ? 'on the disks' : 'in the states';
   const seen = `${run.name(leader)} was elected in term ${term}, but its votes are ${where} of only ${countIn(keepers, electors)}`;

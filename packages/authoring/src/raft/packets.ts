@@ -83,8 +83,8 @@ export class PacketReader {
 }
 
 /** Whether the message is a segment of TCP. */
-export function isSegment(sent: Sent): boolean {
-  return sent.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
+export function isSegment(sent: Sent | undefined): boolean {
+  return sent?.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
 }
 
 /**

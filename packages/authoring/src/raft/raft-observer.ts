@@ -152,8 +152,10 @@ export class RaftObserver implements Observer {
     // Most events need no look at their message.
     const mayReact = term < run.memory.sentTerm || isCampaigning(known) || this.#hasElectionTimeout;
     if (!mayReact || !this.#seesMessages) return;
+    const from = senderOfEvent(run);
+    if (from === NOBODY) return;
     this.#followMembers(node, view.members);
-    checkReceived(run, node, term);
+    checkReceived(run, node, from, term);
   }
 
   /** Runs if the node has no view, or had none. */

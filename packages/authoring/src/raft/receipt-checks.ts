@@ -15,10 +15,9 @@ export function senderOfEvent({ world, reader }: WatchedRun): number {
 }
 
 /** `termBefore` is the term of the node before the event. */
-export function checkReceived(run: WatchedRun, node: number, termBefore: number): void {
-  const from = senderOfEvent(run);
+export function checkReceived(run: WatchedRun, node: number, from: number, termBefore: number): void {
   const known = run.memory.nodes[node]!;
-  const message = from === NOBODY || known.hasLostData ? undefined : run.reader.message(run.world.handled);
+  const message = known.hasLostData ? undefined : run.reader.message(run.world.handled);
   if (message === undefined || message.term < known.term || !has(allOf(known.members), from)) return;
   if (message.term === known.term && known.term !== termBefore && known.vote === node && known.role === 'follower') {
     const seen = `${run.name(node)} learns of term ${known.term} from ${run.name(from)}, and has a vote for itself in it`;

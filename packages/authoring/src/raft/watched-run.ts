@@ -12,7 +12,7 @@ import type { KitRun } from '../checks/kit.ts';
 import type { EntryTable } from './entry-table.ts';
 import { newKnownNode, type KnownNode } from './known-node.ts';
 import { PROPERTIES, type RaftProperty, type Source } from './properties.ts';
-import { NOBODY, type Members } from './quorums.ts';
+import { isQuorum, NOBODY, type Members } from './quorums.ts';
 import { ViewReader, type KitDefinition } from './view-reader.ts';
 
 interface KnownTerm {
@@ -142,6 +142,12 @@ export class WatchedRun {
   /** Returns the set of nodes for which the condition holds. */
   nodesWhere(condition: (known: KnownNode, node: number) => boolean): number {
     return this.memory.nodes.reduce((set, known, node) => (condition(known, node) ? set | (1 << node) : set), 0);
+  }
+
+  /** Adds the nodes whose disks have had a fault to a set that was read from the disks, unless it is a quorum already. */
+  withExcused(set: number, members: Members): number {
+    if (!this.reader.hasDisk || isQuorum(set, members)) return set;
+    return set | this.nodesWhere((_known, node) => this.hadDiskFault(node));
   }
 
   /** Whether a fault may have taken data from the disk. Missing data then proves nothing. Slow. */

@@ -31,6 +31,7 @@ export class WorkQueue {
   readonly #capacity: CapacityOptions | undefined;
   readonly #streams: SeededStreams;
   readonly #path: string;
+  #knownStream: Stream | undefined = undefined;
   /** Service times by message code. Empty if the capacity is unlimited. */
   readonly #shapes: readonly (DelayShape | undefined)[];
   #waiting: ParkedEvent[] = [];
@@ -62,8 +63,9 @@ export class WorkQueue {
       capacity === undefined ? [] : messageNames.map((type) => capacity.serviceByType?.[type] ?? capacity.service);
   }
 
+  /** Created on first use. */
   get #stream(): Stream {
-    return this.#streams.stream(this.#path);
+    return (this.#knownStream ??= this.#streams.stream(this.#path));
   }
 
   /** Whether no event needs a worker. */

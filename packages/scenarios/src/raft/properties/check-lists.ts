@@ -25,13 +25,15 @@ export const ROLE_CHANGE_CHECKS: readonly Check[] = [checkSilenceBeforeElection,
 /** Run after a node has become leader. */
 export const NEW_LEADER_CHECKS: readonly Check[] = [checkNoOtherLease];
 
+type RareType = Exclude<RaftMessage['type'], 'append-entries' | 'append-reply' | 'client-request'>;
+
 type MessageCheck<Type extends RaftMessage['type']> = (
   event: RaftEvent,
   message: Extract<RaftMessage, { readonly type: Type }>,
 ) => void;
 
 /** Run after a node has handled a message of the type. Only on tracked nodes: see `ExtensionObserver.onSend`. */
-const MESSAGE_CHECKS: { readonly [Type in RaftMessage['type']]?: readonly MessageCheck<Type>[] } = {
+const MESSAGE_CHECKS: { readonly [Type in RareType]?: readonly MessageCheck<Type>[] } = {
   'change-request': [checkChangeRequest],
   'snapshot-chunk-reply': [checkNextChunk],
   'snapshot-reply': [checkEntriesAfterSnapshot],
@@ -39,14 +41,14 @@ const MESSAGE_CHECKS: { readonly [Type in RaftMessage['type']]?: readonly Messag
   'transfer-leadership': [checkTransferStarts],
 };
 
-/** V8 is slow at finding that an object lacks a field. */
-const CHECKS_BY_TYPE = new Map<string, unknown>(Object.entries(MESSAGE_CHECKS));
-
 export function runChecks(checks: readonly Check[], event: RaftEvent): void {
   for (const check of checks) check(event);
 }
 
 export function runMessageChecks(event: RaftEvent, message: RaftMessage): void {
-  const checks = CHECKS_BY_TYPE.get(message.type) as readonly MessageCheck<RaftMessage['type']>[] | undefined;
+  const { type } = message;
+  // Nearly all messages have these types, and looking them up is slow.
+  if (type === 'append-entries' || type === 'append-reply' || type === 'client-request') return;
+  const checks = MESSAGE_CHECKS[type] as readonly MessageCheck<RaftMessage['type']>[] | undefined;
   if (checks !== undefined) for (const check of checks) check(event, message);
 }

@@ -141,7 +141,11 @@ export class ReadDutyChecks {
         this.#checkConfirmed(read, state);
       }
     }
-    if (hasChanged) memory.pending = memory.pending.filter((read) => read.node !== node || isPending(state, read));
+    if (hasChanged) this.#forgetRemoved(node, state);
+  }
+
+  #forgetRemoved(node: NodeId, state: RaftState): void {
+    this.memory.pending = this.memory.pending.filter((read) => read.node !== node || isPending(state, read));
   }
 
   /** A node drops a read only if it has served it, or has stepped down. */
@@ -206,7 +210,9 @@ export class ReadDutyChecks {
 }
 
 function isPending({ pendingReads, awaitedReads }: RaftState, read: Read): boolean {
-  return pendingReads.some((each) => isSameRead(each, read)) || awaitedReads.some((each) => isSameRead(each, read));
+  for (let at = 0; at < pendingReads.length; at += 1) if (isSameRead(pendingReads[at]!, read)) return true;
+  for (let at = 0; at < awaitedReads.length; at += 1) if (isSameRead(awaitedReads[at]!, read)) return true;
+  return false;
 }
 
 function isSameRead(one: Read, other: Read): boolean {
