@@ -6,3 +6,8 @@ it('copies a Buffer as a string only where bytes are accepted', () => {
   expect(copyDataAndBytes(log, 'log')).toEqual([{ command: 'h\xff' }]);
   expect(() => copyData(log, 'log')).toThrow('log[0].command is a Buffer');
 });
+
+it('copies an array that has a method `map` of its own as a plain one', () => {
+  const immutable = Object.defineProperty([1], 'map', { value: () => immutable });
+  expect(Object.hasOwn(copyData(immutable), 'map')).toBe(false);
+});

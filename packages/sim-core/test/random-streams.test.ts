@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { describe, expect, it } from 'vitest';
 import { SeededStreams } from '../src/index.ts';
 import { chiSquare } from './support/statistics.ts';
@@ -164,4 +165,16 @@ describe('a random stream', () => {
     ).toBeLessThan(CHI_SQUARE_15_LIMIT);
     expect(() => source.pick([])).toThrow('expected at least one item');
   });
+});
+
+it('draws the same integers as pure-rand, also where it rejects many draws', () => {
+  const count = fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 2 ** 29, max: 2 ** 30 + 2 }));
+  fc.assert(
+    fc.property(fc.string(), fc.integer(), count, (seed, low, size) => {
+      const [own, reference] = [new SeededStreams(seed).stream('s'), new SeededStreams(seed).stream('s')];
+      for (let draw = 0; draw < 20; draw += 1)
+        expect(own.int(low, low + size - 1)).toBe(uniformInt(reference as never, low, low + size - 1));
+    }),
+    { seed: 1 },
+  );
 });

@@ -237,15 +237,20 @@ export class RaftObserver implements Observer {
   describeNoRecovery(): string | undefined {
     const run = this.#run;
     if (run.memory.hasRecovered || run.kit.except?.includes('raft/recovery') === true) return undefined;
-    if (run.memory.shown.size === 0 && run.world.startedFaults.length === 0)
-      run.reader.refuse(
-        '`view` has returned undefined for every node during the whole run: expected { term, role, … }',
-      );
+    if (run.memory.shown.size === 0) this.#refuseBlindness();
     for (const [node, { isKnown }] of run.memory.nodes.entries())
       if (isKnown && run.isUp(node)) this.#followMembers(node, run.reader.view(node)?.members);
     if (run.world.nowMicros <= (this.#faultsEndMicros ?? Infinity) || !canRecover(run)) return undefined;
     followRecovery(run);
     return run.memory.hasRecovered ? undefined : describeNodes(run);
+  }
+
+  /** Nodes that have run undisturbed must have had a view. */
+  #refuseBlindness(): void {
+    const { world, reader } = this.#run;
+    const hasRun = (node: number): boolean => this.#run.isUp(node) && world.bootCountOf(this.#firstId + node) === 1;
+    if (world.startedFaults.length > 0 || !this.#run.memory.nodes.every((_known, node) => hasRun(node))) return;
+    reader.refuse('`view` has returned undefined for every node during the whole run: expected { term, role, … }');
   }
 
   atTheEnd(): void {

@@ -482,7 +482,9 @@ it('properties count as unchecked until a leader is elected, or commits', () => 
 });
 
 it('a disk that cannot be read after a fault is a violation, and before one a mistake', () => {
-  const scripted = cluster({ disk: { ...DISK, hardState: (disk) => ({ ...disk.readCell('all').valueOf() }) } });
+  const scripted = cluster({
+    disk: { ...DISK, hardState: (disk) => ({ term: disk.readCell('all').term, votedFor: null }) },
+  });
   scripted.disks[0] = undefined as never;
   expect(() => scripted.restart(0)).toThrow('`disk.hardState` has thrown TypeError');
   scripted.world.startedFaults.push({ kind: 'crash', nodes: [0], at: 0, until: 1 });

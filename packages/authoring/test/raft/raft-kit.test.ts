@@ -1,7 +1,7 @@
 import { runSeed, SeededStreams, type NarratedEvent, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { raftKit, type RaftKitOptions, type RaftView } from '../../src/entries/raft.ts';
-import { defineScenario, program, type FaultKind, type Node } from '../../src/index.ts';
+import { always, defineScenario, program, type FaultKind, type Node } from '../../src/index.ts';
 import { entries } from './scripted-cluster.ts';
 
 /** Each node declares itself the leader of term 1. */
@@ -47,6 +47,29 @@ it('nodes that store nothing get no restarts from the kit', () => {
       .length;
   expect(countRestarts({})).toBeGreaterThan(0);
   expect(countRestarts({ disk: 'none' })).toBe(0);
+});
+
+it('a minority stays down only if no other check may wait for it', () => {
+  const losesNodes = (scenario: Scenario) =>
+    Array.from({ length: 60 }, (_, seed) => scenario.draw(new SeededStreams(`${seed}`)).faults)
+      .flat()
+      .some((fault) => fault.kind === 'crash' && fault.until === undefined);
+  const checks = [raftKit({ group: 'n', view: (state) => state }), always('anything', () => true)];
+  const faults = ['crash', 'partition'] as const;
+  expect(losesNodes(scenarioWith(faults))).toBe(true);
+  expect(losesNodes(defineScenario({ name: 'two', nodes: { n: [3, usurper] }, checks, faults }))).toBe(false);
+});
+
+it('a view that never returns anything is an error', () => {
+  expect(() => runSeed(scenarioWith([], { view: () => undefined }), '1')).toThrow(
+    'has returned undefined for every node',
+  );
+});
+
+it('a segment of TCP has the name of the message with which it starts', () => {
+  const kit = raftKit({ group: 'n', view: (state) => state, message: ({ json }) => json })(() => undefined).kit!;
+  const segment = { type: 'data', connection: 1, to: 'server', bytes: '{"type":"vote","term":2,"granted":true}\n' };
+  expect(kit.narrate(undefined).message!(segment)).toBe('vote of term 2');
 });
 
 it('stories speak of terms, votes and entries', () => {
