@@ -483,7 +483,7 @@ it('properties count as unchecked until a leader is elected, or commits', () => 
 
 it('a disk that cannot be read after a fault is a violation, and before one a mistake', () => {
   const scripted = cluster({
-    disk: { ...DISK, hardState: (disk) => ({ term: disk.readCell('all').term, votedFor: null }) },
+    disk: { hardState: (disk) => ({ term: disk.readCell('all').term, votedFor: null }), termAt: () => undefined },
   });
   scripted.disks[0] = undefined as never;
   expect(() => scripted.restart(0)).toThrow('`disk.hardState` has thrown TypeError');

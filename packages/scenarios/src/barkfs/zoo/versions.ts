@@ -13,6 +13,7 @@ import {
   REPLICA_ORDER,
   REPLICAS_EQUAL,
   REPLICATION_RESTORED,
+  REPORTS_TRUE,
   USABLE_AGAIN,
 } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
@@ -57,7 +58,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
     id: 'V5',
     summary: 'the master counts corrupt replicas as good ones, and does not replace them',
     source: 'a textbook mutation of GFS §5.2',
-    expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES],
+    expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES, REPORTS_TRUE],
     needs: ['disk'],
     masterRules: { replicaIsCurrent: (replica, chunk) => chunk.version > 0 && replica.version >= chunk.version },
   }),
