@@ -35,6 +35,8 @@ function scenario(name, TRANSPORT, message, ELECTION_MILLIS = '150') {
     name,
     nodes: { n: [3, nodeProcess('./sim/server.mjs', { env, onError: 'restart' })] },
     duration: '5s',
+    // Raft may lose any request, so a node need not finish its requests before it stops.
+    rules: { disable: ['process/stops-gracefully'] },
     checks: [raftKit({ group: 'n', view: (state) => state.exposed.raft, ids, disk, message })],
   });
 }

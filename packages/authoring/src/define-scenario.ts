@@ -421,11 +421,8 @@ class Definition {
     const { settings } = plan;
     const cluster = this.#clusterFor(plan);
     const replaced = bug === undefined ? {} : this.#bugs.programsOf(bug, name, Object.keys(cluster.programs));
-    const { kit } = this.#checksFor(settings);
     const isOn: RunRules['isOn'] = (rule, subject) =>
-      isRuleOn(disable, rule, subject) &&
-      !(kit !== undefined && subject === kit.group && kit.exemptRules.includes(rule)) &&
-      this.#test?.isExempt(rule, subject) !== true;
+      isRuleOn(disable, rule, subject) && this.#test?.isExempt(rule, subject) !== true;
     // Faults that every run has may end a process too.
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');

@@ -26,8 +26,6 @@ export interface Kit {
   readonly replica: NonNullable<Narrator['replica']>;
   /** Replaces the kinds of faults of a scenario that names none. */
   readonly defaultFaults?: readonly FaultKind[];
-  /** The built-in rules that do not apply to the group, because its protocol tolerates what they report. */
-  readonly exemptRules: readonly string[];
   /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */
   drawSituations(streams: RandomStreams, cluster: KitCluster): readonly (readonly Fault[])[];
 }

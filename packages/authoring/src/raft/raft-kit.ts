@@ -81,8 +81,6 @@ export function raftKit<State = any, Entry = any, Message = any>(
     },
     narrate: (own) => raftNarrator(kit, own),
     replica: replicaReader(kit),
-    // Raft may lose any request, so a node need not finish them before it stops.
-    exemptRules: ['process/stops-gracefully'],
     // A node without a disk cannot be safe after a restart.
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),

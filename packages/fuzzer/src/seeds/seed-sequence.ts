@@ -32,11 +32,11 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
 
 /** Number of seeds at the start of a campaign that are in its sample. */
 const FIRST_SAMPLED = 3n;
-/** A strict run of state machines takes ten times as long. Whole ones would take the first seconds of every campaign. */
+/** A strict run of state machines is slow. Whole ones would take the first seconds of every campaign. */
 const FIRST_SAMPLED_EVENTS = 1_000;
 /**
- * Multiples of these numbers are in the sample too, as whole runs. That adds about 2 % to a campaign: a strict run of
- * processes takes little longer than a plain one. Neither number is a multiple of 3, so the sample has each mix of faults.
+ * Multiples of these numbers are in the sample too, as whole runs. A strict run of processes takes little longer than a
+ * plain one, so their step is smaller. Neither number is a multiple of 3, so the sample has each mix of faults.
  */
 const SAMPLE_STEPS = { stateMachines: 1_000n, processes: 61n };
 
