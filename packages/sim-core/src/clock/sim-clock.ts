@@ -14,6 +14,7 @@
  * When a clock fault starts or ends, `restore` removes all faults, the `add...` methods apply the active ones, and
  * `settle` makes the change effective. Time gained or lost by drift remains. Steps and slews are undone.
  */
+import { asSmallInteger } from '../small-integer.ts';
 import type { Micros } from '../time.ts';
 import { ClockJitter, type ClockJitterSave } from './clock-jitter.ts';
 import { PiecewiseClock, FROZEN_PPM, type PiecewiseClockSave } from './piecewise-clock.ts';
@@ -87,15 +88,15 @@ export class SimClock {
   }
 
   monotonic(now: Micros): Micros {
-    if (this.#isTrue) return now + this.#ahead;
+    if (this.#isTrue) return asSmallInteger(now + this.#ahead);
     const reading = this.#monotonic.read(now);
-    return reading + this.#monotonicShift + this.#monotonicJitter.at(reading, this.#jitterKey, true);
+    return asSmallInteger(reading + this.#monotonicShift + this.#monotonicJitter.at(reading, this.#jitterKey, true));
   }
 
   wall(now: Micros): Micros {
     const reading = this.#wall.read(now) + this.#ownWallOffset + this.#wallStep;
     const slewed = this.#slews.length === 0 ? 0 : this.#slewed(now);
-    return reading + slewed + this.#wallJitter.at(reading, ~this.#jitterKey, false);
+    return asSmallInteger(reading + slewed + this.#wallJitter.at(reading, ~this.#jitterKey, false));
   }
 
   #slewed(now: Micros): Micros {
@@ -119,7 +120,7 @@ export class SimClock {
     if (ppm === FROZEN_PPM) return NEVER + delay - now;
     const rate = PPM + ppm;
     const rounds = Math.floor(delay / rate);
-    return rounds * PPM + Math.ceil(((delay - rounds * rate) * PPM) / rate);
+    return asSmallInteger(rounds * PPM + Math.ceil(((delay - rounds * rate) * PPM) / rate));
   }
 
   /** Whether a deadline from `toVirtual` or `deadlineFor` waits for a frozen clock. */

@@ -108,7 +108,7 @@ export class EventQueue {
   /** Removes the earliest entry and copies it to the fields above. The queue must not be empty. */
   pop(): void {
     const entry = this.#first!;
-    this.time = entry.time;
+    this.time = asSmallInteger(entry.time);
     this.kind = entry.kind;
     this.node = entry.node;
     this.source = entry.source;
