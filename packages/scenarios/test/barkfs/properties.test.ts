@@ -1,7 +1,10 @@
-/** Each faulty program violates its property in the swarm. test/known-bugs.test.ts covers the remaining properties. */
+/**
+ * Each faulty program violates its property: in the swarm, or in a script if the swarm rarely shows that property first.
+ * test/known-bugs.test.ts covers the remaining properties.
+ */
 import { wrapHost } from '@barksim/authoring/protocols';
 import type { BarkfsOptions, Errno } from '@barksim/barkfs-nodes/barkfs';
-import { MINUTE, runSeed } from '@barksim/sim-core';
+import { MILLISECOND, MINUTE, runSeed, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
 import type { ProgramChanges } from '../../src/barkfs/programs.ts';
@@ -28,7 +31,7 @@ import {
   WRITE_WHOLE,
 } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
-import { swarmWith } from './script-runs.ts';
+import { CHUNK_BYTES, perform, runScripts, swarmWith, wait } from './script-runs.ts';
 
 const MAX_SEEDS = 300;
 
@@ -217,7 +220,6 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
     },
     REPORTS_TRUE,
   ],
-  ['a client that mixes two files (C4)', barkfsZoo.find(({ id }) => id === 'C4')!, WRITE_WHOLE],
 ];
 
 describe('properties of BarkFS', () => {
@@ -230,5 +232,22 @@ describe('properties of BarkFS', () => {
       if (violation !== undefined) seen.push(violation.property);
     }
     expect(seen).toContain(property);
+  });
+
+  // In the swarm, a read almost always shows this bug first, and ends the run. These scripts do not read.
+  it.each(['1', '2', '3'])('a client that mixes two files (C4), seed %s', (seed) => {
+    const create = perform({ f: 'create', path: '/a' });
+    const write = (bytes: number) => perform({ f: 'write', path: '/a', offset: 0, data: 'x'.repeat(bytes) });
+    const rename = perform({ f: 'rename', path: '/a', to: '/b' });
+    // The second client caches the first chunk of the old file, and then looks up the second chunk of the new one.
+    const scripts = [
+      [wait(SECOND), create, write(1), wait(900 * MILLISECOND), rename, create, write(CHUNK_BYTES)],
+      [wait(1500 * MILLISECOND), write(1), wait(600 * MILLISECOND), write(2 * CHUNK_BYTES)],
+    ];
+    const programs = makeBarkfsPrograms(barkfsZoo.find(({ id }) => id === 'C4')!);
+    expect(runScripts({ scripts, programs }, seed).report.violations).toMatchObject([
+      { property: WRITE_WHOLE, seen: expect.stringContaining('c2 wrote to file 1 and file 2') },
+    ]);
+    expect(runScripts({ scripts }, seed).report.violations).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 import { at, defineScenario } from '@barksim/authoring';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
-import { barkfsChecks, barkfsCluster } from '../../src/barkfs/cluster.ts';
+import { barkfsChecks, barkfsCluster, barkfsNodes } from '../../src/barkfs/cluster.ts';
 import type { BarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { BarkfsSettings } from '../../src/barkfs/settings.ts';
 import { QUICK_DISK, QUIET_NETWORK } from '../../src/barkfs/settings.ts';
@@ -14,6 +14,8 @@ export const CHUNK_BYTES = 1024;
 export interface ScriptRun {
   /** One script per client. */
   readonly scripts: readonly (readonly ScriptStep[])[];
+  /** Default: the correct programs. */
+  readonly programs?: BarkfsPrograms;
   readonly faults?: readonly Fault[];
   readonly settings?: Partial<BarkfsSettings>;
   readonly durationMicros?: Micros;
@@ -59,6 +61,7 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
   const scenario = defineScenario({
     ...barkfsCluster,
     name: 'barkfs/script',
+    nodes: (drawn: BarkfsSettings) => barkfsNodes(drawn, run.programs),
     duration: durationMicros,
     faults: { ...barkfsCluster.faults, draw: () => ({ settings, faults: run.faults ?? [] }) },
     checks: [...barkfsChecks(settings), at(durationMicros, 'script/end', (_nodes, { view }) => look(view))],
