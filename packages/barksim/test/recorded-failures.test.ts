@@ -147,4 +147,24 @@ export default defineScenario({
       stderr: `barksim: ${smallFile} is not a failure file: it is empty. Restore the file, or delete it.\n`,
     });
   });
+
+  it('says that it skips the failures that are not shrunk, and how to keep one', async () => {
+    fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+    fs.mkdirSync(path.join(workingDirectory(), 'sim'));
+    fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), PLAYER);
+    const fuzz = ['fuzz', 'dice', '--seeds', '1', '--no-shrink', '--json'];
+    const first = await barksim(fuzz);
+    expect(first.stderr).toBe('');
+    const { file } = parsed(first).failures[0];
+    fs.writeFileSync(path.join(failures(), 'notes.json'), '{}');
+
+    const { stderr } = await barksim(fuzz);
+    expect(stderr).toMatch(/^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\n$/);
+    expect(stderr).toContain(` shrink ${file}\n`);
+
+    await barksim(['shrink', file]);
+    const afterShrinking = await barksim(fuzz);
+    expect(afterShrinking.stderr).toBe('');
+    expect(parsed(afterShrinking).recorded).toMatchObject([{ property: 'no six' }]);
+  });
 });

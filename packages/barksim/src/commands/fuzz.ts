@@ -7,6 +7,7 @@ import { callFromEventLoop, titleOf, type Failure } from '@barksim/sim-core';
 import {
   describeError,
   findRecordedFailures,
+  findUnshrunkFailures,
   firstSeeds,
   identifyCampaign,
   keyOfFailure,
@@ -24,6 +25,8 @@ import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts
 import { replayRecordedFile } from '../input/recorded-file.ts';
 import { failuresByTitle, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
 import { checkCodeCoverage } from '../output/code-coverage.ts';
+import { shrinkLine } from '../output/command-lines.ts';
+import { counted } from '../output/numbers.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
 import { SHOWN_PER_TITLE } from '../output/campaign-text.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
@@ -136,6 +139,7 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
   let recorded: RecordedFailure[];
   let result: CampaignResult;
   try {
+    warnOfUnshrunk(plan);
     recorded = await withRunProgress(terminal, 'replaying saved failures', () => replayRecorded(plan));
     result = await runPlan(plan, files);
     if (result.broken?.isUsageError === true) throw new UsageError(result.broken.message);
@@ -155,6 +159,19 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
 }
 
 /** Shards do not run recorded failures: each would report the same ones. */
+function replaysRecorded({ shard, bug }: FuzzArguments): boolean {
+  return shard === undefined && bug === undefined;
+}
+
+/** Prints to standard error, so that the line appears with every reporter. */
+function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void {
+  const files = replaysRecorded(args) ? findUnshrunkFailures(failures, scenario.name) : [];
+  if (files[0] === undefined) return;
+  const skipped = `skipped ${counted(files.length, 'saved failure')} in ${failures}, because only shrunk ones are replayed`;
+  const remedy = `Delete what you don't need, or shrink a file to keep it as a test: ${shrinkLine(terminal, files[0])}`;
+  printError(terminal, printable(`barksim: ${skipped}. ${remedy}`));
+}
+
 async function replayRecorded({
   terminal,
   scenario,
@@ -162,7 +179,7 @@ async function replayRecorded({
   failures,
   args,
 }: FuzzPlan): Promise<RecordedFailure[]> {
-  if (args.shard !== undefined || args.bug !== undefined) return [];
+  if (!replaysRecorded(args)) return [];
   const limits = { catalogUrl, limitMillis: args['seed-time'] };
   const recorded: RecordedFailure[] = [];
   for (const file of findRecordedFailures(failures, scenario.name)) {

@@ -39,6 +39,10 @@ export function replayLine(terminal: Terminal, file: string): string {
   return fileLine(terminal, 'replay', file);
 }
 
+export function shrinkLine(terminal: Terminal, file: string): string {
+  return fileLine(terminal, 'shrink', file);
+}
+
 /** Returns a larger budget for the shrinker. Undefined if no limit has ended its search. */
 export function largerBudgetFor({ foundIn }: Failure): number | undefined {
   return foundIn?.maxEvents === undefined ? undefined : 4 * foundIn.maxEvents;
@@ -48,9 +52,7 @@ export function largerBudgetFor({ foundIn }: Failure): number | undefined {
 export function shrinkFurtherLines(terminal: Terminal, file: string, shrunk: Failure): string[] {
   const maxEvents = largerBudgetFor(shrunk);
   if (maxEvents === undefined) return [];
-  return [
-    `${terminal.style.strong('Shrink further:')} ${fileLine(terminal, 'shrink', file)} --max-events ${maxEvents}`,
-  ];
+  return [`${terminal.style.strong('Shrink further:')} ${shrinkLine(terminal, file)} --max-events ${maxEvents}`];
 }
 
 /** A command that reads a failure file. */
