@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type { Host, Scenario } from '@barksim/sim-core';
+import { ScenarioError, type Host, type Scenario } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { assertHolds, type SimulationOptions } from '../src/assert-holds.ts';
 import { dice } from './support/dice.ts';
@@ -106,6 +106,15 @@ Debug:  npx barksim debug ${file}`.trim(),
       'dice cannot run seed no-faults: RangeError: a cluster of size 0\n\nReplay: run this test again with BARKSIM_SEED=no-faults',
     );
     expect(stack).toMatch(/\n\s+at \S*build \(.*assert-holds\.test\.ts:\d+:\d+\)/);
+  });
+
+  it('names the seed in which the scenario turns out to be invalid', async () => {
+    const onRoll = (_roll: number, { random }: Host): void => {
+      if (random.int(1, 200) === 1) throw new ScenarioError('the view has no term', undefined);
+    };
+    expect((await errorOf(dice({ onRoll }))).message).toMatch(
+      /^dice cannot run seed (\d+): the view has no term\n\nReplay: run this test again with BARKSIM_SEED=\1$/,
+    );
   });
 
   it('fails if a seed hangs, and shows the last event', async () => {

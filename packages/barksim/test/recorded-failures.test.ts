@@ -167,4 +167,17 @@ export default defineScenario({
     expect(afterShrinking.stderr).toBe('');
     expect(parsed(afterShrinking).recorded).toMatchObject([{ property: 'no six' }]);
   });
+
+  it('names the seed in which a check turns out to be invalid, and the command that shows it again', async () => {
+    fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+    fs.mkdirSync(path.join(workingDirectory(), 'sim'));
+    const rarelyInvalid = PLAYER.replace('int(1, 6)', 'int(1, 500)').replace("<= 5 || 'a six'", '!== 6 || 0');
+    fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), rarelyInvalid);
+    const problem = "the check 'no six' gives 0";
+    const { status, stderr } = await barksim(['fuzz', 'dice', '--workers', '1']);
+    expect(status).toBe(2);
+    expect(stderr).toMatch(/^barksim: dice cannot run seed (\d+): .*\n.*Reproduce: .* run dice --seed \1\n$/);
+    expect(stderr).toContain(problem);
+    expect((await barksim(['run', 'dice', '--seed', /\d+/.exec(stderr)![0]])).stderr).toContain(problem);
+  });
 });

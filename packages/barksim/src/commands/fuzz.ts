@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
-import { callFromEventLoop, titleOf, type Failure } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, titleOf, type Failure } from '@barksim/sim-core';
 import {
   describeError,
   findRecordedFailures,
@@ -15,6 +15,7 @@ import {
   seedsOfShard,
   writeAtomically,
   writeShardFile,
+  type BrokenSeed,
   type CampaignFailure,
   type CampaignResult,
   type SeedOptions,
@@ -25,7 +26,7 @@ import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts
 import { replayRecordedFile } from '../input/recorded-file.ts';
 import { failuresByTitle, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
 import { checkCodeCoverage } from '../output/code-coverage.ts';
-import { shrinkLine } from '../output/command-lines.ts';
+import { brokenSeedLine, shrinkLine } from '../output/command-lines.ts';
 import { counted } from '../output/numbers.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
 import { SHOWN_PER_TITLE } from '../output/campaign-text.ts';
@@ -142,7 +143,7 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
     warnOfUnshrunk(plan);
     recorded = await withRunProgress(terminal, 'replaying saved failures', () => replayRecorded(plan));
     result = await runPlan(plan, files);
-    if (result.broken?.isUsageError === true) throw new UsageError(result.broken.message);
+    if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
@@ -156,6 +157,14 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
   if (args.out !== undefined) await writePages(plan, result, files, smallFiles);
   if (plan.signal.aborted) return EXIT.interrupted;
   return isSaved ? status : EXIT.harness;
+}
+
+/** Names the seed, unless it is the run without faults, with which every campaign starts. */
+function usageErrorOf({ terminal, scenario, options }: FuzzPlan, broken: BrokenSeed): UsageError {
+  const { seed, message } = broken;
+  if (seed === NO_FAULTS) return new UsageError(message);
+  const command = brokenSeedLine(terminal, scenario.name, broken, options);
+  return new UsageError(`${scenario.name} cannot run seed ${seed}: ${message}\n  | Reproduce: ${command}`);
 }
 
 /** Shards do not run recorded failures: each would report the same ones. */

@@ -67,9 +67,11 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   },
   async broken(test) {
     const { seed, message, isEndless = false, needsStrict = false, isUsageError = false } = test.result.broken!;
-    if (isUsageError) throw new SimulationError(message);
+    // Every campaign starts with the run without faults, so its usage errors need no seed.
+    if (isUsageError && seed === NO_FAULTS) throw new SimulationError(message);
     const what = isEndless ? `does not end with seed ${seed}` : `cannot run seed ${seed}`;
-    const cause = isEndless ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
+    const cause =
+      isEndless || isUsageError ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
     throw new SimulationError(`${test.scenario.name} ${what}: ${message}\n\nReplay: ${test.howToRepeat(seed)}`, cause);
   },
   async violation(test) {
