@@ -1,5 +1,5 @@
 /** The command line: chooses and runs a command, and prints its errors. */
-import yargs, { type Argv } from 'yargs';
+import yargs, { type Arguments, type Argv } from 'yargs';
 import type { Catalog } from './catalog.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './commands/command.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
@@ -123,22 +123,8 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
   const { args, terminal, catalog } = line;
   let status: ExitStatus = EXIT.pass;
   try {
-    const entries = Object.values(GROUPS).flat();
-    const commands = await Promise.all(entries.map((entry) => loadIfNamed(entry, args)));
-    const parser = createParser(line, commands);
-    let execute: (() => ExitStatus | Promise<ExitStatus>) | undefined;
-    for (const command of commands) {
-      // Without a description, because the epilogue lists the commands.
-      parser.command(
-        command.usage,
-        false,
-        (own) => addOptions(own, command),
-        // For an asynchronous handler, yargs would first lay out the whole help text.
-        (parsed) => void (execute = () => command.execute!({ catalog, terminal }, parsed)),
-      );
-    }
-    await parser.parseAsync([...args]);
-    status = (await execute?.()) ?? status;
+    const chosen = await chooseCommand(line);
+    status = (await chosen?.command.execute!({ catalog, terminal }, chosen.parsed)) ?? status;
   } catch (error) {
     return reportError(line, error);
   }
@@ -149,6 +135,39 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
     `barksim: ${masked} was masked in this command, so this may be another run. Write its real value`,
   );
   return EXIT.inconclusive;
+}
+
+/** Ends the parsing. After a handler that returns, yargs lays out the whole help text, which takes 0.1 s. */
+class ChosenCommand extends Error {
+  readonly command: ListedCommand;
+  readonly parsed: Arguments;
+
+  constructor(command: ListedCommand, parsed: Arguments) {
+    super(`${nameOfCommand(command)} is chosen`);
+    this.command = command;
+    this.parsed = parsed;
+  }
+}
+
+/** Returns undefined if yargs has printed the help or the version. Throws UsageError. */
+async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefined> {
+  const entries = Object.values(GROUPS).flat();
+  const commands = await Promise.all(entries.map((entry) => loadIfNamed(entry, line.args)));
+  const parser = createParser(line, commands);
+  for (const command of commands) {
+    const choose = (parsed: Arguments): never => {
+      throw new ChosenCommand(command, parsed);
+    };
+    // Without a description, because the epilogue lists the commands.
+    parser.command(command.usage, false, (own) => addOptions(own, command), choose);
+  }
+  try {
+    await parser.parseAsync([...line.args]);
+    return undefined;
+  } catch (error) {
+    if (error instanceof ChosenCommand) return error;
+    throw error;
+  }
 }
 
 function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatus {
