@@ -6,6 +6,7 @@ export * from './index.ts';
 export { World } from './engine/world.ts';
 export { WorldSource } from './build-world.ts';
 export { liftGuards, withGuards, withoutGuards } from './guards/guards.ts';
+export { deferFreezing } from './fingerprint/deep-freeze.ts';
 export { CauseFinder } from './timeline/causes.ts';
 export * from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';

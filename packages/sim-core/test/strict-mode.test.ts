@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { deepFreeze, runSeed, NO_EXCEPTION, type AnyProgram, type Host, type RunReport } from '../src/index.ts';
+import { deferFreezing } from '../src/internal.ts';
 import { recorder, scenarioOf } from './support/recorder.ts';
 
 /** A program with the given handlers. */
@@ -250,5 +251,39 @@ describe('deepFreeze', () => {
     const copy = structuredClone(deepFreeze({ map: new Map([['a', 1]]) }));
     copy.map.set('b', 2);
     expect(copy.map.size).toBe(2);
+  });
+});
+
+describe('deferFreezing', () => {
+  const newValue = () => ({ count: 1, list: [1], map: new Map([['a', 1]]), set: new Set([1]) });
+
+  it('calls once and freezes nothing if nothing changes', () => {
+    const values: object[] = [];
+    deferFreezing(() => values.push(deepFreeze(newValue())));
+    expect(values.map((value) => Object.isFrozen(value))).toEqual([false]);
+    expect(Object.isFrozen(deepFreeze(values[0]))).toBe(true);
+  });
+
+  it.each<[string, (value: ReturnType<typeof newValue>) => unknown]>([
+    ['a changed property', (value) => (value.count += 1)],
+    ['a new property', (value) => Object.assign(value, { other: undefined })],
+    ['a longer array', (value) => value.list.push(2)],
+    ['a changed Map', (value) => value.map.set('a', 2)],
+    ['a changed Set', (value) => value.set.delete(1)],
+  ])('makes %s throw', (_, change) => {
+    expect(() => deferFreezing(() => change(deepFreeze(newValue())))).toThrow(TypeError);
+  });
+
+  it('reports the change instead of an error that it has caused', () => {
+    const body = (): never => {
+      deepFreeze(newValue()).list.pop();
+      throw new RangeError('the list is empty');
+    };
+    expect(() => deferFreezing(body)).toThrow(TypeError);
+  });
+
+  it('passes on other errors, and freezes again afterwards', () => {
+    expect(() => deferFreezing(() => BigInt(0.5))).toThrow(RangeError);
+    expect(Object.isFrozen(deepFreeze({}))).toBe(true);
   });
 });

@@ -7,6 +7,7 @@ import {
   collectRuns,
   ContractError,
   CountSum,
+  deferFreezing,
   NO_FAULTS,
   nodeKindsOf,
   NOTHING_TESTED,
@@ -233,8 +234,9 @@ function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions
   }
   // The strict runs come first: some state is left only by the first run of a thread.
   const strictOptions = { ...options, strict: true, maxEvents: strictEvents, checksEnd: strictEvents === Infinity };
-  const strict = run(strictOptions);
-  const isMismatch = run(strictOptions).fingerprint !== strict.fingerprint;
+  const runTwice = (): [RunReport, RunReport] => [run(strictOptions), run(strictOptions)];
+  const [strict, again] = options.strict === true ? runTwice() : deferFreezing(runTwice);
+  const isMismatch = again.fingerprint !== strict.fingerprint;
   const report = options.strict === true ? strict : run(options);
   const differs = strict.violations.some(
     (own) =>
