@@ -45,10 +45,11 @@ const traceablePrograms: Plugin = {
   resolveId: (id) => (id.endsWith(TRACEABLE) ? id : undefined),
   load(id) {
     if (!id.endsWith(TRACEABLE)) return undefined;
-    // Before the import: Node reads a source map when it loads the module.
+    // Before the import: Node reads a source map, and the compiled code of an earlier command, when it loads a module.
     return [
       '#!/usr/bin/env node',
       'process.setSourceMapsEnabled(true);',
+      "process.getBuiltinModule('node:module').enableCompileCache?.();",
       `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
       'export default program.default;',
     ].join('\n');
