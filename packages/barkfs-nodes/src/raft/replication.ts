@@ -261,8 +261,9 @@ function onMatch(core: RaftCore, state: RaftState, peer: NodeId, acknowledged: n
   // Do not send another snapshot for each duplicate ack.
   if (match === before && state.mode[peer] === 'snapshot') return;
   state.matchIndex[peer] = match;
-  if (state.inflight[peer]!.length > 0)
-    state.inflight[peer]!.splice(0, core.rules.acknowledgedMessages(state.inflight[peer]!, match));
+  const inflight = state.inflight[peer]!;
+  // `splice` would allocate an array for what it removes.
+  for (let count = core.rules.acknowledgedMessages(inflight, match); count > 0; count -= 1) inflight.shift();
   if (state.nextIndex[peer]! <= match) state.nextIndex[peer] = match + 1;
   if (state.mode[peer] !== 'replicate') {
     state.mode[peer] = 'replicate';

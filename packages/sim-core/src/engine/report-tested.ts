@@ -28,9 +28,9 @@ function activityByGroup({ nodes, history, tally }: World): Tested['nodes'] {
   const operations = nodes.map(() => new Map<string, Record<string, number>>());
   for (const { client, operation, outcome } of history.operations) {
     const kind = String(operation?.f ?? 'operation');
-    const outcomes = operations[client]!.get(kind) ?? {};
-    outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
-    operations[client]!.set(kind, outcomes);
+    const outcomes = operations[client]!.get(kind);
+    if (outcomes === undefined) operations[client]!.set(kind, { [outcome]: 1 });
+    else outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   }
   const groups = new Map<string, Record<string, NodeActivity>>();
   for (const { id, name, program, nodeKind, bootCount, disk } of nodes) {
