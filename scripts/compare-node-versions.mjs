@@ -75,7 +75,8 @@ for (const major of MAJORS) {
   }
   const { output: version } = await runBounded(file, ['--version'], { timeout: RUN_TIMEOUT_MILLIS });
   const [passes, ran, example] = await Promise.all([
-    passesTests(file),
+    // `npm test` runs these tests on the version that runs this script.
+    version.trim() === process.version || passesTests(file),
     runBounded(file, [PROGRAM], { timeout: RUN_TIMEOUT_MILLIS, cwd: WORKSPACE_ROOT }),
     runExample(file),
   ]);
