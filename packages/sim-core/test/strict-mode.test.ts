@@ -271,7 +271,14 @@ describe('deferFreezing', () => {
     ['a changed Map', (value) => value.map.set('a', 2)],
     ['a changed Set', (value) => value.set.delete(1)],
   ])('makes %s throw', (_, change) => {
-    expect(() => deferFreezing(() => change(deepFreeze(newValue())))).toThrow(TypeError);
+    const value = newValue();
+    expect(() => deferFreezing(() => change(deepFreeze(value)))).toThrow(TypeError);
+    expect(structuredClone(value)).toStrictEqual(newValue());
+  });
+
+  it('makes a change throw that happens only once in the life of an object', () => {
+    const options: { cache?: object } = {};
+    expect(() => deferFreezing(() => (deepFreeze(options).cache ??= {}))).toThrow(TypeError);
   });
 
   it('reports the change instead of an error that it has caused', () => {
