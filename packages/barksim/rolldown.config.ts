@@ -40,6 +40,9 @@ const compilerSourceMaps: Plugin = {
 /** Suffix of a program's id: Node uses source maps for the program's stack traces. */
 const TRACEABLE = '?traceable';
 
+/** The command line and its workers. Most other programs run in a simulated process, which has no compile cache. */
+const RUNS_CAMPAIGNS = /[/\\](barksim|fuzzer)[/\\](src|dist)[/\\]/;
+
 const traceablePrograms: Plugin = {
   name: 'traceable-programs',
   resolveId: (id) => (id.endsWith(TRACEABLE) ? id : undefined),
@@ -49,7 +52,7 @@ const traceablePrograms: Plugin = {
     return [
       '#!/usr/bin/env node',
       'process.setSourceMapsEnabled(true);',
-      "process.getBuiltinModule('node:module').enableCompileCache?.();",
+      ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache?.();"] : []),
       `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
       'export default program.default;',
     ].join('\n');
