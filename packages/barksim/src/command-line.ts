@@ -137,7 +137,7 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
   return EXIT.inconclusive;
 }
 
-/** Ends the parsing. After a handler that returns, yargs lays out the whole help text, which takes 0.1 s. */
+/** Thrown to leave yargs. After a handler that returns, yargs lays out the whole help text, which takes 0.1 s. */
 class ChosenCommand extends Error {
   readonly command: ListedCommand;
   readonly parsed: Arguments;

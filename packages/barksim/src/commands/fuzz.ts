@@ -176,9 +176,13 @@ function replaysRecorded({ shard, bug }: FuzzArguments): boolean {
 function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void {
   const files = replaysRecorded(args) ? findUnshrunkFailures(failures, scenario.name) : [];
   if (files[0] === undefined) return;
-  const skipped = `skipped ${counted(files.length, 'saved failure')} in ${failures}, because only shrunk ones are replayed`;
-  const remedy = `Delete what you don't need, or shrink a file to keep it as a test: ${shrinkLine(terminal, files[0])}`;
-  printError(terminal, printable(`barksim: ${skipped}. ${remedy}`));
+  const skipped = `skipped ${counted(files.length, 'saved failure')} in ${failures}`;
+  const reason = 'only shrunk ones are replayed';
+  const remedy = "Delete what you don't need. To keep a file as a test, shrink it while it still fails";
+  printError(
+    terminal,
+    printable(`barksim: ${skipped}, because ${reason}. ${remedy}: ${shrinkLine(terminal, files[0])}`),
+  );
 }
 
 async function replayRecorded({
