@@ -74,9 +74,9 @@ for (const major of MAJORS) {
     continue;
   }
   const { output: version } = await runBounded(file, ['--version'], { timeout: RUN_TIMEOUT_MILLIS });
+  const isCurrent = version.trim() === process.version;
   const [passes, ran, example] = await Promise.all([
-    // `npm test` runs these tests on the version that runs this script.
-    version.trim() === process.version || passesTests(file),
+    isCurrent || passesTests(file),
     runBounded(file, [PROGRAM], { timeout: RUN_TIMEOUT_MILLIS, cwd: WORKSPACE_ROOT }),
     runExample(file),
   ]);
@@ -88,7 +88,7 @@ for (const major of MAJORS) {
   }
   const lines = [...ran.output.trim().split('\n'), example.line];
   printed.push({ version: version.trim(), lines });
-  console.log(`Node.js ${version.trim()}: ${lines.length} runs`);
+  console.log(`Node.js ${version.trim()}: ${lines.length} runs${isCurrent ? '; `npm test` runs its tests' : ''}`);
 }
 
 const differences = printed.length < 2 ? [] : compareLines(printed, MAX_SHOWN);

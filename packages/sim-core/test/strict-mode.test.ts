@@ -289,6 +289,12 @@ describe('deferFreezing', () => {
     expect(() => deferFreezing(body)).toThrow(TypeError);
   });
 
+  it('freezes at once what it has no room to remember', () => {
+    const items = Array.from({ length: 200_000 }, () => ({}));
+    deferFreezing(() => deepFreeze(items));
+    expect([Object.isFrozen(items[0]), Object.isFrozen(items.at(-1))]).toEqual([false, true]);
+  });
+
   it('passes on other errors, and freezes again afterwards', () => {
     expect(() => deferFreezing(() => BigInt(0.5))).toThrow(RangeError);
     expect(Object.isFrozen(deepFreeze({}))).toBe(true);

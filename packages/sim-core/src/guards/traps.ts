@@ -57,7 +57,7 @@ export function trapModules(): void {
   for (const [name, instead] of GUARDED_MODULES) {
     const module = builtin(`node:${name}`) as Owner;
     for (const key of Object.keys(module)) {
-      // Skip classes, because other classes extend them. Do not even read them: `WebSocket` of node:http loads undici.
+      // Skip classes, because other classes extend them. Do not even read them, because some are lazy getters.
       if (!/^[A-Z]/.test(key) && typeof module[key] === 'function')
         trap(module, key, `${key} of node:${name}`, instead);
     }
