@@ -19,6 +19,9 @@ import { drawSituations } from './situations.ts';
 import { withKitSpelling } from './spellings.ts';
 import type { RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
 
+/** A smaller number is likely meant as milliseconds. */
+const MIN_NUMERIC_TIMEOUT = 20_000;
+
 const OPTIONS: OptionNames<RaftKitOptions> = {
   group: true,
   view: true,
@@ -148,7 +151,12 @@ function checkOptions(options: RaftKitOptions): void {
   };
   for (const [name, each] of Object.entries(functions))
     if (typeof each !== 'function') throw new ContractError(`invalid \`${name}\` in raftKit(): expected a function`);
-  if (options.electionTimeout !== undefined) toMicros(options.electionTimeout, '`electionTimeout`');
+  const { electionTimeout } = options;
+  if (electionTimeout !== undefined) toMicros(electionTimeout, '`electionTimeout`');
+  if (typeof electionTimeout === 'number' && electionTimeout < MIN_NUMERIC_TIMEOUT)
+    throw new ContractError(
+      `\`electionTimeout\` is ${electionTimeout} microseconds: expected a unit, as in '${electionTimeout}ms'`,
+    );
   checkOptionNames(
     roles,
     { follower: true, 'pre-candidate': true, candidate: true, leader: true },

@@ -197,6 +197,8 @@ export class RaftObserver implements Observer {
     if (isElected) {
       known.matchIndex = memory.nodes.map(() => 0);
       checkElection(run, node, known.term === term && role !== 'follower' ? members : known.members);
+      // Followers need not have them.
+      if (view.matchIndex !== undefined) memory.shown.add('matchIndex');
       checkMatchIndexes(run, node, view);
     }
     if (log !== undefined) checkIndexOrder(run, node, known, commitIndex!, lastApplied, snapshotIndex);

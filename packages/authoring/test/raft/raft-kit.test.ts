@@ -31,6 +31,22 @@ it('the option `kit` checks the group', () => {
   expect(runSeed(scenario, '1').violations[0]).toMatchObject({ property: 'raft/election-safety' });
 });
 
+it('an election timeout that looks like milliseconds needs its unit', () => {
+  expect(() => scenarioWith([], { electionTimeout: 300 })).toThrow("expected a unit, as in '300ms'");
+  expect(() => scenarioWith([], { electionTimeout: 300_000 })).not.toThrow();
+});
+
+it('counts the check of match indexes, although only leaders have them', () => {
+  const view: RaftKitOptions['view'] = (state) => ({
+    ...state,
+    log: [],
+    commitIndex: 0,
+    ...(state.role === 'leader' && { matchIndex: [0, 0, 0] }),
+  });
+  const scenario = scenarioWith([], { view, except: ['raft/elected-by-quorum'] });
+  expect(Object.keys(runSeed(scenario, '1').tested.checks)).toContain('raft/match-index');
+});
+
 it('a group that the scenario lacks is an error', () => {
   expect(() => scenarioWith([], { group: 'server' })).toThrow("unknown group 'server' in the kit");
 });
