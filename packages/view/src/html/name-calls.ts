@@ -24,16 +24,19 @@ export function withCallNames(run: RunOverview): RunOverview {
       tell(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }
+    // The narrator of a protocol can read its frames.
+    const namesArrows = !isProtocol || call.replies !== 'unknown';
     tell(start.eventIndex, node, `${node} sends to ${target}: ${title}`);
     if (arrival !== undefined) {
       tell(arrival.eventIndex, target, `${target} receives from ${node}: ${title}`);
-      arrows.set(arrival.eventIndex, title);
+      if (namesArrows) arrows.set(arrival.eventIndex, title);
     }
     if (end !== undefined) {
       tell(end.eventIndex, node, `${node}: ${title} -> ${end.outcome}`);
       // A call without a reply ends in the event that another message has begun.
-      if (end.eventIndex !== start.eventIndex && run.events[end.eventIndex - run.events[0]!.index]?.type !== 'udp')
-        arrows.set(end.eventIndex, isProtocol ? `${end.outcome} for ${title}` : end.outcome);
+      const isReply =
+        end.eventIndex !== start.eventIndex && run.events[end.eventIndex - run.events[0]!.index]?.type !== 'udp';
+      if (isReply && namesArrows) arrows.set(end.eventIndex, isProtocol ? `${end.outcome} for ${title}` : end.outcome);
     }
   }
   const rename = (messages: readonly RunMessage[]): RunMessage[] =>

@@ -96,7 +96,7 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
       {hasTitle && <pre class="title">{title}</pre>}
       <Content content={{ ...request, body }} words={words.value} />
       {fault !== undefined && !isTold && <p class="busy">{describeFault(call)}</p>}
-      <h3>{file ? 'Result' : 'Reply'}</h3>
+      <h3>{file ? 'Result' : call.replies === 'unknown' ? `Next data from ${call.target}` : 'Reply'}</h3>
       <pre class="title">
         <Outcome call={call} run={run.value} /> <small>{durationOf(call, run.value)}</small>
       </pre>
