@@ -1,6 +1,16 @@
 /** `barksim merge <directories..>`: reports the shards of a campaign as one campaign. */
-import { InputFileError, mergeShards, readShardFiles, withCampaignGaps } from '@barksim/fuzzer';
+import fs from 'node:fs';
+import {
+  InputFileError,
+  keyOfFailure,
+  mergeShards,
+  readFailureFile,
+  readShardFiles,
+  shrunkFileOf,
+  withCampaignGaps,
+} from '@barksim/fuzzer';
 import { findRecordedScenario } from '../catalog.ts';
+import type { CampaignReport } from '../output/campaign-report.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
 import { defineCommand } from './command.ts';
@@ -27,15 +37,24 @@ export const mergeCommand = defineCommand({
       ...merged,
       result,
       recorded: [],
-      smallFiles: new Map(),
       options: campaign.options,
     });
   },
 });
 
-function readShards(directories: readonly string[]): ReturnType<typeof mergeShards> {
+/** Takes the shrunk failures, where a shard has made them. */
+function readShards(
+  directories: readonly string[],
+): ReturnType<typeof mergeShards> & Pick<CampaignReport, 'smallFiles'> {
   try {
-    return mergeShards(new Map(directories.flatMap((directory) => [...readShardFiles(directory)])));
+    const merged = mergeShards(new Map(directories.flatMap((directory) => [...readShardFiles(directory)])));
+    const candidates = Array.from(merged.files, ([key, file]) => [key, shrunkFileOf(file)] as const);
+    const smallFiles = new Map(candidates.filter(([, file]) => fs.existsSync(file)));
+    const failures = merged.result.failures.map((each) => {
+      const file = smallFiles.get(keyOfFailure(each));
+      return file === undefined ? each : { ...each, failure: readFailureFile(file) };
+    });
+    return { ...merged, result: { ...merged.result, failures }, smallFiles };
   } catch (error) {
     if (error instanceof InputFileError) throw new UsageError(error.message);
     throw error;

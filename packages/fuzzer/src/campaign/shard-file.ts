@@ -42,7 +42,7 @@ export interface CampaignIdentity {
   /** The seeds of all shards, such as `0..999`, or `0..` without a limit. */
   readonly seeds: string;
   readonly options: SeedOptions;
-  /** Fingerprint of the first seed. Differs if the code of two shards differs. Null if the seed did not end. */
+  /** Fingerprint of the first seed. Often differs if the code of two shards differs. Null if the seed did not end. */
   readonly firstFingerprint: string | null;
 }
 
