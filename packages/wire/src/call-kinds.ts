@@ -1,13 +1,25 @@
 /** Names the kinds of calls. Calls that differ only in their ids and data have the same kind. */
 
 /** Numbers, and names with a digit or of great length. Not versions such as `v1`, or words such as `recalculate-inventory`. */
-const ID = /^(?!v\d$).*\d|^(?![a-z]+(?:[-_][a-z]+|[A-Z][a-z]{2,})+$).{20}/;
+const ID = /^(?!v\d$).*\d|^(?![a-z]+(?:[-_][a-z]+|[A-Z][a-z]{2,}|By|Id|In|Of|To)+$).{20}/;
 
 /** Returns such as `POST shop/orders/*` for `POST /orders/7?express=1`. */
 export function httpKind(server: string, start: string): string {
   const [method, target = ''] = start.split(' ');
   const path = target.replace(/^\w+:\/\/[^/]*/, '').replace(/[?#].*/s, '');
   return `${method} ${server}${path.startsWith('/') ? withoutIds(path) : ''}`;
+}
+
+/** The text of a GraphQL document in a JSON body, with its escapes. */
+const DOCUMENT = /"query"\s*:\s*"((?:[^"\\]|\\.)*)/;
+/** The type of an operation, and its first field, after an optional alias. */
+const OPERATION = /(?:^\s*|\b(query|mutation|subscription)\b[^{]*)\{\s*(?:\w+\s*:\s*)?(\w+)/;
+
+/** Returns such as `mutation addPayment`, or undefined if the start of a body has no request of GraphQL. */
+export function graphQlOperation(body: string): string | undefined {
+  const document = DOCUMENT.exec(body)?.[1]?.replaceAll(/\\[nrt]/g, ' ') ?? '';
+  const [, type = 'query', field] = OPERATION.exec(document) ?? [];
+  return field && `${type} ${field}`;
 }
 
 /** Returns such as `rename data/*.tmp`. */

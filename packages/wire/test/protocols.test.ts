@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileKind, httpKind } from '../src/call-kinds.ts';
+import { fileKind, graphQlOperation, httpKind } from '../src/call-kinds.ts';
 import { CLOSED, type Call } from '../src/call.ts';
 import { TLS_HELLO_START } from '../src/connection-reader.ts';
 import { encodeMessage } from '../src/postgres/messages.ts';
@@ -118,4 +118,19 @@ describe('a packet', () => {
       undefined,
     ]);
   });
+});
+
+it.each([
+  ['mutation Pay($id: ID!) {\n  paid: addPayment(id: $id) { id } }', 'mutation addPayment'],
+  ['{ order(id: 7) { total } }', 'query order'],
+  ['fragment Price on Order { total } query { orders { ...Price } }', 'query orders'],
+  ['red shoes', undefined],
+])('names the GraphQL document %j by its first field', (query, name) => {
+  expect(graphQlOperation(JSON.stringify({ variables: { id: 7 }, query }))).toBe(name);
+});
+
+it('names a call of tRPC by its procedure', () => {
+  expect(httpKind('shop', 'POST /trpc/order.addPaymentToCurrentOrder?batch=1')).toBe(
+    'POST shop/trpc/order.addPaymentToCurrentOrder',
+  );
 });

@@ -1,10 +1,13 @@
 /** A request and its response, in any version of HTTP. */
 import { shownBytes } from '../bytes.ts';
-import { httpKind } from '../call-kinds.ts';
+import { graphQlOperation, httpKind } from '../call-kinds.ts';
 import { GIVEN_UP, type Call, type HttpState } from '../call.ts';
 import type { ReadConnection, ReadOptions } from '../protocol.ts';
 import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../shown.ts';
 import { readHeader } from './head.ts';
+
+/** The name of an operation must be within this part of the body. */
+const MAX_OPERATION_BYTES = 2_000;
 
 /** A request or a response, as far as it has been seen. */
 class Message {
@@ -34,7 +37,6 @@ class Message {
 
 /** Emits the events of its call. */
 export class Exchange implements Call, HttpState {
-  readonly kind: string;
   /** Such as `POST /orders`. */
   readonly title: string;
   status: number | undefined = undefined;
@@ -48,13 +50,21 @@ export class Exchange implements Call, HttpState {
   #pieces = 0;
   #lastRead = -1;
   #hasEnded = false;
+  #kind: string | undefined = undefined;
+  /** Such as `mutation addPayment`. */
+  #operation: string | undefined = undefined;
 
   constructor(connection: ReadConnection, title: string, head: string) {
-    this.kind = httpKind(connection.options.server, title);
     this.title = title;
     this.#connection = connection;
     this.#request = new Message(head, connection.options);
     connection.emit({ type: 'call', call: this });
+  }
+
+  /** Has the operation of GraphQL if that comes before the first use, as in the same write as the head. */
+  get kind(): string {
+    const operation = this.#operation === undefined ? '' : ` ${this.#operation}`;
+    return (this.#kind ??= httpKind(this.#connection.options.server, this.title) + operation);
   }
 
   get http(): HttpState {
@@ -74,7 +84,7 @@ export class Exchange implements Call, HttpState {
       title: this.title,
       request: this.#request.content,
       ...(this.#response !== undefined && !this.#hasEnded && { partialReply: this.#response.content }),
-      ...(this.title.startsWith('GET ') && { isRead: true }),
+      ...((this.title.startsWith('GET ') || this.#operation?.startsWith('query ') === true) && { isRead: true }),
     };
   }
 
@@ -85,6 +95,7 @@ export class Exchange implements Call, HttpState {
   }
 
   addToRequest(bytes: string): void {
+    if (this.#request.length === 0) this.#operation = graphQlOperation(bytes.slice(0, MAX_OPERATION_BYTES));
     this.#request.add(bytes);
     this.#connection.emit({ type: 'request-body', call: this });
   }
