@@ -5,6 +5,7 @@
  * process loads only the chunks that it needs. The entries of the package are in the same bundle as the command line.
  * A scenario that imports `barksim` therefore gets the module instances of the command that runs it.
  */
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -183,6 +184,14 @@ const SHARED_CHUNKS = [
   { name: 'authoring', test: /authoring.dist/ },
 ];
 
+/** Cached profiles apply only to the build that has learned them. */
+function digestOfBuild(): string {
+  const hash = createHash('sha256');
+  const files = globSync(['*/dist/**/*.js', '../pnpm-lock.yaml'], { cwd: fileAt('..'), absolute: true });
+  for (const file of files.sort()) hash.update(fs.readFileSync(file));
+  return hash.digest('hex');
+}
+
 export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
@@ -192,6 +201,7 @@ export const code: BuildOptions = {
   platform: 'node',
   external,
   checks: { pluginTimings: false },
+  transform: { define: { BARKSIM_BUILD: JSON.stringify(digestOfBuild()) } },
   plugins: [
     compilerSourceMaps,
     traceablePrograms,

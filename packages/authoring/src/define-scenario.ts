@@ -10,6 +10,7 @@ import {
   SECOND,
   SeededStreams,
   type DiskOptions,
+  type Learning,
   type Micros,
   type NetworkOptions,
   type NodeSpec,
@@ -47,7 +48,7 @@ import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.t
 import { BugList } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
 import { patienceOf, waitsForChecks } from './recovery.ts';
-import { REHEARSAL_SEED, rehearse, withStartAt, type Rehearsal } from './rehearsal.ts';
+import { REHEARSAL_SEED, rehearse, type ActivityProfile, type RehearsalSetup } from './rehearsal.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
 import { checkSuitsTest, readTestDefinition, type TestDefinition } from './test-options.ts';
@@ -111,7 +112,10 @@ class Definition {
   #lastCluster: (Pick<Plan, 'settings'> & { nodeCounts: Plan['nodeCounts']; cluster: Cluster }) | undefined;
   /** The checks of the most recent settings. A run needs them several times. */
   #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
-  #rehearsal: Rehearsal | undefined;
+  readonly #learning: Learning = {
+    profile: undefined,
+    rehearse: () => callOptions(this.#locate, () => (this.#extension?.rehearse ?? rehearse)(this.#rehearsalSetup())),
+  };
   #found: { readonly extension: ScenarioExtension | undefined } | undefined;
   #checkedSample: Sample | undefined;
 
@@ -143,16 +147,13 @@ class Definition {
 
   #extend(): ScenarioExtension | undefined {
     const { nodes } = this.#options;
-    const sampleSettings = (): unknown => this.#drawRun(sampleStreams()).settings;
-    return extend(typeof nodes === 'function' ? nodes(sampleSettings()) : nodes, {
+    return extend(typeof nodes === 'function' ? nodes(this.#drawRun(sampleStreams()).settings) : nodes, {
       test: this.#testDefinition,
       faults: this.#faults,
       hasStartDate: this.#startDateMillis !== undefined,
       localhost: this.#options.localhost ?? {},
       clusterFor: this.#clusterFor,
-      finished: () => this.scenario,
-      sampleSettings,
-      rehearse: () => this.#rehearse(),
+      profile: () => this.#profile,
     });
   }
 
@@ -217,6 +218,7 @@ class Definition {
       },
       expectedCoverage: [...faults.expectedCoverage, ...(rules.expectedCoverage ?? [])],
       prepare: () => sample().cluster.prepare(),
+      learning: this.#learning,
       draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
       drawSettings: (streams) => callOptions(this.#locate, () => this.#drawRun(streams)),
       drawWithoutFaults: (streams) => callOptions(this.#locate, () => this.#drawWithoutFaults(streams)),
@@ -313,35 +315,28 @@ class Definition {
     };
     if (targets.servers.length === 0)
       throw new ContractError('the groups in `faults.on` have no nodes for some settings: expected at least one');
-    const rehearsal = withStartAt(startMicros, this.#rehearse());
-    const situations = this.#drawSituations(
-      plan,
-      streams,
-      targets.endMicros,
-      faults.decisiveMicros(targets, rehearsal),
-    );
-    return moveFaults([...faults.draw(streams, targets, rehearsal), ...situations], startMicros);
+    const profile = this.#profile;
+    const situations = this.#drawSituations(plan, streams, targets.endMicros, faults.decisiveMicros(targets, profile));
+    return moveFaults([...faults.draw(streams, targets, profile), ...situations], startMicros);
   }
 
   #withWorkload(plan: Plan, streams: RandomStreams, hasFaults = false): Plan {
     return this.#test?.addWorkload(plan, streams, hasFaults) ?? plan;
   }
 
+  get #profile(): ActivityProfile {
+    return (this.#learning.profile ??= (this.#extension?.learn ?? rehearse)(this.#rehearsalSetup())) as ActivityProfile;
+  }
+
   /** State machines set their timers early. Programs take their time. */
-  #rehearse(): Rehearsal {
-    if (this.#rehearsal !== undefined) return this.#rehearsal;
+  #rehearsalSetup(): RehearsalSetup {
     const { scenario } = this;
     const isLong = this.#faults.learnsFromWholeRun || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
     const streams = new SeededStreams(REHEARSAL_SEED);
-    const plan = this.#withWorkload({ settings: this.#drawRun(streams).settings, faults: [] }, streams);
-    return (this.#rehearsal = rehearse(
-      { ...scenario, draw: () => plan },
-      Math.min(isLong ? Infinity : SHORT_REHEARSAL, this.#durationOf(plan)),
-      {
-        groupOf: (node) => this.#clusterFor(plan).groupOf(node),
-        addToProbe: (group) => this.#extension?.watchRehearsal(group),
-      },
-    ));
+    const idle = { settings: this.#drawRun(streams).settings, faults: [] };
+    const plan = this.#test?.addRehearsedWorkload(idle, streams) ?? idle;
+    const untilMicros = Math.min(isLong ? Infinity : SHORT_REHEARSAL, this.#durationOf(plan));
+    return { scenario, plan, cluster: this.#clusterFor(plan), untilMicros };
   }
 
   /** Draws the faults of the kit. */

@@ -9,13 +9,12 @@ import {
   type Plan,
   type RandomStreams,
   type Rule,
-  type Scenario,
   type WorldSpec,
 } from '@barksim/sim-core';
 import type { RuleFacts } from './checks/end-rules.ts';
 import type { FaultExtension, FaultPlan } from './faults.ts';
 import { programsIn, type Cluster, type ClusterFor, type Groups, type PlacedProgram, type Tester } from './groups.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import type { ActivityProfile, RehearsalSetup } from './rehearsal.ts';
 import type { TestDefinition } from './test-options.ts';
 
 export interface ExtendingProgram extends PlacedProgram {
@@ -32,30 +31,30 @@ export interface ExtendedScenario {
   /** The names of nodes by port. */
   readonly localhost: Readonly<Record<number, string>>;
   readonly clusterFor: ClusterFor;
-  /** Returns the result of `defineScenario`. */
-  finished(): Scenario;
-  /** Returns the settings of one seed, which stand for all. */
-  sampleSettings(): unknown;
-  /** Only the first call takes time. */
-  rehearse(): Rehearsal;
+  /** Returns the result of the extension's `learn` or `rehearse`. Only the first call takes time. */
+  profile(): ActivityProfile;
 }
 
 /** The extension of the engine, with the functions that help to draw and build runs. */
 export interface ScenarioExtension extends Extension, FaultExtension {
   /** Set if the scenario has a test. */
   readonly test: ScenarioTest | undefined;
-  /** Returns further methods for the probe of one node of a group, during the rehearsal. */
-  watchRehearsal(group: string): object;
+  /** Runs the rehearsal. */
+  rehearse(setup: RehearsalSetup): ActivityProfile;
+  /** Like `rehearse`, but may take the result from a cache. */
+  learn(setup: RehearsalSetup): ActivityProfile;
   /** Returns the fields in which a plan keeps what the rehearsal has shown. */
   usualBehavior(): Partial<Plan>;
 }
 
 /** Carries out `setup`, `workload` and `finalCheck`, and so decides the times of a run. */
 export interface ScenarioTest extends Tester {
-  /** The time of the first step, once a workload has been drawn. Drawn faults start then too. */
+  /** The time of the first step. Drawn faults start then too. */
   readonly startMicros: Micros;
   /** Draws the steps, and sets the end of the faults. */
   addWorkload(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
+  /** Draws steps that need no profile. */
+  addRehearsedWorkload(plan: Plan, streams: RandomStreams): Plan;
   plannedEndOf(plan: Plan): Micros;
   /** Whether a built-in rule leaves out this group. */
   isExempt(rule: Rule, group: string | undefined): boolean;

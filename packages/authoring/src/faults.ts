@@ -26,7 +26,7 @@ import { toMicros, type Duration } from './duration.ts';
 import type { Cluster } from './groups.ts';
 import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
-import type { Rehearsal } from './rehearsal.ts';
+import type { ActivityProfile } from './rehearsal.ts';
 import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 import type { FaultTargets } from './swarm/fault-targets.ts';
@@ -259,9 +259,9 @@ export class FaultPlan {
     return { ...cluster.faultTargets(on), ...this.#extension()?.steering.findTargets(cluster) };
   }
 
-  draw(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal): Fault[] {
+  draw(streams: RandomStreams, targets: FaultTargets, profile: ActivityProfile): Fault[] {
     const steering = this.#extension()?.steering;
-    const options = this.#aimOptions(targets, rehearsal);
+    const options = this.#aimOptions(targets, profile);
     const aimer = this.draws('call-fault') ? new CallAimer(options) : undefined;
     const mix = mixOf(streams.seed);
     const random = streams.stream('faults/aims');
@@ -269,20 +269,20 @@ export class FaultPlan {
     if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
     if (mix.sort === 'focus') aimed = steering?.drawFocusedRun(random, mix.place, options) ?? [];
     if (aimed.length > 0 && mix.sort !== 'aims-and-swarm') return aimed;
-    const drawUsual = (chosen: FaultTargets): Fault[] => this.#drawSwarm(streams, chosen, rehearsal, aimer);
+    const drawUsual = (chosen: FaultTargets): Fault[] => this.#drawSwarm(streams, chosen, profile, aimer);
     return [...aimed, ...(steering?.drawSwarm(streams, targets, drawUsual) ?? drawUsual(targets))];
   }
 
-  #drawSwarm(streams: RandomStreams, targets: FaultTargets, rehearsal: Rehearsal, aimer?: CallAimer): Fault[] {
+  #drawSwarm(streams: RandomStreams, targets: FaultTargets, profile: ActivityProfile, aimer?: CallAimer): Fault[] {
     const exceptionFor = (definition: FaultDefinition): SwarmException | false => {
-      const exception = this.#exceptionFor(definition, targets, rehearsal);
+      const exception = this.#exceptionFor(definition, targets, profile);
       if (exception === false || definition.kind !== 'call-fault') return exception;
       return { ...exception, draw: ({ random, at }) => aimer!.drawOne(random, at) };
     };
     const definitions = this.#definitions;
     return drawSwarmFaults(streams, {
       ...targets,
-      decisiveMicros: this.decisiveMicros(targets, rehearsal),
+      decisiveMicros: this.decisiveMicros(targets, profile),
       trustsMonotonicClocks: false,
       definitions,
       exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each)])),
@@ -290,13 +290,13 @@ export class FaultPlan {
   }
 
   /** The timeouts that the scenario names, or else the learned ones. */
-  timeoutsOf(rehearsal: Rehearsal): readonly Micros[] {
-    return this.#timeouts ?? rehearsal.timeouts;
+  timeoutsOf(profile: ActivityProfile): readonly Micros[] {
+    return this.#timeouts ?? profile.timeouts;
   }
 
   /** The timeouts, about as long as which many faults last. */
-  decisiveMicros({ durationMicros }: FaultTargets, rehearsal: Rehearsal): readonly Micros[] {
-    return this.#timeouts ?? rehearsal.timeouts.map((timeout) => Math.min(timeout, durationMicros));
+  decisiveMicros({ durationMicros }: FaultTargets, profile: ActivityProfile): readonly Micros[] {
+    return this.#timeouts ?? profile.timeouts.map((timeout) => Math.min(timeout, durationMicros));
   }
 
   /** Whether runs draw faults of this kind. */
@@ -310,14 +310,14 @@ export class FaultPlan {
     return this.#hasCommonFaults && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
   }
 
-  #aimOptions(targets: FaultTargets, rehearsal: Rehearsal): FaultTargets & AimOptions {
+  #aimOptions(targets: FaultTargets, profile: ActivityProfile): FaultTargets & AimOptions {
     // A program that survives a crash survives a kill too.
     const allows = (stop: 'pause' | 'kill' | 'crash'): boolean =>
       this.draws(stop) || (stop === 'kill' && this.draws('crash') && !this.#except.includes('kill'));
     const stops = (['pause', 'kill', 'crash'] as const).filter(allows);
     return {
       ...targets,
-      rehearsal: { ...rehearsal, timeouts: this.timeoutsOf(rehearsal) },
+      profile: { ...profile, timeouts: this.timeoutsOf(profile) },
       stops,
       stopsKnownNodes: this.#limits.impaired !== undefined,
     };
@@ -341,13 +341,13 @@ export class FaultPlan {
     return this.#limits.damaged ?? (isNamed ? (servers.length - 1) >> 1 : 0);
   }
 
-  #exceptionFor(definition: FaultDefinition, targets: FaultTargets, rehearsal: Rehearsal): SwarmException | false {
+  #exceptionFor(definition: FaultDefinition, targets: FaultTargets, profile: ActivityProfile): SwarmException | false {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
     // The default faults have outages in runs of their own.
     if (!this.draws(kind) || (this.isDefault && kind === 'refused-connections')) return false;
-    const writers = rehearsal.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
-    if (!this.#namesKinds && isFutile(definition, rehearsal, writers)) return false;
+    const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
+    if (!this.#namesKinds && isFutile(definition, profile, writers)) return false;
     if (this.#named !== undefined) return { frequency: 'often' };
     if (kind === 'restart-as') return versions.length > 0 && {};
     if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && {};

@@ -6,7 +6,7 @@ export type { Cluster, Ready } from './groups.ts';
 export type { Attempt, TestContext, TestDefinition, TestFunctions } from './test-options.ts';
 export type { ExtendedScenario, ExtendingProgram, ScenarioExtension, ScenarioTest } from './extension.ts';
 export type { FaultPlan, FaultSteering } from './faults.ts';
-export type { Rehearsal, RehearsedCall } from './rehearsal.ts';
+export { Rehearsal, type ActivityProfile, type RehearsalSetup, type RehearsedCall } from './rehearsal.ts';
 export type { AimOptions } from './swarm/aim-at-calls.ts';
 export type { FaultTargets } from './swarm/fault-targets.ts';
 export { mixOf } from './swarm/run-mix.ts';

@@ -1,30 +1,33 @@
 /**
- * A rehearsal is a run without faults that shows what the nodes do: their timeouts, their calls, and what they use. Faults
- * aim at these. It depends only on the code, so all workers and shards get the same result.
+ * A rehearsal is a run without faults. Its result is the profile of a scenario: the timeouts of the nodes, their calls, and
+ * what they use. Faults aim at these. It depends only on the code, so all shards get the same profile.
  */
 import {
   MILLISECOND,
   nodeKindOf,
-  runSeed,
+  OpenRun,
   withWrappedHost,
   type Call,
   type Host,
   type Micros,
   type NodeId,
   type NodeSpec,
-  type RunReport,
+  type Plan,
+  type Profile,
   type RuntimeProbe,
   type Scenario,
   type TimerId,
-} from '@barksim/sim-core';
+} from '@barksim/sim-core/internal';
+import type { Cluster } from './groups.ts';
 
 export const REHEARSAL_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout belongs to a call if the caller sets it at most this long before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
 
-export interface Rehearsal {
-  readonly report: RunReport;
+export interface ActivityProfile extends Profile {
+  /** Estimates the cost of a run: the number of events of a process that would take as long. */
+  readonly work: number;
   /** One duration for each place in the code that sets a timeout, or any timer if there are no timeouts. Not empty. */
   readonly timeouts: readonly Micros[];
   /** In the order of their first occurrence. */
@@ -37,7 +40,9 @@ export interface Rehearsal {
 }
 
 /** The calls of one kind that the nodes of one group make. */
-export interface RehearsedCall extends Call {
+export interface RehearsedCall extends Omit<Call, 'isRead'> {
+  /** Whether the first one is known to change nothing. */
+  readonly onlyReads: boolean;
   readonly group: string;
   /** When they were made. */
   readonly times: readonly Micros[];
@@ -59,44 +64,57 @@ interface Moment {
   readonly timer?: TimerUse;
 }
 
-/** The nodes, as a rehearsal needs them. */
-export interface RehearsedNodes {
-  groupOf(node: NodeId): string;
-  /** Returns further methods for the probe of one node of the group. */
-  addToProbe(group: string): object | undefined;
+export interface RehearsalSetup {
+  readonly scenario: Scenario;
+  /** Has no faults. */
+  readonly plan: Plan;
+  readonly cluster: Cluster;
+  /** The planned end. */
+  readonly untilMicros: Micros;
 }
 
-/** The plans of the scenario must not have faults. */
-export function rehearse(scenario: Scenario, untilMicros: Micros, cast: RehearsedNodes): Rehearsal {
-  const notes = new Notes();
-  const observed: Scenario = {
-    ...scenario,
-    build(plan, bug) {
-      const { nodes, network, disk } = scenario.build(plan, bug);
-      const observe = (node: NodeSpec, id: NodeId): NodeSpec => {
-        const group = cast.groupOf(id);
-        return notes.observe(node, group, cast.addToProbe(group));
-      };
+/** A run that has none of the scenario's checks. */
+export class Rehearsal extends OpenRun {
+  readonly #notes: Notes;
+
+  /** `addToProbe` returns further methods for the probe of one node of a group. */
+  constructor({ scenario, plan, cluster }: RehearsalSetup, addToProbe?: (group: string) => object) {
+    const notes = new Notes();
+    const observe = (node: NodeSpec, id: NodeId): NodeSpec =>
+      notes.observe(node, cluster.groupOf(id), addToProbe?.(cluster.groupOf(id)));
+    const build: Scenario['build'] = () => {
+      const { nodes, network, disk } = scenario.build(plan);
       return { nodes: nodes.map(observe), network, disk };
-    },
-  };
-  const report = runSeed(observed, REHEARSAL_SEED, { untilMicros });
-  const { diskUsers, readsWallClock, usesNetwork } = notes;
-  return {
-    report,
-    timeouts: notes.timeouts(),
-    calls: notes.calls(),
-    diskUsers: [...diskUsers],
-    readsWallClock,
-    usesNetwork,
-  };
+    };
+    super({ ...scenario, build }, REHEARSAL_SEED, plan);
+    this.#notes = notes;
+  }
+
+  /** Returns what the run has shown so far. */
+  profile(): ActivityProfile {
+    const notes = this.#notes;
+    return {
+      rehearsal: { events: this.events, fingerprint: this.fingerprint },
+      work: this.events + this.extraWork,
+      timeouts: notes.timeouts(),
+      calls: notes.calls(),
+      diskUsers: [...notes.diskUsers],
+      readsWallClock: notes.readsWallClock,
+      usesNetwork: notes.usesNetwork,
+    };
+  }
 }
 
-/** Returns the rehearsal with the times of its calls counted from `startMicros`. */
-export function withStartAt(startMicros: Micros, rehearsal: Rehearsal): Rehearsal {
-  if (startMicros === 0) return rehearsal;
-  const calls = rehearsal.calls.map((call) => ({ ...call, times: call.times.map((time) => time - startMicros) }));
-  return { ...rehearsal, calls };
+/** Returns the profile of state machines. An extension runs its own rehearsal. */
+export function rehearse(setup: RehearsalSetup): ActivityProfile {
+  const run = new Rehearsal(setup);
+  try {
+    run.boot();
+    run.runUntil(setup.untilMicros);
+    return run.profile();
+  } finally {
+    run.dispose();
+  }
 }
 
 /** Records the timers, calls and other activity of the nodes. */
@@ -105,7 +123,7 @@ class Notes {
   readsWallClock = false;
   usesNetwork = false;
   readonly #timers = new Map<string, TimerUse>();
-  readonly #calls = new Map<string, Call & { readonly group: string; readonly times: Micros[] }>();
+  readonly #calls = new Map<string, Omit<RehearsedCall, 'timeouts'> & { readonly times: Micros[] }>();
   /** For each node, in order. */
   readonly #moments: Moment[][] = [];
 
@@ -114,9 +132,10 @@ class Notes {
     const moments: Moment[] = [];
     this.#moments.push(moments);
     const program = withWrappedHost(node.program, (host) => {
-      const noteCall = ({ kind, medium, isCommit = false }: Call): undefined => {
+      const noteCall = ({ kind, medium, isCommit = false, isRead }: Call): undefined => {
         const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
-        if (!this.#calls.has(callKey)) this.#calls.set(callKey, { kind, medium, isCommit, group, times: [] });
+        if (!this.#calls.has(callKey))
+          this.#calls.set(callKey, { kind, medium, isCommit, onlyReads: isRead?.() ?? false, group, times: [] });
         this.#calls.get(callKey)!.times.push(atMicros);
         moments.push({ atMicros, callKey });
         if (medium === 'file') this.diskUsers.add(group);

@@ -307,12 +307,19 @@ describe('a campaign', () => {
 });
 
 describe('the sample of a campaign', () => {
-  const STATE_MACHINES = nodeKindsOf(tokenRing);
+  const costly: Scenario = { ...tokenRing, nodeKinds: [{ ...nodeKindsOf(tokenRing)[0]!, eventCost: 50 }] };
+
+  it('has only the third of the first seeds of processes, or the last one of a shorter campaign', () => {
+    const firstOf = (count: number): string[] =>
+      ['no-faults', ...seedsAt(firstSeeds(count), 0, count)].filter((seed) =>
+        isAmongFirst(costly, firstSeeds(count), seed),
+      );
+    expect([firstOf(10), firstOf(2)]).toEqual([['2'], ['1']]);
+  });
 
   it('has more whole runs of processes, with each mix of faults', () => {
-    const kinds = [...STATE_MACHINES, { ...STATE_MACHINES[0]!, eventCost: 50 }];
     const whole = seedsAt(firstSeeds(1_000), 0, 1_000).filter(
-      (seed) => sampledEventsOf(kinds, seed, false) === Infinity,
+      (seed) => sampledEventsOf(costly, seed, false) === Infinity,
     );
     expect([0, 1, 2].map((mix) => whole.filter((seed) => Number(seed) % 3 === mix).length)).toEqual([5, 6, 5]);
   });
@@ -321,7 +328,7 @@ describe('the sample of a campaign', () => {
     const all = { first: 480n, count: 600 };
     const sampleOf = (seeds: SeedSequence): number[] =>
       seedsAt(seeds, 0, seeds.count!)
-        .filter((seed) => sampledEventsOf(STATE_MACHINES, seed, isAmongFirst(seeds, seed)) > 0)
+        .filter((seed) => sampledEventsOf(tokenRing, seed, isAmongFirst(tokenRing, seeds, seed)) > 0)
         .map(Number);
     expect(sampleOf(all)).toEqual([480, 481, 482, 1_000]);
     const shards = [1, 2, 3].flatMap((number) => sampleOf(seedsOfShard(all, { number, count: 3 })));
@@ -350,7 +357,7 @@ describe('the sample of a campaign', () => {
       }),
     };
     const result = await runCampaign({ scenario, seeds: firstSeeds(1) });
-    expect(result.events).toBeGreaterThan(sampledEventsOf(STATE_MACHINES, '0', true));
+    expect(result.events).toBeGreaterThan(sampledEventsOf(tokenRing, '0', true));
     expect(result.failures).toEqual([]);
   });
 

@@ -1,8 +1,9 @@
-import { NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
+import { NO_FAULTS, runSeed, type Learning, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { verdictOf } from '../src/campaign/campaign-result.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
 import { withCampaignGaps } from '../src/campaign/campaign-gaps.ts';
+import { runBatch } from '../src/seeds/run-batch.ts';
 import { firstSeeds } from '../src/seeds/seed-sequence.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
@@ -38,35 +39,43 @@ it('a check that never ran counts against the whole campaign, but not against a 
   expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(3) }))).toBe('untested');
 });
 
-describe('a scenario that learns from a run of its own', () => {
-  /** `lastsMicros` returns the duration of the learning run, given how often it was built. */
-  function learning(lastsMicros: (builds: number) => number): { scenario: Scenario; countBuilds(): number } {
-    let builds = 0;
-    const variant: Scenario = {
-      ...tokenRing,
-      get durationMicros() {
-        return lastsMicros(builds);
+describe('a scenario that learns from a rehearsal', () => {
+  /** `lastsMicros` returns the duration of a rehearsal, given the number of earlier ones. */
+  function rehearsing(lastsMicros: (earlier: number) => number): { scenario: Scenario; countRehearsals(): number } {
+    let count = 0;
+    const learning: Learning = {
+      profile: undefined,
+      rehearse() {
+        const { events, fingerprint } = runSeed(tokenRing, NO_FAULTS, { untilMicros: lastsMicros(count++) });
+        return { rehearsal: { events, fingerprint } };
       },
-      build: (plan) => ((builds += 1), tokenRing.build(plan)),
     };
     const draw: Scenario['draw'] = (streams) => {
-      if (builds === 0) runSeed(variant, NO_FAULTS);
+      learning.profile ??= learning.rehearse();
       return tokenRing.draw(streams);
     };
-    return { scenario: { ...tokenRing, draw }, countBuilds: () => builds };
+    return { scenario: { ...tokenRing, learning, draw }, countRehearsals: () => count };
   }
 
-  it('repeats that run once in a campaign', async () => {
-    const { scenario, countBuilds } = learning(() => 50_000);
+  it('repeats it once in a campaign', async () => {
+    const { scenario, countRehearsals } = rehearsing(() => 50_000);
     expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(5) }))).toBe('pass');
-    expect(countBuilds()).toBe(2);
+    expect(countRehearsals()).toBe(2);
   });
 
   it('is nondeterministic if only its cold run differs', async () => {
-    const { scenario } = learning((builds) => (builds === 0 ? 50_000 : 100_000));
+    const { scenario } = rehearsing((earlier) => (earlier === 0 ? 50_000 : 100_000));
     const { nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(5) });
     expect(nondeterministic).toMatchObject([
       { seed: NO_FAULTS, divergence: { between: ['a cold run', 'a warm run'] } },
     ]);
+  });
+
+  it('gives its profile to other threads, which then draw without a rehearsal', () => {
+    const [first, other] = [rehearsing(() => 50_000), rehearsing(() => 50_000)];
+    const task = { seeds: ['1'], options: {}, bail: false };
+    const { profile } = runBatch(first.scenario, task);
+    runBatch(other.scenario, { ...task, profile: structuredClone(profile) });
+    expect([first.countRehearsals(), other.countRehearsals()]).toEqual([1, 0]);
   });
 });

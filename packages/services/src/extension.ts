@@ -1,10 +1,11 @@
 /** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
-import type { ExtendedScenario, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
+import type { ExtendedScenario, RehearsalSetup, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
-import type { Plan } from '@barksim/sim-core';
 import { ServiceFaults } from './aiming/service-faults.ts';
 import { DATABASE_FAULTS } from './faults/databases.ts';
-import { USUAL_FIELDS, UsualBehavior } from './profile/usual-behavior.ts';
+import { learnProfile, profileOf, type ServiceSetup } from './profile/learn-profile.ts';
+import { findProfile } from './profile/profile-cache.ts';
+import { USUAL_FIELDS } from './profile/usual-behavior.ts';
 import { SERVICE_RULES } from './rules/rule-names.ts';
 import { findIdleGroups, RUN_GAP_RULES } from './rules/run-gaps.ts';
 import { STEPS } from './workload/fewer-steps.ts';
@@ -17,8 +18,11 @@ export function extendScenario(
   createTester: (definition: TestDefinition) => PlacedProgram,
 ): ScenarioExtension {
   const steering = new ServiceFaults(scenario);
-  const usual = new UsualBehavior();
-  let usualFields: Partial<Plan> | undefined;
+  const complete = (setup: RehearsalSetup): ServiceSetup => ({
+    ...setup,
+    localhost: scenario.localhost,
+    findsIdlePaths: scenario.faults.isDrawn && scenario.faults.allows('idle-drop'),
+  });
   const test =
     scenario.test &&
     new WorkloadTest(scenario, createTester(scenario.test), (plan, streams) => steering.needsOf(plan, streams));
@@ -31,7 +35,8 @@ export function extendScenario(
     planFields: { workload: checkPlannedWorkload, ...USUAL_FIELDS },
     test,
     work: test && STEPS,
-    watchRehearsal: (group) => usual.watchNode(group),
-    usualBehavior: () => (usualFields ??= usual.toPlan(scenario.rehearse())),
+    rehearse: (setup) => learnProfile(complete(setup)),
+    learn: (setup) => findProfile(complete(setup)),
+    usualBehavior: () => profileOf(scenario).usual,
   };
 }

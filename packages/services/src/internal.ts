@@ -1,5 +1,6 @@
 /** The main entry, plus what the servers of barksim need. It may change in any version. */
 export * from './index.ts';
+export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
 export type { DeviceHost } from './process/device-host.ts';
 export { deviceProcess } from './node-process.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';

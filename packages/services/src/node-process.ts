@@ -170,7 +170,12 @@ function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {
 }
 
 /** Returns a process of barksim whose program calls a device. It cannot be a sidecar. */
-export function deviceProcess(file: URL, env: Environment, createDevice: (host: DeviceHost) => Device): NodeProcess {
+export function deviceProcess(
+  file: URL,
+  env: Environment,
+  createDevice: (host: DeviceHost) => Device,
+  describeDevice: () => unknown,
+): NodeProcess {
   const createOptions = describeProcess(file, { env }, baseDirectoryOf(deviceProcess));
   return createNodeProcess(
     (...args) => {
@@ -178,6 +183,7 @@ export function deviceProcess(file: URL, env: Environment, createDevice: (host: 
       // Without `localhost`, the server sees the addresses of its clients, by which reports name them.
       return {
         ...options,
+        describeDevice,
         guest: { ...options.guest, localhost: undefined, createDevice: (guest) => createDevice(hostOf(guest)) },
       };
     },

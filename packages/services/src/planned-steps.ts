@@ -13,6 +13,8 @@ export interface Workload {
   readonly stepLimitMicros: Micros;
   /** In the order of their times. */
   readonly steps: readonly PlannedStep[];
+  /** Only for the rehearsal: all times are delayed by as long as the start, the setup and the earlier steps have taken. */
+  readonly isSelfPaced?: true;
 }
 
 /** A call of a step. It does not depend on the other calls, so the shrinker can remove them. */

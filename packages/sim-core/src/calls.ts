@@ -33,6 +33,8 @@ export interface Call {
   readonly medium: CallMedium;
   /** Whether it makes earlier calls take effect. Faults prefer it. */
   readonly isCommit?: boolean;
+  /** Whether it is known to change nothing. Faults try other calls first. Only a rehearsal asks, because it is slow. */
+  readonly isRead?: () => boolean;
 }
 
 /** A call that a `call-fault` has affected. */

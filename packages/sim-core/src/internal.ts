@@ -15,7 +15,7 @@ export type { DiskSave } from './disk/disk-save.ts';
 export * from './timeline/state-path.ts';
 export { OutsideError } from './validation/contract-error.ts';
 export { StaleTapeError, type Tape } from './tapes.ts';
-export { collectRuns, type FinishedRun } from './run-seed.ts';
+export { OpenRun } from './open-run.ts';
 export { Secrets } from './trace/secrets.ts';
 export * as json from './validation/json-checks.ts';
 export type { JsonCheck } from './validation/json-checks.ts';

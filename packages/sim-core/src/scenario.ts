@@ -140,6 +140,9 @@ export interface Scenario extends FindingPolicy {
   readonly extension?: Extension | undefined;
   /** Does slow work that a first run would otherwise do, such as a migration. The time limit of a run leaves it out. */
   prepare?(): void;
+  /** Absent if no plan depends on a run. */
+  readonly learning?: Learning;
+  /** Runs nothing, once the scenario has its profile. */
   draw(streams: RandomStreams): Plan;
   /** Draws only the settings and inputs, which needs no run. Default: those of `draw`. */
   drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
@@ -171,6 +174,19 @@ export interface Scenario extends FindingPolicy {
   build(plan: Plan, bugId?: string): WorldSpec;
   /** Finds the credentials in what a run shows. Without it, nothing is masked. */
   readonly createMask?: CreateMask;
+}
+
+/** How a scenario gets what its plans depend on. Copies of a scenario share this object. */
+export interface Learning {
+  /** Undefined until a plan has needed it. Set it to the profile that another thread has learned. */
+  profile: Profile | undefined;
+  /** Runs the rehearsal, and keeps nothing. */
+  rehearse(): Profile;
+}
+
+/** What a scenario has learned from a run without faults. Plain JSON, with further fields that only the scenario reads. */
+export interface Profile {
+  readonly rehearsal: Pick<RunReport, 'events' | 'fingerprint'>;
 }
 
 /** Returns the plan for a run that asks the real servers. */

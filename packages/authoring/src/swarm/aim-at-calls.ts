@@ -18,11 +18,13 @@ import {
   type NodeId,
   type RandomStream,
 } from '@barksim/sim-core';
-import type { Rehearsal, RehearsedCall } from '../rehearsal.ts';
+import type { ActivityProfile, RehearsedCall } from '../rehearsal.ts';
 
 /** A round takes about this many runs, unless that needs more aims in each run than the maximum. */
 const RUNS_OF_ROUND = 16;
-const MAX_AIMS_OF_RUN = 4;
+/** The maximum grows with the cost of a run. Aims get in each other's way, so cheap runs have few. */
+const MAX_AIMS_OF_RUN = { cheap: 4, costly: 16 };
+const WORK_FOR_AN_AIM = 1_500;
 
 /** One thing that can happen to a call. */
 interface Variant {
@@ -59,7 +61,7 @@ const VARIANTS: readonly Variant[] = [
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
 export interface AimOptions {
-  readonly rehearsal: Pick<Rehearsal, 'calls' | 'timeouts'>;
+  readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work'>;
   /** The nodes of each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** The nodes that may be stopped, or get an answer that their server never gives. The others belong to the test. */
@@ -85,13 +87,14 @@ interface Window {
 export class CallAimer {
   readonly #options: AimOptions;
   readonly #aims: readonly Aim[];
+  readonly #maxAims: number;
 
   constructor(options: AimOptions) {
     this.#options = options;
+    const { cheap, costly } = MAX_AIMS_OF_RUN;
+    this.#maxAims = Math.min(Math.max(Math.floor(options.profile.work / WORK_FOR_AN_AIM), cheap), costly);
     const whole = { at: 0, until: options.endMicros };
-    const calls = options.rehearsal.calls.filter(
-      (call) => countIn(whole, call) > 0 && this.#callersOf(call).length > 0,
-    );
+    const calls = options.profile.calls.filter((call) => countIn(whole, call) > 0 && this.#callersOf(call).length > 0);
     this.#aims = calls.flatMap((call) =>
       VARIANTS.flatMap(({ actions, ...variant }) => {
         const possible = actions.filter((action) => this.#isPossible(call, action));
@@ -103,19 +106,20 @@ export class CallAimer {
   /** Returns the aimed faults of a run, or none if there are no calls. `aimedRun` counts the runs with aims, from 0. */
   drawRun(random: RandomStream, aimedRun: bigint): CallFault[] {
     if (this.#aims.length === 0) return [];
-    const runs = BigInt(splitIntoRuns(this.#aims).length);
+    const runs = BigInt(splitIntoRuns(this.#aims, this.#maxAims).length);
     const [round, place] = [aimedRun / runs, Number(aimedRun % runs)];
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#aims);
     const whole = { at: 0, until: this.#options.endMicros };
-    return splitIntoRuns(order.sort((left, right) => rankOf(left) - rankOf(right)))[place]!.flatMap(
-      (aim): CallFault[] => {
-        const first = this.#draw(random, aim, whole);
-        if (aim.failsNext)
-          return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
-        if (round % 2n === 0n) return [first.action.startsWith('answer') ? repeated(random, first) : first];
-        return [repeated(random, first), ...this.#drawSecond(random, aim.call, first)];
-      },
+    order.sort(
+      (left, right) => rankOf(left) - rankOf(right) || Number(left.call.onlyReads) - Number(right.call.onlyReads),
     );
+    return splitIntoRuns(order, this.#maxAims)[place]!.flatMap((aim): CallFault[] => {
+      const first = this.#draw(random, aim, whole);
+      if (aim.failsNext)
+        return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
+      if (round % 2n === 0n) return [first.action.startsWith('answer') ? repeated(random, first) : first];
+      return [repeated(random, first), ...this.#drawSecond(random, aim.call, first)];
+    });
   }
 
   /** Returns one fault for the random swarm, or none if there are no calls. */
@@ -141,7 +145,7 @@ export class CallAimer {
 
   #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: Aim, window: Window): CallFault {
     const action = random.pick(actions);
-    const others = this.#options.rehearsal.calls.filter((other) => other !== call && other.medium === call.medium);
+    const others = this.#options.profile.calls.filter((other) => other !== call && other.medium === call.medium);
     const nodes = this.#drawCallers(random, call, action);
     const callCount = Math.ceil((countIn(window, call) * nodes.length) / this.#callersOf(call).length);
     // An effect needs time before the faults end, and the run may have fewer calls than the rehearsal.
@@ -179,9 +183,9 @@ export class CallAimer {
   }
 
   #drawDuration(random: RandomStream, call: RehearsedCall, action: CallAction): Pick<CallFault, 'durationMicros'> {
-    const { rehearsal, endMicros } = this.#options;
+    const { profile, endMicros } = this.#options;
     // A lease or a lock may expire without a timer.
-    const anyTimeout = random.chance(750_000) ? random.pick(rehearsal.timeouts) : random.int(SECOND, 4 * SECOND);
+    const anyTimeout = random.chance(750_000) ? random.pick(profile.timeouts) : random.int(SECOND, 4 * SECOND);
     const ownTimeout = call.timeouts.length > 0 ? random.pick(call.timeouts) : anyTimeout;
     const lasting = (timeout: Micros, leastPercent: number, mostPercent: number) => ({
       durationMicros: Math.min(Math.ceil((timeout * random.int(leastPercent, mostPercent)) / 100), endMicros),
@@ -220,8 +224,8 @@ function repeated(random: RandomStream, fault: CallFault): CallFault {
  * Returns the aims of each run of a round. A kill erases the retries and the state that other faults have caused, so kills
  * get runs of their own.
  */
-function splitIntoRuns(aims: readonly Aim[]): Aim[][] {
-  const size = Math.min(Math.ceil(aims.length / RUNS_OF_ROUND), MAX_AIMS_OF_RUN);
+function splitIntoRuns(aims: readonly Aim[], maxAims: number): Aim[][] {
+  const size = Math.min(Math.ceil(aims.length / RUNS_OF_ROUND), maxAims);
   const kills = ({ actions }: Aim): boolean => actions.includes('kill') || actions.includes('crash');
   const runs: Aim[][] = [];
   for (const aim of aims) {
@@ -232,7 +236,7 @@ function splitIntoRuns(aims: readonly Aim[]): Aim[][] {
   return runs;
 }
 
-/** A round has the aims with a lower rank first. */
+/** A round has the aims with a lower rank first. Within a rank, writes come before reads. */
 function rankOf({ call, actions, isEarly, failsNext }: Aim): number {
   // The caller cannot know whether its transaction has committed.
   if (call.isCommit === true && actions.includes('lose-reply')) return -1;

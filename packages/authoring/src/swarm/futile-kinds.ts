@@ -1,6 +1,6 @@
 /** Finds the kinds of faults that cannot affect a scenario, because its rehearsal does not use what they break. */
 import type { FaultDefinition, FaultKind, NodeId } from '@barksim/sim-core';
-import type { Rehearsal } from '../rehearsal.ts';
+import type { ActivityProfile } from '../rehearsal.ts';
 
 /** The other faults of clocks also change when timers fire. */
 const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];
@@ -8,7 +8,7 @@ const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-
 /** `writers` are the servers that use their disks. */
 export function isFutile(
   { kind, family, needs }: FaultDefinition,
-  { usesNetwork, readsWallClock }: Rehearsal,
+  { usesNetwork, readsWallClock }: ActivityProfile,
   writers: readonly NodeId[],
 ): boolean {
   if (family === 'disks') return writers.length === 0;

@@ -12,11 +12,12 @@ import { performance } from 'node:perf_hooks';
 import { callFromEventLoop, NO_FAULTS, type Failure, type Scenario } from '@barksim/sim-core';
 import { unrecordedDivergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
+import type { ColdRun } from '../seeds/cold-run.ts';
 import { examineFailure } from '../seeds/examine-failure.ts';
 import { withCampaignGaps } from './campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { bails, rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
-import { checkSeeds, isAmongFirst, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
+import { checkSeeds, hasCostlyRuns, isAmongFirst, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
 import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
@@ -63,6 +64,8 @@ export interface CampaignOptions {
   readonly returnsBroken?: boolean;
   /** Stops the campaign early. The result contains the failures so far. */
   readonly signal?: AbortSignal;
+  /** Called for each violation, in seed order, before its seed runs again. */
+  readonly onViolation?: (violation: ViolatingSeed) => void;
   /** Called for each failure, in seed order. */
   readonly onFailure?: (failure: CampaignFailure) => void;
   readonly onProgress?: (progress: CampaignProgress) => void;
@@ -106,6 +109,8 @@ class Campaign {
   /** Finished batches that wait for an earlier one, by position. */
   readonly #waiting = new Map<number, BatchResult>();
   readonly #examined = new Map<string, number>();
+  /** Undefined once a batch has repeated it. */
+  #coldRun: ColdRun | undefined;
   #nextSeed = 0;
   #nextBatch = 0;
   #nextToAdd = 0;
@@ -116,14 +121,17 @@ class Campaign {
     this.#teller = teller;
     const { scenario, runner, workers, seedLimitMillis } = options;
     const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, teller?.describeTrace);
-    this.#runner = runner ?? (workers === undefined ? new InlineRunner(scenario, run) : new PoolRunner(workers));
+    this.#runner =
+      runner ??
+      (workers === undefined ? new InlineRunner(scenario, run) : new PoolRunner(workers, !hasCostlyRuns(scenario)));
     this.#verifier = options.verify && new Verifier(scenario, options.seeds, options.run ?? {}, options.verify);
   }
 
   async run(): Promise<CampaignResult> {
     try {
       const firstRun = this.#runWithoutFaults();
-      const haveFinished = await runLanes(this.#runner, () => firstRun.then(() => this.#lane()), this.#options.signal);
+      const runLane = (lane: number): Promise<void> => firstRun.then(() => this.#lane(lane));
+      const haveFinished = await runLanes(this.#runner, runLane, this.#options.signal);
       if (!haveFinished) this.#endedBy ??= 'interrupted';
       await callFromEventLoop(() => this.#addRemaining());
     } finally {
@@ -139,6 +147,7 @@ class Campaign {
     if (bug !== undefined || plan !== undefined) return;
     const batch = await this.#runBatch([NO_FAULTS]);
     if (batch === undefined) return;
+    this.#coldRun = batch.coldRun;
     const { failing, remarks, gaps, nondeterministic, broken } = batch;
     const mayGoOn = failing.every(({ hasGoneOn }) => hasGoneOn) && !bails(this.#options.bail, batch);
     if (mayGoOn && gaps.length + nondeterministic.length === 0 && broken === undefined) {
@@ -150,8 +159,8 @@ class Campaign {
   }
 
   /** Runs one batch after the other. Several lanes run concurrently. */
-  async #lane(): Promise<void> {
-    for (;;) {
+  async #lane(lane: number): Promise<void> {
+    while (lane < this.#runner.concurrency) {
       if (this.#options.signal?.aborted === true) this.#endedBy ??= 'interrupted';
       else if (this.#nextSeed > 0 && this.#wallMillis() >= (this.#options.timeBudgetMillis ?? Infinity))
         this.#endedBy ??= 'time';
@@ -173,12 +182,15 @@ class Campaign {
   /** Returns undefined if the campaign has ended in the meantime. */
   async #runBatch(seeds: readonly string[], throughImmer?: readonly string[]): Promise<BatchResult | undefined> {
     const { scenario, run = {}, bail = false, checksSample = true, codeCoverage = false } = this.#options;
-    const sample = checksSample
-      ? { sample: { first: seeds.filter((seed) => isAmongFirst(this.#options.seeds, seed)) } }
-      : {};
+    const { learning } = scenario;
+    const first = seeds.filter((seed) => isAmongFirst(scenario, this.#options.seeds, seed));
+    const task = { scenario: scenario.name, seeds, options: run, bail, codeCoverage, profile: learning?.profile };
+    const sample = checksSample && { sample: { first, coldRun: this.#coldRun } };
     try {
-      const task = { scenario: scenario.name, seeds, options: run, bail, codeCoverage, ...sample };
-      return await this.#runner.run({ ...task, ...(throughImmer && { throughImmer }) });
+      const result = await this.#runner.run({ ...task, ...sample, ...(throughImmer && { throughImmer }) });
+      if (learning !== undefined) learning.profile ??= result.profile;
+      if (result.warmRun !== undefined) this.#coldRun = undefined;
+      return result;
     } catch (error) {
       if (this.#endedBy !== undefined) return undefined;
       if (error instanceof StartError) throw error;
@@ -218,22 +230,26 @@ class Campaign {
     // Ignore later seeds than the one that ended the campaign.
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
     this.#totals.add(batch);
+    // Failing seeds run again, which may take long.
+    if (batch.failing.length > 0) this.#reportProgress();
     for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
-    if (batch.coldMismatch !== undefined) this.#addColdMismatch(batch.coldMismatch);
+    if (batch.warmRun?.mismatch !== undefined) this.#addColdMismatch(batch.warmRun.mismatch);
     for (const seed of batch.nondeterministic) this.#addNondeterministic(seed);
     for (const failing of batch.failing) this.#addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
     else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
-    this.#options.onProgress?.({
-      seedsRun: this.#totals.seedsRun,
-      failures: countFailedSeeds(this.#totals.failures),
-      events: this.#totals.events,
-      wallMillis: this.#wallMillis(),
-    });
+    this.#reportProgress();
+  }
+
+  #reportProgress(): void {
+    const { seedsRun, failures, events } = this.#totals;
+    const wallMillis = this.#wallMillis();
+    this.#options.onProgress?.({ seedsRun, failures: countFailedSeeds(failures), events, wallMillis });
   }
 
   #addFailure(failing: ViolatingSeed): void {
     const { seed, property, title, eventIndex } = failing;
+    this.#options.onViolation?.(failing);
     const examined = this.#examined.get(title) ?? 0;
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
     // After an interruption, there is little time left.
@@ -259,6 +275,7 @@ class Campaign {
 
   /** Further runs would all be warm, so they cannot show the divergence. */
   #addColdMismatch(summary: string): void {
+    if (this.#hasMismatch(NO_FAULTS)) return;
     const runs = { seed: NO_FAULTS, between: ['a cold run', 'a warm run'], nodeNames: [] } as const;
     this.#totals.nondeterministic.push({ seed: NO_FAULTS, divergence: unrecordedDivergence(summary, runs) });
   }

@@ -5,10 +5,11 @@ import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './r
 import { SEED_LIMIT_MILLIS, SeedTimeoutError, runWatched } from './seed-watch.ts';
 import { StartWatch } from './start-watch.ts';
 import { SECOND_RUN_MILLIS } from './stoppable.ts';
+import { countFittingWorkers } from './worker-memory.ts';
 import type { WorkerTask } from './worker.ts';
 
 export interface BatchRunner {
-  /** Number of batches to run concurrently. */
+  /** Number of batches to run concurrently. It may decrease. */
   readonly concurrency: number;
   run(task: BatchTask): Promise<BatchResult>;
   /** Stops running batches too. */
@@ -24,10 +25,10 @@ const GRACE_MILLIS = 1_000;
  */
 export async function runLanes(
   runner: BatchRunner,
-  runLane: () => Promise<void>,
+  runLane: (lane: number) => Promise<void>,
   signal: AbortSignal | undefined,
 ): Promise<boolean> {
-  const lanes = Promise.all(Array.from({ length: runner.concurrency }, runLane)).then(() => true);
+  const lanes = Promise.all(Array.from({ length: runner.concurrency }, (_, lane) => runLane(lane))).then(() => true);
   return signal === undefined ? lanes : Promise.race([lanes, graceAfter(signal)]);
 }
 
@@ -69,6 +70,8 @@ export interface WorkerOptions {
   readonly entryUrl?: string;
   /** Wall-clock limit for one seed. Default: one minute. */
   readonly seedLimitMillis?: number;
+  /** If set, only as many threads go on after the first batch as fit into memory. Gets their number, if it is smaller. */
+  readonly onFewerWorkers?: (count: number) => void;
 }
 
 /**
@@ -76,18 +79,28 @@ export interface WorkerOptions {
  * A thread that does not start rejects with StartError.
  */
 export class PoolRunner implements BatchRunner {
-  readonly concurrency: number;
+  concurrency: number;
   readonly #pool: Tinypool;
   readonly #catalogUrl: string;
   readonly #seedLimitMillis: number;
   readonly #starts: StartWatch;
+  /** Undefined after the first batch. */
+  #limitWorkers: (() => void) | undefined;
 
-  constructor(workers: WorkerOptions) {
-    // One more than workers, so that the pool has a batch queued while results are in transit.
-    this.concurrency = workers.count + 1;
+  /** A queued batch keeps the threads busy while results are in transit. It is wasted if the campaign ends early. */
+  constructor(workers: WorkerOptions, queuesBatch = true) {
+    this.concurrency = workers.count + Number(queuesBatch);
     this.#catalogUrl = workers.catalogUrl;
     this.#seedLimitMillis = workers.seedLimitMillis ?? SEED_LIMIT_MILLIS;
     this.#starts = new StartWatch(this.#seedLimitMillis);
+    const bytesBefore = process.memoryUsage.rss();
+    this.#limitWorkers = () => {
+      const count = countFittingWorkers(process.memoryUsage.rss() - bytesBefore);
+      if (workers.onFewerWorkers === undefined || count >= workers.count) return;
+      // A queued batch would start in a further thread.
+      this.concurrency = count;
+      workers.onFewerWorkers(count);
+    };
     this.#pool = new Tinypool({
       filename: workers.entryUrl ?? new URL('./worker.js', import.meta.url).href,
       minThreads: workers.count,
@@ -101,9 +114,12 @@ export class PoolRunner implements BatchRunner {
   async run(batch: BatchTask): Promise<BatchResult> {
     const task: Omit<WorkerTask, 'begun' | 'phase'> = { ...batch, catalogUrl: this.#catalogUrl };
     try {
-      return await this.#starts.watch((phase) =>
+      const result = await this.#starts.watch((phase) =>
         runWatched<BatchResult>(this.#pool, { ...task, phase }, this.#seedLimitMillis),
       );
+      this.#limitWorkers?.();
+      this.#limitWorkers = undefined;
+      return result;
     } catch (error) {
       if (!(error instanceof SeedTimeoutError)) throw error;
       // The results of the earlier seeds were lost with the thread.

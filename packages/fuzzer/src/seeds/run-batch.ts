@@ -4,19 +4,17 @@
 import { performance } from 'node:perf_hooks';
 import type { Gap } from '@barksim/sim-core';
 import {
-  collectRuns,
   ContractError,
   CountSum,
   deferFreezing,
   NO_FAULTS,
-  nodeKindsOf,
   NOTHING_TESTED,
   runSeed,
   ScenarioError,
   titleOf,
   trapModules,
   type CodeCoverage,
-  type FinishedRun,
+  type Profile,
   type RunOptions,
   type RunReport,
   type Scenario,
@@ -24,14 +22,17 @@ import {
 } from '@barksim/sim-core/internal';
 import { findRunGaps } from '../rules/run-gaps.ts';
 import type { SeedOptions } from '../seed-options.ts';
-import { findColdMismatch } from './cold-runs.ts';
+import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';
 import { firstRunOf, type FirstRun } from './examine-failure.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { addRemarks, remarksOf, type CountedRemark } from './remark-tally.ts';
-import { sampledEventsOf } from './seed-sequence.ts';
+import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
 import { findMismatches } from './verify-batch.ts';
+
+/** The checks of one of the first seeds are three further runs. They are left out if they would take longer than this. */
+const FIRST_CHECKS_MILLIS = 15_000;
 
 /** Plain data, because it is sent to worker threads. */
 export interface BatchTask {
@@ -41,8 +42,15 @@ export interface BatchTask {
   /** See `CampaignOptions.bail`. */
   readonly bail: boolean | string;
   readonly codeCoverage?: boolean;
-  /** Runs a sample twice in strict mode, which does not count in the totals. `first` has the first seeds of the campaign. */
-  readonly sample?: { readonly first: readonly string[] };
+  /** Spares the thread a rehearsal. */
+  readonly profile?: Profile | undefined;
+  /** Runs a sample twice in strict mode, which does not count in the totals. */
+  readonly sample?: {
+    /** The seeds of this batch for which `isAmongFirst` holds. */
+    readonly first: readonly string[];
+    /** Is repeated after the first seed of the sample. */
+    readonly coldRun?: ColdRun | undefined;
+  };
   /** Verifies the batch (`verify-batch.ts`), and runs these seeds through Immer. The options must be strict. */
   readonly throughImmer?: readonly string[];
 }
@@ -52,6 +60,7 @@ export interface ViolatingSeed extends FirstRun {
   readonly seed: string;
   readonly property: string;
   readonly title: string;
+  readonly seen: string;
   readonly eventIndex: number;
   /** Whether the violation is that of a strict run. */
   readonly isStrict: boolean;
@@ -101,8 +110,12 @@ export interface BatchResult {
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
-  /** Set if the seed `no-faults` is among them only because a cold run differs from a warm one. */
-  readonly coldMismatch?: string | undefined;
+  /** The profile that the scenario has learned, unless the task had it. */
+  readonly profile?: Profile | undefined;
+  /** Set if the batch has the seed `no-faults`. */
+  readonly coldRun?: ColdRun | undefined;
+  /** Set if the batch has repeated the cold run of its task. */
+  readonly warmRun?: { readonly mismatch: string | undefined } | undefined;
   /** The seeds of `throughImmer` that have run, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
   /** The seed that ended the batch, and so the campaign. */
@@ -121,6 +134,8 @@ export function runBatch(
   const { seeds, options, bail, sample, throughImmer } = task;
   // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
   if (sample !== undefined) trapModules();
+  const { learning } = scenario;
+  if (learning !== undefined) learning.profile ??= task.profile;
   const startedAt = performance.now();
   const coverage = new CountSum<BatchResult['coverage']>();
   const faults = new FaultCounter();
@@ -131,7 +146,8 @@ export function runBatch(
   /** Only if the batch is verified. */
   const fingerprints = new Map<string, string>();
   let broken: BrokenSeed | undefined;
-  let coldMismatch: string | undefined;
+  let coldRun: BatchResult['coldRun'];
+  let warmRun: BatchResult['warmRun'];
   const tested = new CountSum<Tested>().add(NOTHING_TESTED);
   const codeCoverage = task.codeCoverage === true ? new CountSum<CodeCoverage>() : undefined;
   let gaps: readonly Gap[] = [];
@@ -144,11 +160,12 @@ export function runBatch(
     try {
       const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
       const chosen = codeCoverage ? { ...options, codeCoverage: true } : options;
-      const finished: FinishedRun[] = [];
-      runs = collectRuns(finished, () => runChecked(runWith, chosen, strictEventsOf(scenario, seed, task)));
-      if (seed === NO_FAULTS && sample !== undefined && !runs.isMismatch) {
-        coldMismatch = findColdMismatch(scenario, finished, (...again) => run(...again, position));
-        runs = { ...runs, isMismatch: coldMismatch !== undefined };
+      runs = runChecked(scenario, runWith, chosen, strictEventsOf(scenario, seed, task));
+      if (seed === NO_FAULTS) coldRun = coldRunOf(scenario, runs.report);
+      if (runs.isChecked && sample?.coldRun !== undefined && warmRun === undefined) {
+        const mismatch = findColdMismatch(scenario, sample.coldRun, () => run(scenario, NO_FAULTS, options, position));
+        warmRun = { mismatch };
+        if (mismatch !== undefined) nondeterministic.push(NO_FAULTS);
       }
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
@@ -170,13 +187,14 @@ export function runBatch(
     remarks = addRemarks(remarks, remarksOf(report));
     const [violation] = judged.violations;
     for (const each of judged.violations) {
-      const { property, eventIndex } = each;
+      const { property, seen, eventIndex } = each;
       const isStrict = judged.strict;
       const hasGoneOn = each.title !== undefined && judged.simulatedMicros >= judged.untilMicros;
       failing.push({
         seed,
         property,
         title: titleOf(each),
+        seen,
         eventIndex,
         isStrict,
         hasGoneOn,
@@ -204,7 +222,9 @@ export function runBatch(
     remarks,
     undecided,
     nondeterministic,
-    coldMismatch,
+    profile: task.profile === undefined ? learning?.profile : undefined,
+    coldRun,
+    warmRun,
     verified: [...fingerprints].filter(([seed]) => throughImmer?.includes(seed)),
     broken,
     wallMillis: performance.now() - startedAt,
@@ -216,6 +236,8 @@ interface RunsOfSeed {
   readonly report: RunReport;
   /** The strict run if it has a violation of its own, such as a change of a frozen message. Otherwise `report`. */
   readonly judged: RunReport;
+  /** Whether two strict runs were compared. */
+  readonly isChecked: boolean;
   readonly isMismatch: boolean;
 }
 
@@ -224,25 +246,40 @@ function strictEventsOf(scenario: Scenario, seed: string, task: Omit<BatchTask, 
   const { options, sample, throughImmer } = task;
   if (throughImmer !== undefined) return 0;
   if (options.strict === true) return Infinity;
-  return sample === undefined ? 0 : sampledEventsOf(nodeKindsOf(scenario), seed, sample.first.includes(seed));
+  return sample === undefined ? 0 : sampledEventsOf(scenario, seed, sample.first.includes(seed));
 }
 
-function runChecked(run: (options: RunOptions) => RunReport, options: RunOptions, strictEvents: number): RunsOfSeed {
-  if (strictEvents === 0) {
-    const report = run(options);
-    return { report, judged: report, isMismatch: false };
-  }
-  // The strict runs come first: some state is left only by the first run of a thread.
+function runChecked(
+  scenario: Scenario,
+  run: (options: RunOptions) => RunReport,
+  options: RunOptions,
+  strictEvents: number,
+): RunsOfSeed {
+  // Strict runs of state machines come first, because some change a shared object only once.
+  const isPlainFirst = strictEvents === 0 || (options.strict !== true && hasCostlyRuns(scenario));
+  const startedAt = performance.now();
+  const plain = isPlainFirst ? run(options) : undefined;
+  const isTooSlow = strictEvents < Infinity && 3 * (performance.now() - startedAt) > FIRST_CHECKS_MILLIS;
+  // A failing seed runs again anyway.
+  if (plain !== undefined && (strictEvents === 0 || isTooSlow || plain.verdict === 'violation'))
+    return { report: plain, judged: plain, isChecked: false, isMismatch: false };
   const strictOptions = { ...options, strict: true, maxEvents: strictEvents, checksEnd: strictEvents === Infinity };
-  const runTwice = (): [RunReport, RunReport] => [run(strictOptions), run(strictOptions)];
+  let attempts = 0;
+  const runTwice = (): [RunReport, RunReport] => {
+    attempts += 1;
+    return [run(strictOptions), run(strictOptions)];
+  };
   const [strict, again] = options.strict === true ? runTwice() : deferFreezing(runTwice);
+  // The changed object stays frozen, so later runs would only repeat the error, without its explanation.
+  if (attempts > 1 && strict.verdict === 'violation')
+    return { report: strict, judged: strict, isChecked: false, isMismatch: false };
   const isMismatch = again.fingerprint !== strict.fingerprint;
-  const report = options.strict === true ? strict : run(options);
+  const report = options.strict === true ? strict : (plain ?? run(options));
   const differs = strict.violations.some(
     (own) =>
       !report.violations.some(({ property, eventIndex }) => own.property === property && own.eventIndex === eventIndex),
   );
-  return { report, judged: differs ? strict : report, isMismatch };
+  return { report, judged: differs ? strict : report, isChecked: true, isMismatch };
 }
 
 function brokenSeed(seed: string, error: unknown): BrokenSeed {

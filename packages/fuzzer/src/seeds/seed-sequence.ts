@@ -1,5 +1,5 @@
 /** The seeds of a campaign are numbers with equal distances, stored as strings. */
-import { NO_FAULTS, type NodeKind } from '@barksim/sim-core';
+import { NO_FAULTS, nodeKindsOf, type Scenario } from '@barksim/sim-core';
 
 export interface SeedSequence {
   /** A bigint, because seeds may be larger than `Number.MAX_SAFE_INTEGER`. */
@@ -31,7 +31,7 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
 }
 
 /** Number of seeds at the start of a campaign that are in its sample. */
-const FIRST_SAMPLED = 3n;
+const FIRST_SAMPLED = 3;
 /** A strict run of state machines is slow. Whole ones would take the first seconds of every campaign. */
 const FIRST_SAMPLED_EVENTS = 1_000;
 /**
@@ -40,14 +40,26 @@ const FIRST_SAMPLED_EVENTS = 1_000;
  */
 const SAMPLE_STEPS = { stateMachines: 1_000n, processes: 61n };
 
-/** Whether this is the run without faults, or one of the first seeds. All shards of a campaign agree on this. */
-export function isAmongFirst({ first, firstOfAll = first }: SeedSequence, seed: string): boolean {
-  return seed === NO_FAULTS || BigInt(seed) - firstOfAll < FIRST_SAMPLED;
+/** Whether a run may take long, however few events it has. A process loads its modules in each run. */
+export function hasCostlyRuns(scenario: Scenario): boolean {
+  return nodeKindsOf(scenario).some(({ eventCost }) => eventCost > 1);
+}
+
+/**
+ * Whether a seed is in the sample at the start of a campaign. All shards agree on this. With costly runs, that is only the
+ * last of the first seeds, so that no check delays an early failure.
+ */
+export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: string): boolean {
+  const { first, firstOfAll, count = FIRST_SAMPLED } = sequence;
+  if (seed === NO_FAULTS) return !hasCostlyRuns(scenario);
+  const position = Number(BigInt(seed) - (firstOfAll ?? first));
+  const sampled = firstOfAll === undefined ? Math.min(count, FIRST_SAMPLED) : FIRST_SAMPLED;
+  return hasCostlyRuns(scenario) ? position === sampled - 1 : position < sampled;
 }
 
 /** Returns how many events of a seed also run twice in strict mode. It is 0 unless the seed is in the sample. */
-export function sampledEventsOf(kinds: readonly NodeKind[], seed: string, isFirst: boolean): number {
-  const step = kinds.some(({ eventCost }) => eventCost > 1) ? SAMPLE_STEPS.processes : SAMPLE_STEPS.stateMachines;
+export function sampledEventsOf(scenario: Scenario, seed: string, isFirst: boolean): number {
+  const step = hasCostlyRuns(scenario) ? SAMPLE_STEPS.processes : SAMPLE_STEPS.stateMachines;
   if (seed !== NO_FAULTS && seed !== '0' && BigInt(seed) % step === 0n) return Infinity;
   return isFirst ? FIRST_SAMPLED_EVENTS : 0;
 }

@@ -4,6 +4,7 @@ import { notSimulated } from '../errors/not-simulated.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { loadInHelper } from '../native/native-objects.ts';
+import { noteInput } from '../paths/real-inputs.ts';
 import { packageOf } from '../source-positions.ts';
 import { toHostBinary } from './host-binaries.ts';
 import { KNOWN_ADDONS } from './known-addons.ts';
@@ -19,6 +20,7 @@ export function loadAddon(guest: Guest, file: string): unknown {
     });
   if (entry !== 'run' && 'imitate' in entry) return entry.imitate(guest);
   const real = outsideOfGuests(() => toHostBinary(guest.project.toHost(file)));
+  noteInput('bytes', real);
   const exports = loadInHelper(guest, real);
   for (const [member, adapter] of Object.entries(entry === 'run' ? {} : entry.adapters)) {
     const original = exports[member];

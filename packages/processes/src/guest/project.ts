@@ -7,6 +7,7 @@ import path from 'node:path';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
+import { noteInput } from '../paths/real-inputs.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
 /** The first working directory of a simulated process. */
@@ -75,7 +76,7 @@ export class Project {
   /** Returns the status of the real file at this path, also of a hidden one. Undefined if there is none. */
   statusOf(file: string): fs.Stats | undefined {
     if (!this.#statuses.has(file)) {
-      const host = this.toHost(file);
+      const host = this.#toInput('status', file);
       const status = outsideOfGuests(() => (fs.existsSync(host) ? fs.statSync(host) : undefined));
       this.#statuses.set(file, status);
     }
@@ -85,7 +86,7 @@ export class Project {
   /** Returns a part of a real file. The caller must not change it. */
   read(file: string, offset: number, length: number): Uint8Array {
     if (this.#lastRead?.file !== file)
-      this.#lastRead = { file, bytes: outsideOfGuests(() => fs.readFileSync(this.toHost(file))) };
+      this.#lastRead = { file, bytes: outsideOfGuests(() => fs.readFileSync(this.#toInput('bytes', file))) };
     return this.#lastRead.bytes.subarray(offset, offset + length);
   }
 
@@ -115,9 +116,16 @@ export class Project {
   /** Returns the names of the real files that the process sees in a directory. */
   list(directory: string): string[] {
     if (!this.has(directory)) return [];
-    const host = this.toHost(directory);
+    const host = this.#toInput('names', directory);
     const names = outsideOfGuests(() => (fs.statSync(host).isDirectory() ? fs.readdirSync(host) : []));
     return names.filter((name) => this.has(path.posix.join(directory, name)));
+  }
+
+  /** Returns the real path of a file that is about to be read. */
+  #toInput(kind: 'status' | 'bytes' | 'names' | 'target', file: string): string {
+    const host = this.toHost(file);
+    noteInput(kind, host);
+    return host;
   }
 
   #leadsToPackage(file: string): boolean {
@@ -132,7 +140,10 @@ export class Project {
   /** Returns the real path of an existing file, without symbolic links. */
   #targetOf(file: string): string {
     if (!this.#targets.has(file))
-      this.#targets.set(file, toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.toHost(file)))));
+      this.#targets.set(
+        file,
+        toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.#toInput('target', file)))),
+      );
     return this.#targets.get(file)!;
   }
 

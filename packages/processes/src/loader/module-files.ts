@@ -8,6 +8,7 @@ import { findChange, hasChanges } from '../files/volume.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
+import { noteInput } from '../paths/real-inputs.ts';
 import { isTypeScript } from './find-module.ts';
 import { resolveModule, type ResolvedBy } from './resolve-module.ts';
 
@@ -19,6 +20,14 @@ const DIRECTORY_END = /(?:^|\/)\.\.?$/;
 
 /** The contents of real files, by real path. */
 const sources = new Map<string, string>();
+
+/** A thread reads each file once. */
+export function readRealModule(real: string): string {
+  let source = sources.get(real);
+  if (source === undefined)
+    sources.set(real, (source = withoutByteOrderMark(outsideOfGuests(() => fs.readFileSync(real, 'utf8')))));
+  return source;
+}
 
 /** All paths are those inside the simulation. */
 export class ModuleFiles {
@@ -81,10 +90,8 @@ export class ModuleFiles {
     if (file === entry?.path && entry.source !== undefined) return entry.source;
     if (this.#isWritten(file)) return withoutByteOrderMark(fs.readFileSync(file, 'utf8'));
     const real = this.#guest.project.toHost(file);
-    let source = sources.get(real);
-    if (source === undefined)
-      sources.set(real, (source = withoutByteOrderMark(outsideOfGuests(() => fs.readFileSync(real, 'utf8')))));
-    return source;
+    noteInput('module', real);
+    return readRealModule(real);
   }
 
   #find(request: string, importer: string, by: ResolvedBy): string | undefined {

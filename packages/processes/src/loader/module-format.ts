@@ -48,7 +48,7 @@ function hasModuleSyntax(source: string): boolean {
 const packageTypes = new Map<string, unknown>();
 
 /** Returns the field `type` of the nearest `package.json`. */
-function packageTypeOf(directory: string): unknown {
+export function packageTypeOf(directory: string): unknown {
   if (packageTypes.has(directory)) return packageTypes.get(directory);
   const parent = path.dirname(directory);
   if (parent === directory || path.basename(directory) === 'node_modules') return undefined;

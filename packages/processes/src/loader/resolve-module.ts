@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { isInSameProject } from '../paths/project-boundary.ts';
+import { noteInput } from '../paths/real-inputs.ts';
 import { findModule } from './find-module.ts';
 
 export type ResolvedBy = 'import' | 'require';
@@ -14,6 +15,7 @@ const resolved = {
 
 /** Takes and returns real paths. Returns undefined if there is no such module in the project or in a package. */
 export function resolveModule(request: string, importer: string, by: ResolvedBy): string | undefined {
+  noteInput(by, request, importer);
   const ofImporter = resolved[by].get(importer);
   const known = ofImporter?.get(request);
   if (known !== undefined) return known;

@@ -4,24 +4,17 @@
  */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
+import { findCache, ignoringErrors, markUsed, removeLeastUsed } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
 import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 
-/** Each change of a schema adds an image of some megabytes. */
-const MAX_FILES = 40;
 const CHECKSUM_BYTES = 32;
-
-/** Returns 16 hexadecimal digits that depend on all parts. */
-export function digestOf(...parts: readonly unknown[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);
-}
 
 /** Returns the content of a file in the cache. If the file is missing or damaged, `build` gives the content. */
 export function cached(name: string, build: () => Buffer): Buffer {
-  const directory = findCache();
+  const directory = findCache('servers');
   const file = path.join(directory, name);
   const known = inCache(directory, () => {
     fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
@@ -33,21 +26,13 @@ export function cached(name: string, build: () => Buffer): Buffer {
     return content;
   });
   if (known !== undefined) {
-    ignoringErrors(() => fs.utimesSync(file, new Date(), new Date()));
+    markUsed(file);
     return known;
   }
   const built = build();
   const stored = inCache(directory, () => store(file, built));
-  ignoringErrors(() => removeLeastUsed(directory));
+  removeLeastUsed(directory);
   return stored;
-}
-
-function findCache(): string {
-  const { BARKSIM_CACHE, XDG_CACHE_HOME } = process.env;
-  return path.resolve(
-    BARKSIM_CACHE || path.join(XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'barksim'),
-    'servers',
-  );
 }
 
 /** Calls `use`, and explains the errors of the file system. */
@@ -93,21 +78,4 @@ function store(file: string, content: Buffer): Buffer {
 
 function checksumOf(content: Buffer): Buffer {
   return createHash('sha256').update(content).digest();
-}
-
-function removeLeastUsed(directory: string): void {
-  // The directory may be one in which the user has other files.
-  const names = fs.readdirSync(directory).filter((name) => /-[\da-f]{16}\.(?:so|image)/.test(name));
-  const files = names.map((name) => path.join(directory, name));
-  const newestFirst = files.toSorted((left, right) => fs.statSync(right).mtimeMs - fs.statSync(left).mtimeMs);
-  for (const file of newestFirst.slice(MAX_FILES)) fs.rmSync(file);
-}
-
-/** For work that fails if the cache is read-only or if another process does the same. */
-function ignoringErrors(tidy: () => void): void {
-  try {
-    tidy();
-  } catch {
-    // The next run tries again.
-  }
 }

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import v8 from 'node:v8';
 import zlib from 'node:zlib';
-import { digestOf } from './cache.ts';
+import { digestOf } from '@barksim/services/internal';
 import type { Installation } from './installation.ts';
 import { nameOfLibrary } from './library.ts';
 import { giveToServer } from './server-directory.ts';

@@ -3,8 +3,9 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { digestOf } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
-import { cached, digestOf } from './cache.ts';
+import { cached } from './cache.ts';
 import { installCommand } from './installation.ts';
 import { withServerDirectory } from './server-directory.ts';
 

@@ -1,5 +1,5 @@
 /** A real server as a group of a scenario. */
-import type { NodeKind } from '@barksim/sim-core';
+import { withoutGuards, type NodeKind } from '@barksim/sim-core/internal';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
 import { deviceProcess, type NodeProcess } from '@barksim/services/internal';
 import type { ListenOptions } from '../listen.ts';
@@ -24,7 +24,12 @@ export function realServer(
   const env = { [SETTINGS_VARIABLE]: JSON.stringify(options) };
   let setup: ServerSetup | undefined;
   const findSetup = (): ServerSetup => (setup ??= preparedOnce(describe()));
-  const server = deviceProcess(program, env, (host) => new Relay(host, findSetup(), createProtocol));
+  const server = deviceProcess(
+    program,
+    env,
+    (host) => new Relay(host, findSetup(), createProtocol),
+    () => withoutGuards(() => [findSetup().digest, findSetup().prepare().launch]),
+  );
   if (!databaseKinds.has(isQuery)) databaseKinds.set(isQuery, asDatabase(server.nodeKind, isQuery));
   return Object.assign(server, {
     prepare: (): void => void findSetup().prepare(),

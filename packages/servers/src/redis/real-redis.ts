@@ -1,9 +1,10 @@
 /** The real Redis, by the same mechanism as PostgreSQL. */
 import path from 'node:path';
+import { digestOf } from '@barksim/services/internal';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services';
 import { looksLikeSql, ValueSplitter, type RedisValue } from '@barksim/wire';
-import { cached, digestOf } from '../real/cache.ts';
+import { cached } from '../real/cache.ts';
 import { nameOfImage, packImage, type Image } from '../real/image.ts';
 import {
   checkInstallationOptions,

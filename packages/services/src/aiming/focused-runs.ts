@@ -84,10 +84,10 @@ function drawOutage(
 }
 
 /** Returns delays of many requests and replies, each within its own timeout, so that calls overtake each other. */
-function drawSlowCalls(random: RandomStream, { rehearsal, groups, endMicros, delaysCalls }: FocusOptions): CallFault[] {
+function drawSlowCalls(random: RandomStream, { profile, groups, endMicros, delaysCalls }: FocusOptions): CallFault[] {
   if (!delaysCalls) return [];
   const sharePpm = random.pick([200_000, 400_000]);
-  const calls = rehearsal.calls.filter(
+  const calls = profile.calls.filter(
     ({ medium, group }) => (medium === 'proxied' || medium === 'stream') && (groups[group] ?? []).length > 0,
   );
   // A client of the test waits for its slow call, and starts no step that could overtake it.

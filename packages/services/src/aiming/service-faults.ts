@@ -11,15 +11,13 @@ import {
 import {
   findFaultDefinition,
   hasFeature,
-  runSeed,
   type Fault,
   type Plan,
   type RandomStream,
   type RandomStreams,
-  type RunOptions,
-  type RunReport,
 } from '@barksim/sim-core';
-import { needsQuietRun, TargetFinder, type Dependency, type ServiceTargets } from '../profile/fault-targets.ts';
+import { needsProfile, TargetFinder, type Dependency, type ServiceTargets } from '../profile/fault-targets.ts';
+import { profileOf } from '../profile/learn-profile.ts';
 import type { FaultNeeds } from '../workload/draw-workload.ts';
 import { drawFocusedRun, focusAt } from './focused-runs.ts';
 
@@ -39,11 +37,9 @@ export class ServiceFaults implements FaultSteering {
   }
 
   findTargets(cluster: Cluster): ServiceTargets {
-    if (!needsQuietRun(this.#faults, cluster)) return {};
-    const { report } = this.#scenario.rehearse();
-    const runAgain = (options: RunOptions): RunReport =>
-      runSeed(this.#scenario.finished(), report.seed, { plan: report.plan, ...options });
-    this.#targetFinder ??= new TargetFinder(this.#faults, { report, runAgain }, this.#scenario.hasStartDate);
+    if (!needsProfile(this.#faults, cluster)) return {};
+    const { hasStartDate } = this.#scenario;
+    this.#targetFinder ??= new TargetFinder(this.#faults, profileOf(this.#scenario).traffic, hasStartDate);
     return this.#targetFinder.find(cluster);
   }
 
@@ -65,7 +61,7 @@ export class ServiceFaults implements FaultSteering {
   /** Returns what the faults of a run need from its workload. */
   needsOf(plan: Plan, { seed }: RandomStreams): FaultNeeds {
     if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
-    return { timeouts: this.#faults.timeoutsOf(this.#scenario.rehearse()), load: this.#loadFor(plan, seed) };
+    return { timeouts: this.#faults.timeoutsOf(this.#scenario.profile()), load: this.#loadFor(plan, seed) };
   }
 
   #loadFor(plan: Plan, seed: string): FaultNeeds['load'] {

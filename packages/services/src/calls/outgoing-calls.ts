@@ -81,7 +81,12 @@ export class OutgoingCalls {
     this.#isUsed = true;
     for (const event of events) if (event.type === 'cancel') this.#onEvent(event);
     const medium = protocol!.refuse === undefined ? 'stream' : 'proxied';
-    return aimed.map(({ kind, isCommit }) => ({ kind, medium, ...(isCommit !== undefined && { isCommit }) }));
+    return aimed.map((call) => ({
+      kind: call.kind,
+      medium,
+      ...(call.isCommit !== undefined && { isCommit: call.isCommit }),
+      isRead: () => call.describe().isRead === true,
+    }));
   }
 
   #beginEach(calls: readonly Call[], protocol: Protocol): readonly Call[] {

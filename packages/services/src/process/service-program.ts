@@ -10,6 +10,7 @@ import {
 } from '@barksim/processes';
 import type { NodeKind } from '@barksim/sim-core';
 import { listHoldings } from '../activity/holdings.ts';
+import type { DescribedProgram } from '../profile/profile-cache.ts';
 import type { ServiceStatus } from '../profile/service-status.ts';
 import { watchedOf, type RuleOptions } from '../rules/watched-process.ts';
 import { listenTo } from './listener.ts';
@@ -20,6 +21,8 @@ export interface ServiceOptions {
   readonly rules: RuleOptions;
   /** Other programs on the same machine. */
   readonly sidecars: readonly ServiceOptions[];
+  /** Returns the data that decides how the device behaves, if the process has one. */
+  readonly describeDevice?: () => unknown;
   /** Listens to events that neither the rules nor the recorders need. */
   readonly listen?: (guest: Guest) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchError'>;
 }
@@ -46,8 +49,15 @@ export const SERVICE: NodeKind<ProcessState> = {
   },
 };
 
-export function createServiceProgram(group: string, options: ServiceOptions): ReturnType<typeof createProcessProgram> {
-  return { ...createProcessProgram(group, withListener(options)), nodeKind: SERVICE };
+export function createServiceProgram(
+  group: string,
+  options: ServiceOptions,
+): ReturnType<typeof createProcessProgram> & DescribedProgram {
+  return {
+    ...createProcessProgram(group, withListener(options)),
+    nodeKind: SERVICE,
+    describeForCache: () => [options, options.describeDevice?.()],
+  };
 }
 
 function withListener({ guest: options, rules, sidecars, listen }: ServiceOptions): GuestOptions {

@@ -1,5 +1,5 @@
 /** The behavior of services without faults. The plan keeps it, and the rules compare the end of a run with it. */
-import type { Rehearsal, RehearsedCall, RuleFacts } from '@barksim/authoring/internal';
+import type { RehearsedCall, RuleFacts } from '@barksim/authoring/internal';
 import { findFaultDefinition, SECOND, type Micros, type Plan, type RunReport } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
 import { DATABASE_FAULTS } from '../faults/databases.ts';
@@ -15,6 +15,9 @@ declare global {
     }
   }
 }
+
+export type UsualFields = Pick<Plan, 'usualCalls' | 'usualRoutes'>;
+type RunEnd = Pick<RunReport, 'tested' | 'processes'>;
 
 const { count, listOf, recordOf, text } = json;
 
@@ -41,8 +44,8 @@ export class UsualBehavior {
     };
   }
 
-  toPlan({ calls, report }: Rehearsal): Pick<Plan, 'usualCalls' | 'usualRoutes'> {
-    const [usualCalls, usualRoutes] = [countUsualCalls(calls), this.#usualRoutes(report)];
+  toPlan(calls: readonly RehearsedCall[], end: RunEnd): UsualFields {
+    const [usualCalls, usualRoutes] = [countUsualCalls(calls), this.#usualRoutes(end)];
     return {
       ...(Object.keys(usualCalls).length > 0 && { usualCalls }),
       ...(Object.keys(usualRoutes).length > 0 && { usualRoutes }),
@@ -50,7 +53,7 @@ export class UsualBehavior {
   }
 
   /** If only some nodes of a group serve a route, the others may refuse it, as followers do. */
-  #usualRoutes({ tested, processes }: RunReport): Record<string, string[]> {
+  #usualRoutes({ tested, processes }: RunEnd): Record<string, string[]> {
     const groups = [...this.#routes].flatMap(([group, nodes]) => {
       // A server may stop when its work is done.
       if (!Object.keys(tested.nodes[group] ?? {}).every((name) => processes[name]?.ports.length)) return [];

@@ -89,7 +89,10 @@ function findExitCodes(report: RunReport): NodeGap[] {
 
 /** Finds clients whose last lines, often their checks, come after the end of the run. An endless loop is no gap. */
 function findUnfinished(report: RunReport, runAgain: (options: RunOptions) => RunReport): NodeGap[] {
-  const clients = nodesOf(report).filter(({ name }) => report.processes[name]?.ports.length === 0);
+  // The run has waited for the test process.
+  const clients = nodesOf(report).filter(
+    ({ name }) => name !== TEST_NODE && report.processes[name]?.ports.length === 0,
+  );
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
   const longer = runAgain({
     untilMicros: Math.max(LONGER * report.untilMicros, report.untilMicros + MINUTE),

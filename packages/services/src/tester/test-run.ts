@@ -27,7 +27,7 @@ import { titleOfError } from '../rules/error-title.ts';
 import { isServerError } from '../rules/incoming-requests.ts';
 import { watchedOf } from '../rules/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../planned-steps.ts';
-import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
+import type { TesterOptions, TestProgress } from '../test-contract.ts';
 import { shortenMessage } from './shorten-message.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 
@@ -74,6 +74,8 @@ export class TestRun {
   readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
   /** The steps that got a server error when they last ran, or have thrown. */
   readonly #failing = new Set<string>();
+  /** See `Workload.isSelfPaced`. */
+  #delayMicros: Micros = 0;
   #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
 
   /** `refuse` ends the run with a usage error. */
@@ -100,9 +102,10 @@ export class TestRun {
     for (const url of healthChecks) await this.#waitUntilReady(url);
     if (setup !== undefined) await this.#setUp(() => setup(this.#context));
     this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
+    this.#delayBy(this.#nowMicros);
     const clients = [...new Set(steps.map(({ client }) => client))];
     await Promise.all(clients.map((client) => this.#runClient(client, workload)));
-    await this.#sleep(faultsEndMicros - this.#nowMicros);
+    await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
     this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
@@ -138,10 +141,16 @@ export class TestRun {
   async #runClient(client: number, workload: Steps): Promise<void> {
     const { steps, stepLimitMicros } = this.#options;
     for (const planned of steps.filter((each) => each.client === client)) {
-      await this.#sleep(planned.atMicros - this.#nowMicros);
+      await this.#sleep(planned.atMicros + this.#delayMicros - this.#nowMicros);
+      const startMicros = this.#nowMicros;
       if (!(await this.#waitAtMost(this.#runStep(planned, workload), stepLimitMicros)))
         this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${idOfStep(planned)})`);
+      this.#delayBy(this.#nowMicros - startMicros);
     }
+  }
+
+  #delayBy(micros: Micros): void {
+    if (this.#options.isSelfPaced) this.#delayMicros += micros;
   }
 
   async #runStep(planned: PlannedStep, workload: Steps): Promise<void> {

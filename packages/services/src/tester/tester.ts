@@ -5,7 +5,7 @@ import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } f
 import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core/internal';
 import { processNarrator } from '../process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
-import type { TesterOptions } from '../workload/test-contract.ts';
+import type { TesterOptions } from '../test-contract.ts';
 import { findTestModule, RUNS_AGAIN, TestModule } from './test-module.ts';
 import { TestRun } from './test-run.ts';
 import { isNetworkError, UnknownOutcomes } from './unknown-outcomes.ts';

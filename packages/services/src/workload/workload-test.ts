@@ -11,7 +11,6 @@ import {
   MILLISECOND,
   MINUTE,
   SECOND,
-  SeededStreams,
   stopsCaller,
   targetsOf,
   type Deadline,
@@ -24,11 +23,11 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import { profileOf } from '../profile/learn-profile.ts';
 import { routesToRecover } from '../profile/usual-behavior.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.ts';
-import { learnPorts, learnProgress, progressOf } from './learn-pace.ts';
 import { TEST_NODE, type Workload } from '../planned-steps.ts';
-import type { TesterOptions } from './test-contract.ts';
+import { progressOf, type TesterOptions } from '../test-contract.ts';
 
 /** Faults go on for this long after the last step, while the system still works on it. */
 const TAIL_MICROS: Micros = 2 * SECOND;
@@ -42,10 +41,11 @@ const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
 /** Other seeds may need longer than the one from which times are learned. */
 const MARGIN = 2;
 
-/** The ports and times that runs without faults have shown. */
-interface Pace extends Pick<Workload, 'ports' | 'stepLimitMicros'>, Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
+/** The ports and times of a workload, which follow from the profile. */
+interface Timing
+  extends Pick<Workload, 'ports' | 'stepLimitMicros'>, Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
 
-const UNKNOWN_PACE: Pace = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
+const UNKNOWN_TIMING: Timing = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
 const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
 
 /** Returns what the faults of a run need from its workload. */
@@ -59,9 +59,8 @@ export class WorkloadTest implements ScenarioTest {
   readonly program: PlacedProgram;
   readonly #scenario: ExtendedScenario;
   readonly #hasFinalCheck: boolean;
-  readonly #shape: Omit<WorkloadShape, keyof Pace>;
+  readonly #shape: Omit<WorkloadShape, keyof Timing>;
   readonly #needsOf: FindNeeds;
-  #pace = UNKNOWN_PACE;
 
   /** The scenario must have a test. `program` runs it. */
   constructor(scenario: ExtendedScenario, program: PlacedProgram, needsOf: FindNeeds) {
@@ -74,18 +73,12 @@ export class WorkloadTest implements ScenarioTest {
   }
 
   get startMicros(): Micros {
-    return this.#pace.startMicros;
+    return this.#timing.startMicros;
   }
 
-  /** Runs the scenario without faults, unless it has done so before. */
-  #learn(): void {
-    if (this.#pace !== UNKNOWN_PACE) return;
-    const [scenario, settings] = [this.#scenario.finished(), this.#scenario.sampleSettings()];
-    const idle = { settings, faults: [], drawsNoFaults: true };
-    const ports = learnPorts(scenario, idle, this.#scenario.localhost);
-    const plan = this.#withSteps(idle, { ...UNKNOWN_PACE, ports }, new SeededStreams(''));
-    const { readyMicros = 0, stepMicros = {} } = learnProgress(scenario, plan) ?? {};
-    this.#pace = {
+  get #timing(): Timing {
+    const { ports, readyMicros, stepMicros } = profileOf(this.#scenario).pace!;
+    return {
       ports,
       startMicros: MARGIN * readyMicros + 100 * MILLISECOND,
       stepMicros,
@@ -94,13 +87,17 @@ export class WorkloadTest implements ScenarioTest {
   }
 
   addWorkload(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan {
-    this.#learn();
-    return this.#withSteps(plan, this.#pace, streams, hasFaults ? this.#needsOf(plan, streams) : undefined);
+    return this.#withSteps(plan, this.#timing, streams, hasFaults ? this.#needsOf(plan, streams) : undefined);
   }
 
-  #withSteps(plan: Plan, pace: Pace, streams: RandomStreams, needs?: FaultNeeds): Plan {
-    const { ports, stepLimitMicros, startMicros, stepMicros } = pace;
-    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...pace }, needs);
+  addRehearsedWorkload(idle: Plan, streams: RandomStreams): Plan {
+    const plan = this.#withSteps(idle, UNKNOWN_TIMING, streams);
+    return { ...plan, workload: { ...plan.workload!, isSelfPaced: true } };
+  }
+
+  #withSteps(plan: Plan, timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Plan {
+    const { ports, stepLimitMicros, startMicros, stepMicros } = timing;
+    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...timing }, needs);
     const last = steps.at(-1);
     const endMicros =
       last === undefined

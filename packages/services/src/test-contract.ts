@@ -1,6 +1,6 @@
 /** The data that a scenario and its test process exchange. */
-import type { Micros, Plan } from '@barksim/sim-core';
-import type { Workload } from '../planned-steps.ts';
+import type { Micros, Plan, WorldView } from '@barksim/sim-core';
+import type { Workload } from './planned-steps.ts';
 
 /** The options that the test process gets at its start. Plain data. */
 export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
@@ -31,4 +31,9 @@ export interface TestProgress {
   readonly openSteps: readonly { readonly name: string; readonly id: string }[];
   /** Says why the test has not passed yet. Null once it has. */
   readonly problem: string | null;
+}
+
+/** Returns undefined until the test process has started. It is the last node. */
+export function progressOf(view: WorldView): TestProgress | undefined {
+  return view.stateOf(view.nodeCount - 1)?.exposed.progress;
 }

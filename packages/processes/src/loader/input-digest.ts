@@ -1,0 +1,55 @@
+/** Hashes the inputs of a run as this thread sees them now (verifying traces: Mokhov et al., ICFP 2018). */
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import type { RealInput } from '../paths/real-inputs.ts';
+import { compilerOptionsOf, isTypeScript } from './find-module.ts';
+import { readRealModule } from './module-files.ts';
+import { packageTypeOf } from './module-format.ts';
+import { resolveModule } from './resolve-module.ts';
+
+/** Call this outside of runs. A later run reuses the sources and the paths that it has read. */
+export function digestInputs(inputs: readonly RealInput[]): string {
+  const hash = createHash('sha256');
+  for (const input of inputs) {
+    const content = readOrError(input);
+    hash.update(`${content.length}:`).update(content);
+  }
+  return hash.digest('hex');
+}
+
+function readOrError(input: RealInput): string | Uint8Array {
+  try {
+    return read(input);
+  } catch (error) {
+    return String(error);
+  }
+}
+
+function read([kind, file, importer]: RealInput): string | Uint8Array {
+  switch (kind) {
+    case 'import':
+    case 'require':
+      return resolveModule(file, importer, kind) ?? '';
+    case 'module': {
+      const settings = [packageTypeOf(path.dirname(file)), isTypeScript(file) && compilerOptionsOf(file)];
+      return JSON.stringify(settings, sortKeys) + readRealModule(file);
+    }
+    case 'status': {
+      const status = fs.statSync(file);
+      return status.isDirectory() ? 'directory' : String(status.size);
+    }
+    case 'bytes':
+      return fs.readFileSync(file);
+    case 'names':
+      return fs.readdirSync(file).join('/');
+    case 'target':
+      return fs.realpathSync.native(file);
+  }
+}
+
+/** The resolver returns the `paths` of a `tsconfig.json` in any order. */
+function sortKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.entries(value).toSorted(([left], [right]) => (left < right ? -1 : 1));
+}

@@ -1,0 +1,22 @@
+/** Records what processes read from the real machine, so that a cache can tell whether a run would still be the same. */
+
+/** All paths are real ones. `input-digest.ts` reads each kind again. */
+export type RealInput =
+  | readonly [kind: 'module' | 'status' | 'bytes' | 'names' | 'target', file: string]
+  | readonly [kind: 'import' | 'require', request: string, importer: string];
+
+let recorded: Map<string, RealInput> | undefined;
+
+export function noteInput(...input: RealInput): void {
+  recorded?.set(input.join('\0'), input);
+}
+
+/** Calls `body`, and returns its result with the inputs of all processes that have run meanwhile. */
+export function recordInputs<Result>(body: () => Result): [Result, RealInput[]] {
+  const inputs = (recorded = new Map());
+  try {
+    return [body(), [...inputs.values()]];
+  } finally {
+    recorded = undefined;
+  }
+}

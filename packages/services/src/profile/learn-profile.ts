@@ -1,0 +1,141 @@
+/**
+ * Learns the profile of services from one run without faults: the rehearsal.
+ *
+ *     servers open their ports → setup → steps → final check → idle connections, if there are any
+ *
+ * The test process starts as soon as no further port seems to open. If that guess is wrong, the servers run alone to show
+ * their ports, and the rehearsal starts again.
+ */
+import {
+  Rehearsal,
+  type ActivityProfile,
+  type Cluster,
+  type ExtendedScenario,
+  type RehearsalSetup,
+} from '@barksim/authoring/internal';
+import { MINUTE, ScenarioError, SECOND, type Micros, type Plan } from '@barksim/sim-core';
+import type { Workload } from '../planned-steps.ts';
+import { progressOf } from '../test-contract.ts';
+import { PortWatch } from './ports.ts';
+import { learnTraffic, type Traffic } from './traffic.ts';
+import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
+
+/** Plain JSON. With a test, the times of its calls count from the end of the setup, and end with the steps. */
+export interface ServiceProfile extends ActivityProfile {
+  /** Absent if the scenario has no test. */
+  readonly pace?: Pace;
+  readonly usual: UsualFields;
+  readonly traffic: Traffic;
+}
+
+/** How the test goes without faults. */
+export interface Pace extends Pick<Workload, 'ports'> {
+  /** When the setup ends. */
+  readonly readyMicros: Micros;
+  /** The longest time that each step has taken to succeed. */
+  readonly stepMicros: Readonly<Record<string, Micros>>;
+}
+
+/** If the scenario has a test, the plan has a workload without ports. The test process is the last node. */
+export interface ServiceSetup extends RehearsalSetup {
+  readonly localhost: Readonly<Record<number, string>>;
+  readonly findsIdlePaths: boolean;
+}
+
+/** The longest time for the start, the setup and the steps, beyond the planned end. */
+const SPARE_MICROS: Micros = 20 * MINUTE;
+/** The rehearsal goes on for this long after the final check has started. */
+const CHECK_MICROS: Micros = 4 * SECOND;
+
+/** Only the first call takes time. */
+export function profileOf(scenario: ExtendedScenario): ServiceProfile {
+  return scenario.profile() as ServiceProfile;
+}
+
+export function learnProfile(setup: ServiceSetup): ServiceProfile {
+  const { plan, untilMicros } = setup;
+  if (plan.workload === undefined)
+    return rehearse(setup, (run, conclude) => {
+      run.boot();
+      run.runUntil(untilMicros);
+      return conclude();
+    });
+  const guessed = rehearse(setup, (run, conclude) => {
+    const ports = new PortWatch(run, setup);
+    run.boot(testerOf(setup.cluster));
+    if (!ports.waitUntilSettled()) return { ports: ports.waitUntilKnown() };
+    const [seen, lateMicros] = [ports.current, run.nowMicros - ports.lastOpenedMicros];
+    try {
+      run.bootLate(testerOf(setup.cluster));
+      if (!ports.stayAsTheyAre()) return {};
+    } catch (error) {
+      // The file of the test may connect while it loads. Other errors occur again.
+      if (error instanceof ScenarioError) return {};
+      throw error;
+    }
+    return { profile: conclude(finishTest(run, setup, seen, lateMicros)) };
+  });
+  return guessed.profile ?? rehearseWith(setup, guessed.ports ?? findPortsAlone(setup));
+}
+
+/** A port that opens beside a running test may have been opened by it. The test must not wait for such a port. */
+function findPortsAlone(setup: ServiceSetup): Workload['ports'] {
+  return rehearse(setup, (run) => {
+    run.boot(testerOf(setup.cluster));
+    return new PortWatch(run, setup).waitUntilKnown();
+  });
+}
+
+function rehearseWith(setup: ServiceSetup, ports: Workload['ports']): ServiceProfile {
+  const plan: Plan = { ...setup.plan, workload: { ...setup.plan.workload!, ports } };
+  return rehearse({ ...setup, plan }, (run, conclude) => {
+    run.boot();
+    return conclude(finishTest(run, setup, ports, 0));
+  });
+}
+
+function testerOf({ roster }: Cluster): number {
+  return roster.names.length - 1;
+}
+
+interface FinishedTest {
+  readonly pace: Pace;
+  /** The time of the steps in the rehearsal. */
+  readonly fromMicros: Micros;
+  readonly untilMicros: Micros;
+}
+
+/** `lateMicros` is the time by which the test process has started later than in other runs. */
+function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'], lateMicros: Micros): FinishedTest {
+  const isChecking = (): boolean => progressOf(run.view)?.checkingSinceMicros !== undefined;
+  if (!isChecking()) run.runUntil(setup.untilMicros + SPARE_MICROS, isChecking);
+  const { readyMicros = lateMicros, checkingSinceMicros = run.nowMicros, stepMicros = {} } = progressOf(run.view) ?? {};
+  run.runUntil(checkingSinceMicros + CHECK_MICROS);
+  const pace = { ports, readyMicros: readyMicros - lateMicros, stepMicros };
+  return { pace, fromMicros: readyMicros, untilMicros: checkingSinceMicros };
+}
+
+/** Calls `direct` with a new run. `conclude` returns what that has shown. */
+function rehearse<Result>(
+  setup: ServiceSetup,
+  direct: (run: Rehearsal, conclude: (test?: FinishedTest) => ServiceProfile) => Result,
+): Result {
+  const behavior = new UsualBehavior();
+  const run = new Rehearsal(setup, (group) => behavior.watchNode(group));
+  try {
+    return direct(run, (test) => {
+      const activity = run.profile();
+      const usual = behavior.toPlan(activity.calls, run);
+      // Last, because the run may go on for it.
+      const traffic = learnTraffic(run, setup.cluster, setup.findsIdlePaths);
+      if (test === undefined) return { ...activity, usual, traffic };
+      const calls = activity.calls.map((call) => ({
+        ...call,
+        times: call.times.filter((time) => time < test.untilMicros).map((time) => time - test.fromMicros),
+      }));
+      return { ...activity, calls, pace: test.pace, usual, traffic };
+    });
+  } finally {
+    run.dispose();
+  }
+}

@@ -1,0 +1,73 @@
+/** Learns which groups connect to which, and which of them read the date. */
+import type { Cluster } from '@barksim/authoring/internal';
+import { IDLE_LIMITS, SECOND, type Micros, type NodeFeature, type OpenRun } from '@barksim/sim-core/internal';
+
+/** The names of the group that opens connections, and of the one that accepts them. */
+export type GroupPath = readonly [from: string, to: string];
+
+export interface Traffic {
+  readonly paths: readonly GroupPath[];
+  /** The paths whose connections a real NAT gateway would forget, because they stay open for minutes without a segment. */
+  readonly idlePaths: readonly GroupPath[];
+  /** By group: its own time zone, and those that it has named to `Intl`. Empty if it has never read the date. */
+  readonly timeZones: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The first one is cheap, and outlasts the idle connections of HTTP. */
+const EXTENSIONS: readonly Micros[] = [15 * SECOND, IDLE_LIMITS.real + 15 * SECOND];
+/** A system that has more events than these after its usual end is not examined. */
+const SPARE_EVENTS = 20_000;
+
+/** Call this at the end of a run without faults. To find idle paths, the run may go on. */
+export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boolean): Traffic {
+  const { processes, tested } = run;
+  const statusesOf = (group: string) => namesIn(group, cluster).flatMap((name) => processes[name] ?? []);
+  const groups = groupsWith('connections', cluster);
+  const paths = groups
+    .flatMap((from) => groups.map((to): GroupPath => [from, to]))
+    .filter(([from, to]) => {
+      const isUsed = Object.values(tested.nodes[from] ?? {}).some(({ requests }) => to in requests);
+      return isUsed || idleTimesOn([from, to], processes, cluster).length > 0;
+    });
+  const zones = Object.keys(cluster.roster.groups).map((group) => [
+    group,
+    statusesOf(group).flatMap(({ timeZones }) => timeZones),
+  ]);
+  const idlePaths = findsIdlePaths ? findIdlePaths(run, withoutReadyMade(paths, cluster), cluster) : [];
+  return { paths, idlePaths, timeZones: Object.fromEntries(zones) };
+}
+
+/** Leaves out servers such as Redis. Their originals send probes or pings, or close idle connections. */
+export function withoutReadyMade(paths: readonly GroupPath[], { readyMadeGroups }: Cluster): GroupPath[] {
+  return paths.filter((path) => !path.some((group) => readyMadeGroups.includes(group)));
+}
+
+/** A heartbeat may be rarer than a run is long, so only a longer run shows that there is none. */
+function findIdlePaths(run: OpenRun, candidates: readonly GroupPath[], cluster: Cluster): GroupPath[] {
+  const [endMicros, maxEvents] = [run.nowMicros, run.events + SPARE_EVENTS];
+  const isIdleFor = (leastMicros: Micros) => (path: GroupPath) => {
+    const times = idleTimesOn(path, run.processes, cluster);
+    return times.length > 0 && times.every((idleMicros) => idleMicros >= leastMicros);
+  };
+  let paths = candidates.filter(isIdleFor(IDLE_LIMITS.short));
+  for (const extension of EXTENSIONS) {
+    if (paths.length === 0) break;
+    run.runUntil(endMicros + extension, () => run.events >= maxEvents);
+    paths = paths.filter(isIdleFor(extension));
+  }
+  return paths;
+}
+
+function idleTimesOn([from, to]: GroupPath, processes: OpenRun['processes'], cluster: Cluster): Micros[] {
+  const peers = namesIn(to, cluster);
+  return namesIn(from, cluster).flatMap((name) => peers.flatMap((peer) => processes[name]?.idleMicros[peer] ?? []));
+}
+
+function namesIn(group: string, { roster }: Cluster): string[] {
+  return roster.groups[group]!.map((id) => roster.names[id]!);
+}
+
+export function groupsWith(feature: NodeFeature, { roster, nodeKinds }: Cluster): string[] {
+  const groups = Object.entries(roster.groups);
+  return groups.filter(([, ids]) => ids.some((id) => nodeKinds[id]!.features.includes(feature))).map(([name]) => name);
+}
