@@ -39,6 +39,8 @@ export interface MigrationStep {
   readonly input?: string;
   /** Whether it may take long enough for a line of progress. */
   readonly isShown?: boolean;
+  /** It has succeeded once it prints this text, and is then killed. */
+  readonly stopAfter?: string | undefined;
 }
 
 /** `native/migration.c` redirects it to the server. */
@@ -47,6 +49,8 @@ const MIGRATION_PORT = '1';
 const MAX_IDLE_SECONDS = 40;
 /** For a command that is not connected, such as a compiler, or whose statement waits. */
 const MAX_SILENT_SECONDS = 300;
+/** A service that polls is never silent. */
+const MAX_SERVICE_SECONDS = 300;
 /** The exit status of a shell that does not find a program. */
 const NOT_FOUND = 127;
 /** The option that creates what a login misses, by the code of its error. */
@@ -101,11 +105,12 @@ function listProgramFolders(directory: string): string[] {
 }
 
 async function runStep(
-  { name, args: [program, ...args], input, isShown }: MigrationStep,
+  { name, args: [program, ...args], input, isShown, stopAfter }: MigrationStep,
   relay: MigrationRelay,
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<void> {
-  if (isShown === true) console.error(`Running ${name}. barksim caches the database that it creates.`);
+  const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
+  if (isShown === true) console.error(`Running ${name}${until}. barksim caches the database that it creates.`);
   const child = spawn(program!, args, options);
   // A command that fails does not read all of it.
   child.stdin.on('error', () => {}).end(input);
@@ -113,15 +118,21 @@ async function runStep(
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
     killTree(child.pid!);
   };
-  let [output, silentSeconds] = ['', 0];
+  let [output, silentSeconds, seconds] = ['', 0, 0];
   let [stall, lastFailure]: [string?, SqlBatch?] = [];
   const watch = setInterval(() => {
     silentSeconds += 1;
-    stall ??= describeStall(relay, silentSeconds);
+    seconds += 1;
+    if (stopAfter === undefined) stall ??= describeStall(relay, silentSeconds);
+    else if (seconds >= MAX_SERVICE_SECONDS) stall ??= `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s`;
     if (stall !== undefined) stop();
   }, 1_000);
+  const isDone = (): boolean => stopAfter !== undefined && output.includes(stopAfter);
   for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (bytes) => ([output, silentSeconds] = [output + bytes, 0]));
+    stream.on('data', (bytes) => {
+      [output, silentSeconds] = [output + bytes, 0];
+      if (isDone()) stop();
+    });
   const earlierConnections = relay.connectionCount;
   relay.onBatch = (batch) => {
     silentSeconds = 0;
@@ -131,11 +142,11 @@ async function runStep(
   const [status, signal] = await once(child, 'close').finally(() => clearInterval(watch));
   if (relay.error !== undefined) throw relay.error;
   const hasConnected = relay.connectionCount > earlierConnections;
-  if (status === 0 && hasConnected) return;
+  if ((status === 0 || isDone()) && hasConnected) return;
   const shownOutput = describeOutput(output);
   const details = describeFailure(lastFailure, shownOutput) + shownOutput;
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
-  const outcome = status === 0 ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
+  const outcome = status === 0 || isDone() ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
   throw new Error(`${name} ${outcome}${advice}.${details}`);
 }
@@ -153,7 +164,7 @@ function adviseOn(output: string): string {
 /** Returns why a command that prints nothing and gets no reply has to be killed, or undefined. */
 function describeStall({ running, isConnected }: MigrationRelay, silentSeconds: number): string | undefined {
   if (running === undefined && isConnected && silentSeconds >= MAX_IDLE_SECONDS)
-    return `has not used its connections for ${silentSeconds} s, but does not end. It may have to close its pool`;
+    return `has not used its connections for ${silentSeconds} s, but does not end. It may have to close its pool. For a service, set \`stopAfter\` to a text that it prints when it has migrated`;
   if (silentSeconds < MAX_SILENT_SECONDS) return undefined;
   if (running === undefined) return `has been silent for ${silentSeconds} s, but does not end`;
   return `has waited ${silentSeconds} s for the reply to: ${describeBatch({ ...running, results: [] })}`;

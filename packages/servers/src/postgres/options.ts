@@ -29,6 +29,8 @@ export interface Migration {
   readonly command: string;
   /** The files and directories that it reads, such as `['migrations']`. It runs again only if one of them changes. */
   readonly inputs: readonly string[];
+  /** For a service that migrates at its start, and then keeps running. It is killed once it has printed this text. */
+  readonly stopAfter?: string;
 }
 
 const OPTION_NAMES: OptionNames<PostgresOptions> = {
@@ -56,7 +58,8 @@ const TYPES: Partial<Record<keyof PostgresOptions, readonly [test: (value: any) 
   user: [isText, 'a name'],
   database: [isText, 'a name'],
   migrate: [
-    (value) => isText(value?.command) && isTexts(value.inputs) && value.inputs.length > 0,
+    (value) =>
+      isText(value?.command) && isTexts(value.inputs) && value.inputs.length > 0 && isText(value.stopAfter ?? 'none'),
     "a command and the files that it reads, such as { command: 'knex migrate:latest', inputs: ['migrations'] }",
   ],
   sql: [

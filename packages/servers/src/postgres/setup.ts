@@ -34,7 +34,8 @@ export function describePostgres(options: PostgresOptions, base: string): Server
     file,
     fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
   ]);
-  const digest = digestOf('postgres', version, binary, user, database, migrate?.command, settings, contents);
+  const command = migrate?.stopAfter === undefined ? migrate?.command : [migrate.command, migrate.stopAfter];
+  const digest = digestOf('postgres', version, binary, user, database, command, settings, contents);
   return {
     digest,
     prepare() {
@@ -111,7 +112,14 @@ function listSteps(
     ...(database === 'postgres' ? [] : [asAdministrator(`create database ${quote(database)} owner ${quote(user)}`)]),
     ...(migrate === undefined
       ? []
-      : [{ name: `\`${migrate.command}\``, args: ['/bin/sh', '-c', migrate.command], isShown: true }]),
+      : [
+          {
+            name: `\`${migrate.command}\``,
+            args: ['/bin/sh', '-c', migrate.command],
+            isShown: true,
+            stopAfter: migrate.stopAfter,
+          },
+        ]),
     ...sqlFiles.map((file): MigrationStep => {
       const up = readUpSection(base, file);
       return up === undefined

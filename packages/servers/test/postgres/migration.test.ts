@@ -34,6 +34,17 @@ it('names the option that creates a missing user', () => {
   );
 });
 
+it('stops a service once it says that it has migrated, and keeps its tables', () => {
+  const folder = writeFiles({
+    'service.cjs': `const client = new (require('pg').Client)(process.env.DATABASE_URL);
+      client.connect().then(() => client.query('create table item ()')).then(() => console.log('listening'));`,
+    'after.sql': 'insert into item default values;',
+  });
+  const migrate = { command: `node ${folder}/service.cjs`, inputs: [folder], stopAfter: 'listening' };
+  const db = postgresServer({ migrate, sql: `${folder}/after.sql` });
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).not.toThrow();
+});
+
 it('says that a command cannot download a part of itself', () => {
   const command = 'echo request to https://tool.example/engine.gz failed: getaddrinfo EAI_AGAIN; exit 1';
   const db = postgresServer({ migrate: { command, inputs: ['test/postgres/schema.sql'] } });
