@@ -52,6 +52,11 @@ describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as cons
     expect(filesIn('.')).toEqual(['begun', 'failure.json']);
   });
 
+  it('leaves a summary if a failing seed blocks the report', async () => {
+    const { stderr } = await interrupt(['fuzz', ...SEED, '--workers', '1', '--out', '.'], signal);
+    expect(stderr).toMatch(/: 1 finding in 1 seed \(interrupted\)\nSeed \S+ fails: /);
+  });
+
   it('lets a campaign report if only a worker thread is blocked', async () => {
     const ended = await interrupt(['fuzz', 'odd/endless', '--workers', '1', '--json'], signal);
     expect(ended.status).toBe(130);

@@ -30,6 +30,7 @@ import { brokenSeedLine, shrinkLine } from '../output/command-lines.ts';
 import { counted } from '../output/numbers.ts';
 import { checkOutDirectory, describeFileError, saveFailure } from '../output/out-directory.ts';
 import { SHOWN_PER_TITLE } from '../output/campaign-text.ts';
+import { EarlyReport } from '../output/early-report.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
 import { createProgress, withProgress, withRunProgress } from '../output/progress.ts';
 import { printError, printHarnessError } from '../output/terminal.ts';
@@ -74,7 +75,11 @@ const OPTIONS = {
     defaultDescription: String(DEFAULT_VERIFY_EVERY),
   },
   'seed-time': SEED_TIME_OPTION,
-  workers: { coerce: asInteger(1, MAX_WORKERS), describe: 'Number of threads', defaultDescription: 'one per core' },
+  workers: {
+    coerce: asInteger(1, MAX_WORKERS),
+    describe: 'Number of threads',
+    defaultDescription: 'one per core, if they fit into memory',
+  },
   out: OUT_OPTION,
   coverage: COVERAGE_OPTION,
   ...REPORT_OPTIONS,
@@ -96,7 +101,7 @@ export const fuzzCommand = defineCommand({
   ],
   async execute(context, args) {
     const plan = readPlan(await openScenario(context, args.scenario, args), args);
-    return untilInterrupted((signal) => fuzz({ ...plan, signal }));
+    return untilInterrupted((signal, leaveSummary) => fuzz({ ...plan, signal, leaveSummary }));
   },
 });
 
@@ -105,13 +110,16 @@ interface FuzzPlan extends OpenScenario {
   /** The seeds of all shards. */
   readonly seeds: SeedSequence;
   readonly options: SeedOptions;
-  readonly workers: number;
+  /** Becomes smaller if the default number does not fit into memory. */
+  workers: number;
   readonly out: string;
   /** Aborted by Ctrl-C or SIGTERM. */
   readonly signal: AbortSignal;
+  /** Sets the text that is printed if a run outlasts the time to react to a signal. */
+  readonly leaveSummary: (text: string) => void;
 }
 
-function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'signal'> {
+function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'signal' | 'leaveSummary'> {
   const { shard } = args;
   const usualCount = opened.isPrograms ? DEFAULT_SEEDS_OF_PROGRAMS : DEFAULT_SEEDS;
   const seeds = args.seeds ?? firstSeeds(args.time === undefined ? usualCount : undefined);
@@ -132,7 +140,7 @@ function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'si
 }
 
 async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
-  const { terminal, scenario, args, options, workers } = plan;
+  const { terminal, scenario, args, options } = plan;
   const reports = new CampaignReports(terminal, args);
   checkOutDirectory(plan.out);
   if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
@@ -151,8 +159,9 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
   }
   const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
   const { failures, smallFiles } = await shrinkFirstFailures(plan, result, recorded, files);
-  const campaign = { result: { ...result, failures }, recorded, files, smallFiles, options, workers };
+  const campaign = { result: { ...result, failures }, recorded, files, smallFiles, options, workers: plan.workers };
   const status = reports.report(scenario, campaign);
+  plan.leaveSummary('');
   // No pages in the project, where the failure files are kept as tests. They come last, because they may take long.
   if (args.out !== undefined) await writePages(plan, result, files, smallFiles);
   if (plan.signal.aborted) return EXIT.interrupted;
@@ -215,7 +224,13 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
     const file = found.failure && saveFailure(terminal, plan.out, found.failure);
     if (file !== undefined) files.set(keyOfFailure(found), file);
   };
-  return withProgress(createProgress(terminal, { seeds: seeds.count, timeBudgetMillis }), (onProgress) =>
+  const progress = createProgress(terminal, { seeds: seeds.count, timeBudgetMillis });
+  const early = new EarlyReport(terminal, scenario.name, plan.options);
+  const onFewerWorkers = (count: number): void => {
+    plan.workers = count;
+    progress.print(`barksim: going on with ${counted(count, 'worker')}, because more may not fit into memory`);
+  };
+  return withProgress(progress, (showProgress) =>
     runCampaign({
       scenario,
       seeds,
@@ -224,9 +239,24 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
       returnsBroken: true,
       bail: args.bail === true,
       codeCoverage: args.coverage === true,
-      workers: { count: workers, catalogUrl, seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS },
+      workers: {
+        count: workers,
+        catalogUrl,
+        seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS,
+        ...(args.workers === undefined && { onFewerWorkers }),
+      },
       signal,
-      onProgress,
+      onProgress(totals) {
+        showProgress(totals);
+        early.update(totals);
+        plan.leaveSummary(early.summarize());
+      },
+      onViolation(violation) {
+        const text = early.addViolation(violation);
+        if (text === undefined) return;
+        progress.print(text);
+        plan.leaveSummary(early.summarize());
+      },
       onFailure: save,
       ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
       ...(args.verify === true && { verify: { every: args['verify-every'] ?? DEFAULT_VERIFY_EVERY, catalogUrl } }),

@@ -5,11 +5,14 @@ import type { SignalNews, SignalPolicy } from './signal-thread.ts';
 
 const GRACE_MILLIS = 5_000;
 
+/** `leaveSummary` sets the text that is printed if the process has to be ended. */
+type Interruptible<T> = (signal: AbortSignal, leaveSummary: (text: string) => void) => Promise<T>;
+
 /**
  * Runs `work`. The first Ctrl-C or SIGTERM aborts its signal, so that it can report what it has. The process ends if
  * `work` takes more than five seconds for that, or at the second signal.
  */
-export function untilInterrupted<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+export function untilInterrupted<T>(work: Interruptible<T>): Promise<T> {
   return withSignalThread({ graceMillis: GRACE_MILLIS }, work);
 }
 
@@ -18,7 +21,7 @@ export function whileWriting<T>(unfinished: string, work: () => Promise<T>): Pro
   return withSignalThread({ graceMillis: 0, unfinished }, work);
 }
 
-async function withSignalThread<T>(policy: SignalPolicy, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+async function withSignalThread<T>(policy: SignalPolicy, work: Interruptible<T>): Promise<T> {
   const interruption = new AbortController();
   const program = new URL('../../dist/commands/signal-thread.js', import.meta.url);
   // Without NODE_OPTIONS, whose modules would only take time to load.
@@ -31,7 +34,7 @@ async function withSignalThread<T>(policy: SignalPolicy, work: (signal: AbortSig
   thread.unref();
   let failure: unknown;
   try {
-    return await work(interruption.signal);
+    return await work(interruption.signal, (text) => thread.postMessage(text));
   } catch (error) {
     failure = error;
   } finally {

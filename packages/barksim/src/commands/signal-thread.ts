@@ -25,6 +25,8 @@ const PAUSE_MILLIS = 200;
 const { graceMillis, unfinished } = workerData as SignalPolicy;
 const { startListeningIfSignal, stopListeningIfSignal } = createRequire(import.meta.url)('internal/process/signal');
 let isInterrupted = false;
+/** The last one that the main thread has sent. */
+let summary = '';
 
 function tell(news: SignalNews): void {
   parentPort!.postMessage(news);
@@ -35,8 +37,9 @@ function onSignal(signal: NodeJS.Signals): void {
   isInterrupted = true;
   tell('interrupted');
   setTimeout(() => {
+    const stopped = `barksim: stopped, because it was still busy ${graceMillis / 1_000} s after ${signal}`;
     // Asynchronous, because the reader of a pipe can block it.
-    fs.write(2, `\nbarksim: stopped, because it was still busy ${graceMillis / 1_000} s after ${signal}\n`, () => {});
+    fs.write(2, `\n${summary}${stopped}\n`, () => {});
     setTimeout(endProcess, PAUSE_MILLIS, signal);
   }, graceMillis);
 }
@@ -55,6 +58,6 @@ for (const signal of SIGNALS) {
   process.on(signal, onSignal);
   startListeningIfSignal(signal);
 }
-// Handlers of signals do not keep a thread alive.
-parentPort!.ref();
+// This also keeps the thread alive, which handlers of signals do not.
+parentPort!.on('message', (text: string) => (summary = text && `${text}\n`));
 tell('listening');

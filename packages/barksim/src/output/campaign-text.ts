@@ -79,10 +79,11 @@ export function describeTotals({ style }: Terminal, { result, options, workers }
   const verdict = describeVerdict(style, result);
   const bug = options.bug === undefined ? '' : ` with bug ${options.bug} planted`;
   const seconds = Math.max(result.wallMillis, 1) / 1_000;
+  const rates = `: ${rate(result.events / seconds)} events/s, ${rate(result.seedsRun / seconds)} seeds/s`;
   return [
     `${style.strong(result.scenario)}${bug}: ${verdict}${result.endedBy === 'interrupted' ? style.bad(' (interrupted)') : ''}`,
     `  ${counted(result.events, 'event')}, ${span(result.simulatedMicros)} of virtual time`,
-    `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}: ${rate(result.events / seconds)} events/s, ${rate(result.seedsRun / seconds)} seeds/s`,
+    `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}${result.seedsRun === 0 ? '' : rates}`,
     `  fingerprint ${result.fingerprint}`,
     ...(result.verifiedSeeds === 0
       ? []

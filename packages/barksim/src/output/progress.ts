@@ -24,6 +24,8 @@ export interface ProgressGoal {
 
 export interface ProgressDisplay<Progress> {
   update(progress: Progress): void;
+  /** Prints lines that stay. */
+  print(text: string): void;
   /** Removes the bar before the results are printed. */
   end(): void;
 }
@@ -140,6 +142,7 @@ function display<Progress>(
       [stage, updatedAt] = [stageOf(progress), performance.now()];
       shown.update({ ...stage, wallMillis: updatedAt - startedAt });
     },
+    print: (text) => shown.print(text),
     end() {
       clearInterval(timer);
       stopListening();
@@ -180,6 +183,11 @@ function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
       else bar.start(1_000, value, texts);
       isStarted = true;
     },
+    print(text) {
+      bar.stop();
+      isStarted = false;
+      printError(terminal, text);
+    },
     end() {
       bar.stop();
     },
@@ -195,6 +203,7 @@ function progressLines(terminal: Terminal): ProgressDisplay<TimedStage> {
       nextLineAt = wallMillis + LINE_EVERY_MILLIS;
       printError(terminal, [done, found, rateOf(stage) ?? [], `${Math.round(wallMillis / 1_000)}s`].flat().join(', '));
     },
+    print: (text) => printError(terminal, text),
     end() {},
   };
 }

@@ -1,0 +1,46 @@
+/** What `fuzz` says about a campaign before it has the stories and the smaller runs, which may take minutes. */
+import { printable, wrapped } from '@barksim/debugger';
+import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
+import { runLine } from './command-lines.ts';
+import { counted } from './numbers.ts';
+import type { Terminal } from './terminal.ts';
+
+export class EarlyReport {
+  readonly #terminal: Terminal;
+  readonly #scenario: string;
+  readonly #options: SeedOptions;
+  /** The first one of each title. */
+  readonly #violations = new Map<string, string>();
+  #seedsRun = 0;
+
+  constructor(terminal: Terminal, scenario: string, options: SeedOptions) {
+    this.#terminal = terminal;
+    this.#scenario = scenario;
+    this.#options = options;
+  }
+
+  /** Returns the lines to print now, or undefined if an earlier seed had the same title. */
+  addViolation({ seed, title, seen, isStrict }: ViolatingSeed): string | undefined {
+    if (this.#violations.has(title)) return undefined;
+    const terminal = this.#terminal;
+    const options = isStrict ? { ...this.#options, strict: true } : this.#options;
+    const text = [
+      `${terminal.errorStyle.bad(`Seed ${seed} fails:`)} ${printable(title)}`,
+      wrapped(printable(seen.split('\n', 1)[0]!), terminal.width, '  ', '  '),
+      `  ${runLine(terminal, this.#scenario, seed, options)}`,
+    ].join('\n');
+    this.#violations.set(title, text);
+    return text;
+  }
+
+  update({ seedsRun }: CampaignProgress): void {
+    this.#seedsRun = seedsRun;
+  }
+
+  /** Stands in for the report, if a signal leaves no time for that. */
+  summarize(): string {
+    const findings = counted(this.#violations.size, 'finding');
+    const totals = `${this.#scenario}: ${findings} in ${counted(this.#seedsRun, 'seed')} (interrupted)`;
+    return [totals, ...this.#violations.values()].join('\n');
+  }
+}
