@@ -130,3 +130,30 @@ it('tells the transactions of a race, with the lines of their statements', async
   expect(new Set(story.match(/transaction \d+/g))).toEqual(new Set(['transaction 11', 'transaction 12']));
   expect(story).toMatch(/transaction 12 of app waits for a lock of transaction 11 of app: update .*:\d+\)/);
 });
+
+it('tells of long transactions the rows that both touch and the tables of the check, with the columns that matter', async (context) => {
+  needPostgres(context);
+  const sqlClient = new URL('../../servers/test/postgres/sql-client.ts', import.meta.url);
+  const app = `import { ask, connect } from ${JSON.stringify(sqlClient.href)};
+    const sessions = [await connect(), await connect()];
+    await ask(sessions[0], \`create table sale (n int); create table cart (id int, n int); create table stock as
+      select repeat('x', 50) as title, repeat('y', 50) as notes, 9 as amount, generate_series(1, 2) as id\`);
+    const each = async (sqlOf) => { for (const [id, session] of sessions.entries()) await ask(session, sqlOf(id)); };
+    const noise = async () => { for (let n = 0; n < 6; n += 1) await each((id) => 'update cart set n = 1 where id = ' + id); };
+    await each(() => 'begin');
+    await noise();
+    for (const id of [1, 1, 2]) await each(() => 'select * from stock where id = ' + id);
+    await each(() => 'insert into sale values (1)');
+    await noise();
+    for (const session of sessions)
+      for (const sql of ['update stock set amount = 8 where id = 1', 'commit']) await ask(session, sql);`;
+  const db = postgresServer({ always: { 'one sale': 'select count(*) from sale having count(*) > 1' } });
+  const story = await storyInAnyWords(scenarioOf({ db, app }));
+  expect(story.match(/(?<=transaction 3 of app: ).*(?= \(\S+:\d+\))/g)).toEqual([
+    'begin',
+    'select * from stock where id = 1 -> (amount 9, id 1, …)',
+    'insert into sale values (1) -> 1 row',
+    'update stock set amount = 8 where id = 1 -> 1 row',
+    'commit',
+  ]);
+});

@@ -12,6 +12,8 @@ const transaction = (number: number, ...statements: string[]): SessionFact[] =>
     session: sessionOf(number),
     batch: { id: '', sql },
     result: '',
+    accesses: [],
+    isFailed: false,
     hasEffect: true,
     tookMicros: 0,
   }));
@@ -54,6 +56,9 @@ it('tells the last transaction and its blocker, if the violation names none', ()
 it('tells the start and the end of a long transaction, and counts the rest', () => {
   const facts = transaction(1, ...Array.from({ length: 28 }, (_, n) => `insert ${n}`));
   const long = told(facts);
-  const middle = `${long[6]} [17 more until #23]`;
-  expect(storyOf('wrong', [1], facts)).toEqual([...long.slice(0, 6), middle, ...long.slice(-6)]);
+  expect(storyOf('wrong', [1], facts)).toEqual([
+    `${long[0]} [18 of its statements are left out]`,
+    ...long.slice(1, 6),
+    ...long.slice(-6),
+  ]);
 });

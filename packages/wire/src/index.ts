@@ -16,6 +16,13 @@ export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.t
 export * from './sql/session-facts.ts';
 export { describeSqlReply, describeSqlRequest, formatSql } from './sql/shown-calls.ts';
 export { looksLikeSql, readsCatalog } from './sql/statement-kind.ts';
-export { describeResult, describeRows, describeSqlError, describeStatement } from './sql/statement-text.ts';
+export {
+  describeResult,
+  describeRows,
+  describeSqlError,
+  describeStatement,
+  firstRowsOf,
+} from './sql/statement-text.ts';
 export * from './sql/statement.ts';
+export * from './sql/table-access.ts';
 export { textKind } from './text/text.ts';

@@ -1,10 +1,10 @@
 /** Reads the facts of trace lines and violations. No code of the debugger reads the words that come with them. */
 import type { EngineFact, ReportedViolation, TraceFact } from '@barksim/sim-core';
-import type { SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
+import type { QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
 /** The facts that the debugger knows. It ignores others. */
-export type KnownFact = EngineFact | SessionFact | SessionSubject;
+export type KnownFact = EngineFact | SessionFact | SessionSubject | QuerySubject;
 
 interface WithFact {
   readonly fact?: TraceFact | undefined;
@@ -48,6 +48,11 @@ export function transactionsOf(fact: SessionFact | undefined): TransactionKey[] 
 /** Returns the transactions that a violation is about. */
 export function transactionsNamedBy(violation: Pick<ReportedViolation, 'about'>): TransactionKey[] {
   return keysOf(subjectsOf(violation, 'session'));
+}
+
+/** Returns the names in the query of the violated check, in lower case. */
+export function queriedNamesOf(violation: Pick<ReportedViolation, 'about'>): string[] {
+  return subjectsOf(violation, 'query').flatMap(({ names }) => names);
 }
 
 function keysOf(sessions: readonly SqlSession[]): TransactionKey[] {

@@ -1,35 +1,48 @@
-/** A story tells a transaction whole, or not at all. */
+/** A story tells a short transaction whole. Of a long one, it tells the start, the end and the steps that matter. */
 import type { TransactionKey } from '../model/trace-facts.ts';
 
 const MAX_TRANSACTIONS = 4;
-/** Of a longer transaction, only the start and the end are told. */
 const MAX_STEPS = 12;
 
 /** A statement, or something else that happens to a transaction. */
 export interface TransactionStep {
-  readonly eventIndex: number;
   /** Its own transaction, and then those that it waits for. */
   readonly transactions?: readonly TransactionKey[];
 }
+
+/** Gets the steps of each told transaction. Returns a positive weight for each step that matters. */
+export type WeighSteps<Step> = (transactions: readonly (readonly Step[])[]) => ReadonlyMap<Step, number>;
 
 /** Returns the steps of the first transactions in `ranked`, and of those that they wait for, each with its remarks. */
 export function tellTransactions<Step extends TransactionStep>(
   ranked: readonly TransactionKey[],
   all: readonly Step[],
+  weigh?: WeighSteps<Step>,
 ): Map<Step, string[]> {
-  const told = new Map<Step, string[]>();
-  const keys = new Set<TransactionKey>();
-  const tell = (key: TransactionKey): void => {
-    if (keys.has(key) || keys.size === MAX_TRANSACTIONS) return;
-    keys.add(key);
+  const stepsByKey = new Map<TransactionKey, Step[]>();
+  const add = (key: TransactionKey): void => {
+    if (stepsByKey.has(key) || stepsByKey.size === MAX_TRANSACTIONS) return;
     const steps = all.filter(({ transactions }) => transactions?.[0] === key);
-    const blockers = steps.flatMap(({ transactions }) => transactions!);
-    const [first, ...omitted] = steps.splice(MAX_STEPS / 2, Math.max(0, steps.length - MAX_STEPS));
-    for (const step of steps) told.set(step, []);
-    if (first !== undefined)
-      told.set(first, omitted.length === 0 ? [] : [`${omitted.length} more until #${omitted.at(-1)!.eventIndex}`]);
-    for (const blocker of blockers) tell(blocker);
+    stepsByKey.set(key, steps);
+    for (const blocker of steps.flatMap(({ transactions }) => transactions!)) add(blocker);
   };
-  for (const key of ranked) tell(key);
+  for (const key of ranked) add(key);
+  const weights = weigh?.([...stepsByKey.values()]) ?? new Map<Step, number>();
+  const told = new Map<Step, string[]>();
+  for (const steps of stepsByKey.values()) {
+    const kept = steps.length <= MAX_STEPS ? steps : shorten(steps, weights);
+    const remarks = kept === steps ? [] : [`${steps.length - kept.length} of its statements are left out`];
+    for (const step of kept) told.set(step, step === steps[0] ? remarks : []);
+  }
   return told;
+}
+
+/** Of steps with the same weight, those near the start and the end remain. If no step matters, all compete. */
+function shorten<Step>(steps: readonly Step[], weights: ReadonlyMap<Step, number>): Step[] {
+  const inner = steps
+    .map((step, at) => ({ step, weight: weights.get(step) ?? 0, depth: Math.min(at, steps.length - 1 - at) }))
+    .slice(1, -1);
+  const relevant = inner.filter(({ weight }) => weight > 0);
+  const best = (relevant.length > 0 ? relevant : inner).sort((a, b) => b.weight - a.weight || a.depth - b.depth);
+  return [steps[0]!, ...best.slice(0, MAX_STEPS - 2).map(({ step }) => step), steps.at(-1)!];
 }

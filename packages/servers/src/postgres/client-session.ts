@@ -2,10 +2,12 @@
 import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
 import {
+  accessOf,
   describeResult,
   describeSqlError,
   describeSessionFact,
   describeStatement,
+  firstRowsOf,
   nameSession,
   readsCatalog,
   type LockHolder,
@@ -207,6 +209,7 @@ function describeCommit(session: SqlSession, { overlapping }: Transaction): Tran
 function factOfBatch(session: SqlSession, batch: SqlBatch, tookMicros: Micros): StatementFact {
   const { statements, results, error } = batch;
   const result = resultOf(batch);
+  const last = error === undefined ? results.at(-1) : undefined;
   const isIdle = statements.every(({ kind: { verb } }, at) =>
     verb === 'SELECT' ? results[at]?.rows.length === 0 : (verb === 'BEGIN' || verb === 'COMMIT') && result === '',
   );
@@ -215,6 +218,9 @@ function factOfBatch(session: SqlSession, batch: SqlBatch, tookMicros: Micros): 
     session,
     batch: asSent(batch),
     result,
+    ...(last !== undefined && last.rows.length > 0 && { returned: firstRowsOf(last) }),
+    accesses: statements.flatMap((statement, at) => accessOf(statement, results[at]) ?? []),
+    isFailed: error !== undefined,
     hasEffect: error !== undefined || !isIdle,
     // A faster statement has not waited for a lock or a sync.
     tookMicros: tookMicros - (tookMicros % MILLISECOND),

@@ -1,7 +1,7 @@
 /** Runs the checks of a scenario that are queries. A check holds if its query returns no rows. */
 import { ScenarioError } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
-import { describeRows, describeSqlError, describeStatement } from '@barksim/wire';
+import { aboutQuery, describeRows, describeSqlError, describeStatement, firstRowsOf } from '@barksim/wire';
 import type { TransactionEnd } from './client-session.ts';
 import type { Monitor } from './monitor.ts';
 import type { PostgresOptions } from './options.ts';
@@ -60,7 +60,8 @@ export class SqlChecks {
       const { problem, isDecided } = this.#ask(name, sql);
       const cause = problem === undefined ? undefined : describeCause?.();
       const seen = cause === undefined ? problem : `${problem} after ${cause.text}`;
-      if (isDecided) this.#host.probe.always(problem === undefined, name, expectationOf(sql), seen ?? '', cause?.about);
+      const about = problem === undefined ? undefined : [...(cause?.about ?? []), aboutQuery(sql)];
+      if (isDecided) this.#host.probe.always(problem === undefined, name, expectationOf(sql), seen ?? '', about);
     }
     for (const [name, sql] of Object.entries(eventually)) this.problemsAtTheEnd.set(name, this.#ask(name, sql).problem);
   }
@@ -95,9 +96,9 @@ export class SqlChecks {
     }
     this.#missing.delete(name);
     if (results.length !== 1 || !/^(?:SELECT|SHOW)/.test(results[0]!.tag)) this.#refuse(name, 'is not one SELECT');
-    const { columns, rows } = results[0]!;
+    const found = firstRowsOf(results[0]!);
     return {
-      problem: rows.length === 0 ? undefined : `${this.#host.name} returns ${describeRows(columns, rows)}`,
+      problem: found.count === 0 ? undefined : `${this.#host.name} returns ${describeRows(found)}`,
       isDecided: true,
     };
   }

@@ -23,7 +23,10 @@ it('tells a commit before the statement that has waited for it, and names both i
   expect(report.violations[0]).toMatchObject({
     expected: 'no rows from: select balance from account where balance < 0',
     seen: 'db returns (balance -20) after transaction 2 of app commits; it overlaps with transaction 1 of app',
-    about: [2, 1].map((transaction) => ({ type: 'session', client: 'app', transaction })),
+    about: [
+      ...[2, 1].map((transaction) => ({ type: 'session', client: 'app', transaction })),
+      { type: 'query', names: expect.arrayContaining(['account', 'balance']) },
+    ],
   });
 });
 

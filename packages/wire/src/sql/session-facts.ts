@@ -1,4 +1,6 @@
 /** The work of an SQL server for its clients, as plain data. The server adds it to the trace, and stories read it there. */
+import { describeRows, type FirstRows } from './statement-text.ts';
+import type { TableAccess } from './table-access.ts';
 
 /** The session of a client. */
 export interface SqlSession {
@@ -23,6 +25,11 @@ export interface StatementFact {
   readonly batch: SentBatch;
   /** The rows, their number, or an error. Empty if there is nothing to tell. */
   readonly result: string;
+  /** The rows that `result` shows, with all their columns. */
+  readonly returned?: FirstRows;
+  /** Of the statements that have a table. */
+  readonly accesses: readonly TableAccess[];
+  readonly isFailed: boolean;
   /** False for a `BEGIN`, a `COMMIT` that succeeds, and a `SELECT` without rows. */
   readonly hasEffect: boolean;
   /** In whole milliseconds. */
@@ -56,12 +63,17 @@ export function nameSession({ client, transaction }: SqlSession): string {
   return transaction === undefined ? client : `transaction ${transaction} of ${client}`;
 }
 
-/** Such as `transaction 7 of app1: update account set balance = 101 -> 1 row`. Leaves out how long it has taken. */
-export function describeSessionFact(fact: SessionFact): string {
+/**
+ * Such as `transaction 7 of app1: update account set balance = 101 -> 1 row`. Leaves out how long it has taken. Long rows
+ * show the `wantedColumns`.
+ */
+export function describeSessionFact(fact: SessionFact, wantedColumns?: readonly string[]): string {
   const name = nameSession(fact.session);
   switch (fact.type) {
-    case 'statement':
-      return `${name}: ${fact.batch.sql}${fact.result === '' ? '' : ` -> ${fact.result}`}`;
+    case 'statement': {
+      const result = fact.returned === undefined ? fact.result : describeRows(fact.returned, wantedColumns);
+      return `${name}: ${fact.batch.sql}${result === '' ? '' : ` -> ${result}`}`;
+    }
     case 'lock-wait':
       return `${name} waits for a lock of ${[...new Set(fact.holders.map(nameHolder))].join(' and ')}: ${fact.batch.sql}`;
     case 'session-end': {

@@ -62,22 +62,39 @@ function shortenList(match: string, select?: string, _columns?: string, returnin
 
 /** Returns such as `(id 1, balance 100)`, `no rows` or `2 rows`. Empty if the result says nothing, as for BEGIN. */
 export function describeResult({ tag, columns, rows }: SqlResult): string {
-  if (rows.length > 0) return describeRows(columns, rows);
+  if (rows.length > 0) return describeRows(firstRowsOf({ columns, rows }));
   const count = /^(?:INSERT \d+|UPDATE|DELETE|MERGE|SELECT|FETCH|COPY) (\d+)$/.exec(tag)?.[1];
   if (count === undefined) return '';
   return count === '0' ? 'no rows' : count === '1' ? '1 row' : `${count} rows`;
 }
 
-export function describeRows(columns: SqlResult['columns'], rows: SqlResult['rows']): string {
-  const describeColumn = (value: SqlValue, position: number): string => {
-    const name = columns[position] ?? '?';
-    return name.startsWith('?') ? describeValue(value) : `${name} ${describeValue(value)}`;
-  };
-  const shown = rows.slice(0, MAX_ROWS).map((row) => {
-    const fields = maskRow(columns, row).slice(0, MAX_COLUMNS).map(describeColumn);
-    return `(${fields.join(', ')}${row.length > MAX_COLUMNS ? ', …' : ''})`;
+/** The first rows of a result, with their secret columns masked. */
+export interface FirstRows extends Pick<SqlResult, 'columns' | 'rows'> {
+  /** The number of all rows. */
+  readonly count: number;
+}
+
+export function firstRowsOf({ columns, rows }: Pick<SqlResult, 'columns' | 'rows'>): FirstRows {
+  return { columns, rows: rows.slice(0, MAX_ROWS).map((row) => maskRow(columns, row)), count: rows.length };
+}
+
+/**
+ * A long row shows only the columns with `wanted` names, if it has any. These are in lower case, and also match the aliases
+ * of ORMs, such as `Account_balance`.
+ */
+export function describeRows({ columns, rows, count }: FirstRows, wanted: readonly string[] = []): string {
+  const isWanted = (_field: string, position: number): boolean =>
+    wanted.some((name) => `_${columns[position]?.toLowerCase()}`.endsWith(`_${name}`));
+  const shown = rows.map((row) => {
+    const all = row.map((value, position) => {
+      const name = columns[position] ?? '?';
+      return name.startsWith('?') ? describeValue(value) : `${name} ${describeValue(value)}`;
+    });
+    const isNarrowed = all.join(', ').length > MAX_LIST_LENGTH && all.some(isWanted);
+    const fields = (isNarrowed ? all.filter(isWanted) : all).slice(0, MAX_COLUMNS);
+    return `(${fields.join(', ')}${fields.length < all.length ? ', …' : ''})`;
   });
-  return `${shown.join(', ')}${rows.length > MAX_ROWS ? ` and ${rows.length - MAX_ROWS} more rows` : ''}`;
+  return `${shown.join(', ')}${count > rows.length ? ` and ${count - rows.length} more rows` : ''}`;
 }
 
 export function describeSqlError({ code, message }: SqlError): string {

@@ -3,6 +3,8 @@ import { secretsOfStatement } from '../../src/sql/secret-values.ts';
 import { formatSql } from '../../src/sql/shown-calls.ts';
 import { kindOfStatement } from '../../src/sql/statement-kind.ts';
 import { describeStatement } from '../../src/sql/statement-text.ts';
+import { SqlStatement } from '../../src/sql/statement.ts';
+import { accessOf, conflicts } from '../../src/sql/table-access.ts';
 
 describe('the value of a secret column', () => {
   it.each([
@@ -69,4 +71,37 @@ it('has a line for each clause of SQL, but not inside of quotes', () => {
   expect(formatSql("select a from t left join u on x where note = 'far from home' order by a\n-- $1 = 7")).toBe(
     "select a\nfrom t\nleft join u on x\nwhere note = 'far from home'\norder by a\n-- $1 = 7",
   );
+});
+
+describe('two statements', () => {
+  const access = (text: string, columns: string[] = [], ...rows: string[][]) =>
+    accessOf(new SqlStatement(text, ['1', '2']), { tag: '', columns, rows })!;
+  const update = access('UPDATE "public"."Stock" SET "count" = $2 WHERE "id" IN ($1)');
+
+  it.each([
+    ['select * from stock where id = 1', true],
+    ['select * from stock where id = $2', false],
+    ['select * from shelf where id = 1', false],
+    ['select sum(count) from stock', true],
+    ['select * from stock s join shelf on true where shelf.id = 1', false],
+    ["insert into stock (name, id) values ('a, b', $1)", true],
+    ['update stock set count = 0 where id in (3, 1) and count = 5', true],
+  ])('conflict if one writes a row of the other: %s', (text, isConflict) => {
+    expect(conflicts(update, access(text))).toBe(isConflict);
+  });
+
+  it('conflict by the rows that a query returns, also under the aliases of an ORM', () => {
+    const query = `SELECT "S"."id" AS "S_id" FROM "Stock" "S" WHERE "S"."name" = 'tea'`;
+    expect(['1', '2'].map((id) => conflicts(update, access(query, ['S_id'], [id])))).toEqual([true, false]);
+  });
+
+  it('do not conflict if both read', () => {
+    expect(conflicts(access('select * from stock'), access('select * from stock'))).toBe(false);
+  });
+
+  it('do not keep the value of a secret column', () => {
+    expect(access("update a set n = 1 where password = 'abc' and id = $1").known).toEqual([
+      { column: 'id', values: ['1'] },
+    ]);
+  });
 });

@@ -2,10 +2,10 @@
 import { formatMicros, SECOND, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
-import { transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
-import { tellTransactions } from '../transactions.ts';
+import { transactionsOf } from '../../model/trace-facts.ts';
 import { describeAftermath } from './aftermath.ts';
-import { isCall, patternOf, type CallFact, type Fact, type StatementFact } from './facts.ts';
+import { chooseStatements } from './choose-statements.ts';
+import { isCall, patternOf, type CallFact, type Fact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
@@ -44,9 +44,10 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const { facts, violation, nodeNames, healthyCalls } = run;
   const identifiers = new Identifiers(facts, nodeNames);
   const ratings = new Ratings(facts, identifiers, run);
-  const teller = new Teller(facts, violation, nodeNames, identifiers.followed);
+  const statements = chooseStatements(facts, ratings, violation);
+  const teller = new Teller(facts, { violation, nodeNames, wanted: identifiers.followed, statements });
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, identifiers.followed);
-  const chosen = new Set(chooseTransactions(facts, ratings, violation, teller));
+  const chosen = new Set(statements.told.keys());
   const extra: ToldLine[] = [];
   const databases = new Set(facts.flatMap(({ kind, node }) => (kind === 'statement' ? node : [])));
   const isToldByTarget = ({ isSql, target }: RunCall): boolean => isSql === true && databases.has(target);
@@ -119,32 +120,6 @@ function waitsInVain(fact: CallFact, facts: readonly Fact[], { atMicros }: Repor
     other.sentAs?.batch === fact.call.batch &&
     other.sentAs !== undefined;
   return !fact.end && !fact.orphaned && atMicros - fact.at.atMicros > SECOND && !facts.some(isTold);
-}
-
-/** Returns the statements of the transactions that the violation names, or else of those with the best ratings. */
-function chooseTransactions(
-  facts: readonly Fact[],
-  ratings: Ratings,
-  violation: ReportedViolation,
-  teller: Teller,
-): Fact[] {
-  const statements = facts.filter((fact): fact is StatementFact => fact.kind === 'statement');
-  const named = transactionsNamedBy(violation);
-  const ranked = statements.toReversed().sort((a, b) => ratings.of(b) - ratings.of(a));
-  // A worker that polls an empty queue explains nothing.
-  const busy = new Set(
-    statements.flatMap(({ step }) => (step.type === 'statement' && !step.hasEffect ? [] : transactionsOf(step))),
-  );
-  const related = ranked
-    .flatMap((fact) => (ratings.of(fact) > 0.7 ? transactionsOf(fact.step) : []))
-    .filter((name) => busy.has(name));
-  const last = statements.flatMap(({ step }) => transactionsOf(step).slice(0, 1)).slice(-1);
-  // Other transactions on the same rows do not explain a race that the violation names.
-  const names = named.length > 1 ? named : [...named, ...related];
-  const steps = statements.map((fact) => ({ ...fact.at, transactions: transactionsOf(fact.step), fact }));
-  const told = tellTransactions(names.length === 0 ? last : names, steps);
-  for (const [{ fact }, remarks] of told) teller.setRemarks(fact, remarks);
-  return steps.filter((step) => told.has(step)).map(({ fact }) => fact);
 }
 
 function addBestFacts(

@@ -10,6 +10,7 @@ import {
 import { describeSessionFact } from '@barksim/wire';
 import { inWords, type EventSentence } from '../../model/run-event.ts';
 import { firstLineOf, transactionsOf } from '../../model/trace-facts.ts';
+import type { ChosenStatements } from './choose-statements.ts';
 import { excerpt } from './excerpts.ts';
 import {
   isCall,
@@ -33,6 +34,14 @@ const BRIEF_MICROS = 20 * MILLISECOND;
 
 const whenOf = (fact: Fact): Moment => (isCall(fact) ? momentOf(fact) : fact.at);
 
+export interface TellerOptions {
+  readonly violation: ReportedViolation;
+  readonly nodeNames: readonly string[];
+  /** The words that a shortened body should show. */
+  readonly wanted: readonly string[];
+  readonly statements: ChosenStatements;
+}
+
 export class Teller {
   readonly #violation: ReportedViolation;
   readonly #nodeNames: readonly string[];
@@ -42,14 +51,10 @@ export class Teller {
   readonly #resultRemarks = new Map<Fact, string[]>();
   readonly #mentions = new Map<Fact, readonly SourcePlace[]>();
   readonly #shortcuts: ReadonlyMap<Fact, Shortcut>;
-  readonly #remarks = new Map<Fact, readonly string[]>();
+  readonly #statements: ChosenStatements;
 
-  constructor(
-    facts: readonly Fact[],
-    violation: ReportedViolation,
-    nodeNames: readonly string[],
-    wanted: readonly string[],
-  ) {
+  constructor(facts: readonly Fact[], { violation, nodeNames, wanted, statements }: TellerOptions) {
+    this.#statements = statements;
     this.#nodeNames = nodeNames;
     this.#violation = violation;
     this.#wanted = wanted;
@@ -67,10 +72,6 @@ export class Teller {
   addResultRemark(fact: Fact, remark: string, mentions: readonly SourcePlace[] = []): void {
     this.#mentions.set(fact, [...(this.#mentions.get(fact) ?? []), ...mentions]);
     this.#resultRemarks.set(fact, [...(this.#resultRemarks.get(fact) ?? []), remark]);
-  }
-
-  setRemarks(fact: Fact, remarks: readonly string[]): void {
-    this.#remarks.set(fact, remarks);
   }
 
   tell(chosen: ReadonlySet<Fact>): ToldLine[] {
@@ -129,7 +130,7 @@ export class Teller {
   #sentenceOf(fact: Exclude<Fact, CallFact>): EventSentence {
     if (fact.kind === 'fault') return tellFault(fact, this.#nodeNames);
     if (fact.kind === 'life') return tellLife(fact);
-    if (fact.kind === 'statement') return tellStatement(fact, this.#remarks.get(fact));
+    if (fact.kind === 'statement') return tellStatement(fact, this.#statements);
     const { node, sentence, place } = fact;
     const text = sentence === undefined ? `${node}: ${fact.text}` : inWords(sentence);
     const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, fact);
@@ -161,11 +162,12 @@ export class Teller {
   }
 }
 
-function tellStatement({ node, step, sentAs }: StatementFact, remarks: readonly string[] = []): EventSentence {
+function tellStatement(fact: StatementFact, { told, columns }: ChosenStatements): EventSentence {
+  const { node, step, sentAs } = fact;
   const isSlow = step.type === 'statement' && step.tookMicros > 0;
   return {
-    text: `${node}: ${firstLineOf(describeSessionFact(step))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
-    remarks: [...(isSlow ? [`after ${formatDuration(step.tookMicros)}`] : []), ...remarks],
+    text: `${node}: ${firstLineOf(describeSessionFact(step, columns))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
+    remarks: [...(isSlow ? [`after ${formatDuration(step.tookMicros)}`] : []), ...(told.get(fact) ?? [])],
     ...(sentAs && { call: sentAs.id, place: ownPlaceOf(sentAs) }),
   };
 }
