@@ -38,16 +38,13 @@ function reword(line: TraceLine): TraceLine {
 }
 
 class RewordedTimeline extends Timeline {
-  override worldAt(...[index, listen]: Parameters<Timeline['worldAt']>): ReturnType<Timeline['worldAt']> {
+  override worldAt(...[index, listen, activity]: Parameters<Timeline['worldAt']>): ReturnType<Timeline['worldAt']> {
     if (listen === undefined) return super.worldAt(index);
-    return super.worldAt(index, (world) => {
+    const listenReworded: typeof listen = (world) => {
       const trace = listen(world);
       return (line) => trace(reword(line));
-    });
-  }
-
-  override traceActivity(...[trace, afterEvent]: Parameters<Timeline['traceActivity']>): void {
-    super.traceActivity((line) => trace(reword(line)), afterEvent);
+    };
+    return super.worldAt(index, listenReworded, activity);
   }
 }
 

@@ -1,4 +1,4 @@
-/** The stories of processes that exit by themselves, and of clients of Redis. */
+/** The stories of small programs: their exits, lost connections, lines and commands of Redis, and what they cost. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -6,11 +6,24 @@ import path from 'node:path';
 import { withStory } from '@barksim/debugger';
 import { redisServer } from '@barksim/servers';
 import { callFromEventLoop, failureOf, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
-import { afterAll, describe, expect, it } from 'vitest';
+import { WorldSource } from '@barksim/sim-core/internal';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defineScenario, nodeProcess } from '../src/index.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
 afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+/** A package that makes its calls when the line of its caller has left the stack. */
+const CLIENT = `import net from 'node:net';
+  export async function send(text) {
+    const socket = net.connect(6379, 'redis');
+    await new Promise((resolve) => socket.on('connect', resolve));
+    await new Promise((resolve) => socket.on('data', resolve).write(text + '\\r\\n'));
+  }
+  export const poll = (work) => setInterval(work, 5000);`;
+fs.mkdirSync(path.join(directory, 'node_modules/client'), { recursive: true });
+fs.writeFileSync(path.join(directory, 'node_modules/client/index.mjs'), CLIENT);
+const USE_CLIENT = `import { poll, send } from 'client/index.mjs';`;
 
 /** Runs each program on a node of its own, after the node `redis`. Places have only the name of their file. */
 async function storyOf(programs: Readonly<Record<string, string>>, faults: readonly Fault[] = []): Promise<string[]> {
@@ -25,8 +38,13 @@ async function storyOf(programs: Readonly<Record<string, string>>, faults: reado
     faults: [],
   });
   const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
-  const { story } = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!));
-  return story!.lines.map(({ text }) => text.replaceAll(/[^\s(]*\/programs-\w+\//g, ''));
+  const { story } = await callFromEventLoop(() => {
+    const failure = failureOf(scenario, runSeed(scenario, '1'))!;
+    // Spies count only what the story does.
+    vi.clearAllMocks();
+    return withStory(scenario, failure);
+  });
+  return story!.lines.map(({ text }) => text.replaceAll(/[^\s(]*\/(?:programs-\w+|node_modules)\//g, ''));
 }
 
 const failsAfter = (millis: number): string => `setTimeout(() => { throw new Error('job7 is lost') }, ${millis});`;
@@ -60,6 +78,24 @@ describe('an exit', () => {
     const story = await storyOf({ app, judge: failsAfter(3_000) }, [{ kind: 'deploy', nodes: [1], at: SECOND }]);
     expect(story.join()).toContain('Fault deploy');
     expect(story.join()).not.toContain('process.exit');
+  });
+});
+
+describe('a story', () => {
+  it('executes the run twice, and takes the stack traces of a large program only near its lines', async () => {
+    const app = `${USE_CLIENT}
+      const sleep = () => new Promise((resolve) => setTimeout(resolve, 1));
+      setTimeout(async () => {
+        for (let n = 0; n < 25_000; n += 1) await null;
+        for (let n = 0; n < 60; n += 1) await sleep();
+        await send('GET job7');
+        ${failsAfter(1)}
+      }, 1);`;
+    const [worlds, stacks] = [vi.spyOn(WorldSource.prototype, 'create'), vi.spyOn(Error, 'captureStackTrace')];
+    onTestFinished(() => void vi.restoreAllMocks());
+    expect((await storyOf({ app })).join('\n')).toMatch(/GET job7.* \(app.mjs:6\)/);
+    expect(worlds).toHaveBeenCalledTimes(2);
+    expect(stacks.mock.calls.length).toBeLessThan(2_000);
   });
 });
 

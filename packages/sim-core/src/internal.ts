@@ -19,3 +19,4 @@ export { OpenRun } from './open-run.ts';
 export { Secrets } from './trace/secrets.ts';
 export * as json from './validation/json-checks.ts';
 export type { JsonCheck } from './validation/json-checks.ts';
+export { ACTIVITY_KINDS, groupByEvent } from './trace/tracer.ts';

@@ -1,6 +1,6 @@
 /** Exports a failing run for other tools, and for issues and READMEs. */
 import type { Failure, Scenario } from '@barksim/sim-core';
-import { RunModel } from '../model/run-model.ts';
+import { modelForStory } from '../story/services/origin-budget.ts';
 import { tellStory } from '../story/tell-story.ts';
 import type { ExportedRun } from './exported-run.ts';
 import { toJsonLines } from './json-lines.ts';
@@ -33,7 +33,7 @@ export interface ExportOptions {
 /** Returns the text of the file. */
 export function exportFailure(scenario: Scenario, failure: Failure, { format, isComplete }: ExportOptions): string {
   const options = { ...failure, ...(isComplete === true && { maxEvents: MAX_EXPORTED_EVENTS }) };
-  const { narration, chosenEvents } = tellStory(RunModel.ofFailure(scenario, failure), options);
+  const { narration, chosenEvents } = tellStory(modelForStory(scenario, failure), options);
   const allEvents = narration.describeEvents();
   return FORMATS[format]({ failure, events: isComplete === true ? allEvents : chosenEvents(), allEvents });
 }

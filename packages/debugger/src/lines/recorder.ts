@@ -52,7 +52,7 @@ class Recorder {
     if (!timeline.hasCheckpoints) hook.enable();
     let world: World | undefined;
     try {
-      world = timeline.worldAt(0, (created) => this.#listenTo(created), !timeline.hasCheckpoints);
+      world = timeline.worldAt(0, (created) => this.#listenTo(created), timeline.hasCheckpoints ? undefined : {});
       for (let event = 0; event < timeline.totalEvents; event += EVENTS_AT_ONCE) {
         onEvent(event);
         timeline.advance(world, Math.min(event + EVENTS_AT_ONCE, timeline.totalEvents));

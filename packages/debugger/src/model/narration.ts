@@ -1,17 +1,17 @@
 /** Tells a part of a run with the narrators of its scenario. Records the states of all its events, which takes time. */
-import type { World } from '@barksim/sim-core/internal';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
 import { gistOfSent, gistOfText, predicateOf } from './gist.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
-import { recordEvents, type RecordedEvent } from './recorded-events.ts';
+import type { Ending, RecordedEvent, RecordedRun } from './recorded-events.ts';
 import { groupByEvent, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
 
 export class Narration {
   readonly events: readonly RecordedEvent[];
+  readonly ending: Ending;
   /** The sentences about all events, in order. */
   readonly sentences: readonly NodeSentence[];
   readonly #nodes: RunNodes;
@@ -21,14 +21,11 @@ export class Narration {
   readonly #fates = new MessageFates();
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
-  /** Masks credentials in a text about states. The lines of the events are masked already. */
-  readonly #mask: <Value>(value: Value) => Value;
   readonly #memory = new Map<unknown, unknown>();
 
-  /** Tells the events from `first` on. `finalWorld` is the world after the last one. Throws what a narrator throws. */
-  constructor(model: RunModel, first: number, finalWorld: World) {
-    const { timeline, nodes, violation } = model;
-    const { events, firstStates } = recordEvents(timeline, Math.max(1, first), finalWorld);
+  /** Throws what a narrator throws. */
+  constructor(model: RunModel, { events, firstStates, ending }: RecordedRun) {
+    const { nodes, violation } = model;
     const lines = events.flatMap((event) => event.lines);
     const clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
     const hasNarrators = nodes.names.some((name) => nodes.narratorOf(name).event !== undefined);
@@ -39,7 +36,7 @@ export class Narration {
     this.#calls = groupByEvent(model.activity.calls.flatMap(describeCall));
     for (const event of events) this.#fates.add(event);
     this.#states = new Map(firstStates);
-    this.#mask = finalWorld.secrets.mask;
+    this.ending = ending;
     this.events = events;
     this.sentences = events.flatMap((event) =>
       event.index === violation?.eventIndex ? orElse([], () => this.#tell(event)) : this.#tell(event),
@@ -76,8 +73,8 @@ export class Narration {
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
       return sentences.map((sentence, place) => ({
         ...sentence,
-        text: this.#mask(sentence.text),
-        gist: this.#mask(sentence.gist),
+        text: this.ending.mask(sentence.text),
+        gist: this.ending.mask(sentence.gist),
         eventIndex,
         atMicros,
         node,
@@ -99,10 +96,11 @@ export class Narration {
   }
 
   /** Describes a node after the last event. Returns an empty string if there is nothing to tell. */
-  describeNode(name: string, state: unknown): string {
+  describeNode(name: string): string {
+    const state = this.ending.states.get(name);
     const describe = (): string =>
       this.#nodes.narratorOf(name).node?.(state, this.#nodes.names) ?? this.#plain.get(name)!.node(state);
-    return this.#mask(orElse('', describe));
+    return this.ending.mask(orElse('', describe));
   }
 }
 

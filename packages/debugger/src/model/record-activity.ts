@@ -1,55 +1,75 @@
 /** Builds the activity of a run from its trace. */
-import type { CallPlaces, OutputRecord, OwnExit, ReportedViolation, Timeline, TraceLine } from '@barksim/sim-core';
+import type {
+  ActivityListener,
+  CallPlaces,
+  OutputRecord,
+  OwnExit,
+  ReportedViolation,
+  TraceLine,
+} from '@barksim/sim-core';
 import type { CallBodies, CallEnd, CallStart, CallUpdate } from '@barksim/wire';
-import type { World } from '@barksim/sim-core/internal';
+import { ACTIVITY_KINDS, type World } from '@barksim/sim-core/internal';
 import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash, RunExit } from './run-activity.ts';
 import { factOf } from './trace-facts.ts';
 
-const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'own-exit', 'crash']);
-/** The fraction that each of these lines adds to `position`. Other traces lack them, and count only the ordinary lines. */
+/** The fraction that each line of the activity adds to `position`. Other traces lack them, and count only the ordinary lines. */
 const ACTIVITY_STEP = 2 ** -14;
 
-/** Executes the run once more. A run of state machines has no activity. */
-export function recordActivity(timeline: Pick<Timeline, 'traceActivity'>, violation?: ReportedViolation): RunActivity {
-  const calls = new Map<string, RunCall>();
-  const bodies = new Map<string, () => CallBodies>();
-  const output: OutputLine[] = [];
-  const crashes: RunCrash[] = [];
-  const exits: RunExit[] = [];
+export class ActivityRecorder implements ActivityListener {
+  readonly wantsOrigin: ActivityListener['wantsOrigin'];
+  readonly #violation: ReportedViolation | undefined;
+  readonly #calls = new Map<string, RunCall>();
+  readonly #bodies = new Map<string, () => CallBodies>();
+  readonly #output: OutputLine[] = [];
+  readonly #crashes: RunCrash[] = [];
+  readonly #exits: RunExit[] = [];
   /** The numbers that servers have given to transactions, by the server and each of their batches. */
-  const transactions = new Map<string, number>();
-  let [lastIndex, position] = [0, 0];
-  let holdings: RunActivity['holdings'];
-  const trace = (line: TraceLine): void => {
+  readonly #transactions = new Map<string, number>();
+  #lastIndex = 0;
+  #position = 0;
+  #holdings: RunActivity['holdings'];
+
+  constructor(violation?: ReportedViolation, wantsOrigin?: ActivityListener['wantsOrigin']) {
+    this.#violation = violation;
+    this.wantsOrigin = wantsOrigin;
+  }
+
+  trace(line: TraceLine): void {
     const { i: eventIndex, atMicros, kind, type, node = '', data } = line;
-    if (eventIndex !== lastIndex) [lastIndex, position] = [eventIndex, 0];
-    position = ACTIVITY_KINDS.has(kind) ? position + ACTIVITY_STEP : Math.floor(position) + 1;
-    const moment = { eventIndex, atMicros, position };
-    if (kind === 'output') output.push({ ...moment, node, ...(data as OutputRecord) });
-    if (kind === 'own-exit') exits.push({ ...moment, node, ...(data as OwnExit) });
+    if (eventIndex !== this.#lastIndex) [this.#lastIndex, this.#position] = [eventIndex, 0];
+    this.#position = ACTIVITY_KINDS.has(kind) ? this.#position + ACTIVITY_STEP : Math.floor(this.#position) + 1;
+    const moment = { eventIndex, atMicros, position: this.#position };
+    if (kind === 'output') this.#output.push({ ...moment, node, ...(data as OutputRecord) });
+    if (kind === 'own-exit') this.#exits.push({ ...moment, node, ...(data as OwnExit) });
     if (kind === 'crash')
-      crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
+      this.#crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
     const executed = factOf(line, 'statement');
     if (executed?.session.transaction !== undefined)
-      transactions.set(`${node} ${executed.batch.id}`, executed.session.transaction);
+      this.#transactions.set(`${node} ${executed.batch.id}`, executed.session.transaction);
     if (kind !== 'call') return;
     const { id, readBodies, firstBatch, ...facts } = data as CallUpdate & CallPlaces;
-    if (readBodies !== undefined) return void bodies.set(id, readBodies);
-    if (facts.handlerPlaces !== undefined && eventIndex > (violation?.eventIndex ?? Infinity)) return;
-    if (type === 'start') return void calls.set(id, { ...(data as CallStart), node, start: moment });
-    const call = calls.get(id)!;
+    if (readBodies !== undefined) return void this.#bodies.set(id, readBodies);
+    if (facts.handlerPlaces !== undefined && eventIndex > (this.#violation?.eventIndex ?? Infinity)) return;
+    if (type === 'start') return void this.#calls.set(id, { ...(data as CallStart), node, start: moment });
+    const call = this.#calls.get(id)!;
     if (firstBatch !== undefined) {
       // A proxy gives no numbers.
-      const transaction = transactions.get(`${call.target} ${firstBatch}`);
-      if (transaction !== undefined) calls.set(id, { ...call, transaction });
-    } else if (type === 'end') calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
-    else calls.set(id, { ...call, ...facts, ...(type === 'arrival' && { arrival: moment }) });
-  };
-  timeline.traceActivity(trace, (world) => {
-    if (world.eventCount === violation?.eventIndex) holdings = listHoldings(world, violation);
-  });
-  for (const [id, read] of bodies) calls.set(id, { ...calls.get(id)!, ...read() });
-  return { calls: [...calls.values()], output, crashes, exits, ...(holdings && { holdings }) };
+      const transaction = this.#transactions.get(`${call.target} ${firstBatch}`);
+      if (transaction !== undefined) this.#calls.set(id, { ...call, transaction });
+    } else if (type === 'end') this.#calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
+    else this.#calls.set(id, { ...call, ...facts, ...(type === 'arrival' && { arrival: moment }) });
+  }
+
+  /** Call this after each event. */
+  onWorld(world: World): void {
+    if (world.eventCount === this.#violation?.eventIndex) this.#holdings = listHoldings(world, this.#violation);
+  }
+
+  finish(): RunActivity {
+    const calls = [...this.#calls.values()].map((call) => ({ ...call, ...this.#bodies.get(call.id)?.() }));
+    const holdings = this.#holdings;
+    return { calls, output: this.#output, crashes: this.#crashes, exits: this.#exits, ...(holdings && { holdings }) };
+  }
 }
 
 function listHoldings({ nodes, view, secrets }: World, { atMicros }: ReportedViolation): RunActivity['holdings'] {

@@ -1,6 +1,7 @@
 /** The events of a part of a run, with the states of the affected nodes before and after each event. */
-import type { Timeline, TimelineEvent } from '@barksim/sim-core';
-import type { World } from '@barksim/sim-core/internal';
+import { copyData, type Timeline, type TimelineEvent } from '@barksim/sim-core';
+import { faultStatuses, type FaultStatus, type World } from '@barksim/sim-core/internal';
+import type { ActivityRecorder } from './record-activity.ts';
 
 export interface RecordedEvent extends TimelineEvent {
   /** The node of the event, even if its state has not changed, and the nodes that booted. */
@@ -18,16 +19,38 @@ export interface RecordedRun {
   readonly events: readonly RecordedEvent[];
   /** The states of all nodes before the first event. */
   readonly firstStates: ReadonlyMap<string, unknown>;
+  readonly ending: Ending;
 }
 
-/** Returns the events from `first` on. `finalWorld` is the world after the last one. */
-export function recordEvents(timeline: Timeline, first: number, finalWorld: World): RecordedRun {
-  // A run that fails at boot has no events.
-  const events = finalWorld.eventCount === 0 ? [] : timeline.eventsBetween(first, finalWorld.eventCount, true);
-  const bootStates = findBootStates(events, statesOf(finalWorld));
-  const firstWorld = timeline.worldAt(first - 1);
-  const firstStates = statesOf(firstWorld);
-  firstWorld.dispose();
+/** The world after the last event. */
+export interface Ending {
+  readonly states: ReadonlyMap<string, unknown>;
+  /** By the id of the node. */
+  readonly isUp: readonly boolean[];
+  readonly faults: readonly FaultStatus[];
+  /** Masks credentials in a text about states. The lines of the events are masked already. */
+  readonly mask: <Value>(value: Value) => Value;
+}
+
+/** Executes the run once. `activity` gets all of that execution. */
+export function recordEvents(
+  timeline: Timeline,
+  first: number,
+  last: number,
+  activity?: ActivityRecorder,
+): RecordedRun {
+  let firstStates = new Map<string, unknown>();
+  let ending = timeline.hasCheckpoints ? loadEnding(timeline, last) : undefined;
+  const onWorld = (world: World): void => {
+    activity?.onWorld(world);
+    if (world.eventCount === first - 1) firstStates = statesOf(world);
+    if (world.eventCount === last) ending ??= endingOf(world);
+  };
+  // A run that fails at boot has only event 0.
+  const events = timeline
+    .eventsBetween(Math.min(first, last), last, true, { onWorld, listener: activity })
+    .filter(({ index }) => index >= first);
+  const bootStates = findBootStates(events, ending!.states);
   const states = new Map(firstStates);
   const recorded = events.map((event): RecordedEvent => {
     const changes: NodeChange[] = [];
@@ -42,11 +65,25 @@ export function recordEvents(timeline: Timeline, first: number, finalWorld: Worl
     for (const { node, after } of changes) states.set(node, after);
     return { ...event, changes };
   });
-  return { events: recorded, firstStates };
+  return { events: recorded, firstStates, ending: ending! };
 }
 
+/** A recorded event has no changes if its handler throws. A direct run keeps those before the exception. */
+function loadEnding(timeline: Timeline, index: number): Ending {
+  const world = timeline.worldAt(index);
+  const ending = endingOf(world);
+  world.dispose();
+  return ending;
+}
+
+function endingOf(world: World): Ending {
+  const isUp = world.nodes.map((node) => node.isUp);
+  return { states: statesOf(world), isUp, faults: faultStatuses(world), mask: world.secrets.mask };
+}
+
+/** Later events change the state of a node without checkpoints in place. */
 function statesOf({ nodes }: World): Map<string, unknown> {
-  return new Map(nodes.map(({ name, state }) => [name, state]));
+  return new Map(nodes.map(({ name, state, nodeKind }) => [name, nodeKind.canCheckpoint ? state : copyData(state)]));
 }
 
 /**

@@ -7,6 +7,7 @@
 import {
   explainEvent,
   Timeline,
+  type ActivityListener,
   type Cause,
   type Failure,
   type ReportedViolation,
@@ -16,7 +17,8 @@ import {
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
-import { recordActivity } from './record-activity.ts';
+import { ActivityRecorder } from './record-activity.ts';
+import { recordEvents, type RecordedRun } from './recorded-events.ts';
 import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
@@ -51,6 +53,24 @@ const MAX_ORIGINS = 8;
 /** Events of overtime in the model of a failure. A story tells how the later tries of a final check end. */
 const LATER_EVENTS = { finalCheck: 10_000, other: 1_000 };
 
+/** Executes a failure up to its violation, although a check may have found it only later. A final check goes on. */
+export function timelineOfFailure(scenario: Scenario, failure: Failure, listener?: ActivityListener): Timeline {
+  const {
+    seed,
+    plan,
+    options: { bug, untilMicros },
+    violation,
+  } = failure;
+  const hasLaterTries = violation.property === 'finalCheck';
+  return new Timeline(scenario, seed, {
+    plan,
+    untilMicros: hasLaterTries ? untilMicros : violation.atMicros,
+    shortOvertime: { violation, laterEvents: hasLaterTries ? LATER_EVENTS.finalCheck : LATER_EVENTS.other },
+    ...(bug !== null && { bug }),
+    listener,
+  });
+}
+
 export class RunModel {
   readonly timeline: Timeline;
   readonly nodes: RunNodes;
@@ -60,36 +80,35 @@ export class RunModel {
   /** Indexed by event. */
   readonly #chain: Link[] = [];
   #activity: RunActivity | undefined = undefined;
+  readonly #wantsOrigin: ActivityListener['wantsOrigin'];
 
-  constructor(timeline: Timeline, violation = timeline.violation) {
+  /** `wantsOrigin` limits the events in which the activity follows the user's lines. */
+  constructor(timeline: Timeline, violation = timeline.violation, wantsOrigin?: ActivityListener['wantsOrigin']) {
+    this.#wantsOrigin = wantsOrigin;
+    // State machines have no activity.
+    if (timeline.hasCheckpoints) this.#activity = new ActivityRecorder().finish();
     this.timeline = timeline;
     this.nodes = new RunNodes(timeline.scenario, timeline.plan, timeline.bug);
     this.violation = violation;
   }
 
-  /** Executes a failure up to its violation, although a check may have found it only later. A final check goes on. */
-  static ofFailure(scenario: Scenario, { seed, plan, options: { bug, untilMicros }, violation }: Failure): RunModel {
-    const hasLaterTries = violation.property === 'finalCheck';
-    const options = {
-      plan,
-      untilMicros: hasLaterTries ? untilMicros : violation.atMicros,
-      shortOvertime: { violation, laterEvents: hasLaterTries ? LATER_EVENTS.finalCheck : LATER_EVENTS.other },
-      ...(bug !== null && { bug }),
-    };
-    return new RunModel(new Timeline(scenario, seed, options), violation);
-  }
-
-  /** The calls, output and crashes of all processes. The first use executes the run again. */
+  /** The calls, output and crashes of all processes. Executes the run again, unless `narrate` has done that. */
   get activity(): RunActivity {
-    return (this.#activity ??= recordActivity(this.timeline, this.violation));
+    if (this.#activity === undefined) this.#record(1, 0);
+    return this.#activity!;
   }
 
   /** Tells the events from `first` to `last`. Throws what a narrator throws. */
   narrate(first: number, last: number): Narration {
-    const world = this.timeline.worldAt(last);
-    const narration = new Narration(this, first, world);
-    world.dispose();
-    return narration;
+    return new Narration(this, this.#record(Math.max(1, first), last));
+  }
+
+  /** The first recording also records the activity. */
+  #record(first: number, last: number): RecordedRun {
+    const recorder = this.#activity ? undefined : new ActivityRecorder(this.violation, this.#wantsOrigin);
+    const recorded = recordEvents(this.timeline, first, last, recorder);
+    this.#activity ??= recorder!.finish();
+    return recorded;
   }
 
   eventAt(index: number): TracedEvent {

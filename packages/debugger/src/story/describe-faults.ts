@@ -9,7 +9,7 @@ import {
   type NodeId,
   type TimelineEvent,
 } from '@barksim/sim-core';
-import { faultStatuses, type World } from '@barksim/sim-core/internal';
+import type { FaultStatus } from '@barksim/sim-core/internal';
 import { callFaultInWords, faultInWords } from '../model/describe-event.ts';
 import { gistOfCallFault } from '../model/gist.ts';
 import type { PlacedSentence } from '../model/run-event.ts';
@@ -33,19 +33,20 @@ export interface RelevantFaults {
 
 /** Returns the last relevant faults, and prefers harmful ones. `relevant` is undefined if the run needs all its faults. */
 export function describeFaults(
-  world: World,
+  statuses: readonly FaultStatus[],
   nodes: RunNodes,
   events: readonly TimelineEvent[],
   relevant: RelevantFaults | undefined,
 ): PlacedSentence[] {
-  const active = faultStatuses(world)
+  const active = statuses
     .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, nodes, relevant))
     .map(({ fault }) => fault)
     .filter(({ kind }) => kind !== 'call-fault' && kind !== 'start-date')
     .sort((a, b) => Number(isHarmful(a)) - Number(isHarmful(b)) || a.at - b.at);
   const inWords = (fault: Fault): string => faultInWords(fault, nodes.names, nodes.definitionOf(fault));
   // The date explains events long after the start, so every story tells it.
-  const dates = (world.faults.faults as Fault[])
+  const dates = statuses
+    .map(({ fault }) => fault)
     .filter(({ kind }) => kind === 'start-date')
     .map((fault) => ({ eventIndex: 0, atMicros: 0, text: inWords(fault), isFault: true }));
   const last = active.slice(-MAX_FAULTS).flatMap((fault) => {

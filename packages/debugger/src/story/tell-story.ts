@@ -1,11 +1,10 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
 import type { Failure, ReportedViolation, Scenario, Story, TimelineEvent } from '@barksim/sim-core';
-import type { World } from '@barksim/sim-core/internal';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { gistOfSent } from '../model/gist.ts';
-import { Narration } from '../model/narration.ts';
+import type { Narration } from '../model/narration.ts';
 import { inWords, type NodeSentence, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
-import { RunModel } from '../model/run-model.ts';
+import type { RunModel } from '../model/run-model.ts';
 import type { RunNodes } from '../model/run-nodes.ts';
 import { transactionsNamedBy } from '../model/trace-facts.ts';
 import { chooseSentences, subjectsOf, subjectsOfSentence } from './choose-sentences.ts';
@@ -15,12 +14,11 @@ import { describeSilence } from './describe-silence.ts';
 import { describeExit, listExits } from './exits.ts';
 import { keepOrder, mergeSentences, type MergedSentence } from './merge-sentences.ts';
 import { excerpt } from './services/excerpts.ts';
-import { listFacts } from './services/facts.ts';
+import { listFacts, MAX_EVENTS } from './services/facts.ts';
 import { findHealthyCalls } from './services/first-difference.ts';
+import { modelForStory } from './services/origin-budget.ts';
 import { tellServices } from './services/service-story.ts';
 
-/** Number of events before the violation that a story covers. Recording them takes less than a second. */
-const MAX_EVENTS = 10_000;
 const STATE_WIDTH = 170;
 
 /** Its lines also say which call or fault they tell. Their texts have their remarks. */
@@ -32,7 +30,7 @@ export interface LinkedStory extends Story {
 export function withStory(scenario: Scenario, failure: Failure): Failure {
   const { lines, nodes } = orProblem(
     failure.violation,
-    () => tellStory(RunModel.ofFailure(scenario, failure), failure).story,
+    () => tellStory(modelForStory(scenario, failure), failure).story,
   );
   const story = { lines: lines.map(({ eventIndex, atMicros, text }) => ({ eventIndex, atMicros, text })), nodes };
   return lines.length === 0 ? failure : { ...failure, story };
@@ -70,25 +68,19 @@ type StorySentence = PlacedSentence & Pick<MergedSentence, 'members'>;
 /** The run must have a violation. Throws what a narrator throws. */
 export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: StoryOptions = {}): ToldStory {
   const { eventIndex } = model.violation!;
-  const world = model.timeline.worldAt(eventIndex);
-  const narration = new Narration(model, eventIndex - maxEvents, world);
+  const narration = model.narrate(eventIndex - maxEvents, eventIndex);
   const tell = isAboutServices(model, narration) ? tellOfServices : tellOfProtocol;
-  const {
-    lines,
-    involved,
-    shorten = (text) => text,
-  } = tell({ model, narration, world, isShrunk: foundIn !== undefined });
+  const { lines, involved, shorten = (text) => text } = tell({ model, narration, isShrunk: foundIn !== undefined });
   const story: LinkedStory = {
     lines: lines.map(toStoryLine),
     nodes: involved
       .map((id) => {
         const name = model.nodes.names[id] as string;
-        const text = world.view.isUp(id) ? narration.describeNode(name, world.view.stateOf(id)) : 'down';
+        const text = narration.ending.isUp[id] ? narration.describeNode(name) : 'down';
         return { name, text: shorten(text) };
       })
       .filter(({ text }) => text !== ''),
   };
-  world.dispose();
   const sentences = lines.flatMap((line): readonly PlacedSentence[] => line.members ?? [line]);
   return {
     story,
@@ -114,7 +106,6 @@ function toStoryLine(line: PlacedSentence): PlacedSentence {
 interface FailedRun {
   readonly model: RunModel;
   readonly narration: Narration;
-  readonly world: World;
   readonly isShrunk: boolean;
 }
 
@@ -133,7 +124,7 @@ function isAboutServices({ activity }: RunModel, { sentences }: Narration): bool
   );
 }
 
-function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telling {
+function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
   const { timeline, nodes, activity } = model;
   const { plan } = timeline;
   const violation = model.violation!;
@@ -154,12 +145,12 @@ function tellOfServices({ model, narration, world, isShrunk }: FailedRun): Telli
   return {
     lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
     // The story tells crashes, and a client that has finished is not worth a line.
-    involved: [...nodes.names.keys()].filter((id) => world.view.isUp(id)),
+    involved: [...nodes.names.keys()].filter((id) => narration.ending.isUp[id]),
     shorten: (state) => excerpt(state, STATE_WIDTH, followed),
   };
 }
 
-function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telling {
+function tellOfProtocol({ model, narration, isShrunk }: FailedRun): Telling {
   const { timeline, nodes } = model;
   const { plan } = timeline;
   const work = timeline.scenario.extension?.work;
@@ -195,7 +186,7 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
   // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
   const tellsAll = isShrunk || plan.faults.length === 1;
   const faults = [
-    ...describeFaults(world, nodes, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
+    ...describeFaults(narration.ending.faults, nodes, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
     ...describeCallFaults(
       events,
       chosen.map(({ gist }) => gist),
@@ -210,7 +201,7 @@ function tellOfProtocol({ model, narration, world, isShrunk }: FailedRun): Telli
   const exits = listExits(model.activity, eventIndex)
     .filter(({ isEssential }) => isEssential)
     .map((exit) => ({ eventIndex: exit.eventIndex, atMicros: exit.atMicros, ...describeExit(exit) }));
-  const running = involved.filter((id) => world.view.isUp(id)).map((id) => nodeNames[id] as string);
+  const running = involved.filter((id) => narration.ending.isUp[id]).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const ending = silence.map((text) => ({ eventIndex, atMicros, text }));
   return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...losses, ...exits, ...ending]), involved };

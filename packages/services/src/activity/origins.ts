@@ -1,6 +1,6 @@
 /**
  * Finds the line of the user's code from which the running code follows, also after promises, ticks and timers. This takes a
- * stack trace for each of them, so it only runs while a run records its activity.
+ * stack trace for each of them, so it only runs while a run records its activity, in the events for which the trace wants it.
  *
  * Pools and queues run the call of one line in the context of another. An origin is therefore only certain by itself if
  * no package and no stream has had control since that line. `guest-activity.ts` looks for evidence in the other cases.
@@ -117,7 +117,9 @@ function withoutEntry(calls: readonly NodeJS.CallSite[]): readonly NodeJS.CallSi
 
 const hook = createHook({
   init(_id, type, triggerId, resource) {
-    if (findActivity(findCurrentGuest()) === undefined) return;
+    const activity = findActivity(findCurrentGuest());
+    if (activity === undefined) return;
+    if (!activity.trace.wantsOrigin()) return void contexts.set(resource, { request: inheritedContext().request });
     const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
     const context = currentContext(isUnchained ? withoutEntry(currentCalls()) : currentCalls());
     contexts.set(resource, context);

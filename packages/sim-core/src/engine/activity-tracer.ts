@@ -1,4 +1,4 @@
-/** Adds the lines `call`, `output`, `own-exit` and `crash` to a trace. Only `Timeline.traceActivity` has them. */
+/** Adds the lines `call`, `output`, `own-exit` and `crash` to a trace. Only a world with `activity` has them. */
 import type { NodeId } from '../ids.ts';
 import type { NamedFile } from '../node-kind.ts';
 import type { ActivityTrace, OutputRecord, OwnExit } from '../trace/call-records.ts';
@@ -10,12 +10,19 @@ import type { SimNode } from './sim-node.ts';
 const MAX_FILE_LENGTH = { changed: 64_000, kept: 8_000 };
 const MAX_FILES = 100;
 
+export interface ActivityOptions {
+  /** Whether a process takes a stack trace for a promise or a callback that it creates in this event. Default: always. */
+  readonly wantsOrigin?: ((eventIndex: number) => boolean) | undefined;
+}
+
 export class ActivityTracer implements ActivityTrace {
   readonly #tracer: Tracer;
   readonly #names: readonly string[];
   readonly #mask: (text: string) => string;
+  readonly #options: ActivityOptions;
 
-  constructor(tracer: Tracer, names: readonly string[], mask: (text: string) => string) {
+  constructor(tracer: Tracer, names: readonly string[], mask: (text: string) => string, options: ActivityOptions) {
+    this.#options = options;
     this.#tracer = tracer;
     this.#names = names;
     this.#mask = mask;
@@ -23,6 +30,10 @@ export class ActivityTracer implements ActivityTrace {
 
   nameOf(node: NodeId): string {
     return this.#names[node]!;
+  }
+
+  wantsOrigin(): boolean {
+    return this.#options.wantsOrigin?.(this.#tracer.eventIndex) ?? true;
   }
 
   addCall(node: NodeId, type: string, data: object): void {

@@ -11,15 +11,16 @@
  * run are recorded all at once, with their causes.
  */
 import { WorldSource } from '../build-world.ts';
+import type { ActivityOptions } from '../engine/activity-tracer.ts';
 import { ImmerRunner, type StateChange } from '../engine/immer-runner.ts';
-import type { World } from '../engine/world.ts';
+import type { World, WorldOptions } from '../engine/world.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { execute, reportExceptions, reportViolation, resolvedPlan } from '../run-seed.ts';
 import type { RunOptions } from '../run.ts';
 import type { Plan, Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
-import { EVENT_KINDS } from '../trace/tracer.ts';
+import { ACTIVITY_KINDS, EVENT_KINDS, groupByEvent } from '../trace/tracer.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { loadWorld } from './checkpoint.ts';
@@ -31,6 +32,21 @@ export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'unti
   readonly checkpointEvery?: number;
   /** Number of events whose state changes are recorded at once. Default: 64, or 50,000 without checkpoints. */
   readonly windowSize?: number;
+  /** Follows the first execution. Its lines may have credentials that only later events reveal, so do not show them. */
+  readonly listener?: ActivityListener | undefined;
+}
+
+/** Gets a trace that also has the lines `call`, `output` and `crash`. State machines have none. */
+export interface ActivityListener extends ActivityOptions {
+  trace(line: TraceLine): void;
+}
+
+/** Takes part in an execution that records events, so that it needs none of its own. */
+export interface ExecutionWatcher {
+  /** Gets the world before the first recorded event and after each one. With `listener`, also after all other events. */
+  readonly onWorld?: (world: World) => void;
+  /** Gets the trace of the whole run. */
+  readonly listener?: ActivityListener | undefined;
 }
 
 export interface TimelineEvent {
@@ -86,7 +102,7 @@ export class Timeline {
     this.seed = seed;
     this.bug = options.bug;
     this.untilMicros = this.#source.untilMicros;
-    const world = this.#source.create({ countsOccurrences: true });
+    const world = this.#source.create({ countsOccurrences: true, ...tracingFor(options.listener) });
     let ending: Violation | null = null;
     if (world.canCheckpoint) this.#checkpoints = new CheckpointStore(options.checkpointEvery ?? 2_000);
     this.#windowSize = options.windowSize ?? (world.canCheckpoint ? 64 : 50_000);
@@ -136,14 +152,14 @@ export class Timeline {
    * no properties, but ends with the same violation as the run.
    *
    * `listen` gets the world before it executes any event, and returns a function that receives the trace. The trace
-   * contains at least the events after `index`, and for event 0 also the boot. `tracesActivity` adds the lines of
-   * `traceActivity`.
+   * contains at least the events after `index`, and for event 0 also the boot. `activity` adds the lines of an
+   * `ActivityListener`.
    *
    * Like all methods, throws RangeError if there is no such event, and DivergenceError if the run is nondeterministic.
    */
-  worldAt(index: number, listen?: (world: World) => (line: TraceLine) => void, tracesActivity = false): World {
+  worldAt(index: number, listen?: (world: World) => (line: TraceLine) => void, activity?: ActivityOptions): World {
     this.#check(index);
-    const tracing = listen === undefined ? {} : { trace: (line: TraceLine) => trace?.(line), tracesActivity };
+    const tracing = listen === undefined ? {} : { trace: (line: TraceLine) => trace?.(line), activity };
     const world: World = this.#source.create({ isObserved: false, countsOccurrences: true, ...tracing });
     const trace = listen?.(world);
     const isBootTraced = listen !== undefined && index === 0;
@@ -155,24 +171,11 @@ export class Timeline {
     return world;
   }
 
-  /** Executes the run with a trace that also has the lines `call`, `output` and `crash`. State machines have none. */
-  traceActivity(trace: (line: TraceLine) => void, afterEvent?: (world: World) => void): void {
-    if (this.hasCheckpoints) return;
-    const world = this.#source.create({ isObserved: false, countsOccurrences: true, trace, tracesActivity: true });
-    try {
-      execute(world, () => world.bootAll());
-      this.#repeatViolation(world);
-      this.advance(world, this.totalEvents, () => afterEvent?.(world));
-    } finally {
-      world.dispose();
-    }
-  }
-
-  /** Like `traceActivity`, for the same seed with another plan. Checks no properties. */
-  traceActivityOf(plan: Plan, untilMicros: Micros, trace: (line: TraceLine) => void): void {
+  /** Executes the same seed with another plan, for a listener. Checks no properties. */
+  traceActivityOf(plan: Plan, untilMicros: Micros, listener: ActivityListener): void {
     const bug = this.bug === undefined ? {} : { bug: this.bug };
     const source = new WorldSource(this.scenario, this.seed, { ...bug, plan, untilMicros });
-    const world = source.create({ isObserved: false, countsOccurrences: true, trace, tracesActivity: true });
+    const world = source.create({ isObserved: false, countsOccurrences: true, ...tracingFor(listener) });
     try {
       execute(world, () => {
         world.bootAll();
@@ -269,20 +272,31 @@ export class Timeline {
    * Returns the events from `first` to `last` or the end of the run. A message is the same object in all of them.
    * `findsCauses` adds the causes since the checkpoint before `first`.
    */
-  eventsBetween(first: number, last: number, findsCauses = !this.hasCheckpoints): TimelineEvent[] {
+  eventsBetween(
+    first: number,
+    last: number,
+    findsCauses = !this.hasCheckpoints,
+    { onWorld, listener }: ExecutionWatcher = {},
+  ): TimelineEvent[] {
     this.#check(first);
     const events: TimelineEvent[] = [];
     let lines: TraceLine[] = [];
     let cause: Cause | undefined;
-    const world = this.worldAt(Math.max(0, first - 1), (listened) => {
-      if (!findsCauses) return (line) => lines.push(line);
-      const finder = new CauseFinder(listened);
+    let isRecording = true;
+    const listen = (listened: World): ((line: TraceLine) => void) => {
+      const finder = findsCauses ? new CauseFinder(listened) : undefined;
       return (line) => {
-        if (EVENT_KINDS.has(line.kind)) cause = finder.causeOf(line);
-        finder.add(line);
+        listener?.trace(line);
+        if (!isRecording || ACTIVITY_KINDS.has(line.kind)) return;
+        if (EVENT_KINDS.has(line.kind)) cause = finder?.causeOf(line);
+        finder?.add(line);
         lines.push(line);
       };
-    });
+    };
+    const before = Math.max(0, first - 1);
+    const world = this.worldAt(listener === undefined ? before : 0, listen, listener);
+    if (listener !== undefined) this.advance(world, before, () => onWorld?.(world));
+    onWorld?.(world);
     // Lines of the last recorded event.
     let eventLines: TraceLine[] = first === 0 ? lines : [];
     if (first === 0) events.push(startEvent(eventLines));
@@ -294,11 +308,12 @@ export class Timeline {
       while (world.eventCount <= end) {
         lines = [];
         runner.lastChange = undefined;
-        const before = world.eventCount;
+        const previous = world.eventCount;
         reportExceptions(world, () => this.#repeatStep(world));
-        eventLines.push(...lines.filter(({ i }) => i === before));
-        if (world.eventCount === before || before === end) break;
-        const [header, ...rest] = lines.filter(({ i }) => i > before) as [TraceLine, ...TraceLine[]];
+        eventLines.push(...lines.filter(({ i }) => i === previous));
+        if (world.eventCount > previous) onWorld?.(world);
+        if (world.eventCount === previous || previous === end) break;
+        const [header, ...rest] = lines.filter(({ i }) => i > previous) as [TraceLine, ...TraceLine[]];
         eventLines = rest;
         events.push({
           index: header.i,
@@ -310,6 +325,8 @@ export class Timeline {
         });
       }
     });
+    isRecording = false;
+    if (listener !== undefined) this.advance(world, this.totalEvents, () => onWorld?.(world));
     world.dispose();
     return events;
   }
@@ -369,14 +386,8 @@ export interface EventLines {
   readonly lines: readonly TraceLine[];
 }
 
-function groupByEvent(lines: readonly TraceLine[]): EventLines[] {
-  const events: { header: TraceLine; lines: TraceLine[] }[] = [];
-  for (const line of lines) {
-    const current = events.at(-1);
-    if (current?.header.i === line.i) current.lines.push(line);
-    else events.push({ header: line, lines: [] });
-  }
-  return events;
+function tracingFor(listener: ActivityListener | undefined): Pick<WorldOptions, 'trace' | 'activity'> {
+  return listener === undefined ? {} : { trace: (line) => listener.trace(line), activity: listener };
 }
 
 /** Returns a hash of all events so far. */

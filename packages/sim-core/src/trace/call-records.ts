@@ -1,4 +1,4 @@
-/** The lines of `Timeline.traceActivity` about calls, output and exits. */
+/** The lines of an `ActivityListener` about calls, output and exits. */
 
 /** A line of the user's code. */
 export interface SourcePlace {
@@ -46,6 +46,8 @@ export interface OwnExit {
 /** Where nodes record their calls and their output. All nodes of a run have the same one. */
 export interface ActivityTrace {
   nameOf(node: number): string;
+  /** Whether to take a stack trace for the promise or the callback that a process is creating. */
+  wantsOrigin(): boolean;
   /** `arrival`: the target has got the first bytes of the call. A later `end` of the same call replaces an earlier one. */
   addCall<Data extends { readonly id: string }>(
     node: number,

@@ -16,6 +16,9 @@ export const EVENT_KINDS: ReadonlySet<string> = new Set([
   'liveness',
 ]);
 
+/** Kinds of the lines that only an `ActivityListener` gets. */
+export const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'own-exit', 'crash']);
+
 export type LineDetails = Pick<TraceLine, 'node' | 'from' | 'to' | 'type' | 'data' | 'fact'>;
 
 export class Tracer {
@@ -29,6 +32,10 @@ export class Tracer {
     this.#secrets = secrets;
   }
 
+  get eventIndex(): number {
+    return this.#position().eventIndex;
+  }
+
   /** Adds a line for the current event, with its credentials masked. */
   within(kind: string, details: LineDetails): void {
     const { eventIndex, atMicros } = this.#position();
@@ -37,6 +44,17 @@ export class Tracer {
     if (details.fact !== undefined) line.fact = this.#secrets.mask(details.fact);
     this.#sink(line);
   }
+}
+
+/** Splits a trace that starts with the line of an event. */
+export function groupByEvent(lines: readonly TraceLine[]): { header: TraceLine; lines: TraceLine[] }[] {
+  const events: { header: TraceLine; lines: TraceLine[] }[] = [];
+  for (const line of lines) {
+    const current = events.at(-1);
+    if (current?.header.i === line.i) current.lines.push(line);
+    else events.push({ header: line, lines: [] });
+  }
+  return events;
 }
 
 /** Keeps the trace lines of the last `eventCount` events. */

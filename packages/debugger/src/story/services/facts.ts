@@ -11,10 +11,10 @@ import {
   type FaultDefinition,
   type ProgramEndFact,
   type SourcePlace,
+  type TimelineEvent,
   type TraceLine,
 } from '@barksim/sim-core';
 import type { SessionFact } from '@barksim/wire';
-import type { Narration } from '../../model/narration.ts';
 import type { CrashedFile, EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
 import { identityOf, textsOf } from '../../model/gist.ts';
 import type { NodeSentence } from '../../model/run-event.ts';
@@ -94,6 +94,17 @@ export interface TextFact extends FactBase {
 
 export type Fact = CallFact | FaultFact | LifeFact | StatementFact | TextFact;
 
+/** Number of events before the violation that a story covers. Recording them takes less than a second. */
+export const MAX_EVENTS = 10_000;
+/** Number of stack traces for origins that a story takes in any events. They cost about a second. */
+export const FREE_ORIGINS = 20_000;
+
+/** The events that a story covers, and the sentences of narrators about them. */
+interface Narrated {
+  readonly events: readonly Pick<TimelineEvent, 'index' | 'atMicros' | 'header' | 'lines'>[];
+  readonly sentences: readonly NodeSentence[];
+}
+
 /** The lines of an event are less than one apart in `order`. */
 const LINE_STEP = 2 ** -14;
 const END_OF_EVENT = 0.9;
@@ -101,7 +112,7 @@ const END_OF_EVENT = 0.9;
 const REPLY_MICROS = SECOND;
 
 /** Returns the facts of the narrated events, in order. */
-export function listFacts(narration: Narration, activity: RunActivity, nodes: RunNodes): Fact[] {
+export function listFacts(narration: Narrated, activity: RunActivity, nodes: RunNodes): Fact[] {
   const { index: lastIndex = 0, atMicros: lastMicros = 0 } = narration.events.at(-1) ?? {};
   const printerOf = ({ eventIndex, node }: OutputLine): string => `${eventIndex} ${node}`;
   const printers = new Set(activity.output.map(printerOf));

@@ -1,10 +1,10 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
 import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
-import { recordActivity } from '../../model/record-activity.ts';
+import { ActivityRecorder } from '../../model/record-activity.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, UUID } from './excerpts.ts';
-import { isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from './facts.ts';
+import { FREE_ORIGINS, isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from './facts.ts';
 import type { Identifiers } from './identifiers.ts';
 import { withOwnPlaces } from './own-places.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
@@ -31,11 +31,11 @@ export interface Difference {
 /** Runs the seed of a timeline without its faults and interventions. Returns undefined if a real server is missing for that. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
   const { interventions: _interventions, tapes, ...plan } = timeline.plan;
+  let originCount = 0;
+  const recorder = new ActivityRecorder(undefined, () => (originCount += 1) <= FREE_ORIGINS);
   try {
-    const { calls } = recordActivity({
-      traceActivity: (trace) => timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, trace),
-    });
-    return withOwnPlaces(calls);
+    timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, recorder);
+    return withOwnPlaces(recorder.finish().calls);
   } catch (error) {
     if (tapes !== undefined && error instanceof ScenarioError) return undefined;
     throw error;

@@ -1,0 +1,72 @@
+/**
+ * To find the user's line of a call, a process takes a stack trace for each promise. For a large program that costs more
+ * than the run itself, so the model of its story takes them only around the lines of a draft.
+ */
+import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
+import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
+import { ActivityRecorder } from '../../model/record-activity.ts';
+import type { RunActivity } from '../../model/run-activity.ts';
+import { RunModel, timelineOfFailure } from '../../model/run-model.ts';
+import { RunNodes } from '../../model/run-nodes.ts';
+import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts.ts';
+import { tellServices } from './service-story.ts';
+
+/** A line may wait this many events for a connection before its call starts. */
+const LEAD_EVENTS = 50;
+
+/** Executes a failure once. The draft comes from that execution, which takes no stack traces of promises. */
+export function modelForStory(scenario: Scenario, failure: Failure): RunModel {
+  const { violation } = failure;
+  // Only services have origins, and a trace would slow down state machines.
+  if (scenario.extension === undefined) return new RunModel(timelineOfFailure(scenario, failure), violation);
+  const recorder = new ActivityRecorder();
+  const lines: TraceLine[] = [];
+  let originCount = 0;
+  const timeline = timelineOfFailure(scenario, failure, {
+    trace(line) {
+      recorder.trace(line);
+      const age = violation.eventIndex - line.i;
+      if (line.i > 0 && age >= 0 && age <= MAX_EVENTS && !ACTIVITY_KINDS.has(line.kind)) lines.push(line);
+    },
+    wantsOrigin() {
+      originCount += 1;
+      return false;
+    },
+  });
+  if (originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
+  const near = findEventsNearDraft(timeline, failure, lines, recorder.finish());
+  return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
+}
+
+/** Returns a 1 for each event from shortly before a told line until the end of its call. */
+function findEventsNearDraft(
+  { scenario, plan, bug, totalEvents }: Timeline,
+  { violation, foundIn }: Failure,
+  trace: readonly TraceLine[],
+  activity: RunActivity,
+): Uint8Array {
+  const nodes = new RunNodes(scenario, plan, bug);
+  const events = groupByEvent(trace).map((event) => ({
+    ...event,
+    index: event.header.i,
+    atMicros: event.header.atMicros,
+  }));
+  const { lines } = tellServices({
+    facts: listFacts({ events, sentences: [] }, activity, nodes),
+    activity,
+    violation,
+    isShrunk: foundIn !== undefined,
+    nodeNames: nodes.names,
+    tester: scenario.extension?.work?.node,
+    healthyCalls: undefined,
+  });
+  const calls = new Map(activity.calls.map((call) => [call.id, call]));
+  const near = new Uint8Array(totalEvents + 1);
+  for (const { eventIndex, call: id } of lines) {
+    const call = calls.get(id ?? '');
+    const [first, last] =
+      call === undefined ? [eventIndex, eventIndex] : [call.start.eventIndex, (call.end ?? violation).eventIndex];
+    near.fill(1, Math.max(1, first - LEAD_EVENTS), last + 1);
+  }
+  return near;
+}
