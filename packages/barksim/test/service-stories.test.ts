@@ -81,6 +81,30 @@ describe('an exit', () => {
   });
 });
 
+describe('an unhandled rejection', () => {
+  // The error is made in another timer, as in a pool.
+  const query = `const query = () => new Promise((_, reject) => setTimeout(() => reject(new Error('no pool')), 30));`;
+
+  it('names the timer that has begun its work, also in a package', async () => {
+    expect(
+      await storyOf({ app: `${USE_CLIENT} ${query} poll(async () => { await null; await query(); });` }),
+    ).toContain(
+      'app exits with code 1, because nothing handles a rejection that goes back to an interval of 5s (client/index.mjs:7)',
+    );
+  });
+
+  it('names its request, and tells that call among many others', async () => {
+    const app = `import http from 'node:http'; ${query}
+      http.createServer(async ({ url }, response) => { response.end(); if (url === '/audit') await query(); }).listen(80);`;
+    const client = `import http from 'node:http';
+      for (let n = 0; ; n += 1)
+        await new Promise((next) => http.get('http://app/' + (n === 3 ? 'audit' : n), (reply) => next(reply.resume())));`;
+    expect((await storyOf({ app, client })).join('\n')).toMatch(
+      /client calls app: GET \/audit .*rejection that goes back to the request GET \/audit$/ms,
+    );
+  });
+});
+
 describe('a story', () => {
   it('executes the run twice, and takes the stack traces of a large program only near its lines', async () => {
     const app = `${USE_CLIENT}

@@ -146,7 +146,7 @@ export function lineOfCall(call: NodeJS.CallSite): number {
 }
 
 export function placeOfCall(call: NodeJS.CallSite): SourcePlace {
-  return { file: path.relative(PROJECT_DIRECTORY, fileOfCall(call)).replaceAll(path.sep, '/'), line: lineOfCall(call) };
+  return { file: nameFile(fileOfCall(call)).replaceAll(path.sep, '/'), line: lineOfCall(call) };
 }
 
 /** Shortens a text that a program has printed. Omits the frames of Node.js and barksim in the stack traces of errors. */

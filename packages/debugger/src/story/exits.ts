@@ -15,8 +15,10 @@ export interface ToldExit extends RunExit {
 /** Returns the exits up to the event of a violation. Nodes that nobody calls, such as clients, share a line. */
 export function listExits({ exits, calls }: RunActivity, lastIndex: number): ToldExit[] {
   const called = new Set(calls.flatMap(({ node, target }) => (node === target ? [] : target)));
-  // The violation itself tells an uncaught error.
-  const told = exits.filter(({ eventIndex, isUncaught }) => eventIndex <= lastIndex - Number(isUncaught));
+  // The violation itself tells an uncaught error, but not what has begun the work.
+  const told = exits.filter(
+    ({ eventIndex, isUncaught, place, request }) => eventIndex <= lastIndex - Number(isUncaught && !place && !request),
+  );
   const keyOf = ({ node, code, reason, place }: RunExit): string =>
     JSON.stringify([called.has(node) && node, code, reason, place]);
   const groups = new Map<string, { readonly first: RunExit; readonly nodes: Set<string> }>();

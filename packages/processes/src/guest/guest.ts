@@ -121,6 +121,8 @@ export class Guest {
   isRunning = false;
   /** Set if an error ended the process that nothing caught. `error` is `thrown` with its place in the source. */
   uncaught: { readonly error: unknown; readonly thrown: unknown; readonly description: string } | undefined = undefined;
+  /** Set if that error is the rejection of this promise. */
+  rejected: Promise<unknown> | undefined = undefined;
   /** Whether the program file is still being evaluated, for example because of a top-level await. */
   isLoading = false;
   /** The server that must accept connections before the program starts. */
@@ -267,6 +269,7 @@ export class Guest {
         this.#endWithError(this.mainThread === this ? FAILED_HANDLER : 1, errorOfListener, 'uncaught');
       return;
     }
+    if (this.uncaught === undefined) this.rejected = promise;
     this.#endWithError(1, error, origin === 'unhandledRejection' ? 'unhandled rejection:' : 'uncaught');
   }
 

@@ -1,12 +1,20 @@
 /** Records the calls and the output of a process, as the process sees them. Only exists while a run records its activity. */
 import {
+  currentCalls,
   placeOfCall,
   withProgramFrames,
   type ClientRequestListener,
   type Guest,
   type Timeout,
 } from '@barksim/processes';
-import type { CallPlaces, ActivityTrace, NodeId, OwnExit, SourcePlace } from '@barksim/sim-core';
+import {
+  formatDuration,
+  type CallPlaces,
+  type ActivityTrace,
+  type NodeId,
+  type OwnExit,
+  type SourcePlace,
+} from '@barksim/sim-core';
 import { GIVEN_UP, httpKind, shownBytes, textKind, type CallStart } from '@barksim/wire';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { WatchedProcess } from '../rules/watched-process.ts';
@@ -14,8 +22,10 @@ import { FileRecorder } from './file-recorder.ts';
 import {
   currentContext,
   enterRequest,
+  enterTimer,
   followOrigins,
   forgetRunningOrigins,
+  triggerOf,
   type Context,
   type Origin,
 } from './origins.ts';
@@ -46,7 +56,7 @@ interface Announcement {
   readonly host: string;
 }
 
-type ExitCause = Pick<OwnExit, 'reason' | 'place'>;
+type ExitCause = Pick<OwnExit, 'reason' | 'place' | 'request'>;
 
 const withoutPort = (host: string): string => host.replace(/:\d+$/, '').toLowerCase();
 
@@ -171,9 +181,16 @@ export class GuestActivity {
   }
 
   /** Returns the innermost line of the user's code on the stack. */
-  locateCaller(): SourcePlace | undefined {
-    const { origin, isOnStack } = currentContext();
+  locateCaller(calls = currentCalls()): SourcePlace | undefined {
+    const { origin, isOnStack } = currentContext(calls);
     return isOnStack === true ? placeOfCall(origin!.calls[0]!) : undefined;
+  }
+
+  /** Call this right after the process has set the timer. */
+  noteTimer(timer: Timeout): void {
+    const calls = currentCalls();
+    this.timerPlaces.set(timer, this.locateCaller(calls));
+    enterTimer(timer, calls);
   }
 
   /** Starts an HTTP request before it has a connection. */
@@ -242,7 +259,8 @@ export class GuestActivity {
   }
 
   #explainExit(): ExitCause | undefined {
-    const { uncaught, signal, hasRunOutOfWork } = this.#guest;
+    const { uncaught, rejected, signal, hasRunOutOfWork } = this.#guest;
+    if (rejected !== undefined) return explainRejection(rejected);
     if (uncaught !== undefined) return { reason: 'nothing catches an error' };
     if (signal !== undefined) return { reason: `it gets ${signal}` };
     return this.#exitCall ?? (hasRunOutOfWork ? { reason: 'its event loop is empty' } : undefined);
@@ -255,6 +273,23 @@ export class GuestActivity {
       ...(isOnStack === true && { place: placeOfCall(origin!.calls[0]!) }),
     });
   }
+}
+
+/** The error only has the place at which it was made, such as a pool. The handler is missing where the work has begun. */
+function explainRejection(promise: Promise<unknown>): ExitCause {
+  const { request, timer: set } = triggerOf(promise);
+  const triggers = [
+    ...(request === undefined ? [] : [`the request ${request.record.route}`]),
+    ...(set === undefined
+      ? []
+      : [`${set.timer.isInterval ? 'an interval' : 'a timer'} of ${formatDuration(set.timer.delayMicros)}`]),
+  ];
+  const origin = triggers.length === 0 ? '' : ` that goes back to ${triggers.join(' and ')}`;
+  return {
+    reason: `nothing handles a rejection${origin}`,
+    ...(set && { place: placeOfCall(set.call) }),
+    ...(request && { request: request.id }),
+  };
 }
 
 /** Names why a request of `fetch` or `node:http` has failed, such as `ECONNREFUSED`. */

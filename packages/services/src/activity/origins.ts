@@ -14,6 +14,7 @@ import {
   isOfWritableStreams,
   lineOfCall,
   ownerOfCall,
+  type Timeout,
 } from '@barksim/processes';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import { findActivity } from './guest-activity.ts';
@@ -33,9 +34,20 @@ export interface Origin {
   pendingPromises: number;
 }
 
-export interface Context {
-  readonly origin?: Origin | undefined;
+export interface SetTimer {
+  readonly timer: Timeout;
+  /** The innermost line that has set it, also if that is in a package. */
+  readonly call: NodeJS.CallSite;
+}
+
+/** What has begun the running work. A request may have set the timer. */
+export interface Trigger {
   readonly request?: HandledRequest | undefined;
+  readonly timer?: SetTimer | undefined;
+}
+
+export interface Context extends Trigger {
+  readonly origin?: Origin | undefined;
   /** Whether the line is on the stack. */
   readonly isOnStack?: boolean;
   /** Whether only Node.js has had control since the line, and none of its streams has queued a write. */
@@ -45,6 +57,8 @@ export interface Context {
 const contexts = new WeakMap<object, Context>();
 /** The origins that count a promise as pending. */
 const creators = new WeakMap<object, Origin>();
+/** The async resource of the timer that was set last. */
+let newestTimeout: object | undefined;
 /** The origins of the running callback, by their place. */
 let running = { id: -1, origins: new Map<string, Origin>() };
 
@@ -59,10 +73,11 @@ export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls(
     if (call.isAsync()) break;
     const owner = ownerOfCall(call);
     if (owner === 'user') {
-      const { request } = inherited;
+      const { request, timer } = inherited;
       return {
         origin: originAt(usersCalls(calls), request),
         request,
+        timer,
         isOnStack: true,
         isCertain: !hasPackage,
       };
@@ -106,6 +121,20 @@ export function enterRequest(request: HandledRequest | undefined): void {
   if (contexts.has(resource)) contexts.set(resource, { request });
 }
 
+/** Says that the callback of the timer that was set last, and all that follows from it, is the work of this timer. */
+export function enterTimer(timer: Timeout, calls: readonly NodeJS.CallSite[]): void {
+  const call = calls.find((each) => ownerOfCall(each) !== undefined);
+  if (newestTimeout !== undefined && call !== undefined)
+    contexts.set(newestTimeout, { ...contexts.get(newestTimeout), timer: { timer, call } });
+  newestTimeout = undefined;
+}
+
+/** Returns the trigger of the code that has created a promise or another async resource. */
+export function triggerOf(resource: object): Trigger {
+  const { request, timer } = contexts.get(resource) ?? {};
+  return { request, timer };
+}
+
 /**
  * An async function creates its promise in its first line. A query that it returns starts in the context of that promise,
  * and so belongs to the line that has called the function.
@@ -119,7 +148,8 @@ const hook = createHook({
   init(_id, type, triggerId, resource) {
     const activity = findActivity(findCurrentGuest());
     if (activity === undefined) return;
-    if (!activity.trace.wantsOrigin()) return void contexts.set(resource, { request: inheritedContext().request });
+    if (type === 'Timeout') newestTimeout = resource;
+    if (!activity.trace.wantsOrigin()) return void contexts.set(resource, triggerOf(executionAsyncResource()));
     const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
     const context = currentContext(isUnchained ? withoutEntry(currentCalls()) : currentCalls());
     contexts.set(resource, context);

@@ -36,7 +36,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onAssertionFailed: (text) => reportAssertion(watched, text),
 
     onTimerSet(timer) {
-      activity?.timerPlaces.set(timer, activity.locateCaller());
+      activity?.noteTimer(timer);
       return watchTimer(guest, timer);
     },
     onIntervalSet: (timer) => resources.openInterval(timer, currentStack()),

@@ -37,8 +37,10 @@ export interface OwnExit {
   readonly code: number;
   /** Such as `it calls process.exit`. Missing if it is not known. */
   readonly reason?: string;
-  /** The line that has called `process.exit`. */
+  /** The line that has called `process.exit`, or has set the timer that an unhandled rejection goes back to. */
   readonly place?: SourcePlace | undefined;
+  /** The id of the request that an unhandled rejection goes back to. */
+  readonly request?: string;
   /** Whether an error that nothing catches ends the process. */
   readonly isUncaught: boolean;
 }

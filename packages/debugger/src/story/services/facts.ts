@@ -182,7 +182,10 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
   const endsOfLives = [
     // The end of a process at the violation is its consequence.
     ...crashes.filter(({ eventIndex }) => eventIndex < lastIndex),
-    ...facts.filter(({ kind }) => kind === 'life').map(({ at, node }) => ({ ...at, node })),
+    ...facts
+      .filter(isLife)
+      .filter(({ at, change }) => at.eventIndex < lastIndex || !('isUncaught' in change && change.isUncaught))
+      .map(({ at, node }) => ({ ...at, node })),
   ];
   endsOfLives.sort((a, b) => a.eventIndex - b.eventIndex);
   for (const call of withOwnPlaces(activity.calls)) {

@@ -129,7 +129,7 @@ export class Ratings {
     }
     for (const life of this.#lives) {
       const { change } = life;
-      if (change.type === 'own-exit' && change.isEssential) this.#rateExit(life);
+      if (change.type === 'own-exit' && change.isEssential) this.#rateExit(life, change.request);
       else if (!('code' in change && change.code === 0)) this.#raise(life, isShrunk ? 1 : LAST_OF_NODE);
     }
     this.#rateFamilies();
@@ -166,9 +166,10 @@ export class Ratings {
     }
   }
 
-  /** Rates an exit that every story tells, and the last request that it cuts off. */
-  #rateExit(exit: LifeFact): void {
+  /** Rates an exit that every story tells, the request that has led to it, and the last one that it cuts off. */
+  #rateExit(exit: LifeFact, request: string | undefined): void {
     this.#raise(exit, ESSENTIAL);
+    for (const fact of this.#calls) if (fact.call.id === request) this.#raise(fact, ESSENTIAL);
     const { order } = exit.at;
     const cut = this.#calls.findLast(
       (fact) =>
