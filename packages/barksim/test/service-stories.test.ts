@@ -8,7 +8,7 @@ import { redisServer } from '@barksim/servers';
 import { callFromEventLoop, failureOf, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { defineScenario, nodeProcess } from '../src/index.ts';
+import { defineScenario, nodeProcess, type ProcessOptions } from '../src/index.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
 afterAll(() => fs.rmSync(directory, { recursive: true }));
@@ -26,11 +26,15 @@ fs.writeFileSync(path.join(directory, 'node_modules/client/index.mjs'), CLIENT);
 const USE_CLIENT = `import { poll, send } from 'client/index.mjs';`;
 
 /** Runs each program on a node of its own, after the node `redis`. Places have only the name of their file. */
-async function storyOf(programs: Readonly<Record<string, string>>, faults: readonly Fault[] = []): Promise<string[]> {
+async function storyOf(
+  programs: Readonly<Record<string, string>>,
+  faults: readonly Fault[] = [],
+  options: ProcessOptions = {},
+): Promise<string[]> {
   const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
   const nodes = Object.entries(programs).map(([name, text]) => {
     fs.writeFileSync(path.join(folder, `${name}.mjs`), text);
-    return [name, nodeProcess(path.join(folder, `${name}.mjs`))];
+    return [name, nodeProcess(path.join(folder, `${name}.mjs`), options)];
   });
   const plain = defineScenario({
     name: 'story',
@@ -106,6 +110,11 @@ describe('an unhandled rejection', () => {
 });
 
 describe('a story', () => {
+  it('names the lines of the packages that are own code', async () => {
+    const app = `${USE_CLIENT} await send('GET job7'); ${failsAfter(1)}`;
+    expect((await storyOf({ app }, [], { ownPackages: ['client'] }))[0]).toMatch(/GET job7 \(client\/index.mjs:5\)/);
+  });
+
   it('executes the run twice, and takes the stack traces of a large program only near its lines', async () => {
     const app = `${USE_CLIENT}
       const sleep = () => new Promise((resolve) => setTimeout(resolve, 1));

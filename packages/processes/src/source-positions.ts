@@ -129,14 +129,15 @@ function fileOfCall(call: NodeJS.CallSite): string {
   return filesByUrl.get(file)!;
 }
 
-/** Returns undefined for code of Node.js and barksim. */
-export function ownerOfCall(call: NodeJS.CallSite): 'user' | 'package' | undefined {
+/** Returns undefined for code of Node.js and barksim. The code of `ownPackages` is the user's. */
+export function ownerOfCall(
+  call: NodeJS.CallSite,
+  ownPackages: readonly string[] = [],
+): 'user' | 'package' | undefined {
   const file = fileOfCall(call);
-  return !mapsByFile.has(file)
-    ? undefined
-    : isInPackage(file) || file.startsWith(BARKSIM_DIRECTORY)
-      ? 'package'
-      : 'user';
+  if (!mapsByFile.has(file)) return undefined;
+  if (ownPackages.length > 0 && ownPackages.includes(packageOf(file) ?? '')) return 'user';
+  return isInPackage(file) || file.startsWith(BARKSIM_DIRECTORY) ? 'package' : 'user';
 }
 
 /** Returns the line in the original file, from 1. */

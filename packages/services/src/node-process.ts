@@ -61,6 +61,11 @@ export interface ProcessOptions extends ProgramOptions {
    * Default: `report-exits`.
    */
   readonly onError?: ErrorPolicy;
+  /**
+   * The installed packages that count as your code in stories, such as `['@shop/core']`. A call then has its line in the
+   * package, in place of the line that has called the package. The run and its verdict stay the same.
+   */
+  readonly ownPackages?: readonly string[];
 }
 
 /** A process as a group of a scenario. */
@@ -88,12 +93,19 @@ const OPTION_NAMES: OptionNames<ProcessOptions> = {
   longLived: true,
   sidecars: true,
   onError: true,
+  ownPackages: true,
 };
 const OPTION_TYPES: OptionTypes = {
   longLived: [
     (value) =>
       Array.isArray(value) && value.every((route) => typeof route === 'string' && /^[A-Z*]+ \/[^\s?]*$/.test(route)),
     "a list of methods with paths, such as ['GET /events', 'GET /watch/*']",
+  ],
+  ownPackages: [
+    (value) =>
+      Array.isArray(value) &&
+      value.every((name) => typeof name === 'string' && /^(?:@[\w.-]+\/)?\w[\w.-]*$/.test(name)),
+    "a list of package names, such as ['@shop/core']",
   ],
   ready: [
     (value) =>
@@ -226,6 +238,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
       isOn: (rule) => rules.isOn(rule, group) && !(rules.hasDrawnFaults && RULES_WITHOUT_FAULTS.includes(rule)),
       onError,
       longLived,
+      ownPackages: options.ownPackages,
     },
     sidecars: sidecars.map((each) => each(group, cluster, rules)).flatMap((each) => [...each.sidecars, each]),
   });

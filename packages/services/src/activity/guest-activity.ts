@@ -107,6 +107,10 @@ export class GuestActivity {
     this.#shared = sharedByRun.get(trace)!;
   }
 
+  get ownPackages(): readonly string[] | undefined {
+    return this.#watched.options.ownPackages;
+  }
+
   get deliveries(): Map<number, Delivery> {
     return this.#shared.deliveries;
   }

@@ -62,6 +62,10 @@ let newestTimeout: object | undefined;
 /** The origins of the running callback, by their place. */
 let running = { id: -1, origins: new Map<string, Origin>() };
 
+function ownerOf(call: NodeJS.CallSite): ReturnType<typeof ownerOfCall> {
+  return ownerOfCall(call, findActivity(findCurrentGuest())?.ownPackages);
+}
+
 function inheritedContext(): Context {
   return contexts.get(executionAsyncResource()) ?? {};
 }
@@ -71,7 +75,7 @@ export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls(
   let [hasPackage, hasStream] = [false, false];
   for (const call of calls) {
     if (call.isAsync()) break;
-    const owner = ownerOfCall(call);
+    const owner = ownerOf(call);
     if (owner === 'user') {
       const { request, timer } = inherited;
       return {
@@ -90,7 +94,7 @@ export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls(
 
 /** Leaves out each `new Promise` whose executor is among them. */
 function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
-  const isOfUser = (at: number): boolean => at >= 0 && ownerOfCall(calls[at]!) === 'user';
+  const isOfUser = (at: number): boolean => at >= 0 && ownerOf(calls[at]!) === 'user';
   return calls.filter((_, at) => isOfUser(at) && !(isOfUser(at - 2) && calls[at - 1]!.getFunctionName() === 'Promise'));
 }
 
@@ -123,7 +127,7 @@ export function enterRequest(request: HandledRequest | undefined): void {
 
 /** Says that the callback of the timer that was set last, and all that follows from it, is the work of this timer. */
 export function enterTimer(timer: Timeout, calls: readonly NodeJS.CallSite[]): void {
-  const call = calls.find((each) => ownerOfCall(each) !== undefined);
+  const call = calls.find((each) => ownerOf(each) !== undefined);
   if (newestTimeout !== undefined && call !== undefined)
     contexts.set(newestTimeout, { ...contexts.get(newestTimeout), timer: { timer, call } });
   newestTimeout = undefined;
@@ -141,7 +145,7 @@ export function triggerOf(resource: object): Trigger {
  */
 function withoutEntry(calls: readonly NodeJS.CallSite[]): readonly NodeJS.CallSite[] {
   const creator = calls.findLastIndex((call) => isOfPromiseHooks(call.getFileName() ?? '')) + 1;
-  return calls[creator] !== undefined && ownerOfCall(calls[creator]) === 'user' ? calls.toSpliced(creator, 1) : calls;
+  return calls[creator] !== undefined && ownerOf(calls[creator]) === 'user' ? calls.toSpliced(creator, 1) : calls;
 }
 
 const hook = createHook({

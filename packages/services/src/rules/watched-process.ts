@@ -14,6 +14,8 @@ export interface RuleOptions {
   readonly onError: ErrorPolicy;
   /** Match the requests that may stay open, such as `GET /events?since=7`. */
   readonly longLived: readonly RegExp[];
+  /** The installed packages whose lines stories name. No rule reads it. */
+  readonly ownPackages?: readonly string[] | undefined;
   /** Whether the program is a server of barksim. Reports do not tell how it works inside. */
   readonly isReadyMade?: boolean;
   /** Whether the run cannot go on if the process starts again. */
