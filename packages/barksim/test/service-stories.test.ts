@@ -109,6 +109,28 @@ describe('an unhandled rejection', () => {
   });
 });
 
+describe('a lost connection', () => {
+  const subscriber = (onClose: string): string => `import net from 'node:net';
+    const subscribe = () => net.connect(6379, 'redis').on('error', () => {}).on('close', ${onClose}).resume().write('SUBSCRIBE jobs\\r\\n');
+    subscribe(); setInterval(() => {}, 60_000);`;
+  const kill: Fault = { kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND };
+  const lossIn = async (app: string, fault: Fault) =>
+    (await storyOf({ app, judge: failsAfter(8_000) }, [fault])).find((line) => line.includes('lost connection'));
+
+  it('is told with its last call and its end, unless the process replaces it', async () => {
+    expect(await lossIn(subscriber('() => {}'), kill)).toMatch(
+      /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. Until 8\.\d+s, app does not try to connect again$/,
+    );
+    expect(await lossIn(subscriber('() => setTimeout(subscribe, 3000)'), kill)).toBeUndefined();
+  });
+
+  it('is told if the process has not noticed the loss', async () => {
+    expect(await lossIn(subscriber('() => {}'), { ...kill, kind: 'crash' })).toMatch(
+      /SUBSCRIBE jobs.*app keeps it open/,
+    );
+  });
+});
+
 describe('a story', () => {
   it('names the lines of the packages that are own code', async () => {
     const app = `${USE_CLIENT} await send('GET job7'); ${failsAfter(1)}`;

@@ -2,6 +2,7 @@
 import type {
   ActivityListener,
   CallPlaces,
+  ConnectionStep,
   OutputRecord,
   OwnExit,
   ReportedViolation,
@@ -9,7 +10,16 @@ import type {
 } from '@barksim/sim-core';
 import type { CallBodies, CallEnd, CallStart, CallUpdate } from '@barksim/wire';
 import { ACTIVITY_KINDS, type World } from '@barksim/sim-core/internal';
-import type { CrashedFile, OutputLine, RunActivity, RunCall, RunCrash, RunExit } from './run-activity.ts';
+import type {
+  CrashedFile,
+  EventMoment,
+  OutputLine,
+  RunActivity,
+  RunCall,
+  RunConnection,
+  RunCrash,
+  RunExit,
+} from './run-activity.ts';
 import { factOf } from './trace-facts.ts';
 
 /** The fraction that each line of the activity adds to `position`. Other traces lack them, and count only the ordinary lines. */
@@ -20,6 +30,7 @@ export class ActivityRecorder implements ActivityListener {
   readonly #violation: ReportedViolation | undefined;
   readonly #calls = new Map<string, RunCall>();
   readonly #bodies = new Map<string, () => CallBodies>();
+  readonly #connections = new Map<number, RunConnection & { readonly calls: string[] }>();
   readonly #output: OutputLine[] = [];
   readonly #crashes: RunCrash[] = [];
   readonly #exits: RunExit[] = [];
@@ -40,6 +51,7 @@ export class ActivityRecorder implements ActivityListener {
     this.#position = ACTIVITY_KINDS.has(kind) ? this.#position + ACTIVITY_STEP : Math.floor(this.#position) + 1;
     const moment = { eventIndex, atMicros, position: this.#position };
     if (kind === 'output') this.#output.push({ ...moment, node, ...(data as OutputRecord) });
+    if (kind === 'connection') this.#addStep(node, moment, data as ConnectionStep);
     if (kind === 'own-exit') this.#exits.push({ ...moment, node, ...(data as OwnExit) });
     if (kind === 'crash')
       this.#crashes.push({ ...moment, node, loss: type as RunCrash['loss'], files: data as CrashedFile[] });
@@ -60,6 +72,16 @@ export class ActivityRecorder implements ActivityListener {
     else this.#calls.set(id, { ...call, ...facts, ...(type === 'arrival' && { arrival: moment }) });
   }
 
+  #addStep(node: string, moment: EventMoment, step: ConnectionStep): void {
+    const { id } = step;
+    if (step.type === 'start')
+      return void this.#connections.set(id, { id, node, target: step.target, start: moment, calls: [] });
+    const known = this.#connections.get(id)!;
+    if (step.type === 'call') known.calls.push(step.call);
+    else if (step.type === 'open') this.#connections.set(id, { ...known, opened: moment });
+    else this.#connections.set(id, { end: { ...moment, ...(step.cause && { cause: step.cause }) }, ...known });
+  }
+
   /** Call this after each event. */
   onWorld(world: World): void {
     if (world.eventCount === this.#violation?.eventIndex) this.#holdings = listHoldings(world, this.#violation);
@@ -68,7 +90,14 @@ export class ActivityRecorder implements ActivityListener {
   finish(): RunActivity {
     const calls = [...this.#calls.values()].map((call) => ({ ...call, ...this.#bodies.get(call.id)?.() }));
     const holdings = this.#holdings;
-    return { calls, output: this.#output, crashes: this.#crashes, exits: this.#exits, ...(holdings && { holdings }) };
+    return {
+      calls,
+      connections: [...this.#connections.values()],
+      output: this.#output,
+      crashes: this.#crashes,
+      exits: this.#exits,
+      ...(holdings && { holdings }),
+    };
   }
 }
 

@@ -5,6 +5,8 @@ import type { CallContent, CallEnd, CallStart } from '@barksim/wire';
 export interface RunActivity {
   /** In the order of their start. */
   readonly calls: readonly RunCall[];
+  /** The connections that processes have begun, in the order of their start. */
+  readonly connections?: readonly RunConnection[];
   readonly output: readonly OutputLine[];
   readonly crashes: readonly RunCrash[];
   /** The ends of processes that no fault has killed or asked to stop. */
@@ -37,6 +39,19 @@ export interface RunCall extends CallStart, CallPlaces {
   readonly transaction?: number;
   /** The effect of a fault on the call, in words. */
   readonly fault?: string;
+}
+
+export interface RunConnection {
+  readonly id: number;
+  readonly node: string;
+  readonly target: string;
+  readonly start: EventMoment;
+  /** Missing if the target has never accepted it. */
+  readonly opened?: EventMoment;
+  /** As in `ConnectionStep`. */
+  readonly end?: EventMoment & { readonly cause?: string };
+  /** The ids of its calls, in order. Leaves out the requests of HTTP/1, which do not depend on one connection. */
+  readonly calls: readonly string[];
 }
 
 /** The text that a process has printed with one call. */

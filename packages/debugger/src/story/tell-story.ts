@@ -135,6 +135,7 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
   const { lines, followed } = tellServices({
     facts,
     activity,
+    endMicros: timeline.endMicros,
     violation,
     isShrunk,
     nodeNames: nodes.names,

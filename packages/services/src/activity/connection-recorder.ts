@@ -1,6 +1,7 @@
 /** Records the calls on a connection that a process has opened, as the process sees them after all faults. */
 import zlib from 'node:zlib';
-import type { NodeId } from '@barksim/sim-core';
+import type { TcpConnection } from '@barksim/processes';
+import type { ConnectionStep } from '@barksim/sim-core';
 import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
 import type { Delivery, GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
@@ -11,6 +12,7 @@ export class ConnectionRecorder implements Delivery {
   readonly #server: string;
   readonly #activity: GuestActivity;
   readonly #target: string;
+  readonly #connection: TcpConnection;
   /** Of the code that has opened the connection. */
   readonly #context: Context = currentContext();
   #sentBytes = 0;
@@ -22,11 +24,36 @@ export class ConnectionRecorder implements Delivery {
   #newest: { readonly call: RecordedCall; readonly kind: string }[] = [];
   readonly #records = new WeakMap<Call, RecordedCall>();
 
-  constructor(activity: GuestActivity, server: string, { peer, id }: { readonly peer: NodeId; readonly id: number }) {
+  constructor(activity: GuestActivity, server: string, connection: TcpConnection) {
+    const { peer, id } = connection.endpoints;
+    this.#connection = connection;
     this.#activity = activity;
     this.#server = server;
     this.#target = activity.trace.nameOf(peer);
     activity.deliveries.set(id, this);
+    this.#note({ id, type: 'start', target: this.#target });
+  }
+
+  get #id(): number {
+    return this.#connection.endpoints.id;
+  }
+
+  #note(step: ConnectionStep): void {
+    this.#activity.trace.addConnection(this.#activity.node, step);
+  }
+
+  onOpen(): void {
+    this.#note({ id: this.#id, type: 'open' });
+  }
+
+  onBreak(cause: string): void {
+    // The peer's end follows that of the process.
+    if (cause === 'EOF' && this.#connection.hasEnded) this.onClose();
+    else this.#note({ id: this.#id, type: 'end', cause });
+  }
+
+  onClose(): void {
+    this.#note({ id: this.#id, type: 'end' });
   }
 
   /** Call this for each write, with its length. */
@@ -103,6 +130,9 @@ export class ConnectionRecorder implements Delivery {
         target: this.#target,
       });
     this.#records.set(call, record);
+    // A request of HTTP/1 opens a connection if there is none, so a client need not replace a lost one.
+    if (protocol.replies !== 'status' || protocol.isMultiplexed === true)
+      this.#note({ id: this.#id, type: 'call', call: record.id });
     this.#inFlight.push({ call: record, offset: this.#sentBytes });
     this.#newest.push({ call: record, kind });
     if (http !== undefined) this.#unhandled.push({ id: record.id, title });
@@ -116,6 +146,7 @@ export class ConnectionRecorder implements Delivery {
       { ...traitsOf(protocol), target: this.#target, title, kind, request: { body: '' }, isPushed: true },
       {},
     );
+    this.#note({ id: this.#id, type: 'call', call: call.id });
     call.end('pushed', false, { body: text });
   }
 }

@@ -25,6 +25,8 @@ interface Item {
   readonly place?: SourcePlace | undefined;
   /** Such as `idle for 70s`. May be empty. */
   readonly state: string;
+  /** The id of a lost connection. */
+  readonly lostId?: number;
 }
 
 export function listHoldings(
@@ -58,6 +60,7 @@ function describeGroup(items: readonly Item[]): Holding {
   return {
     kind,
     ...(place && { place }),
+    ...(kind === 'lost connection' && { lostConnections: items.map(({ lostId }) => lostId!) }),
     text: `${count}${detail}${state === '' ? '' : `, ${isOne ? '' : 'the first '}${state}`}`,
   };
 }
@@ -87,7 +90,11 @@ function describeTimer(guest: Guest, timer: Timeout, nowMicros: Micros): Item | 
   };
 }
 
-function describeResource({ site, target, usedMicros }: Resource, nowMicros: Micros, isLost: boolean): Item {
+function describeResource(
+  { site, target, usedMicros, connection }: Resource,
+  nowMicros: Micros,
+  isLost: boolean,
+): Item {
   const state = nowMicros - usedMicros < IDLE ? '' : `idle for ${roughly(nowMicros - usedMicros)}`;
   if (site.kind === 'file')
     return { kind: 'file', noun: 'file', detail: textAt(` ${target}`, site.source), place: site.source, state };
@@ -95,7 +102,14 @@ function describeResource({ site, target, usedMicros }: Resource, nowMicros: Mic
   const place = site.kind === 'socket' ? site.source : undefined;
   const peer = textAt(` ${site.kind === 'socket' ? 'to' : 'from'} ${target}`, place);
   const detail = isLost ? `${peer} whose other end is gone` : peer;
-  return { kind: isLost ? 'lost connection' : 'connection', noun: 'connection', detail, place, state };
+  return {
+    kind: isLost ? 'lost connection' : 'connection',
+    noun: 'connection',
+    detail,
+    place,
+    state,
+    ...(isLost && { lostId: connection!.endpoints.id }),
+  };
 }
 
 function roughly(micros: Micros): string {

@@ -48,7 +48,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     const [{ guest, callHistory }, connection] = [watched, record.connection!];
     const { peer } = connection.endpoints;
     const server = watched.groupOf(peer);
-    this.recorder = activity && new ConnectionRecorder(activity, server, connection.endpoints);
+    this.recorder = activity && new ConnectionRecorder(activity, server, connection);
     this.#reader = new ConnectionReader({ server, keepsBodies: activity !== undefined, decompress });
     this.calls = new OutgoingCalls({
       now: () => guest.clock.eventMicros,

@@ -46,18 +46,18 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onConnect(connection, stack) {
       const { peer, remotePort } = connection.endpoints;
       const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));
-      connection.interceptor = new ClientConnection(watched, activity, socket.record);
+      const client = new ClientConnection(watched, activity, socket.record);
+      connection.interceptor = client;
+      socket.recorder = client.recorder;
       return socket;
     },
     onListen(stack) {
       const site = resources.siteOf('accepted socket', stack);
       return (connection) => {
         const { side, id } = connection.endpoints;
-        const onArrival =
-          side === 'server'
-            ? activity && ((length: number) => activity.deliveries.get(id)?.noteArrival(length))
-            : undefined;
-        const socket = new WatchedSocket(watched, connection, site, onArrival);
+        const socket = new WatchedSocket(watched, connection, site);
+        if (activity !== undefined && side === 'server')
+          socket.recorder = { onData: (length) => activity.deliveries.get(id)?.noteArrival(length) };
         socket.onOpen();
         return socket;
       };

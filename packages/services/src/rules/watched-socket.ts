@@ -6,13 +6,12 @@ import { noteSocketWrite } from './write-queues.ts';
 
 export class WatchedSocket implements SocketListener {
   readonly record: Resource;
+  /** Set only while the run records its activity. */
+  recorder: Partial<SocketListener> | undefined = undefined;
   readonly #watched: WatchedProcess;
-  readonly #onArrival: ((length: number) => void) | undefined;
 
-  /** `onArrival` gets the number of bytes that have arrived. */
-  constructor(watched: WatchedProcess, connection: TcpConnection, site: Site, onArrival?: (length: number) => void) {
+  constructor(watched: WatchedProcess, connection: TcpConnection, site: Site) {
     this.#watched = watched;
-    this.#onArrival = onArrival;
     this.record = watched.resources.open(site, watched.guest.options.hostNames[connection.endpoints.peer]!);
     this.record.connection = connection;
   }
@@ -24,14 +23,16 @@ export class WatchedSocket implements SocketListener {
 
   onOpen(): void {
     this.#watched.resources.noteInput(this.record);
+    this.recorder?.onOpen?.();
   }
 
   onData(length: number): void {
     this.#watched.resources.noteInput(this.record);
-    this.#onArrival?.(length);
+    this.recorder?.onData?.(length);
   }
 
-  onBreak(code: string): void {
+  onBreak(code: Parameters<SocketListener['onBreak']>[0]): void {
+    this.recorder?.onBreak?.(code);
     if (this.#isCalling) this.#watched.callHistory.noteBreak(this.record, code);
     this.record.hasPeerEnded = true;
   }
@@ -45,6 +46,7 @@ export class WatchedSocket implements SocketListener {
   }
 
   onClose(): void {
+    this.recorder?.onClose?.();
     const { resources, callHistory } = this.#watched;
     // A process that closes a connection when data arrives has read all that it wants.
     if (this.#isCalling && resources.activeConnection === undefined) callHistory.noteBreak(this.record, 'no reply');

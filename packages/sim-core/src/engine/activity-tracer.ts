@@ -1,7 +1,7 @@
-/** Adds the lines `call`, `output`, `own-exit` and `crash` to a trace. Only a world with `activity` has them. */
+/** Adds the lines `call`, `connection`, `output`, `own-exit` and `crash` to a trace. Only a world with `activity` has them. */
 import type { NodeId } from '../ids.ts';
 import type { NamedFile } from '../node-kind.ts';
-import type { ActivityTrace, OutputRecord, OwnExit } from '../trace/call-records.ts';
+import type { ActivityTrace, ConnectionStep, OutputRecord, OwnExit } from '../trace/call-records.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import type { CrashLoss } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
@@ -38,6 +38,10 @@ export class ActivityTracer implements ActivityTrace {
 
   addCall(node: NodeId, type: string, data: object): void {
     this.#tracer.within('call', { node: this.nameOf(node), type, data });
+  }
+
+  addConnection(node: NodeId, step: ConnectionStep): void {
+    this.#tracer.within('connection', { node: this.nameOf(node), data: step });
   }
 
   addOutput(node: NodeId, output: OutputRecord): void {

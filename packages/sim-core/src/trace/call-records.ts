@@ -1,4 +1,4 @@
-/** The lines of an `ActivityListener` about calls, output and exits. */
+/** The lines of an `ActivityListener` about calls, connections, output and exits. */
 
 /** A line of the user's code. */
 export interface SourcePlace {
@@ -24,7 +24,19 @@ export interface Holding {
   readonly kind: 'timer' | 'file' | 'connection' | 'lost connection';
   /** The line that `text` names. */
   readonly place?: SourcePlace | undefined;
+  /** The ids of the connections, for the kind `lost connection`. */
+  readonly lostConnections?: readonly number[];
 }
+
+/** The data of a line of the kind `connection`: something happens to a connection that the node has begun. */
+export type ConnectionStep = { readonly id: number } & (
+  | { readonly type: 'start'; readonly target: string }
+  | { readonly type: 'open' }
+  /** `call` is the id of a call that starts on it. */
+  | { readonly type: 'call'; readonly call: string }
+  /** `cause` is such as `ETIMEDOUT` or `EOF`. It is missing if the node itself has closed the connection. */
+  | { readonly type: 'end'; readonly cause?: string }
+);
 
 /** The data of a line of the kind `output`. */
 export interface OutputRecord {
@@ -56,6 +68,7 @@ export interface ActivityTrace {
     type: 'start' | 'update' | 'arrival' | 'end',
     data: Data,
   ): void;
+  addConnection(node: number, step: ConnectionStep): void;
   addOutput(node: number, output: OutputRecord): void;
   addExit(node: number, exit: OwnExit): void;
 }

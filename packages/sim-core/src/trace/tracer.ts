@@ -17,7 +17,7 @@ export const EVENT_KINDS: ReadonlySet<string> = new Set([
 ]);
 
 /** Kinds of the lines that only an `ActivityListener` gets. */
-export const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'output', 'own-exit', 'crash']);
+export const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'connection', 'output', 'own-exit', 'crash']);
 
 export type LineDetails = Pick<TraceLine, 'node' | 'from' | 'to' | 'type' | 'data' | 'fact'>;
 

@@ -1,5 +1,5 @@
 /** Tells the failure of services from their calls, their output and their crashes. */
-import { formatMicros, SECOND, type ReportedViolation } from '@barksim/sim-core';
+import { formatMicros, SECOND, type Micros, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
 import { transactionsOf } from '../../model/trace-facts.ts';
@@ -8,6 +8,7 @@ import { chooseStatements } from './choose-statements.ts';
 import { isCall, patternOf, type CallFact, type Fact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
+import { describeLostConnections } from './lost-connections.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
 import { describeHandler, describeHoldings, findUnanswered } from './stuck-nodes.ts';
 import { describeReply, type ToldLine } from './tell-calls.ts';
@@ -30,6 +31,8 @@ export interface ServiceRun extends Rated {
   readonly nodeNames: readonly string[];
   /** Also has what happens after the violation, if the run has waited for a deadline to hold. */
   readonly activity: RunActivity;
+  /** The end of the activity. Default: the violation. */
+  readonly endMicros?: Micros;
   /** The calls of the same run without faults, if they are known. */
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
@@ -96,6 +99,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const closing: EventSentence[] = [
     ...(isNew ? [{ ...omission, text: `Only the run without faults has this call: ${omission.text}` }] : []),
     ...describeHoldings(symptoms, run.activity.holdings),
+    ...describeLostConnections(run.activity, run.endMicros ?? atMicros, identifiers.followed),
     ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed).map((text) => ({ text })),
   ];
   if (untold > 0)
