@@ -124,6 +124,10 @@ describe('SQL', () => {
     expect(text).toMatch(/transaction 4 of bank waits for a lock of transaction 3 of bank: .*\+ 20 where id = 1/);
   });
 
+  it('has a lane for each of the racing transactions', async () => {
+    expect((await page.locator('.head').allInnerTexts()).slice(-2)).toEqual(['T3', 'T4']);
+  });
+
   it('has the same transactions in the table', async () => {
     const transactionsOf = (name: string): Promise<string[]> => rowOf(name).locator('.of-transaction').allInnerTexts();
     expect(await transactionsOf('Duration')).toEqual(['Transaction']);

@@ -54,6 +54,8 @@ export interface EventSentence {
   readonly isFault?: boolean;
   /** Whether the story of a protocol tells in it what a crash has lost. */
   readonly isLostWrite?: boolean;
+  /** Set if the sentence tells a step of an explicit transaction. `waits`: the step begins to wait for a lock. */
+  readonly transaction?: { readonly name: string; readonly number: number; readonly waits: boolean };
   /** The id of the call that the sentence tells. */
   readonly call?: string | undefined;
   /** The line of the user's code that the sentence names for this call. */

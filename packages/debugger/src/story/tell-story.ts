@@ -90,13 +90,14 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
 }
 
 function toStoryLine(line: PlacedSentence): PlacedSentence {
-  const { eventIndex, atMicros, isFault, isLostWrite, call, place, mentions = [] } = line;
+  const { eventIndex, atMicros, isFault, isLostWrite, transaction, call, place, mentions = [] } = line;
   return {
     eventIndex,
     atMicros,
     text: inWords(line),
     ...(isFault && { isFault }),
     ...(isLostWrite && { isLostWrite }),
+    ...(transaction && { transaction }),
     ...(call && { call, place }),
     ...(mentions.length > 0 && { mentions }),
   };

@@ -4,13 +4,15 @@ import type { PageColors } from './palette.ts';
 import { findLastAtMost, type Row } from './rows.ts';
 import { isFault } from './service/activity.ts';
 import { colorOf, isCut, letterOf, sideOf } from './sides.ts';
+import type { TransactionLane } from './transaction-lanes.ts';
 
 export interface LaneScene {
   readonly run: RunOverview;
   readonly rows: readonly Row[];
   /** Position of the selected event. */
   readonly selected: number;
-  /** Horizontal position of each lane. */
+  readonly transactions: readonly TransactionLane[];
+  /** Horizontal position of each lane: those of the nodes, and then those of the transactions. */
   readonly lanes: readonly number[];
   /** Distance between lanes. */
   readonly step: number;
@@ -54,6 +56,8 @@ export function paintLanes(g: CanvasRenderingContext2D, scene: LaneScene): void 
   for (const [at, split] of run.splits.entries()) painter.paintSplit(split, run.splits[at + 1]);
   painter.paintFaults();
   for (const node of run.nodeNames.keys()) painter.paintPhases(node);
+  for (const [at, { steps }] of scene.transactions.entries())
+    painter.paintTransaction(run.nodeNames.length + at, steps);
   const near = rows.slice(Math.max(0, top - MARGIN_ROWS), bottom + 1 + MARGIN_ROWS).filter(({ isGap }) => !isGap);
   for (const row of near) painter.paintMessages(row);
   for (const row of near) painter.paintEvent(row);
@@ -115,7 +119,7 @@ class LanePainter {
     const to = Math.min(height, next === undefined ? this.#yOf(run.events.length - 1) + 3 * DOT : yAt(next.since));
     if (to <= from) return;
     const g = this.#g;
-    for (const [node, x] of lanes.entries()) {
+    for (const [node, x] of lanes.slice(0, run.nodeNames.length).entries()) {
       const [side, neighbor] = [sideOf(split, node), sideOf(split, node - 1)];
       if (side < 0) continue;
       const left = x - step / 2;
@@ -194,6 +198,19 @@ class LanePainter {
         break;
       case 'up':
         this.#line(x, from, x, to, palette.line, 1.5);
+    }
+  }
+
+  /** A transaction that waits for a lock looks like a paused node. */
+  paintTransaction(lane: number, steps: TransactionLane['steps']): void {
+    const { lanes, palette } = this.#scene;
+    const x = lanes[lane]!;
+    for (const [at, { position, waits }] of steps.entries()) {
+      const [y, next] = [this.#yOf(position), steps[at + 1]];
+      if (next !== undefined && waits) this.#paintPhase('paused', x, y, this.#yOf(next.position));
+      else if (next !== undefined) this.#line(x, y, x, this.#yOf(next.position), palette.soft, 3);
+      this.#g.fillStyle = palette.ink;
+      this.#g.fillRect(x - DOT, y - DOT, 2 * DOT, 2 * DOT);
     }
   }
 

@@ -11,6 +11,7 @@ import { arrangeRows, describeGap, describeServiceGap, findLastAtMost, rowTextOf
 import { findCause, isFault } from './service/activity.ts';
 import type { PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
+import { listTransactionLanes, type TransactionLane } from './transaction-lanes.ts';
 
 /** Sizes in rem, as in the style sheet. */
 const TEXT = 0.85;
@@ -30,10 +31,13 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       new TextMeasure(`${weight} ${size.value.rem * rems}px ${FONT}`);
     return { text: measure(400, TEXT), violation: measure(700, TEXT), name: measure(650, NAME) };
   });
+  const transactions = useComputed(() => listTransactionLanes(state.run.value.events));
   const layout = useComputed(() => {
     const { nodeNames, phases } = state.run.value;
     const hasRoles = phases.some((ofNode) => ofNode.some(({ kind }) => kind === 'leader' || kind === 'candidate'));
-    const nameWidths = nodeNames.map((name) => measures.value.name.widthOf(name));
+    const nameWidths = [...nodeNames, ...transactions.value.map(({ label }) => label)].map((name) =>
+      measures.value.name.widthOf(name),
+    );
     return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles);
   });
   const shownText = (event: OverviewEvent): string => rowTextOf(event, state.level.value, state.words.value);
@@ -76,6 +80,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       run: state.run.value,
       rows: rows.value,
       selected: state.selected.value,
+      transactions: transactions.value,
       lanes,
       step,
       width: textLeft,
@@ -124,7 +129,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
         scrollTop.value = currentTarget.scrollTop;
       }}
     >
-      <NodeHeads state={state} layout={layout.value} />
+      <NodeHeads state={state} layout={layout.value} transactions={transactions.value} />
       <canvas ref={canvas} aria-hidden="true" />
       <div class="rows" style={pixels({ height: last === undefined ? 0 : last.top + last.height })}>
         {visible.value.map((row) =>
@@ -242,8 +247,14 @@ function LinkedText({ text, onEvent }: { text: string; onEvent: (index: number) 
   );
 }
 
+interface NodeHeadsProps {
+  readonly state: PageState;
+  readonly layout: LaneLayout;
+  readonly transactions: readonly TransactionLane[];
+}
+
 /** The names of the nodes, and what they are at the selected event. `Details` has the same for screen readers. */
-function NodeHeads({ state, layout }: { state: PageState; layout: LaneLayout }): JSX.Element {
+function NodeHeads({ state, layout, transactions }: NodeHeadsProps): JSX.Element {
   const { nodeNames, phases } = state.run.value;
   const { lanes, step, heads } = layout;
   const index = state.event.value?.index ?? 0;
@@ -264,6 +275,11 @@ function NodeHeads({ state, layout }: { state: PageState; layout: LaneLayout }):
           </div>
         );
       })}
+      {transactions.map(({ name, label }, at) => (
+        <div key={name} class="head" style={pixels({ left: lanes[nodeNames.length + at]!, width: step })} title={name}>
+          {label}
+        </div>
+      ))}
     </div>
   );
 }

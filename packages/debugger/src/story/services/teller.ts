@@ -7,7 +7,7 @@ import {
   type ReportedViolation,
   type SourcePlace,
 } from '@barksim/sim-core';
-import { describeSessionFact } from '@barksim/wire';
+import { describeSessionFact, nameSession } from '@barksim/wire';
 import { inWords, type EventSentence } from '../../model/run-event.ts';
 import { firstLineOf, transactionsOf } from '../../model/trace-facts.ts';
 import type { ChosenStatements } from './choose-statements.ts';
@@ -164,10 +164,14 @@ export class Teller {
 
 function tellStatement(fact: StatementFact, { told, columns }: ChosenStatements): EventSentence {
   const { node, step, sentAs } = fact;
+  const { transaction: number } = step.session;
   const isSlow = step.type === 'statement' && step.tookMicros > 0;
   return {
     text: `${node}: ${firstLineOf(describeSessionFact(step, columns))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
     remarks: [...(isSlow ? [`after ${formatDuration(step.tookMicros)}`] : []), ...(told.get(fact) ?? [])],
+    ...(number !== undefined && {
+      transaction: { name: nameSession(step.session), number, waits: step.type === 'lock-wait' },
+    }),
     ...(sentAs && { call: sentAs.id, place: ownPlaceOf(sentAs) }),
   };
 }
