@@ -92,6 +92,8 @@ it('tells the read on which a request bases its write, although it has no identi
       session: { client: 'queue' },
       batch: { id: '', sql: title },
       result: '',
+      accesses: [],
+      isFailed: false,
       hasEffect: true,
       tookMicros: 0,
     } as const;

@@ -18,7 +18,7 @@ const transaction = (number: number, ...statements: string[]): SessionFact[] =>
     tookMicros: 0,
   }));
 const polls = (first: number): SessionFact[] => [0, 1, 2, 3, 4].flatMap((n) => transaction(first + n, 'select job'));
-const told = (facts: readonly SessionFact[]): string[] => facts.map(describeSessionFact);
+const told = (facts: readonly SessionFact[]): string[] => facts.map((fact) => describeSessionFact(fact));
 
 /** `named` has the numbers of the transactions that the violation is about. */
 function storyOf(violation: string, named: readonly number[], facts: readonly SessionFact[]): string[] {
