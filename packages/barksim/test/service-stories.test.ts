@@ -87,7 +87,7 @@ describe('an exit', () => {
 
 describe('an unhandled rejection', () => {
   // The error is made in another timer, as in a pool.
-  const query = `const query = () => new Promise((_, reject) => setTimeout(() => reject(new Error('no pool')), 30));`;
+  const query = `const query = () => new Promise((_, reject) => setTimeout(() => reject(new Error('no pool')), 12));`;
 
   it('names the timer that has begun its work, also in a package', async () => {
     expect(
