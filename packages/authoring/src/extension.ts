@@ -31,7 +31,7 @@ export interface ExtendedScenario {
   /** The names of nodes by port. */
   readonly localhost: Readonly<Record<number, string>>;
   readonly clusterFor: ClusterFor;
-  /** Returns the result of the extension's `learn` or `rehearse`. Only the first call takes time. */
+  /** Returns the result of the extension's `learn`. Only the first call takes time. */
   profile(): ActivityProfile;
 }
 
@@ -39,10 +39,10 @@ export interface ExtendedScenario {
 export interface ScenarioExtension extends Extension, FaultExtension {
   /** Set if the scenario has a test. */
   readonly test: ScenarioTest | undefined;
-  /** Runs the rehearsal. */
-  rehearse(setup: RehearsalSetup): ActivityProfile;
-  /** Like `rehearse`, but may take the result from a cache. */
+  /** Runs the rehearsal, or takes its result from a cache. */
   learn(setup: RehearsalSetup): ActivityProfile;
+  /** Runs the rehearsal again, once the scenario has its profile. */
+  rehearse(setup: RehearsalSetup): ActivityProfile;
   /** Returns the fields in which a plan keeps what the rehearsal has shown. */
   usualBehavior(): Partial<Plan>;
 }

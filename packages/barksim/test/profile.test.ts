@@ -22,8 +22,8 @@ const FILES = {
     import assert from 'node:assert';
     import { defineScenario, nodeProcess } from 'barksim';
     const { LATE = '', STEP = '80/', FAILS = '' } = process.env;
-    export default defineScenario({
-      name: 'shop',
+    const define = (name) => defineScenario({
+      name,
       nodes: { shop: nodeProcess('server.js', { env: { LATE } }) },
       faults: ['call-fault'],
       test: { steps: 2, env: { STEP, FAILS } },
@@ -34,7 +34,8 @@ const FILES = {
           assert(!FAILS, 'it fails');
         },
       },
-    });`,
+    });
+    export const [shop, twin] = ['shop', 'twin'].map(define);`,
 };
 
 const write = (name: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), name), text);
@@ -42,8 +43,8 @@ const write = (name: string, text: string): void => fs.writeFileSync(path.join(w
 beforeEach(installPackages);
 beforeEach(() => Object.entries(FILES).forEach(([name, text]) => write(name, text)));
 
-async function run(env: Record<string, string> = {}) {
-  const args = ['run', 'shop', '--seed', 'no-faults', '--json'];
+async function run(env: Record<string, string> = {}, scenario = 'shop') {
+  const args = ['run', scenario, '--seed', 'no-faults', '--json'];
   const { stdout } = await barksim(args, { env: { BARKSIM_CACHE: 'cache', ...env } });
   const files = filesIn('cache/profiles').map((name) => path.join(workingDirectory(), 'cache/profiles', name));
   const { verdict, fingerprint } = JSON.parse(stdout);
@@ -78,9 +79,10 @@ describe('the cached profile', () => {
     }
   });
 
-  it('is another one for other options, and is not needed', async () => {
+  it('is another one for other options or another scenario, and is not needed', async () => {
     const { fingerprint } = await run();
     expect((await run({ STEP: '80/other' })).inodes).toHaveLength(2);
+    expect((await run({}, 'twin')).inodes).toHaveLength(3);
     expect(await run({ BARKSIM_CACHE: 'port.txt' })).toMatchObject({ verdict: 'pass', fingerprint });
   });
 });

@@ -3,8 +3,8 @@ import type { ExtendedScenario, RehearsalSetup, ScenarioExtension, TestDefinitio
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './aiming/service-faults.ts';
 import { DATABASE_FAULTS } from './faults/databases.ts';
-import { learnProfile, profileOf, type ServiceSetup } from './profile/learn-profile.ts';
-import { findProfile } from './profile/profile-cache.ts';
+import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
+import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
 import { SERVICE_RULES } from './rules/rule-names.ts';
 import { findIdleGroups, RUN_GAP_RULES } from './rules/run-gaps.ts';
@@ -35,7 +35,7 @@ export function extendScenario(
     planFields: { workload: checkPlannedWorkload, ...USUAL_FIELDS },
     test,
     work: test && STEPS,
-    rehearse: (setup) => learnProfile(complete(setup)),
+    rehearse: (setup) => relearnProfile(complete(setup), profileOf(scenario)),
     learn: (setup) => findProfile(complete(setup)),
     usualBehavior: () => profileOf(scenario).usual,
   };

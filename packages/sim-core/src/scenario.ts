@@ -180,7 +180,7 @@ export interface Scenario extends FindingPolicy {
 export interface Learning {
   /** Undefined until a plan has needed it. Set it to the profile that another thread has learned. */
   profile: Profile | undefined;
-  /** Runs the rehearsal, and keeps nothing. */
+  /** Runs the rehearsal again. `profile` stays as it is. */
   rehearse(): Profile;
 }
 

@@ -13,7 +13,7 @@ export function httpKind(server: string, start: string): string {
 /** The text of a GraphQL document in a JSON body, with its escapes. */
 const DOCUMENT = /"query"\s*:\s*"((?:[^"\\]|\\.)*)/;
 /** The type of an operation, and its first field, after an optional alias. */
-const OPERATION = /(?:^\s*|\b(query|mutation|subscription)\b[^{]*)\{\s*(?:\w+\s*:\s*)?(\w+)/;
+const OPERATION = /(?:^\s*|\b(query|mutation|subscription)\b[^{(]*(?:\([^)]*\)[^{]*)?)\{\s*(?:\w+\s*:\s*)?(\w+)/;
 
 /** Returns such as `mutation addPayment`, or undefined if the start of a body has no request of GraphQL. */
 export function graphQlOperation(body: string): string | undefined {

@@ -122,6 +122,7 @@ describe('a packet', () => {
 
 it.each([
   ['mutation Pay($id: ID!) {\n  paid: addPayment(id: $id) { id } }', 'mutation addPayment'],
+  ['mutation ($order: Order = { id: 7 }) { pay }', 'mutation pay'],
   ['{ order(id: 7) { total } }', 'query order'],
   ['fragment Price on Order { total } query { orders { ...Price } }', 'query orders'],
   ['red shoes', undefined],

@@ -129,7 +129,7 @@ class Campaign {
 
   async run(): Promise<CampaignResult> {
     try {
-      const firstRun = this.#runWithoutFaults();
+      const firstRun = this.#runFirstBatch();
       const runLane = (lane: number): Promise<void> => firstRun.then(() => this.#lane(lane));
       const haveFinished = await runLanes(this.#runner, runLane, this.#options.signal);
       if (!haveFinished) this.#endedBy ??= 'interrupted';
@@ -141,10 +141,15 @@ class Campaign {
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
   }
 
-  async #runWithoutFaults(): Promise<void> {
-    const { bug, plan } = this.#options.run ?? {};
+  /** The other lanes wait for it, because it gives the profile, and shows how much memory a thread takes. */
+  async #runFirstBatch(): Promise<void> {
+    const { scenario, run: { bug, plan } = {} } = this.#options;
     // A planted bug is meant to break the system, and a plan has its own faults.
-    if (bug !== undefined || plan !== undefined) return;
+    if (bug === undefined && plan === undefined) await this.#runWithoutFaults();
+    else if (hasCostlyRuns(scenario)) await this.#runNextBatch();
+  }
+
+  async #runWithoutFaults(): Promise<void> {
     const batch = await this.#runBatch([NO_FAULTS]);
     if (batch === undefined) return;
     this.#coldRun = batch.coldRun;
@@ -160,23 +165,28 @@ class Campaign {
 
   /** Runs one batch after the other. Several lanes run concurrently. */
   async #lane(lane: number): Promise<void> {
-    while (lane < this.#runner.concurrency) {
-      if (this.#options.signal?.aborted === true) this.#endedBy ??= 'interrupted';
-      else if (this.#nextSeed > 0 && this.#wallMillis() >= (this.#options.timeBudgetMillis ?? Infinity))
-        this.#endedBy ??= 'time';
-      if (this.#endedBy !== undefined) return;
-      const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
-      if (left <= 0) return;
-      const seeds = seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
-      const position = this.#nextBatch++;
-      const throughImmer = this.#verifier?.choose(seeds, this.#nextSeed);
-      this.#nextSeed += seeds.length;
-      const result = await this.#runBatch(seeds, throughImmer);
-      if (result === undefined) return;
-      this.#batchSize.learn(result.seedsRun, result.wallMillis);
-      this.#waiting.set(position, result);
-      await callFromEventLoop(() => this.#addFinished());
+    while (lane < this.#runner.concurrency && (await this.#runNextBatch())) {
+      // One batch per iteration.
     }
+  }
+
+  /** Returns false if the campaign has ended. */
+  async #runNextBatch(): Promise<boolean> {
+    if (this.#options.signal?.aborted === true) this.#endedBy ??= 'interrupted';
+    else if (this.#nextSeed > 0 && this.#wallMillis() >= (this.#options.timeBudgetMillis ?? Infinity))
+      this.#endedBy ??= 'time';
+    const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
+    if (this.#endedBy !== undefined || left <= 0) return false;
+    const seeds = seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
+    const position = this.#nextBatch++;
+    const throughImmer = this.#verifier?.choose(seeds, this.#nextSeed);
+    this.#nextSeed += seeds.length;
+    const result = await this.#runBatch(seeds, throughImmer);
+    if (result === undefined) return false;
+    this.#batchSize.learn(result.seedsRun, result.wallMillis);
+    this.#waiting.set(position, result);
+    await callFromEventLoop(() => this.#addFinished());
+    return true;
   }
 
   /** Returns undefined if the campaign has ended in the meantime. */

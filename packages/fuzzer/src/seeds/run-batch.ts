@@ -31,8 +31,11 @@ import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
 import { SeedTimeoutError } from './seed-watch.ts';
 import { findMismatches } from './verify-batch.ts';
 
-/** The checks of one of the first seeds are three further runs. They are left out if they would take longer than this. */
-const FIRST_CHECKS_MILLIS = 15_000;
+/**
+ * One of the first seeds gets no strict runs if it has more work than this, which takes about five seconds. Wall-clock time
+ * would make a verdict depend on the machine.
+ */
+const MAX_FIRST_WORK = 12_000;
 
 /** Plain data, because it is sent to worker threads. */
 export interface BatchTask {
@@ -130,6 +133,8 @@ export function runBatch(
   scenario: Scenario,
   task: Omit<BatchTask, 'scenario'>,
   run: RunInBatch = runSeed,
+  /** Starts the time limit again, for a run that does not go through `run`. */
+  onRun?: (position: number) => void,
 ): BatchResult {
   const { seeds, options, bail, sample, throughImmer } = task;
   // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
@@ -160,9 +165,12 @@ export function runBatch(
     try {
       const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
       const chosen = codeCoverage ? { ...options, codeCoverage: true } : options;
-      runs = runChecked(scenario, runWith, chosen, strictEventsOf(scenario, seed, task));
+      const strictEvents = strictEventsOf(scenario, seed, task);
+      runs = runChecked(scenario, runWith, chosen, strictEvents);
       if (seed === NO_FAULTS) coldRun = coldRunOf(scenario, runs.report);
-      if (runs.isChecked && sample?.coldRun !== undefined && warmRun === undefined) {
+      const isChecked = (strictEvents > 0 || throughImmer !== undefined) && runs.judged.verdict !== 'violation';
+      if (isChecked && sample?.coldRun !== undefined && warmRun === undefined) {
+        onRun?.(position);
         const mismatch = findColdMismatch(scenario, sample.coldRun, () => run(scenario, NO_FAULTS, options, position));
         warmRun = { mismatch };
         if (mismatch !== undefined) nondeterministic.push(NO_FAULTS);
@@ -236,8 +244,6 @@ interface RunsOfSeed {
   readonly report: RunReport;
   /** The strict run if it has a violation of its own, such as a change of a frozen message. Otherwise `report`. */
   readonly judged: RunReport;
-  /** Whether two strict runs were compared. */
-  readonly isChecked: boolean;
   readonly isMismatch: boolean;
 }
 
@@ -257,12 +263,11 @@ function runChecked(
 ): RunsOfSeed {
   // Strict runs of state machines come first, because some change a shared object only once.
   const isPlainFirst = strictEvents === 0 || (options.strict !== true && hasCostlyRuns(scenario));
-  const startedAt = performance.now();
   const plain = isPlainFirst ? run(options) : undefined;
-  const isTooSlow = strictEvents < Infinity && 3 * (performance.now() - startedAt) > FIRST_CHECKS_MILLIS;
+  const isTooSlow = plain !== undefined && strictEvents < Infinity && plain.events + plain.extraWork > MAX_FIRST_WORK;
   // A failing seed runs again anyway.
   if (plain !== undefined && (strictEvents === 0 || isTooSlow || plain.verdict === 'violation'))
-    return { report: plain, judged: plain, isChecked: false, isMismatch: false };
+    return { report: plain, judged: plain, isMismatch: false };
   const strictOptions = { ...options, strict: true, maxEvents: strictEvents, checksEnd: strictEvents === Infinity };
   let attempts = 0;
   const runTwice = (): [RunReport, RunReport] => {
@@ -271,15 +276,14 @@ function runChecked(
   };
   const [strict, again] = options.strict === true ? runTwice() : deferFreezing(runTwice);
   // The changed object stays frozen, so later runs would only repeat the error, without its explanation.
-  if (attempts > 1 && strict.verdict === 'violation')
-    return { report: strict, judged: strict, isChecked: false, isMismatch: false };
+  if (attempts > 1 && strict.verdict === 'violation') return { report: strict, judged: strict, isMismatch: false };
   const isMismatch = again.fingerprint !== strict.fingerprint;
   const report = options.strict === true ? strict : (plain ?? run(options));
   const differs = strict.violations.some(
     (own) =>
       !report.violations.some(({ property, eventIndex }) => own.property === property && own.eventIndex === eventIndex),
   );
-  return { report, judged: differs ? strict : report, isChecked: true, isMismatch };
+  return { report, judged: differs ? strict : report, isMismatch };
 }
 
 function brokenSeed(seed: string, error: unknown): BrokenSeed {

@@ -2,7 +2,7 @@
 import { Console } from 'node:console';
 import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
-import { runBatch, type BatchResult, type BatchTask } from './run-batch.ts';
+import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
 import { reportSeedStart, type SeedsBegun } from './seed-watch.ts';
 import { reportPhase, type SharedPhase } from './start-watch.ts';
 import { prepareRun } from './stoppable.ts';
@@ -22,12 +22,12 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   if (task.options.strict === true) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
   reportPhase(task.phase, 'preparing');
-  return callFromEventLoop(() =>
-    runBatch(scenario, task, (variant, seed, options, position) => {
-      prepareRun({ scenario, options });
-      reportPhase(task.phase, 'running');
-      reportSeedStart(task.begun, position);
-      return runSeed(variant, seed, options);
-    }),
-  );
+  const onRun = (position: number): void => reportSeedStart(task.begun, position);
+  const run: RunInBatch = (variant, seed, options, position) => {
+    prepareRun({ scenario, options });
+    reportPhase(task.phase, 'running');
+    onRun(position);
+    return runSeed(variant, seed, options);
+  };
+  return callFromEventLoop(() => runBatch(scenario, task, run, onRun));
 }

@@ -48,7 +48,7 @@ export function postgresServerIn(
     looksLikeSql,
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),
-    (link, host, previous) => new PostgresProtocol(watched, link, host, previous),
+    { create: (link, host, previous) => new PostgresProtocol(watched, link, host, previous), options: watched },
   );
   const ofQueries = Object.entries(eventually).map(([name, sql]) => checkOfQuery(name, sql));
   if (Object.keys({ ...always, ...eventually }).length > 0) ofQueries.unshift(CHECKS_SEE_CLIENTS);

@@ -1,5 +1,6 @@
 /** Builds the image of a PostgreSQL server: `initdb`, then the user's migration and SQL files. */
 import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -50,7 +51,7 @@ export function describePostgres(options: PostgresOptions, base: string): Server
         const steps = listSteps(installation, options, sqlFiles, base);
         return runMigration({ launch, emptyImage, directory: base, user, database, steps });
       });
-      return { launch, image: unpackImage(packed) };
+      return { launch, image: unpackImage(packed), imageDigest: createHash('sha256').update(packed).digest('hex') };
     },
   };
 }

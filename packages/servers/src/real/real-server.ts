@@ -13,12 +13,15 @@ type IsQuery = (text: string) => boolean;
 
 const databaseKinds = new Map<IsQuery, NodeKind<ProcessState>>();
 
-/** `describe` runs before the first run, and so not for commands that only list scenarios. */
+/**
+ * `describe` runs before the first run, and so not for commands that only list scenarios. `protocol.options` has the data
+ * on which the protocol depends.
+ */
 export function realServer(
   isQuery: IsQuery,
   options: ListenOptions,
   describe: () => ServerSetup,
-  createProtocol: CreateProtocol<Protocol>,
+  protocol: { readonly create: CreateProtocol<Protocol>; readonly options?: unknown },
 ): NodeProcess {
   const program = new URL('../../dist/real/main.js', import.meta.url);
   const env = { [SETTINGS_VARIABLE]: JSON.stringify(options) };
@@ -27,8 +30,11 @@ export function realServer(
   const server = deviceProcess(
     program,
     env,
-    (host) => new Relay(host, findSetup(), createProtocol),
-    () => withoutGuards(() => [findSetup().digest, findSetup().prepare().launch]),
+    (host) => new Relay(host, findSetup(), protocol.create),
+    () => {
+      const { launch, imageDigest } = withoutGuards(() => findSetup().prepare());
+      return [findSetup().digest, launch, imageDigest, protocol.options];
+    },
   );
   if (!databaseKinds.has(isQuery)) databaseKinds.set(isQuery, asDatabase(server.nodeKind, isQuery));
   return Object.assign(server, {

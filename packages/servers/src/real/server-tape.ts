@@ -22,7 +22,12 @@ export interface ServerSetup {
   /** A digest of the options and files that decide its replies. It needs no installed server. */
   readonly digest: string;
   /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */
-  prepare(): { readonly launch: Launch; readonly image: Image };
+  prepare(): {
+    readonly launch: Launch;
+    readonly image: Image;
+    /** Set if building the image again may give other content. */
+    readonly imageDigest?: string;
+  };
   /** Removes from the output what tells about the real machine. */
   clean?(bytes: string): string;
 }

@@ -83,7 +83,9 @@ export function realRedis(
       return { launch, image: EMPTY };
     },
   };
-  return realServer(isCommand, { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, createProtocol);
+  return realServer(isCommand, { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, {
+    create: createProtocol,
+  });
 }
 
 function createProtocol(link: ServerLink): Protocol {

@@ -15,7 +15,7 @@ import {
 } from '@barksim/authoring/internal';
 import { MINUTE, ScenarioError, SECOND, type Micros, type Plan } from '@barksim/sim-core';
 import type { Workload } from '../planned-steps.ts';
-import { progressOf } from '../test-contract.ts';
+import { progressOf, type TesterOptions } from '../test-contract.ts';
 import { PortWatch } from './ports.ts';
 import { learnTraffic, type Traffic } from './traffic.ts';
 import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
@@ -42,7 +42,7 @@ export interface ServiceSetup extends RehearsalSetup {
   readonly findsIdlePaths: boolean;
 }
 
-/** The longest time for the start, the setup and the steps, beyond the planned end. */
+/** The longest time for the steps, beyond the planned end. */
 const SPARE_MICROS: Micros = 20 * MINUTE;
 /** The rehearsal goes on for this long after the final check has started. */
 const CHECK_MICROS: Micros = 4 * SECOND;
@@ -108,7 +108,10 @@ interface FinishedTest {
 /** `lateMicros` is the time by which the test process has started later than in other runs. */
 function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'], lateMicros: Micros): FinishedTest {
   const isChecking = (): boolean => progressOf(run.view)?.checkingSinceMicros !== undefined;
-  if (!isChecking()) run.runUntil(setup.untilMicros + SPARE_MICROS, isChecking);
+  const isReady = (): boolean => progressOf(run.view)?.readyMicros !== undefined;
+  const { patienceMicros } = setup.scenario.build(setup.plan).nodes.at(-1)!.options as TesterOptions;
+  if (!isReady()) run.runUntil(setup.untilMicros + patienceMicros, isReady);
+  if (isReady() && !isChecking()) run.runUntil(run.nowMicros + setup.untilMicros + SPARE_MICROS, isChecking);
   const { readyMicros = lateMicros, checkingSinceMicros = run.nowMicros, stepMicros = {} } = progressOf(run.view) ?? {};
   run.runUntil(checkingSinceMicros + CHECK_MICROS);
   const pace = { ports, readyMicros: readyMicros - lateMicros, stepMicros };

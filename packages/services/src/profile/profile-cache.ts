@@ -36,15 +36,24 @@ export function findProfile(setup: ServiceSetup): ServiceProfile {
   return profile;
 }
 
+/** Learns the profile again. Removes a cached one that differs, so that it does not fail later campaigns too. */
+export function relearnProfile(setup: ServiceSetup, known: ServiceProfile): ServiceProfile {
+  const profile = learnProfile(setup);
+  const file = profile.rehearsal.fingerprint === known.rehearsal.fingerprint ? undefined : fileOf(setup);
+  if (file !== undefined) withoutGuards(() => ignoringErrors(() => fs.rmSync(file)));
+  return profile;
+}
+
 function fileOf({ scenario, cluster, ...options }: ServiceSetup): string | undefined {
   if (typeof BARKSIM_BUILD === 'undefined') return undefined;
   const { nodes, network, disk } = scenario.build(options.plan);
   const programs = nodes.map(({ program }) => (program as Partial<DescribedProgram>).describeForCache?.());
   if (programs.includes(undefined)) return undefined;
-  const { disabledRules, accept, failOnWarnings } = scenario;
+  // The test process finds its functions by the name.
+  const { name, disabledRules, accept, failOnWarnings } = scenario;
   const groups = [cluster.serverGroups, Object.keys(cluster.roster.groups).map((group) => cluster.readyOf(group))];
   const specs = nodes.map(({ program: _program, ...spec }) => spec);
-  const all = [options, specs, programs, groups, network, disk, disabledRules, accept, failOnWarnings];
+  const all = [name, options, specs, programs, groups, network, disk, disabledRules, accept, failOnWarnings];
   return withoutGuards(() => {
     const digest = digestOf(BARKSIM_BUILD, process.versions, JSON.stringify(all, toJson));
     return path.join(findCache('profiles'), `profile-${digest}.json`);
