@@ -32,11 +32,11 @@ export interface QuerySubject {
   readonly names: readonly string[];
 }
 
-const OPERAND = String.raw`\$\d+|'(?:[^']|'')*'|-?\d+(?:\.\d+)?`;
+const OPERAND = String.raw`\$\d+|'[^']*(?:''[^']*)*'|-?\d+(?:\.\d+)?`;
 const OPERANDS = new RegExp(OPERAND, 'g');
-/** Such as `a.id = $1` and `id in (1, 2)`. */
+/** Such as `a.id = $1` and `id in (1, 2)`. Without the commas, a list that does not match would take exponential time. */
 const EQUALITY = new RegExp(
-  String.raw`\b(?:(\w+)\.)?(\w+)\s*(?:=\s*(${OPERAND})|\bin\s*\(((?:\s*(?:${OPERAND})\s*,?)+)\))`,
+  String.raw`\b(?:(\w+)\.)?(\w+)\s*(?:=\s*(${OPERAND})|\bin\s*\(\s*((?:${OPERAND})(?:\s*,\s*(?:${OPERAND}))*)\s*\))`,
   'g',
 );
 const FIRST_ROW = /^[^(]*\(([^()]*)\)\s*values\s*\(([^()]*)\)/;
@@ -76,9 +76,12 @@ export function accessOf({ text, values, kind }: SqlStatement, result?: SqlResul
     name === table ? alias : table,
   );
   const isOwn = (qualifier: string | undefined): boolean => [undefined, table, ...aliases].includes(qualifier);
+  // Only its original spelling shows the words of a name such as `passwordHash`.
+  const names = [...(text.match(/\w+/g) ?? []), ...(result?.columns ?? [])];
+  const secrets = new Set(names.filter(isSecretColumn).map((name) => name.toLowerCase()));
   const known = new Map<string, Set<string>>();
   const add = (column: string, value: string | null | undefined): void => {
-    if (typeof value === 'string' && value.length <= MAX_VALUE_LENGTH && !isSecretColumn(column))
+    if (typeof value === 'string' && value.length <= MAX_VALUE_LENGTH && !secrets.has(column))
       known.set(column, (known.get(column) ?? new Set<string>()).add(value));
   };
   const valueOf = (operand: string): string | null | undefined =>
@@ -96,7 +99,8 @@ export function accessOf({ text, values, kind }: SqlStatement, result?: SqlResul
   const renamed = new Map(Array.from(code.matchAll(RENAMED), ([, qualifier, name, as]) => [as, { qualifier, name }]));
   for (const [at, shown] of (result?.columns ?? []).map((each) => each.toLowerCase()).entries()) {
     const { qualifier, name = shown } = renamed.get(shown) ?? {};
-    if (isOwn(qualifier)) for (const each of result!.rows.slice(0, MAX_ROWS)) add(name, each[at]);
+    if (isOwn(qualifier) && !secrets.has(shown))
+      for (const each of result!.rows.slice(0, MAX_ROWS)) add(name, each[at]);
   }
   return {
     table,

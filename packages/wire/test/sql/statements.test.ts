@@ -99,6 +99,23 @@ describe('two statements', () => {
     expect(conflicts(access('select * from stock'), access('select * from stock'))).toBe(false);
   });
 
+  it('are read although a long list ends with something that is not a value', () => {
+    const list = Array.from({ length: 100 }, (_, n) => 1_700_000_000_000 + n).join(', ');
+    expect(access(`select * from a where t in (${list}, null) and id in ( 1 ,'it''s' )`).known).toEqual([
+      { column: 'id', values: ['1', "it''s"] },
+    ]);
+  });
+
+  it.each([
+    [`select * from a where "passwordHash" = 'abc'`, []],
+    [`insert into a ("passwordHash") values ('abc')`, []],
+    ['select * from a', ['passwordHash']],
+    ['select a."passwordHash" as "p" from a', ['p']],
+    ['select p as "passwordHash" from a', ['passwordHash']],
+  ])('do not keep the value of a secret column in camel case: %s', (text, columns) => {
+    expect(access(text, columns, ['abc']).known).toEqual([]);
+  });
+
   it('do not keep the value of a secret column', () => {
     expect(access("update a set n = 1 where password = 'abc' and id = $1").known).toEqual([
       { column: 'id', values: ['1'] },
