@@ -81,7 +81,7 @@ interface Surroundings {
   readonly ratings: Pick<Ratings, 'of'>;
 }
 
-/** Returns the weight of each statement of a transaction. Of reads in a row with the same result, only the last has one. */
+/** Returns the weight of each statement of a transaction. Of equal reads in a row with equal results, only the last has one. */
 function weighStatements(own: readonly StatementFact[], { others, checked, ratings }: Surroundings): number[] {
   const waits = new Set(own.flatMap(({ step }) => (step.type === 'lock-wait' ? step.batch.id : [])));
   const isWrite = (fact: StatementFact): boolean => accessesOf(fact).some(({ action }) => action !== 'read');
@@ -102,7 +102,7 @@ function weighStatements(own: readonly StatementFact[], { others, checked, ratin
   const readOf = (fact: StatementFact | undefined): string | undefined =>
     fact?.step.type !== 'statement' || isWrite(fact)
       ? undefined
-      : JSON.stringify([fact.step.accesses.map(({ table }) => table), fact.step.result, fact.step.returned]);
+      : JSON.stringify([fact.step.batch.sql, fact.step.accesses, fact.step.result, fact.step.returned]);
   return weights.map((weight, at) => {
     const next = own.find((_, later) => later > at && weights[later]! > 0);
     const isRepeated = weight < WEIGHTS.isHeldUp && readOf(next) !== undefined && readOf(next) === readOf(own[at]);
