@@ -106,30 +106,33 @@ export class Timeline {
     let ending: Violation | null = null;
     if (world.canCheckpoint) this.#checkpoints = new CheckpointStore(options.checkpointEvery ?? 2_000);
     this.#windowSize = options.windowSize ?? (world.canCheckpoint ? 64 : 50_000);
-    execute(world, () => {
-      if (origin === undefined || !this.#continueFrom(origin, world)) {
-        world.bootAll();
-        this.#hashes.push(0);
-      }
-      this.#checkpoints?.update(world);
-      while (world.step(this.untilMicros)) {
-        this.#hashes.push(hashOf(world));
-        if (world.firstViolation === null) this.#checkpoints?.update(world);
-      }
-      ending = world.firstViolation;
-      if (ending === null) {
-        world.runUntil(this.untilMicros);
-        world.finish();
-      }
-    });
-    this.#ending = ending;
-    this.plan = resolvedPlan(this.#source.plan, world);
-    this.totalEvents = world.eventCount;
-    this.endMicros = world.nowMicros;
-    const [violation] = world.findings.violations;
-    this.violation = violation && reportViolation(world, violation);
-    this.fingerprint = world.fingerprint.toString();
-    world.dispose();
+    try {
+      execute(world, () => {
+        if (origin === undefined || !this.#continueFrom(origin, world)) {
+          world.bootAll();
+          this.#hashes.push(0);
+        }
+        this.#checkpoints?.update(world);
+        while (world.step(this.untilMicros)) {
+          this.#hashes.push(hashOf(world));
+          if (world.firstViolation === null) this.#checkpoints?.update(world);
+        }
+        ending = world.firstViolation;
+        if (ending === null) {
+          world.runUntil(this.untilMicros);
+          world.finish();
+        }
+      });
+      this.#ending = ending;
+      this.plan = resolvedPlan(this.#source.plan, world);
+      this.totalEvents = world.eventCount;
+      this.endMicros = world.nowMicros;
+      const [violation] = world.findings.violations;
+      this.violation = violation && reportViolation(world, violation);
+      this.fingerprint = world.fingerprint.toString();
+    } finally {
+      world.dispose();
+    }
   }
 
   /** Loads the last state of the other run that does not depend on the difference between the plans, if there is one. */
@@ -164,11 +167,16 @@ export class Timeline {
     const trace = listen?.(world);
     const isBootTraced = listen !== undefined && index === 0;
     const checkpoint = isBootTraced ? undefined : this.#checkpoints?.findLast(({ eventCount }) => eventCount <= index);
-    if (checkpoint === undefined) execute(world, () => world.bootAll());
-    else loadWorld(world, checkpoint);
-    this.#repeatViolation(world);
-    this.advance(world, index);
-    return world;
+    try {
+      if (checkpoint === undefined) execute(world, () => world.bootAll());
+      else loadWorld(world, checkpoint);
+      this.#repeatViolation(world);
+      this.advance(world, index);
+      return world;
+    } catch (error) {
+      world.dispose();
+      throw error;
+    }
   }
 
   /** Executes the same seed with another plan, for a listener. Checks no properties. */
@@ -212,13 +220,20 @@ export class Timeline {
     const checkpoint = this.#checkpoints?.findLast(({ nowMicros }) => nowMicros <= instant);
     const world = this.worldAt(checkpoint?.eventCount ?? 0);
     let index = world.eventCount;
-    execute(world, () => {
-      // In overtime, a step may go beyond the instant.
-      while (index < this.totalEvents && world.step(Math.min(instant, this.untilMicros)) && world.nowMicros <= instant)
-        index = world.eventCount;
-    });
-    world.dispose();
-    return index;
+    try {
+      execute(world, () => {
+        // In overtime, a step may go beyond the instant.
+        while (
+          index < this.totalEvents &&
+          world.step(Math.min(instant, this.untilMicros)) &&
+          world.nowMicros <= instant
+        )
+          index = world.eventCount;
+      });
+      return index;
+    } finally {
+      world.dispose();
+    }
   }
 
   /** Executes events in a world from `worldAt`, up to event `index` or the end of the run. */
@@ -295,40 +310,45 @@ export class Timeline {
     };
     const before = Math.max(0, first - 1);
     const world = this.worldAt(listener === undefined ? before : 0, listen, listener);
-    if (listener !== undefined) this.advance(world, before, () => onWorld?.(world));
-    onWorld?.(world);
-    // Lines of the last recorded event.
-    let eventLines: TraceLine[] = first === 0 ? lines : [];
-    if (first === 0) events.push(startEvent(eventLines));
-    const end = Math.min(last, this.totalEvents);
-    const runner = new ImmerRunner(true);
-    world.runThroughImmer(runner);
-    execute(world, () => {
-      // Execute one more event than needed. Messages dropped between two events are lines of the earlier event.
-      while (world.eventCount <= end) {
-        lines = [];
-        runner.lastChange = undefined;
-        const previous = world.eventCount;
-        reportExceptions(world, () => this.#repeatStep(world));
-        eventLines.push(...lines.filter(({ i }) => i === previous));
-        if (world.eventCount > previous) onWorld?.(world);
-        if (world.eventCount === previous || previous === end) break;
-        const [header, ...rest] = lines.filter(({ i }) => i > previous) as [TraceLine, ...TraceLine[]];
-        eventLines = rest;
-        events.push({
-          index: header.i,
-          atMicros: header.atMicros,
-          header,
-          lines: eventLines,
-          change: runner.lastChange,
-          ...(findsCauses && { cause }),
-        });
-      }
-    });
-    isRecording = false;
-    if (listener !== undefined) this.advance(world, this.totalEvents, () => onWorld?.(world));
-    world.dispose();
-    return events;
+    try {
+      if (listener !== undefined) this.advance(world, before, () => onWorld?.(world));
+      onWorld?.(world);
+      // Lines of the last recorded event.
+      let eventLines: TraceLine[] = first === 0 ? lines : [];
+      if (first === 0) events.push(startEvent(eventLines));
+      const end = Math.min(last, this.totalEvents);
+      const runner = new ImmerRunner(true);
+      world.runThroughImmer(runner);
+      execute(world, () => {
+        // Execute one more event than needed. Messages dropped between two events are lines of the earlier event.
+        while (world.eventCount <= end) {
+          lines = [];
+          runner.lastChange = undefined;
+          const previous = world.eventCount;
+          reportExceptions(world, () => this.#repeatStep(world));
+          eventLines.push(...lines.filter(({ i }) => i === previous));
+          if (world.eventCount > previous) onWorld?.(world);
+          if (world.eventCount === previous || previous === end) break;
+          const [header, ...rest] = lines.filter(({ i }) => i > previous) as [TraceLine, ...TraceLine[]];
+          eventLines = rest;
+          events.push({
+            index: header.i,
+            atMicros: header.atMicros,
+            header,
+            lines: eventLines,
+            change: runner.lastChange,
+            ...(findsCauses && { cause }),
+          });
+        }
+      });
+      isRecording = false;
+      // This runner records nothing. Without any, state machines would change the recorded states in place.
+      world.runThroughImmer(new ImmerRunner(false));
+      if (listener !== undefined) this.advance(world, this.totalEvents, () => onWorld?.(world));
+      return events;
+    } finally {
+      world.dispose();
+    }
   }
 
   /** Yields the events from `first` to `last` without their state changes. Much faster than `eventAt`. */
