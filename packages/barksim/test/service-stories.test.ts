@@ -51,6 +51,7 @@ async function storyOf(
   return story!.lines.map(({ text }) => text.replaceAll(/[^\s(]*\/(?:programs-\w+|node_modules)\//g, ''));
 }
 
+const STAY = 'setInterval(() => {}, 60_000);';
 const failsAfter = (millis: number): string => `setTimeout(() => { throw new Error('job7 is lost') }, ${millis});`;
 
 describe('an exit', () => {
@@ -95,6 +96,21 @@ describe('an unhandled rejection', () => {
     ).toContain(
       'app exits with code 1, because nothing handles a rejection that goes back to an interval of 5s (client/index.mjs:7)',
     );
+  });
+
+  it('does not name the request that has opened the connection of a later message', async () => {
+    const app = `import http from 'node:http'; import net from 'node:net';
+      http.createServer((_, response) => {
+        const handle = async () => { throw new Error('bad message'); };
+        (async () => { for await (const message of net.connect(7, 'feed')) handle(message); })();
+        response.end();
+      }).listen(80);`;
+    const feed = `import net from 'node:net';
+      net.createServer((socket) => setTimeout(() => socket.write('news'), 2000)).listen(7);`;
+    const client = `import http from 'node:http'; http.get('http://app/a', (reply) => reply.resume()); ${STAY}`;
+    const story = (await storyOf({ app, feed, client })).join('\n');
+    expect(story).toContain('bad message');
+    expect(story).not.toContain('goes back to');
   });
 
   it('names its request, and tells that call among many others', async () => {

@@ -21,10 +21,10 @@ import type { WatchedProcess } from '../rules/watched-process.ts';
 import { FileRecorder } from './file-recorder.ts';
 import {
   currentContext,
+  endEventOfOrigins,
   enterRequest,
   enterTimer,
   followOrigins,
-  forgetRunningOrigins,
   triggerOf,
   type Context,
   type Origin,
@@ -129,6 +129,10 @@ export class GuestActivity {
     return [...this.#watched.requests.unfinished];
   }
 
+  isHandling(request: IncomingRequest): boolean {
+    return this.#watched.requests.unfinished.has(request);
+  }
+
   mask<Value>(value: Value): Value {
     return this.#guest.mask(value);
   }
@@ -172,7 +176,7 @@ export class GuestActivity {
       for (const [at, call] of this.#answered.entries()) if (!call.hasOrigin) call.setOrigin(woken[at]!);
     this.#recordHandlers();
     [this.#candidates, this.#answered, this.#woken, this.#handling] = [[], [], [], []];
-    forgetRunningOrigins();
+    endEventOfOrigins();
   }
 
   /** A handler has reached the deepest of its lines that still wait, or else the deepest one that has run. */
@@ -180,7 +184,7 @@ export class GuestActivity {
     const waits = ({ pendingPromises }: Origin): number => Number(pendingPromises > 0);
     const ranked = this.#handling.toSorted((a, b) => waits(a) - waits(b) || a.calls.length - b.calls.length);
     for (const [request, { calls }] of new Map(ranked.map((origin) => [origin.request!, origin])))
-      if (this.#watched.requests.unfinished.has(request.record))
+      if (this.isHandling(request.record))
         this.trace.addCall(this.node, 'update', { id: request.id, handlerPlaces: placesOf(calls) });
   }
 

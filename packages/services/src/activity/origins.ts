@@ -17,7 +17,7 @@ import {
   type Timeout,
 } from '@barksim/processes';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
-import { findActivity } from './guest-activity.ts';
+import { findActivity, type GuestActivity } from './guest-activity.ts';
 
 /** A request that a process handles. */
 export interface HandledRequest {
@@ -46,8 +46,12 @@ export interface Trigger {
   readonly timer?: SetTimer | undefined;
 }
 
-export interface Context extends Trigger {
+export interface Context {
   readonly origin?: Origin | undefined;
+  readonly request?: HandledRequest | undefined;
+  readonly trigger?: Trigger | undefined;
+  /** The `eventCount` at which the context was made. Missing for a timer, whose callback always has its trigger. */
+  readonly event?: number | undefined;
   /** Whether the line is on the stack. */
   readonly isOnStack?: boolean;
   /** Whether only Node.js has had control since the line, and none of its streams has queued a write. */
@@ -57,6 +61,8 @@ export interface Context extends Trigger {
 const contexts = new WeakMap<object, Context>();
 /** The origins that count a promise as pending. */
 const creators = new WeakMap<object, Origin>();
+/** Number of events that have ended. */
+let eventCount = 0;
 /** The async resource of the timer that was set last. */
 let newestTimeout: object | undefined;
 /** The origins of the running callback, by their place. */
@@ -77,11 +83,10 @@ export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls(
     if (call.isAsync()) break;
     const owner = ownerOf(call);
     if (owner === 'user') {
-      const { request, timer } = inherited;
+      const { request } = inherited;
       return {
         origin: originAt(usersCalls(calls), request),
         request,
-        timer,
         isOnStack: true,
         isCertain: !hasPackage,
       };
@@ -114,7 +119,12 @@ function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | u
 }
 
 /** Call this after each event, because all events start in the same callback of Node.js. */
-export function forgetRunningOrigins(): void {
+export function endEventOfOrigins(): void {
+  eventCount += 1;
+  forgetRunningOrigins();
+}
+
+function forgetRunningOrigins(): void {
   running = { id: executionAsyncId(), origins: new Map() };
 }
 
@@ -122,21 +132,32 @@ export function forgetRunningOrigins(): void {
 export function enterRequest(request: HandledRequest | undefined): void {
   const resource = executionAsyncResource();
   // Any other resource is the one in which the whole run executes.
-  if (contexts.has(resource)) contexts.set(resource, { request });
+  if (contexts.has(resource)) contexts.set(resource, { request, trigger: { request }, event: eventCount });
 }
 
 /** Says that the callback of the timer that was set last, and all that follows from it, is the work of this timer. */
 export function enterTimer(timer: Timeout, calls: readonly NodeJS.CallSite[]): void {
   const call = calls.find((each) => ownerOf(each) !== undefined);
-  if (newestTimeout !== undefined && call !== undefined)
-    contexts.set(newestTimeout, { ...contexts.get(newestTimeout), timer: { timer, call } });
+  if (newestTimeout !== undefined && call !== undefined) {
+    const trigger = { ...triggerOf(newestTimeout), timer: { timer, call } };
+    contexts.set(newestTimeout, { ...contexts.get(newestTimeout), trigger, event: undefined });
+  }
   newestTimeout = undefined;
+}
+
+/**
+ * A trigger lasts for one event, or until its request is finished. Later, the same context may handle other work, such as
+ * the messages of a connection that the request has opened.
+ */
+function runningTrigger({ trigger, event = eventCount }: Context, activity: GuestActivity): Trigger | undefined {
+  const isRunning =
+    event === eventCount || (trigger?.request !== undefined && activity.isHandling(trigger.request.record));
+  return isRunning ? trigger : undefined;
 }
 
 /** Returns the trigger of the code that has created a promise or another async resource. */
 export function triggerOf(resource: object): Trigger {
-  const { request, timer } = contexts.get(resource) ?? {};
-  return { request, timer };
+  return contexts.get(resource)?.trigger ?? {};
 }
 
 /**
@@ -153,10 +174,12 @@ const hook = createHook({
     const activity = findActivity(findCurrentGuest());
     if (activity === undefined) return;
     if (type === 'Timeout') newestTimeout = resource;
-    if (!activity.trace.wantsOrigin()) return void contexts.set(resource, triggerOf(executionAsyncResource()));
+    const inherited = inheritedContext();
+    const begun = { trigger: runningTrigger(inherited, activity), event: eventCount };
+    if (!activity.trace.wantsOrigin()) return void contexts.set(resource, { request: inherited.request, ...begun });
     const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
     const context = currentContext(isUnchained ? withoutEntry(currentCalls()) : currentCalls());
-    contexts.set(resource, context);
+    contexts.set(resource, { ...context, ...begun });
     if (type !== 'PROMISE' || context.isOnStack !== true) return;
     creators.set(resource, context.origin!);
     context.origin!.pendingPromises += 1;
