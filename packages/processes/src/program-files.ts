@@ -1,5 +1,6 @@
 /** Finds the files that a scenario names. A scenario may name them while it builds a run, when guards forbid real files. */
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ContractError, listCallers, withoutGuards } from '@barksim/sim-core/internal';
@@ -15,6 +16,31 @@ export function findFile(what: string, file: string | URL, base: string): string
   const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
   if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
   throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
+}
+
+/** Returns the path of a package or of a file in it, as seen from the file `importer`. */
+export function findInstalled(importer: string, name: string): string | undefined {
+  const directories = createRequire(importer).resolve.paths(`${name}/`) ?? [];
+  return directories.map((directory) => path.join(directory, name)).find((each) => fs.existsSync(each));
+}
+
+/** Throws ContractError unless each package is installed for the program, or for another one of these packages. */
+export function checkInstalled(option: string, names: readonly string[], program: string): void {
+  const missing = new Set(names);
+  const searchFrom = (importer: string): void => {
+    for (const name of missing) {
+      const found = findInstalled(importer, name);
+      if (found === undefined) continue;
+      missing.delete(name);
+      searchFrom(path.join(fs.realpathSync(found), 'package.json'));
+    }
+  };
+  withoutGuards(() => searchFrom(fs.realpathSync(program)));
+  const [name] = missing;
+  if (name !== undefined)
+    throw new ContractError(
+      `unknown package ${name} in ${option}: expected one that is installed for ${program}, or for another package of the list`,
+    );
 }
 
 /** Returns the nearest directory with a `package.json`, or the directory of the file. */

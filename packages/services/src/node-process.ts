@@ -3,9 +3,11 @@ import type { EndRule, ExtendingProgram, RunRules } from '@barksim/authoring/int
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import {
   baseDirectoryOf,
+  checkInstalled,
   checkOptionTypes,
   checkRuntime,
   describeProgram,
+  findFile,
   MESSAGE_TYPES,
   packageDirectoryOf,
   PROGRAM_OPTION_NAMES,
@@ -230,6 +232,8 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
   const { onError = 'report-exits' } = options;
   checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
   const place = describeProgram(file, options, base);
+  if (options.ownPackages !== undefined)
+    checkInstalled('ownPackages', options.ownPackages, findFile('program file', file, base));
   const longLived = (options.longLived ?? []).map(patternOfRoute);
   const sidecars = findSidecars(options.sidecars ?? []);
   return (group, cluster, rules) => ({

@@ -1,8 +1,7 @@
 /** Texts that a process sees replaced in its files: planted bugs in its program, and fixes in its packages. */
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
-import path from 'node:path';
 import { ContractError } from '@barksim/sim-core/internal';
+import { findInstalled } from '../program-files.ts';
 
 /** New texts by old text. */
 export type Replacements = Readonly<Record<string, string>>;
@@ -21,8 +20,7 @@ export function findReplacements(
 
 /** Also finds files that the package does not export. */
 function findPackageFile(program: string, name: string): string {
-  const directories = createRequire(program).resolve.paths(name) ?? [];
-  const file = directories.map((directory) => path.join(directory, name)).find((each) => fs.existsSync(each));
+  const file = findInstalled(program, name);
   if (file === undefined || !fs.statSync(file).isFile())
     throw new ContractError(`cannot patch ${name}: expected a file of an installed package, such as ws/lib/sender.js`);
   return fs.realpathSync(file);
