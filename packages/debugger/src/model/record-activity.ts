@@ -79,6 +79,8 @@ export class ActivityRecorder implements ActivityListener {
     const known = this.#connections.get(id)!;
     if (step.type === 'call') known.calls.push(step.call);
     else if (step.type === 'open') this.#connections.set(id, { ...known, opened: moment });
+    else if (step.type === 'process-end')
+      this.#connections.set(id, { ...known, processEnds: { ...known.processEnds, [step.side]: moment } });
     else this.#connections.set(id, { end: { ...moment, ...(step.cause && { cause: step.cause }) }, ...known });
   }
 

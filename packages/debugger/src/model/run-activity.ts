@@ -50,6 +50,8 @@ export interface RunConnection {
   readonly opened?: EventMoment;
   /** As in `ConnectionStep`. */
   readonly end?: EventMoment & { readonly cause?: string };
+  /** When the process at each side has ended. Only known for a connection with `calls`. */
+  readonly processEnds?: { readonly client?: EventMoment; readonly server?: EventMoment };
   /** The ids of its calls, in order. Leaves out the requests of HTTP/1, which do not depend on one connection. */
   readonly calls: readonly string[];
 }

@@ -15,6 +15,7 @@ export class ConnectionRecorder implements Delivery {
   readonly #connection: TcpConnection;
   /** Of the code that has opened the connection. */
   readonly #context: Context = currentContext();
+  #hasCalls = false;
   #sentBytes = 0;
   #arrivedBytes = 0;
   /** The calls that have not arrived, with the position of the write in which they start. */
@@ -31,6 +32,7 @@ export class ConnectionRecorder implements Delivery {
     this.#server = server;
     this.#target = activity.trace.nameOf(peer);
     activity.deliveries.set(id, this);
+    activity.connections.push(connection.endpoints);
     this.#note({ id, type: 'start', target: this.#target });
   }
 
@@ -39,6 +41,7 @@ export class ConnectionRecorder implements Delivery {
   }
 
   #note(step: ConnectionStep): void {
+    this.#hasCalls ||= step.type === 'call';
     this.#activity.trace.addConnection(this.#activity.node, step);
   }
 
@@ -54,6 +57,10 @@ export class ConnectionRecorder implements Delivery {
 
   onClose(): void {
     this.#note({ id: this.#id, type: 'end' });
+  }
+
+  noteProcessEnd(side: 'client' | 'server'): void {
+    if (this.#hasCalls) this.#note({ id: this.#id, type: 'process-end', side });
   }
 
   /** Call this for each write, with its length. */

@@ -31,12 +31,15 @@ import {
 } from './origins.ts';
 import { placesOf, RecordedCall, UNKNOWN_PROTOCOL } from './recorded-call.ts';
 
+type Side = 'client' | 'server';
+
 /** The facts that the server of a connection can learn about its calls. */
 export interface Delivery {
   /** The server has got this many more bytes. */
   noteArrival(length: number): void;
   /** Returns the id of the oldest HTTP request with this title that the server has not begun to handle. */
   takeRequest(title: string): string | undefined;
+  noteProcessEnd(side: Side): void;
 }
 
 /** Shared by the processes of a run. */
@@ -73,6 +76,8 @@ export class GuestActivity {
   readonly files = new FileRecorder(this);
   /** The user's line that has set each timer. */
   readonly timerPlaces = new WeakMap<Timeout, SourcePlace | undefined>();
+  /** All connections that the process has opened or accepted. */
+  readonly connections: { readonly id: number; readonly side: Side }[] = [];
   readonly #watched: WatchedProcess;
   readonly #guest: Guest;
   readonly #shared: SharedRecords;
@@ -138,6 +143,7 @@ export class GuestActivity {
   }
 
   dispose(): void {
+    for (const { id, side } of this.connections.splice(0)) this.deliveries.get(id)?.noteProcessEnd(side);
     this.#stopFollowing?.();
     this.#stopFollowing = undefined;
   }

@@ -56,8 +56,10 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
       return (connection) => {
         const { side, id } = connection.endpoints;
         const socket = new WatchedSocket(watched, connection, site);
-        if (activity !== undefined && side === 'server')
+        if (activity !== undefined && side === 'server') {
+          activity.connections.push(connection.endpoints);
           socket.recorder = { onData: (length) => activity.deliveries.get(id)?.noteArrival(length) };
+        }
         socket.onOpen();
         return socket;
       };

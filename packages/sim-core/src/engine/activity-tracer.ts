@@ -20,6 +20,7 @@ export class ActivityTracer implements ActivityTrace {
   readonly #names: readonly string[];
   readonly #mask: (text: string) => string;
   readonly #options: ActivityOptions;
+  #isRunOver = false;
 
   constructor(tracer: Tracer, names: readonly string[], mask: (text: string) => string, options: ActivityOptions) {
     this.#options = options;
@@ -41,7 +42,12 @@ export class ActivityTracer implements ActivityTrace {
   }
 
   addConnection(node: NodeId, step: ConnectionStep): void {
-    this.#tracer.within('connection', { node: this.nameOf(node), data: step });
+    if (!this.#isRunOver) this.#tracer.within('connection', { node: this.nameOf(node), data: step });
+  }
+
+  /** The processes that still run are disposed of next. That is not a step of their connections. */
+  endRun(): void {
+    this.#isRunOver = true;
   }
 
   addOutput(node: NodeId, output: OutputRecord): void {

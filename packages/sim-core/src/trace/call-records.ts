@@ -34,6 +34,8 @@ export type ConnectionStep = { readonly id: number } & (
   | { readonly type: 'open' }
   /** `call` is the id of a call that starts on it. */
   | { readonly type: 'call'; readonly call: string }
+  /** The process at this side ends, for whatever reason. Only for a connection with calls. */
+  | { readonly type: 'process-end'; readonly side: 'client' | 'server' }
   /** `cause` is such as `ETIMEDOUT` or `EOF`. It is missing if the node itself has closed the connection. */
   | { readonly type: 'end'; readonly cause?: string }
 );

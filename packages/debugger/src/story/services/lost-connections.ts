@@ -24,29 +24,10 @@ export function describeLostConnections(
   endMicros: Micros,
   wanted: readonly string[],
 ): EventSentence[] {
-  const { connections = [], calls, crashes, exits, holdings = {} } = activity;
-  const callsById = new Map(calls.map((call) => [call.id, call]));
-  const losses = connections.flatMap((connection): Loss[] => {
-    const { id, node, target, start, end } = connection;
-    const own = connection.calls.map((call) => callsById.get(call)!);
-    const sent = own.filter(({ isPushed }) => isPushed !== true);
-    const lastCall = sent.at(-1);
-    if (lastCall === undefined) return [];
-    const undelivered = sent.find(({ arrival }) => arrival === undefined);
-    const isAbandoned = holdings[node]?.some(({ lostConnections }) => lostConnections?.includes(id));
-    const at = undelivered?.start ?? (end?.cause === undefined ? isAbandoned === true && lastCall.start : end);
-    if (at === false || endMicros - at.atMicros < RECONNECT_MICROS) return [];
-    const isLater = (moment: EventMoment | undefined): boolean => (moment?.eventIndex ?? 0) > at.eventIndex;
-    const isSamePair = (other: RunCall | RunConnection): boolean => other.node === node && other.target === target;
-    const hasEnded = [...crashes, ...exits].some(
-      (each) => each.node === node && each.eventIndex > start.eventIndex && each.atMicros < endMicros,
-    );
-    const isReplaced = connections.some((other) => isSamePair(other) && isLater(other.opened));
-    // A pool goes on with its other connections, but these do not get the messages of a subscription.
-    const goesOn =
-      own.length === sent.length && calls.some((call) => isSamePair(call) && isLater(call.start) && call.arrival);
-    return hasEnded || isReplaced || goesOn ? [] : [{ connection, lastCall, at, undelivered }];
-  });
+  const { connections = [], holdings = {} } = activity;
+  const losses = findLosses(activity, endMicros, ({ node, id }) =>
+    (holdings[node] ?? []).some(({ lostConnections }) => lostConnections?.includes(id)),
+  );
   losses.sort((a, b) => a.at.eventIndex - b.at.eventIndex);
   const lastOfPairs = new Map(losses.map((loss) => [`${loss.connection.node} ${loss.connection.target}`, loss]));
   return [...lastOfPairs.values()].slice(-MAX_LINES).map((loss) => {
@@ -57,14 +38,56 @@ export function describeLostConnections(
     ).length;
     const sequel =
       tries === 0
-        ? 'does not try to connect again'
-        : `tries to connect ${tries === 1 ? 'once' : `${tries} times`} in vain`;
+        ? `does not try to connect to ${target} again`
+        : `tries to connect to ${target} ${tries === 1 ? 'once' : `${tries} times`} in vain`;
     const place = ownPlaceOf(loss.lastCall);
     return {
       text: `${describeLoss(loss, wanted)}. Until ${formatMicros(endMicros)}, ${node} ${sequel}`,
       ...(place && { mentions: [place] }),
     };
   });
+}
+
+/** Returns the calls that these lines may tell. Needs no holdings. */
+export function listLastCalls(activity: RunActivity, endMicros: Micros): RunCall[] {
+  return findLosses(activity, endMicros, () => true).map(({ lastCall }) => lastCall);
+}
+
+/** `isAbandoned`: whether the process has the connection at the violation, although its other end is gone. */
+function findLosses(
+  { connections = [], calls }: RunActivity,
+  endMicros: Micros,
+  isAbandoned: (connection: RunConnection) => boolean,
+): Loss[] {
+  const callsById = new Map(calls.map((call) => [call.id, call]));
+  return connections.flatMap((connection): Loss[] => {
+    const { node, target, processEnds } = connection;
+    const own = connection.calls.map((call) => callsById.get(call)!);
+    const sent = own.filter(({ isPushed }) => isPushed !== true);
+    const lastCall = sent.at(-1);
+    if (lastCall === undefined || (processEnds?.client?.atMicros ?? Infinity) < endMicros) return [];
+    const undelivered = sent.find(({ arrival }) => arrival === undefined);
+    const at = undelivered?.start ?? breakOf(connection, lastCall) ?? (isAbandoned(connection) && lastCall.start);
+    if (at === false || endMicros - at.atMicros < RECONNECT_MICROS) return [];
+    const isLater = (moment: EventMoment | undefined): boolean => (moment?.eventIndex ?? 0) > at.eventIndex;
+    const isReplaced = connections.some(
+      (other) => other.node === node && other.target === target && isLater(other.opened),
+    );
+    // Any server of the same protocol may be a replica. A pool goes on with its other connections to the same server, but
+    // these do not get the messages of a subscription.
+    const takesOver = (call: RunCall): boolean =>
+      call.target === target ? own.length === sent.length : call.protocol === lastCall.protocol;
+    const goesOn = calls.some((call) => call.node === node && isLater(call.start) && call.arrival && takesOver(call));
+    return isReplaced || goesOn ? [] : [{ connection, lastCall, at, undelivered }];
+  });
+}
+
+/** Returns the end of a connection, unless it is orderly: the client closes it, or a running server that owes no reply. */
+function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventMoment | undefined {
+  if (end?.cause === undefined) return undefined;
+  const isServerGone = (processEnds?.server?.eventIndex ?? Infinity) <= end.eventIndex;
+  const isAnswered = lastCall.end !== undefined && (!lastCall.end.isFailed || lastCall.end.reply !== undefined);
+  return end.cause === 'EOF' && isAnswered && !isServerGone ? undefined : end;
 }
 
 function describeLoss({ connection: { target, end }, lastCall, undelivered }: Loss, wanted: readonly string[]): string {
