@@ -53,8 +53,13 @@ const MAX_ORIGINS = 8;
 /** Events of overtime in the model of a failure. A story tells how the later tries of a final check end. */
 const LATER_EVENTS = { finalCheck: 10_000, other: 1_000 };
 
+/** The parts of a failure that determine its story. */
+export interface ToldFailure extends Pick<Failure, 'seed' | 'plan' | 'violation' | 'foundIn'> {
+  readonly options: Pick<Failure['options'], 'bug' | 'untilMicros'>;
+}
+
 /** Executes a failure up to its violation, although a check may have found it only later. A final check goes on. */
-export function timelineOfFailure(scenario: Scenario, failure: Failure, listener?: ActivityListener): Timeline {
+export function timelineOfFailure(scenario: Scenario, failure: ToldFailure, listener?: ActivityListener): Timeline {
   const {
     seed,
     plan,

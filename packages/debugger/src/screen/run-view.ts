@@ -13,6 +13,7 @@ import type { Palette } from '../rendering/palette.ts';
 import { describeActivity } from '../session/commands/show-position.ts';
 import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
 import { openSession } from '../session/open-session.ts';
+import { storyModelOf } from '../story/services/origin-budget.ts';
 import { tellStory } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
 import { CallList } from './call-list.ts';
@@ -115,7 +116,7 @@ export class RunView {
     const { violation } = model;
     this.#all = { count: cursor.end + 1, at: (row) => model.eventAt(row), rowOf: (event) => event };
     if (violation !== undefined) {
-      const events = tellStory(model, target).chosenEvents();
+      const events = tellStory(storyModelOf(model, target), target).chosenEvents();
       const rowOf = (event: number): number =>
         Math.max(
           0,

@@ -1,5 +1,5 @@
 /** Records a failure that a page cannot execute, for example because it runs Node.js processes. */
-import { describeEventsFrom, listExposed, recordOverview, RunModel, storyOf } from '@barksim/debugger';
+import { describeEventsFrom, listExposed, recordOverview, RunModel, storyModelOf, storyOf } from '@barksim/debugger';
 import { formatMicros, type Failure, type Scenario, type StoryLine, type Timeline } from '@barksim/sim-core';
 import type { RunRecording } from '../page/page-content.ts';
 import { timelineOf } from '../simulator/run-simulator.ts';
@@ -27,7 +27,10 @@ export function recordFailure(
   });
   const model = new RunModel(timeline);
   onStep('telling the story');
-  const story = model.violation && [...storyOf(model, failure).lines, ...describeOmission(timeline, failure)];
+  const story = model.violation && [
+    ...storyOf(storyModelOf(model, failure), failure).lines,
+    ...describeOmission(timeline, failure),
+  ];
   onStep('listing events');
   const run = recordOverview(model, story);
   onStep('recording states');

@@ -6,16 +6,28 @@ import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
 import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
 import { ActivityRecorder } from '../../model/record-activity.ts';
 import type { RunActivity } from '../../model/run-activity.ts';
-import { RunModel, timelineOfFailure } from '../../model/run-model.ts';
+import { RunModel, timelineOfFailure, type ToldFailure } from '../../model/run-model.ts';
 import { RunNodes } from '../../model/run-nodes.ts';
 import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts.ts';
+import { listLastCalls } from './lost-connections.ts';
 import { tellServices } from './service-story.ts';
 
 /** A line may wait this many events for a connection before its call starts. */
 const LEAD_EVENTS = 50;
 
+/**
+ * Returns the model from which a report tells the violation of this run. The story of services depends on how long the run
+ * goes on and on the origins that it takes, and both differ in the model of a page or a debugger.
+ */
+export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundIn'>): RunModel {
+  const { scenario, seed, plan, bug = null, untilMicros } = model.timeline;
+  if (scenario.extension === undefined) return model;
+  const options = { bug, untilMicros };
+  return modelForStory(scenario, { seed, plan, options, violation: model.violation!, ...(foundIn && { foundIn }) });
+}
+
 /** Executes a failure once. The draft comes from that execution, which takes no stack traces of promises. */
-export function modelForStory(scenario: Scenario, failure: Failure): RunModel {
+export function modelForStory(scenario: Scenario, failure: ToldFailure): RunModel {
   const { violation } = failure;
   // Only services have origins, and a trace would slow down state machines.
   if (scenario.extension === undefined) return new RunModel(timelineOfFailure(scenario, failure), violation);
@@ -38,10 +50,10 @@ export function modelForStory(scenario: Scenario, failure: Failure): RunModel {
   return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
 }
 
-/** Returns a 1 for each event from shortly before a told line until the end of its call. */
+/** Returns a 1 for each event from shortly before a told line until the end of its call, and near the last calls of connections. */
 function findEventsNearDraft(
-  { scenario, plan, bug, totalEvents }: Timeline,
-  { violation, foundIn }: Failure,
+  { scenario, plan, bug, totalEvents, endMicros }: Timeline,
+  { violation, foundIn }: ToldFailure,
   trace: readonly TraceLine[],
   activity: RunActivity,
 ): Uint8Array {
@@ -67,6 +79,10 @@ function findEventsNearDraft(
     const [first, last] =
       call === undefined ? [eventIndex, eventIndex] : [call.start.eventIndex, (call.end ?? violation).eventIndex];
     near.fill(1, Math.max(1, first - LEAD_EVENTS), last + 1);
+  }
+  for (const { start, end = start } of listLastCalls(activity, endMicros)) {
+    near.fill(1, Math.max(1, start.eventIndex - LEAD_EVENTS), start.eventIndex + 1);
+    near[end.eventIndex] = 1;
   }
   return near;
 }
