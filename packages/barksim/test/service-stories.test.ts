@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { withStory } from '@barksim/debugger';
+import { RunModel, storyModelOf, storyOf as tellModel, withStory } from '@barksim/debugger';
 import { redisServer } from '@barksim/servers';
 import { callFromEventLoop, failureOf, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
-import { WorldSource } from '@barksim/sim-core/internal';
+import { Timeline, WorldSource } from '@barksim/sim-core/internal';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defineScenario, nodeProcess, type ProcessOptions } from '../src/index.ts';
 
@@ -130,14 +130,53 @@ describe('a lost connection', () => {
     const subscribe = () => net.connect(6379, 'redis').on('error', () => {}).on('close', ${onClose}).resume().write('SUBSCRIBE jobs\\r\\n');
     subscribe(); setInterval(() => {}, 60_000);`;
   const kill: Fault = { kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND };
-  const lossIn = async (app: string, fault: Fault) =>
-    (await storyOf({ app, judge: failsAfter(8_000) }, [fault])).find((line) => line.includes('lost connection'));
+  const lossIn = async (app: string, fault: Fault | Fault[], others = {}) =>
+    (await storyOf({ app, ...others, judge: failsAfter(8_000) }, [fault].flat())).find((line) =>
+      line.includes('lost connection'),
+    );
 
   it('is told with its last call and its end, unless the process replaces it', async () => {
     expect(await lossIn(subscriber('() => {}'), kill)).toMatch(
-      /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. Until 8\.\d+s, app does not try to connect again$/,
+      /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. Until 8\.\d+s, app does not try to connect to redis again$/,
     );
     expect(await lossIn(subscriber('() => setTimeout(subscribe, 3000)'), kill)).toBeUndefined();
+  });
+
+  it('is not one that the server closes after its last reply', async () => {
+    const app = `import net from 'node:net'; net.connect(6379, 'redis').resume().write('QUIT\\r\\n'); ${STAY}`;
+    expect(await lossIn(app, [])).toBeUndefined();
+    expect(await lossIn(app, kill)).toBeUndefined();
+  });
+
+  it('is not told after the end of its process, although the node runs', async () => {
+    const app = `import { fork } from 'node:child_process'; import net from 'node:net'; ${STAY}
+      if (process.send === undefined) fork(import.meta.filename);
+      else {
+        net.connect(6379, 'redis').on('error', () => {}).resume().write('SUBSCRIBE jobs\\r\\n');
+        setTimeout(() => process.exit(), 1500);
+      }`;
+    expect(await lossIn(app, kill)).toBeUndefined();
+  });
+
+  it('is not told if the client goes on with another server', async () => {
+    const replica = `import net from 'node:net'; net.createServer((socket) => socket.resume()).listen(6379);`;
+    const app = subscriber(`() => net.connect(6379, 'replica').write('SUBSCRIBE jobs\\r\\n')`);
+    expect(await lossIn(app, kill, { replica })).toBeUndefined();
+  });
+
+  it('has the line of its last call in a large program', async () => {
+    const app = `${USE_CLIENT} ${STAY} process.on('uncaughtException', () => {});
+      const sleep = () => new Promise((resolve) => setTimeout(resolve, 1));
+      await sleep();
+      for (let n = 0; n < 25_000; n += 1) await null;
+      for (let n = 0; n < 60; n += 1) await sleep();
+      await send('SUBSCRIBE jobs');`;
+    const busy = `import net from 'node:net'; const socket = net.connect(6379, 'redis').on('error', () => {}).resume();
+      setTimeout(() => { for (let n = 0; n < 60; n += 1) setTimeout(() => socket.write('SET job7 ' + n + '\\r\\n'), n); }, 500);
+      setTimeout(() => process.exit(), 700);`;
+    // With two faults, no run without faults is compared.
+    const faults = [kill, { ...kill, at: 3 * SECOND, until: 4 * SECOND }];
+    expect(await lossIn(app, faults, { busy })).toMatch(/SUBSCRIBE jobs.*\(app.mjs:6\)/);
   });
 
   it('is told if the process has not noticed the loss', async () => {
@@ -151,6 +190,33 @@ describe('a story', () => {
   it('names the lines of the packages that are own code', async () => {
     const app = `${USE_CLIENT} await send('GET job7'); ${failsAfter(1)}`;
     expect((await storyOf({ app }, [], { ownPackages: ['client'] }))[0]).toMatch(/GET job7 \(client\/index.mjs:5\)/);
+  });
+
+  it('refuses own packages that are not installed', async () => {
+    await expect(storyOf({ app: '' }, [], { ownPackages: ['clint'] })).rejects.toThrow(
+      'unknown package clint in ownPackages',
+    );
+  });
+
+  it('is the same for a model that goes on after the violation', async () => {
+    const file = path.join(directory, 'late.mjs');
+    fs.writeFileSync(
+      file,
+      `import net from 'node:net'; ${STAY} net.connect(6379, 'redis').on('error', () => {}).resume().write('SUBSCRIBE jobs\\r\\n');`,
+    );
+    const plain = defineScenario({ name: 'late', nodes: { redis: redisServer(), app: nodeProcess(file) }, faults: [] });
+    const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND }];
+    const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
+    const [long, short] = await callFromEventLoop(() =>
+      [10 * SECOND, 3 * SECOND].map((untilMicros) => {
+        const timeline = new Timeline(scenario, '1', { untilMicros });
+        const at = { eventIndex: timeline.indexAt(3 * SECOND), atMicros: 3 * SECOND };
+        const violation = { property: 'late', expected: '', seen: '', nodes: [], ...at };
+        return tellModel(storyModelOf(new RunModel(timeline, violation), {}));
+      }),
+    );
+    expect(short!.lines.length).toBeGreaterThan(1);
+    expect(long).toEqual(short);
   });
 
   it('executes the run twice, and takes the stack traces of a large program only near its lines', async () => {
