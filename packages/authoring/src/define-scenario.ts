@@ -48,9 +48,10 @@ import { Cluster, type ClusterFor, type Groups, type Programs } from './groups.t
 import { BugList } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
 import { patienceOf, waitsForChecks } from './recovery.ts';
-import { REHEARSAL_SEED, rehearse, type ActivityProfile, type RehearsalSetup } from './rehearsal.ts';
+import { REHEARSAL_SEED, rehearse, type RehearsalSetup } from './rehearsal.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
+import type { ActivityProfile } from './swarm/profile.ts';
 import { checkSuitsTest, readTestDefinition, type TestDefinition } from './test-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;

@@ -14,7 +14,8 @@ import {
 import type { RuleFacts } from './checks/end-rules.ts';
 import type { FaultExtension, FaultPlan } from './faults.ts';
 import { programsIn, type Cluster, type ClusterFor, type Groups, type PlacedProgram, type Tester } from './groups.ts';
-import type { ActivityProfile, RehearsalSetup } from './rehearsal.ts';
+import type { RehearsalSetup } from './rehearsal.ts';
+import type { ActivityProfile } from './swarm/profile.ts';
 import type { TestDefinition } from './test-options.ts';
 
 export interface ExtendingProgram extends PlacedProgram {

@@ -26,7 +26,7 @@ import { toMicros, type Duration } from './duration.ts';
 import type { Cluster } from './groups.ts';
 import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
-import type { ActivityProfile } from './rehearsal.ts';
+import type { ActivityProfile } from './swarm/profile.ts';
 import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 import type { FaultTargets } from './swarm/fault-targets.ts';

@@ -13,42 +13,17 @@ import {
   type NodeId,
   type NodeSpec,
   type Plan,
-  type Profile,
   type RuntimeProbe,
   type Scenario,
   type TimerId,
 } from '@barksim/sim-core/internal';
 import type { Cluster } from './groups.ts';
+import type { ActivityProfile, RehearsedCall } from './swarm/profile.ts';
 
 export const REHEARSAL_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout belongs to a call if the caller sets it at most this long before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
-
-export interface ActivityProfile extends Profile {
-  /** Estimates the cost of a run: the number of events of a process that would take as long. */
-  readonly work: number;
-  /** One duration for each place in the code that sets a timeout, or any timer if there are no timeouts. Not empty. */
-  readonly timeouts: readonly Micros[];
-  /** In the order of their first occurrence. */
-  readonly calls: readonly RehearsedCall[];
-  /** The groups of processes that change files, and of state machines that touch their disks. */
-  readonly diskUsers: readonly string[];
-  readonly readsWallClock: boolean;
-  /** Whether any node has sent a message to another one. */
-  readonly usesNetwork: boolean;
-}
-
-/** The calls of one kind that the nodes of one group make. */
-export interface RehearsedCall extends Omit<Call, 'isRead'> {
-  /** Whether the first one is known to change nothing. */
-  readonly onlyReads: boolean;
-  readonly group: string;
-  /** When they were made. */
-  readonly times: readonly Micros[];
-  /** The timeouts that the callers set for them. May be empty. */
-  readonly timeouts: readonly Micros[];
-}
 
 /** The timers that one place in the code sets, or those of one type. */
 interface TimerUse {

@@ -18,7 +18,7 @@ import {
   type NodeId,
   type RandomStream,
 } from '@barksim/sim-core';
-import type { ActivityProfile, RehearsedCall } from '../rehearsal.ts';
+import type { ActivityProfile, RehearsedCall } from './profile.ts';
 
 /** A round takes about this many runs, unless that needs more aims in each run than the maximum. */
 const RUNS_OF_ROUND = 16;

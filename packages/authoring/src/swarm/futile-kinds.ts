@@ -1,6 +1,6 @@
 /** Finds the kinds of faults that cannot affect a scenario, because its rehearsal does not use what they break. */
 import type { FaultDefinition, FaultKind, NodeId } from '@barksim/sim-core';
-import type { ActivityProfile } from '../rehearsal.ts';
+import type { ActivityProfile } from './profile.ts';
 
 /** The other faults of clocks also change when timers fire. */
 const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];

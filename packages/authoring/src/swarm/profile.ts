@@ -1,0 +1,27 @@
+/** What the nodes of a scenario do without faults. Drawn faults aim at it. */
+import type { Call, Micros, Profile } from '@barksim/sim-core';
+
+export interface ActivityProfile extends Profile {
+  /** Estimates the cost of a run: the number of events of a process that would take as long. */
+  readonly work: number;
+  /** One duration for each place in the code that sets a timeout, or any timer if there are no timeouts. Not empty. */
+  readonly timeouts: readonly Micros[];
+  /** In the order of their first occurrence. */
+  readonly calls: readonly RehearsedCall[];
+  /** The groups of processes that change files, and of state machines that touch their disks. */
+  readonly diskUsers: readonly string[];
+  readonly readsWallClock: boolean;
+  /** Whether any node has sent a message to another one. */
+  readonly usesNetwork: boolean;
+}
+
+/** The calls of one kind that the nodes of one group make. */
+export interface RehearsedCall extends Omit<Call, 'isRead'> {
+  /** Whether the first one is known to change nothing. */
+  readonly onlyReads: boolean;
+  readonly group: string;
+  /** When they were made. */
+  readonly times: readonly Micros[];
+  /** The timeouts that the callers set for them. May be empty. */
+  readonly timeouts: readonly Micros[];
+}
