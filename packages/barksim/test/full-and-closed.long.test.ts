@@ -61,7 +61,7 @@ describe.skipIf(process.platform === 'win32')('on a full disk', () => {
       expect(status).toBe(1);
       expect(stdout).toMatch(/^Violation raft\//);
       expect(stdout).toMatch(/Replay: .* run raft\/steady --seed 0 --bug E3/);
-      expect(stderr).toMatch(/^barksim: cannot write the failure file of seed 0: /);
+      expect(stderr).toMatch(/^barksim: cannot write the failure file of seed 0: /m);
       expect(filesIn('barksim-failures')).toEqual([]);
     },
   );

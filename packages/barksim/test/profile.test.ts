@@ -1,4 +1,4 @@
-/** What a scenario of services learns before its first seed, and when it learns again. */
+/** The profile of a scenario of services, and its cache. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+import type { QuerySubject } from '@barksim/wire';
 import { expect, it } from 'vitest';
 import { chooseStatements } from '../src/story/services/choose-statements.ts';
 import type { StatementFact } from '../src/story/services/facts.ts';
@@ -27,6 +28,7 @@ function factOf(sql: string, eventIndex: number): StatementFact {
 it('tells a repeated read once, and reads of different rows although their results are equal', () => {
   const reads = [1, 1, 2].map((id) => `select balance from account where id = ${id}`);
   const facts = ['begin', ...Array<string>(12).fill('select * from cart'), ...reads, 'commit'].map(factOf);
-  const { told } = chooseStatements(facts, { of: () => 0 }, { about: [{ type: 'query', names: ['account'] }] });
+  const query: QuerySubject = { type: 'query', names: ['account'] };
+  const { told } = chooseStatements(facts, { of: () => 0 }, { about: [query] });
   expect([...told.keys()]).toEqual([facts[0], ...facts.slice(-3)]);
 });

@@ -26,7 +26,7 @@ export type { Device } from './guest/device.ts';
 export type { GuestOptions } from './guest/guest-options.ts';
 export type { AddonUse } from './guest/guest-options.ts';
 
-// What it reads from the real machine.
+// Its inputs from the real machine.
 export { digestInputs } from './loader/input-digest.ts';
 export { recordInputs, type RealInput } from './paths/real-inputs.ts';
 

@@ -140,7 +140,7 @@ export interface Scenario extends FindingPolicy {
   readonly extension?: Extension | undefined;
   /** Does slow work that a first run would otherwise do, such as a migration. The time limit of a run leaves it out. */
   prepare?(): void;
-  /** Absent if no plan depends on a run. */
+  /** Holds the profile, if plans may depend on a run without faults. */
   readonly learning?: Learning;
   /** Runs nothing, once the scenario has its profile. */
   draw(streams: RandomStreams): Plan;
@@ -176,7 +176,7 @@ export interface Scenario extends FindingPolicy {
   readonly createMask?: CreateMask;
 }
 
-/** How a scenario gets what its plans depend on. Copies of a scenario share this object. */
+/** The profile of a scenario, and the way to check it. Copies of a scenario share this object. */
 export interface Learning {
   /** Undefined until a plan has needed it. Set it to the profile that another thread has learned. */
   profile: Profile | undefined;
@@ -184,7 +184,7 @@ export interface Learning {
   rehearse(): Profile;
 }
 
-/** What a scenario has learned from a run without faults. Plain JSON, with further fields that only the scenario reads. */
+/** The result of a rehearsal: a run without faults. Plain JSON, with further fields that only the scenario reads. */
 export interface Profile {
   readonly rehearsal: Pick<RunReport, 'events' | 'fingerprint'>;
 }

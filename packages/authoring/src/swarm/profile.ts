@@ -1,4 +1,4 @@
-/** What the nodes of a scenario do without faults. Drawn faults aim at it. */
+/** The activity of the nodes in a run without faults. Drawn faults aim at it. */
 import type { Call, Micros, Profile } from '@barksim/sim-core';
 
 export interface ActivityProfile extends Profile {

@@ -1,4 +1,4 @@
-/** What `fuzz` says about a campaign before it has the stories and the smaller runs, which may take minutes. */
+/** Reports the violations of a campaign ahead of their stories and shrinking, which may take minutes. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
 import { runLine } from './command-lines.ts';
@@ -37,7 +37,7 @@ export class EarlyReport {
     this.#seedsRun = seedsRun;
   }
 
-  /** Stands in for the report, if a signal leaves no time for that. */
+  /** Returns the text that replaces the report if a signal leaves no time for that. */
   summarize(): string {
     const findings = counted(this.#violations.size, 'finding');
     const totals = `${this.#scenario}: ${findings} in ${counted(this.#seedsRun, 'seed')} (interrupted)`;

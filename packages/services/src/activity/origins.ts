@@ -40,7 +40,7 @@ export interface SetTimer {
   readonly call: NodeJS.CallSite;
 }
 
-/** What has begun the running work. A request may have set the timer. */
+/** The trigger of the running work. A request may have set the timer. */
 export interface Trigger {
   readonly request?: HandledRequest | undefined;
   readonly timer?: SetTimer | undefined;

@@ -76,7 +76,10 @@ export class Timeline {
   readonly scenario: Scenario;
   readonly seed: string;
   readonly bug: string | undefined;
+  /** As in a report: with resolved roles, and without tapes. */
   readonly plan: Plan;
+  /** Those of the given plan. */
+  readonly tapes: Plan['tapes'];
   readonly untilMicros: Micros;
   /** Index of the last event. */
   readonly totalEvents: number;
@@ -101,6 +104,7 @@ export class Timeline {
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;
+    this.tapes = this.#source.plan.tapes;
     this.untilMicros = this.#source.untilMicros;
     const world = this.#source.create({ countsOccurrences: true, ...tracingFor(options.listener) });
     let ending: Violation | null = null;

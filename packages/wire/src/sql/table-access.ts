@@ -6,7 +6,7 @@ import { isSecretColumn } from '../secret-names.ts';
 import { COMMENT_OR_LITERAL } from './statement-kind.ts';
 import type { SqlResult, SqlStatement } from './statement.ts';
 
-/** What a statement does to its main table. */
+/** The access of a statement to its main table. */
 export interface TableAccess {
   readonly table: string;
   readonly action: 'read' | 'insert' | 'change';

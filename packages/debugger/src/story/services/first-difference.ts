@@ -30,14 +30,14 @@ export interface Difference {
 
 /** Runs the seed of a timeline without its faults and interventions. Returns undefined if a real server is missing for that. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
-  const { interventions: _interventions, tapes, ...plan } = timeline.plan;
+  const { interventions: _interventions, ...plan } = timeline.plan;
   let originCount = 0;
   const recorder = new ActivityRecorder(undefined, () => (originCount += 1) <= FREE_ORIGINS);
   try {
     timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, recorder);
     return withOwnPlaces(recorder.finish().calls);
   } catch (error) {
-    if (tapes !== undefined && error instanceof ScenarioError) return undefined;
+    if (timeline.tapes !== undefined && error instanceof ScenarioError) return undefined;
     throw error;
   }
 }

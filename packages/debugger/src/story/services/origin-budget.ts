@@ -20,8 +20,9 @@ const LEAD_EVENTS = 50;
  * goes on and on the origins that it takes, and both differ in the model of a page or a debugger.
  */
 export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundIn'>): RunModel {
-  const { scenario, seed, plan, bug = null, untilMicros } = model.timeline;
+  const { scenario, seed, tapes, bug = null, untilMicros } = model.timeline;
   if (scenario.extension === undefined) return model;
+  const plan = { ...model.timeline.plan, ...(tapes && { tapes }) };
   const options = { bug, untilMicros };
   return modelForStory(scenario, { seed, plan, options, violation: model.violation!, ...(foundIn && { foundIn }) });
 }
