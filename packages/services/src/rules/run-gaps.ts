@@ -89,10 +89,9 @@ function findExitCodes(report: RunReport): NodeGap[] {
 
 /** Finds clients whose last lines, often their checks, come after the end of the run. An endless loop is no gap. */
 function findUnfinished(report: RunReport, runAgain: (options: RunOptions) => RunReport): NodeGap[] {
-  // The run has waited for the test process.
-  const clients = nodesOf(report).filter(
-    ({ name }) => name !== TEST_NODE && report.processes[name]?.ports.length === 0,
-  );
+  // A run with a workload has waited for its test process. Without one, any node may have that name.
+  const tester = report.plan.workload && TEST_NODE;
+  const clients = nodesOf(report).filter(({ name }) => name !== tester && report.processes[name]?.ports.length === 0);
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
   const longer = runAgain({
     untilMicros: Math.max(LONGER * report.untilMicros, report.untilMicros + MINUTE),
