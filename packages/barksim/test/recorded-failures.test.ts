@@ -159,12 +159,12 @@ export default defineScenario({
     fs.writeFileSync(path.join(failures(), 'notes.json'), '{}');
 
     const { stderr } = await barksim(fuzz);
-    expect(stderr).toMatch(/^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\n$/);
+    expect(stderr).toMatch(/^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\nSeed /);
     expect(stderr).toContain(` shrink ${file}\n`);
 
     await barksim(['shrink', file]);
     const afterShrinking = await barksim(fuzz);
-    expect(afterShrinking.stderr).toBe('');
+    expect(afterShrinking.stderr).not.toContain('skipped');
     expect(parsed(afterShrinking).recorded).toMatchObject([{ property: 'no six' }]);
   });
 

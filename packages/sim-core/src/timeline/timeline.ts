@@ -36,7 +36,7 @@ export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'unti
   readonly listener?: ActivityListener | undefined;
 }
 
-/** Gets a trace that also has the lines `call`, `output` and `crash`. State machines have none. */
+/** Gets a trace that also has the lines of `ACTIVITY_KINDS`, such as `call`. State machines have none. */
 export interface ActivityListener extends ActivityOptions {
   trace(line: TraceLine): void;
 }
