@@ -134,6 +134,8 @@ function isFunction(value: unknown): boolean {
 
 /** Lets an extension aim the drawn faults at its nodes. */
 export interface FaultSteering {
+  /** The default faults have these kinds only in runs with a focus. */
+  readonly focusedKinds: readonly FaultKind[];
   /** Returns what else faults need to know about the cluster. The other methods get it back as part of the targets. */
   findTargets(cluster: Cluster): Partial<FaultTargets>;
   /** Returns the only faults of a run, or none if it gets a swarm instead. `place` counts such runs, from 0. */
@@ -344,8 +346,7 @@ export class FaultPlan {
   #exceptionFor(definition: FaultDefinition, targets: FaultTargets, profile: ActivityProfile): SwarmException | false {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
-    // The default faults have outages in runs of their own.
-    if (!this.draws(kind) || (this.isDefault && kind === 'refused-connections')) return false;
+    if (!this.draws(kind) || (this.isDefault && this.#extension()?.steering.focusedKinds.includes(kind))) return false;
     const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
     if (!this.#namesKinds && isFutile(definition, profile, writers)) return false;
     if (this.#named !== undefined) return { frequency: 'often' };

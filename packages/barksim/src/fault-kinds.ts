@@ -1,5 +1,5 @@
 /** Every kind of fault that a scenario can have with the programs and servers of barksim. */
-import { DATABASE_FAULTS } from '@barksim/services/faults';
+import { SERVICE_FAULTS } from '@barksim/services/faults';
 import { FAULT_DEFINITIONS, sortFaultKinds, type FaultDefinition } from '@barksim/sim-core';
 
-export const ALL_FAULTS: readonly FaultDefinition[] = sortFaultKinds([...FAULT_DEFINITIONS, ...DATABASE_FAULTS]);
+export const ALL_FAULTS: readonly FaultDefinition[] = sortFaultKinds([...FAULT_DEFINITIONS, ...SERVICE_FAULTS]);

@@ -2,7 +2,7 @@
 import type { ExtendedScenario, RehearsalSetup, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './aiming/service-faults.ts';
-import { DATABASE_FAULTS } from './faults/databases.ts';
+import { SERVICE_FAULTS } from './faults/kinds.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
@@ -30,7 +30,7 @@ export function extendScenario(
     rules: SERVICE_RULES,
     runGapRules: RUN_GAP_RULES,
     findCampaignGaps: findIdleGroups,
-    faultKinds: DATABASE_FAULTS,
+    faultKinds: SERVICE_FAULTS,
     steering,
     planFields: { workload: checkPlannedWorkload, ...USUAL_FIELDS },
     test,

@@ -3,6 +3,7 @@ export type { ErrorPolicy } from './rules/process-end.ts';
 
 // These modules add to the types of the engine.
 import './faults/databases.ts';
+import './faults/processes.ts';
 import './profile/usual-behavior.ts';
 import './rules/rule-names.ts';
 import './planned-steps.ts';

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { FAULT_DEFINITIONS, sortFaultKinds, type FaultDefinition } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { DATABASE_FAULTS } from '../src/faults/databases.ts';
+import { SERVICE_FAULTS } from '../src/faults/kinds.ts';
 
-const ALL = sortFaultKinds([...FAULT_DEFINITIONS, ...DATABASE_FAULTS]);
+const ALL = sortFaultKinds([...FAULT_DEFINITIONS, ...SERVICE_FAULTS]);
 const PAGE = fileURLToPath(new URL('../../../docs/reference/faults.md', import.meta.url));
 const TABLES = /<!-- kinds -->\n(.*?)<!-- \/kinds -->/s;
 

@@ -7,14 +7,14 @@ export type RunMix =
   | { readonly sort: 'aims' | 'aims-and-swarm'; readonly turn: bigint }
   | { readonly sort: 'focus'; readonly place: number };
 
-/** Consecutive seeds take these in turn. */
+/** Consecutive seeds take these in turn. Every other `swarm` has a focus instead. */
 const SORTS = ['swarm', 'aims', 'aims-and-swarm', 'focus', 'aims', 'aims-and-swarm'] as const;
 
 export function mixOf(seed: string): RunMix {
   const number = BigInt(/^\d+$/.test(seed) ? seed : new SeededStreams(seed).stream('faults/mix').next() >>> 0);
   const sort = SORTS[Number(number % 6n)]!;
-  if (sort === 'swarm') return { sort };
+  if (number % 12n === 0n) return { sort: 'swarm' };
   // Both sorts with aims work through the same rounds.
-  if (sort !== 'focus') return { sort, turn: number - number / 3n - 1n };
-  return { sort, place: Number((number / 6n) % 2n ** 32n) };
+  if (sort === 'aims' || sort === 'aims-and-swarm') return { sort, turn: number - number / 3n - 1n };
+  return { sort: 'focus', place: Number((number / 3n - number / 12n - 1n) % 2n ** 32n) };
 }

@@ -72,6 +72,11 @@ class ServerResponse extends http.ServerResponse {
     const listener = findCurrentGuest()?.listener.onRequest?.({
       name: `${message.method} ${message.url}`,
       awaitsBody: () => message.complete === false && message.readableLength < message.readableHighWaterMark,
+      closeAfterResponse: (isSilent) => {
+        // Node.js ends the socket after its last response, and sets `shouldKeepAlive` right after this constructor.
+        if (isSilent) Object.assign(this, { _last: true });
+        else Object.defineProperty(this, 'shouldKeepAlive', { get: () => false, set() {} });
+      },
     });
     if (listener !== undefined) responseListeners.set(this, listener);
   }

@@ -41,10 +41,12 @@ function answer(request: Request, failure: string | number, results: readonly un
 }
 
 function getaddrinfo(request: Request, name: string, family: number, hints: number): number {
-  const all = family === 6 && name === 'localhost' ? ['::1'] : new HostNames(currentGuest()).find(name);
+  const hostNames = new HostNames(currentGuest());
+  const all = family === 6 && name === 'localhost' ? ['::1'] : hostNames.find(name);
   if (all.length === 0) currentGuest().listener.onUnknownHost?.(name);
   const isMapped = family === 6 && (hints & V4MAPPED) !== 0;
-  const addresses = all
+  // Addresses without a route come last (RFC 6724, section 6).
+  const addresses = [...all, ...hostNames.ipv6Of(all)]
     .map((address) => (isMapped && isIP(address) === 4 ? `::ffff:${address}` : address))
     .filter((address) => family === 0 || isIP(address) === family);
   const results = addresses.length > 0 ? [null, addresses] : [errnoOf('ENOTFOUND')];
@@ -60,7 +62,7 @@ function getnameinfo(request: Request, address: string, port: number): number {
   return 0;
 }
 
-/** Answers the queries of a `Resolver`. Names have IPv4 addresses, and no other records. */
+/** Answers the queries of a `Resolver`. Names have addresses, and no other records. */
 class Channel {
   readonly #hostNames = new HostNames(currentGuest());
   readonly #timeoutMillis: number;
@@ -95,6 +97,13 @@ class Channel {
 
   queryA(request: Request, name: string): number {
     return this.#find(request, name, (addresses) => [addresses, addresses.map(() => TTL_SECONDS)]);
+  }
+
+  queryAaaa(request: Request, name: string): number {
+    return this.#find(request, name, (found) => {
+      const addresses = this.#hostNames.ipv6Of(found);
+      return addresses.length === 0 ? undefined : [addresses, addresses.map(() => TTL_SECONDS)];
+    });
   }
 
   queryAny(request: Request, name: string): number {

@@ -2,10 +2,13 @@
  * The clocks of a process. Code takes no virtual time, but each reading is later than the one before, so that a loop that
  * polls the clock ends. Such a loop holds up its process (`guest-stalls.ts`).
  */
-import type { NodeClock } from '@barksim/sim-core';
+import type { Micros, NodeClock } from '@barksim/sim-core';
 
 /** The wall clock of a node starts at 0. Programs expect a date of the present. */
 export const DEFAULT_START_MILLIS = 1_700_000_000_000;
+
+/** Shorter leads come from ordinary readings of the clock. */
+export const MIN_STALL_MICROS: Micros = 1_000;
 
 export class GuestClock {
   /** The date at which the run starts, without the skew of this clock. */
@@ -14,9 +17,14 @@ export class GuestClock {
   readonly bootMicros: number;
   readonly #clock: NodeClock;
   readonly #startMicros: number;
+  readonly #findStall: () => Micros;
   #lastReadingMicros = 0;
+  /** The time of the event that has made the last reading. */
+  #readInMicros = -1;
 
-  constructor(clock: NodeClock, startMillis = DEFAULT_START_MILLIS) {
+  /** `findStall` returns the time that passes between two readings of one event. */
+  constructor(clock: NodeClock, findStall: () => Micros, startMillis = DEFAULT_START_MILLIS) {
+    this.#findStall = findStall;
     this.startMillis = startMillis;
     this.#clock = clock;
     this.#startMicros = startMillis * 1_000;
@@ -37,6 +45,9 @@ export class GuestClock {
   monotonicMicros(): number {
     const now = this.#clock.monotonic();
     this.#lastReadingMicros = Math.max(now, this.#lastReadingMicros + 1);
+    if (this.#readInMicros === now && this.#lastReadingMicros - now < MIN_STALL_MICROS)
+      this.#lastReadingMicros += this.#findStall();
+    this.#readInMicros = now;
     return this.#lastReadingMicros;
   }
 

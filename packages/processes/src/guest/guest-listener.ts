@@ -5,7 +5,7 @@
  * file, returns the listener for its later events. Most events run as code of the process, with its stack.
  */
 import type { ReadStream, WriteStream } from 'node:fs';
-import type { NodeId } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/sim-core';
 import type { ConnectionError, TcpConnection } from '../tcp/tcp-connection.ts';
 import type { Timeout } from './guest-timers.ts';
 
@@ -47,9 +47,15 @@ export interface GuestListener {
   onTimerCleared?(timer: Timeout): void;
   /** Runs before the callback. */
   onTimerFired?(timer: Timeout): void;
+  /** The process reads a clock again within one event. Returns the time that has passed. */
+  stallMicros?(): Micros;
 
   // The network.
 
+  /** Returns the time for which data from another machine stays unread. */
+  readDelayMicros?(): Micros;
+  /** Whether the name that the program looks up has IPv6 addresses too. */
+  findsIpv6?(): boolean;
   /** The program has begun to connect. `stack` is that of its call. */
   onConnect?(connection: TcpConnection, stack: string): SocketListener;
   /** The result gets each accepted connection. `stack` is empty for a connection that another process hands over. */
@@ -116,6 +122,8 @@ export interface ServedRequest {
   awaitsBody?(): boolean;
   /** Whether a write waits for the window of its HTTP/2 stream. */
   isBlocked?(): boolean;
+  /** Only of HTTP/1. Unless the close is silent, the response has `Connection: close`. */
+  readonly closeAfterResponse?: (isSilent: boolean) => void;
 }
 
 export interface ResponseListener {

@@ -4,11 +4,8 @@
  *
  * The engine can only hold up a whole node. A guest that shares its machine is blocked instead, so that the others go on.
  */
-import type { Micros } from '@barksim/sim-core';
+import { MIN_STALL_MICROS } from './guest-clock.ts';
 import type { Guest } from './guest.ts';
-
-/** Shorter stalls come from ordinary readings of the clock. */
-const MIN_STALL_MICROS: Micros = 1_000;
 
 export class GuestStalls {
   readonly #guest: Guest;

@@ -12,6 +12,9 @@ export function isLocalhost(address: string): boolean {
   return LOOPBACK.test(address) || UNSPECIFIED.test(address);
 }
 
+/** The network has no route to these addresses (RFC 3849). */
+export const IPV6_PREFIX = '2001:db8::';
+
 export class HostNames {
   readonly #guest: Guest;
 
@@ -43,6 +46,13 @@ export class HostNames {
     const ids = inRotation.length > 0 ? inRotation : all;
     const first = ids.length > 1 ? this.#guest.randomUint32() % ids.length : 0;
     return [...ids.slice(first), ...ids.slice(0, first)].map((each) => this.addressOf(each));
+  }
+
+  /** Returns the IPv6 addresses of a name, given the result of `find`. Usually it has none. */
+  ipv6Of(addresses: readonly string[]): string[] {
+    const ofNodes = addresses.filter((address) => !isLocalhost(address) && isIP(address) === 4);
+    if (ofNodes.length === 0 || this.#guest.listener.findsIpv6?.() !== true) return [];
+    return ofNodes.map((address) => IPV6_PREFIX + address.replaceAll('.', ':'));
   }
 
   /** Returns the host name of an address, or undefined if there is no such host. */

@@ -49,6 +49,11 @@ export class Jitter {
     return !this.#random.chance(oneIn(4));
   }
 
+  /** Decides whether a fault affects the timing. */
+  chance(ppm: number): boolean {
+    return this.#random.chance(ppm);
+  }
+
   /** Returns the duration of some work in the thread pool. */
   poolMicros(): Micros {
     return this.#random.int(20, 420);

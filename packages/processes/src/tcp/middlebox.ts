@@ -2,12 +2,20 @@
 import type { Micros } from '@barksim/sim-core';
 
 export class Middlebox {
-  /** The fate of segments. The fault `idle-drop` changes this permanently. */
-  action: 'pass' | 'drop' | 'reset' = 'pass';
+  /**
+   * The fate of segments. The faults `idle-drop` and `dead-connection` change this permanently. `reset-server` drops those
+   * of the client, and answers those of the server with a reset.
+   */
+  action: 'pass' | 'drop' | 'reset' | 'reset-server' = 'pass';
   hasLostData = false;
   /** The longest time between two segments so far. */
   longestIdleMicros: Micros = 0;
   #lastSegmentMicros: Micros | undefined = undefined;
+
+  /** Whether the connection is lost, and the client is never told. */
+  get isSilent(): boolean {
+    return this.action === 'drop' || this.action === 'reset-server';
+  }
 
   /** Returns the time since the last segment. */
   idleMicros(nowMicros: Micros): Micros {

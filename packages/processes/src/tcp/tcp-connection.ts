@@ -369,11 +369,22 @@ export class TcpConnection {
     const isInOrder = segment.sequence === this.#expected;
     if (segment.sequence >= this.#expected && segment.sequence < this.#expected + WINDOW)
       this.#received.set(segment.sequence, segment);
+    if (this.#postponesReading()) return;
     this.#deliver();
     if (this.isClosed) return;
     // A segment out of order is acknowledged at once, so that the other end resends the lost one.
     if (!isInOrder) this.#sendAck();
     else if (segment.type === 'data' && !this.#timers.has('ack')) this.#startTimer('ack', ACK_DELAY);
+  }
+
+  /** Returns whether a fault keeps the process from reading now. A timer then delivers and acknowledges the data. */
+  #postponesReading(): boolean {
+    if (this.#timers.has('read')) return true;
+    const delay = this.#stack.readDelayMicros(this.endpoints.peer);
+    if (delay === 0) return false;
+    this.#stopTimer('ack');
+    this.#startTimer('read', delay);
+    return true;
   }
 
   /**
@@ -582,9 +593,9 @@ export class TcpConnection {
       middlebox.hasLostData = true;
       this.#stack.noteLoss(endpoints.peer, isOutgoing);
     }
-    if (middlebox.action !== 'reset' || type === 'rst') return false;
+    if (middlebox.action === 'drop' || type === 'rst') return false;
     if (!isOutgoing) this.#stack.send(endpoints.peer, { type: 'rst', ...this.#address, isRefused: false });
-    else if (!this.#timers.has('break')) this.#startTimer('break', BREAK_DELAY);
+    else if (!middlebox.isSilent && !this.#timers.has('break')) this.#startTimer('break', BREAK_DELAY);
     return false;
   }
 }

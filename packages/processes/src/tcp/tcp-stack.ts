@@ -16,7 +16,7 @@ import { TcpConnection, type ConnectionEvents, type Endpoints } from './tcp-conn
 export const FIRST_EPHEMERAL_PORT = 32_768;
 const LAST_EPHEMERAL_PORT = 60_999;
 
-export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break' | 'keepalive' | 'call';
+export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break' | 'keepalive' | 'call' | 'read';
 
 /** A timer of the TCP, as the engine and traces see it. */
 export interface TcpTimer extends Typed {
@@ -46,7 +46,7 @@ export interface TcpOwner {
     readonly hostNames: readonly string[];
     readonly localhost?: ReadonlyMap<number, NodeId> | undefined;
   };
-  readonly listener: { onClosedLocalPort?(port: number): void };
+  readonly listener: { onClosedLocalPort?(port: number): void; readDelayMicros?(): Micros };
   readonly clock: { readonly eventMicros: Micros };
   readonly jitter: { segmentBytes(): number };
   readonly probe: RuntimeProbe;
@@ -242,6 +242,10 @@ export class TcpStack {
       ? `its data does not reach ${hostNames[peer]}`
       : `data from ${hostNames[peer]} does not arrive`;
     this.#owner.note(() => `${what}, because the NAT has forgotten the connection`);
+  }
+
+  readDelayMicros(peer: NodeId): Micros {
+    return peer === this.#owner.nodeId ? 0 : (this.#owner.listener.readDelayMicros?.() ?? 0);
   }
 
   get nowMicros(): Micros {

@@ -35,6 +35,7 @@ export function listHoldings(
   machineOf: (node: NodeId) => Machine | undefined,
 ): Holding[] {
   const isLost = ({ connection }: Resource, node: NodeId): boolean => {
+    if (connection?.middlebox?.isSilent === true && !connection.isClosed) return true;
     if (connection?.isAtRest !== true) return false;
     const { peer, id, side } = connection.endpoints;
     return machineOf(peer)?.lives.some(({ tcp }) => tcp.hasOtherEnd(node, id, side)) !== true;

@@ -9,44 +9,59 @@
  * | `busy-deploy` | the handler of SIGTERM |
  * | `long-outage` | circuit breakers, backoff, and queues that fill |
  * | `start-in-outage` | the start of a program |
+ * | `lasting-outage` | periodic jobs, and the code after the last retry |
+ * | `dead-connection` | heartbeats, and timeouts that keep their connection |
+ * | `stalls` | code that expects two readings of the clock to agree |
+ * | `clocks-back` | durations that the wall clock measures |
  */
 import type { AimOptions, RehearsedCall } from '@barksim/authoring/internal';
 import {
   findFaultDefinition,
+  HOUR,
   MILLISECOND,
   SECOND,
   shuffled,
   type CallFault,
   type Fault,
+  type FaultKind,
   type Micros,
   type RandomStream,
   type SwarmCluster,
 } from '@barksim/sim-core';
+import { deadConnection, stalls } from '../faults/processes.ts';
+import type { LongTimers } from '../profile/long-timers.ts';
 import type { Dependency } from '../profile/fault-targets.ts';
 import { TEST_NODE } from '../planned-steps.ts';
-
-export type Focus = 'outage' | 'slow-calls' | 'busy-deploy' | 'long-outage' | 'start-in-outage';
+import { FIRST_OUTAGE_MICROS, planOutages } from './lasting-outage.ts';
 
 /** The runs with a focus take these in turn. */
-const FOCUSES: readonly Focus[] = [
+const FOCUSES = [
   'outage',
+  'dead-connection',
   'slow-calls',
   'busy-deploy',
+  'lasting-outage',
   'long-outage',
   'slow-calls',
+  'stalls',
   'start-in-outage',
-];
+  'outage',
+  'clocks-back',
+  'slow-calls',
+] as const;
+
+export type Focus = (typeof FOCUSES)[number];
 
 const MAX_SLOW_CALLS = 24;
 /** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 const RESTART_MICROS: Micros = 50 * MILLISECOND;
 
-/** The lists are empty, and the flag is false, if the scenario does not draw that kind of fault. */
 export interface FocusOptions extends AimOptions, SwarmCluster {
   readonly dependencies: readonly Dependency[];
-  readonly deployed: NonNullable<SwarmCluster['deployed']>;
-  readonly delaysCalls: boolean;
+  readonly longTimers: LongTimers | undefined;
+  /** Whether the scenario draws this kind of fault. */
+  readonly draws: (kind: FaultKind) => boolean;
 }
 
 /** `turn` counts the runs with this focus. They take the dependencies, or the deployed groups, in turn. */
@@ -57,13 +72,68 @@ export interface FocusedRun {
 
 /** `place` counts all runs with a focus, from 0. */
 export function focusAt(place: number): FocusedRun {
-  return { focus: FOCUSES[place % FOCUSES.length]!, turn: Math.floor(place / FOCUSES.length) };
+  const [round, position] = [Math.floor(place / FOCUSES.length), place % FOCUSES.length];
+  const focus = FOCUSES[position]!;
+  const countBefore = (end: number): number => FOCUSES.slice(0, end).filter((each) => each === focus).length;
+  return { focus, turn: round * countBefore(FOCUSES.length) + countBefore(position) };
 }
 
 /** Returns the faults of a run, or none if the scenario cannot have that trouble. */
 export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
-  if (run.focus === 'slow-calls') return drawSlowCalls(random, options);
-  return run.focus === 'busy-deploy' ? drawBusyDeploy(random, run, options) : drawOutage(random, run, options);
+  const faults = drawTrouble(random, run, options);
+  // `stops` decides about kills.
+  return faults.every(({ kind }) => kind === 'kill' || options.draws(kind)) ? faults : [];
+}
+
+function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
+  switch (run.focus) {
+    case 'slow-calls':
+      return drawSlowCalls(random, options);
+    case 'busy-deploy':
+      return drawBusyDeploy(random, run, options);
+    case 'lasting-outage':
+      return drawLastingOutage(random, run, options);
+    case 'dead-connection':
+      return drawDeadConnections(random, options);
+    case 'stalls':
+      return [...stalls.draw({ random, cluster: options, at: 0, until: options.endMicros })];
+    case 'clocks-back':
+      return drawClocksBack(random, options);
+    default:
+      return drawOutage(random, run, options);
+  }
+}
+
+/** Returns a time at which connections are open, and most steps are still to come. */
+function drawEarlyTime(random: RandomStream, { endMicros }: FocusOptions): Micros {
+  return random.int(Math.ceil(endMicros / 20), Math.ceil(endMicros / 3));
+}
+
+/** A timer may call any dependency, so every other run has an outage of them all. */
+function drawLastingOutage(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+  const { dependencies, longTimers } = options;
+  if (dependencies.length === 0 || longTimers === undefined) return [];
+  const nodes = (turn % 2 === 0 ? dependencies : [random.pick(dependencies)]).flatMap((each) => each.nodes);
+  const outages = planOutages(longTimers, random.int(0, FIRST_OUTAGE_MICROS));
+  return outages.map((outage) => ({ kind: 'refused-connections', nodes, ...outage }));
+}
+
+/** Returns one fault for each dependency. The timeouts of a stub are not under test. */
+function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault[] {
+  return options.dependencies.flatMap(({ nodes: peers, callers }) => {
+    const servers = callers.filter((node) => options.servers.includes(node));
+    if (servers.length === 0) return [];
+    const window = { at: drawEarlyTime(random, options), until: options.endMicros };
+    const drawn = deadConnection.draw({ random, cluster: { ...options, servers }, ...window });
+    return drawn.map((fault) => ({ ...fault, peers }));
+  });
+}
+
+/** All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. */
+function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
+  const { servers, dateReaders = [] } = options;
+  if (dateReaders.length === 0) return [];
+  return [{ kind: 'clock-correction', nodes: servers, stepMicros: -HOUR, at: drawEarlyTime(random, options) }];
 }
 
 function drawOutage(
@@ -84,8 +154,7 @@ function drawOutage(
 }
 
 /** Returns delays of many requests and replies, each within its own timeout, so that calls overtake each other. */
-function drawSlowCalls(random: RandomStream, { profile, groups, endMicros, delaysCalls }: FocusOptions): CallFault[] {
-  if (!delaysCalls) return [];
+function drawSlowCalls(random: RandomStream, { profile, groups, endMicros }: FocusOptions): CallFault[] {
   const sharePpm = random.pick([200_000, 400_000]);
   const calls = profile.calls.filter(
     ({ medium, group }) => (medium === 'proxied' || medium === 'stream') && (groups[group] ?? []).length > 0,
@@ -114,11 +183,11 @@ function drawSlowCalls(random: RandomStream, { profile, groups, endMicros, delay
 
 /** A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress. */
 function drawBusyDeploy(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
-  const { deployed, endMicros } = options;
+  const { deployed = [], endMicros } = options;
   const slowCalls = drawSlowCalls(random, options);
   if (deployed.length === 0 || slowCalls.length === 0) return [];
   const cluster = { ...options, deployed: [deployed[turn % deployed.length]!] };
-  const at = random.int(Math.ceil(endMicros / 20), Math.ceil(endMicros / 3));
+  const at = drawEarlyTime(random, options);
   return [...slowCalls, ...findFaultDefinition('deploy')!.draw({ random, cluster, at, until: endMicros })];
 }
 

@@ -16,10 +16,11 @@ import {
   type RandomStream,
   type RandomStreams,
 } from '@barksim/sim-core';
-import { needsProfile, TargetFinder, type Dependency, type ServiceTargets } from '../profile/fault-targets.ts';
+import { needsProfile, TargetFinder, type ServiceTargets } from '../profile/fault-targets.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import type { FaultNeeds } from '../workload/draw-workload.ts';
 import { drawFocusedRun, focusAt } from './focused-runs.ts';
+import { planOutages } from './lasting-outage.ts';
 
 type Targets = FaultTargets & ServiceTargets;
 
@@ -27,6 +28,7 @@ const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
 
 export class ServiceFaults implements FaultSteering {
+  readonly focusedKinds = ['refused-connections', 'dead-connection'] as const;
   readonly #scenario: ExtendedScenario;
   readonly #faults: FaultPlan;
   #targetFinder: TargetFinder | undefined;
@@ -46,9 +48,9 @@ export class ServiceFaults implements FaultSteering {
   drawFocusedRun(random: RandomStream, place: number, options: Targets & AimOptions): Fault[] {
     return drawFocusedRun(random, focusAt(place), {
       ...options,
-      dependencies: this.#dependenciesOf(options),
-      deployed: this.#faults.draws('deploy') ? (options.deployed ?? []) : [],
-      delaysCalls: this.#faults.draws('call-fault'),
+      dependencies: options.dependencies ?? [],
+      longTimers: profileOf(this.#scenario).longTimers,
+      draws: (kind) => this.#faults.draws(kind),
       trustsMonotonicClocks: false,
     });
   }
@@ -61,19 +63,26 @@ export class ServiceFaults implements FaultSteering {
   /** Returns what the faults of a run need from its workload. */
   needsOf(plan: Plan, { seed }: RandomStreams): FaultNeeds {
     if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
-    return { timeouts: this.#faults.timeoutsOf(this.#scenario.profile()), load: this.#loadFor(plan, seed) };
+    return {
+      timeouts: this.#faults.timeoutsOf(this.#scenario.profile()),
+      load: 'usual',
+      ...this.#needsOfFocus(plan, seed),
+    };
   }
 
-  #loadFor(plan: Plan, seed: string): FaultNeeds['load'] {
+  #needsOfFocus(plan: Plan, seed: string): Partial<FaultNeeds> {
     const mix = mixOf(seed);
     const focus = mix.sort === 'focus' ? focusAt(mix.place).focus : undefined;
-    if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#faults.draws('call-fault')) return 'busy';
-    if (focus !== 'long-outage') return 'usual';
-    return this.#dependenciesOf(this.findTargets(this.#scenario.clusterFor(plan))).length > 0 ? 'long' : 'usual';
+    if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#faults.draws('call-fault'))
+      return { load: 'busy' };
+    if (focus === 'long-outage' && this.#hasOutages(plan)) return { load: 'long' };
+    if (focus !== 'lasting-outage' || !this.#hasOutages(plan)) return {};
+    return { minMicros: planOutages(profileOf(this.#scenario).longTimers!).at(-1)!.until };
   }
 
-  #dependenciesOf({ dependencies = [] }: ServiceTargets): readonly Dependency[] {
-    return this.#faults.draws('refused-connections') ? dependencies : [];
+  #hasOutages(plan: Plan): boolean {
+    const { dependencies = [] } = this.findTargets(this.#scenario.clusterFor(plan));
+    return this.#faults.draws('refused-connections') && dependencies.length > 0;
   }
 
   /**

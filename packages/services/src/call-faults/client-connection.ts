@@ -34,6 +34,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
   readonly #connection: TcpConnection;
   readonly #record: Resource;
   readonly #process: ConnectionEvents;
+  readonly #onTransfer: () => void;
   /** The fault that waits for a reply. */
   #awaitsReply: Interference | undefined = undefined;
   /** The record of the last call that a fault has aimed at. */
@@ -43,8 +44,8 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
   /** The next step of a fault. */
   #step: (() => void) | undefined = undefined;
 
-  /** Takes the place of the connection's `events`. */
-  constructor(watched: WatchedProcess, activity: GuestActivity | undefined, record: Resource) {
+  /** Takes the place of the connection's `events`. `onTransfer` runs at each write and read. */
+  constructor(watched: WatchedProcess, activity: GuestActivity | undefined, record: Resource, onTransfer: () => void) {
     const [{ guest, callHistory }, connection] = [watched, record.connection!];
     const { peer } = connection.endpoints;
     const server = watched.groupOf(peer);
@@ -58,6 +59,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     callHistory.noteConnect(record);
     record.calls = this.calls;
     this.#record = record;
+    this.#onTransfer = onTransfer;
     this.#watched = watched;
     this.#guest = guest;
     this.#connection = connection;
@@ -66,6 +68,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
   }
 
   onWrite(bytes: string): void {
+    if (bytes !== '') this.#onTransfer();
     const readings = this.#reader.fromClient(bytes);
     this.#noteSecrets(readings);
     const calls = readings.flatMap((reading) => this.calls.onSent(reading));
@@ -160,6 +163,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
   }
 
   onData(bytes: string): void {
+    this.#onTransfer();
     const interference = this.#awaitsReply;
     this.#awaitsReply = undefined;
     if (interference !== undefined) this.#affected?.update({ fault: interference.describe() });

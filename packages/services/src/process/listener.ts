@@ -4,6 +4,7 @@ import { GuestActivity } from '../activity/guest-activity.ts';
 import { SqliteRecorder } from '../activity/sqlite-recorder.ts';
 import { ClientConnection } from '../call-faults/client-connection.ts';
 import { FileCalls } from '../call-faults/file-calls.ts';
+import type { RehearsingProbe } from '../profile/service-status.ts';
 import { checkOutput, reportAssertion } from '../rules/assertions.ts';
 import { stopBusyProcess } from '../rules/busy-loops.ts';
 import { checkStop } from '../rules/graceful-stop.ts';
@@ -11,12 +12,14 @@ import { adviseLocalhost } from '../rules/localhost.ts';
 import { checkEnd } from '../rules/process-end.ts';
 import { WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
 import { WatchedSocket } from '../rules/watched-socket.ts';
+import { FaultEffects } from './fault-effects.ts';
 
 export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
   const watched = new WatchedProcess(guest, options);
   const trace = guest.probe.activityTrace();
   const activity = trace && new GuestActivity(watched, trace);
   const fileCalls = new FileCalls(guest, activity?.files);
+  const effects = new FaultEffects(guest);
   const { requests, resources, callHistory, lastOutput } = watched;
   return {
     beforeEffect: () => fileCalls.stopIfDue(),
@@ -42,11 +45,14 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onIntervalSet: (timer) => resources.openInterval(timer, currentStack()),
     onTimerCleared: (timer) => resources.close(resources.findInterval(timer)),
     onTimerFired: (timer) => callHistory.noteTimer(timer),
+    stallMicros: () => effects.stallMicros(),
 
+    readDelayMicros: () => effects.readDelayMicros(),
+    findsIpv6: () => effects.findsIpv6(),
     onConnect(connection, stack) {
       const { peer, remotePort } = connection.endpoints;
       const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));
-      const client = new ClientConnection(watched, activity, socket.record);
+      const client = new ClientConnection(watched, activity, socket.record, () => effects.onTransfer(connection));
       connection.interceptor = client;
       socket.recorder = client.recorder;
       return socket;
@@ -68,6 +74,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onClosedLocalPort: (port) => adviseLocalhost(watched, port),
 
     onRequest(served) {
+      effects.onRequest(served);
       const request = requests.add(served);
       activity?.noteRequest(request);
       return requests.listenTo(request);
@@ -101,9 +108,10 @@ function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener
  * Shows a timer to a rehearsal. The result marks it as a timeout. Node.js sets the timeouts of sockets outside of the
  * program's calls. Its own intervals do not matter.
  */
-function watchTimer({ probe }: Guest, { isInterval, delayMicros }: Timeout): (() => void) | undefined {
+function watchTimer({ probe }: Guest, timer: Timeout): (() => void) | undefined {
   if (probe.watchTimer === undefined) return undefined;
-  const site = locateCall(currentStack());
+  const [{ isInterval, delayMicros }, site] = [timer, locateCall(currentStack())];
+  if (site !== undefined) (probe as RehearsingProbe).watchOwnTimer?.(site, timer);
   return site === undefined && isInterval
     ? undefined
     : probe.watchTimer(site ?? `${delayMicros} us in Node.js`, delayMicros);

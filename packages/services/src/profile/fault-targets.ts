@@ -24,6 +24,8 @@ const OBSERVED_KINDS: readonly FaultKind[] = [
   'refused-connections',
   'clock-correction',
   'start-date',
+  'stalls',
+  'dead-connection',
 ];
 
 /** Whether the targets of the faults depend on what the nodes do. */
@@ -56,7 +58,7 @@ export class TargetFinder {
     return {
       deployed: cluster.deployedGroups(own),
       paths: this.#faults.allows('idle-drop') ? this.#findPaths(cluster) : [],
-      dependencies: this.#faults.allows('refused-connections') ? this.#findDependencies(cluster) : [],
+      dependencies: this.#findDependencies(cluster),
       dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
       dateChanges: (this.#dateChanges ??= this.#findDateChanges(cluster)),
       usesLocalTime: this.#zones.some((zone) => zone !== 'UTC'),

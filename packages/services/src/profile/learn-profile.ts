@@ -1,7 +1,7 @@
 /**
  * Learns the profile of services from one run without faults: the rehearsal.
  *
- *     servers open their ports → setup → steps → final check → idle connections, if there are any
+ *     servers open their ports → setup → steps → final check → idle time
  *
  * The test process starts as soon as no further port seems to open. If that guess is wrong, the servers run alone to show
  * their ports, and the rehearsal starts again.
@@ -14,9 +14,11 @@ import {
   type RehearsalSetup,
 } from '@barksim/authoring/internal';
 import { MINUTE, ScenarioError, SECOND, type Micros, type Plan } from '@barksim/sim-core';
-import type { Workload } from '../planned-steps.ts';
+import { TEST_NODE, type Workload } from '../planned-steps.ts';
 import { progressOf, type TesterOptions } from '../test-contract.ts';
+import { LongTimerWatch, type LongTimers } from './long-timers.ts';
 import { PortWatch } from './ports.ts';
+import type { RehearsingProbe } from './service-status.ts';
 import { learnTraffic, type Traffic } from './traffic.ts';
 import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 
@@ -24,6 +26,8 @@ import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 export interface ServiceProfile extends ActivityProfile {
   /** Absent if the scenario has no test. */
   readonly pace?: Pace;
+  /** Absent if the scenario has no test, because its runs then have a fixed length. */
+  readonly longTimers?: LongTimers;
   readonly usual: UsualFields;
   readonly traffic: Traffic;
 }
@@ -124,7 +128,12 @@ function rehearse<Result>(
   direct: (run: Rehearsal, conclude: (test?: FinishedTest) => ServiceProfile) => Result,
 ): Result {
   const behavior = new UsualBehavior();
-  const run = new Rehearsal(setup, (group) => behavior.watchNode(group));
+  const timers = new LongTimerWatch();
+  const isOwn = (group: string): boolean => group !== TEST_NODE && !setup.cluster.readyMadeGroups.includes(group);
+  const run: Rehearsal = new Rehearsal(setup, (group): Partial<RehearsingProbe> => ({
+    ...behavior.watchNode(group),
+    ...(isOwn(group) && { watchOwnTimer: (site, timer) => timers.add(site, timer, run.nowMicros) }),
+  }));
   try {
     return direct(run, (test) => {
       const activity = run.profile();
@@ -136,7 +145,8 @@ function rehearse<Result>(
         ...call,
         times: call.times.filter((time) => time < test.untilMicros).map((time) => time - test.fromMicros),
       }));
-      return { ...activity, calls, pace: test.pace, usual, traffic };
+      const longTimers = timers.conclude(run, test.fromMicros);
+      return { ...activity, calls, pace: test.pace, longTimers, usual, traffic };
     });
   } finally {
     run.dispose();

@@ -1,10 +1,13 @@
 /** The fields that services add to the status of a process, for the profile of a scenario. */
+import type { Timeout } from '@barksim/processes';
 import type { ProcessStatus, RuntimeProbe } from '@barksim/sim-core';
 
 /** The probe of a service during the rehearsal. */
 export interface RehearsingProbe extends RuntimeProbe {
   /** Reports a response of the program to a route such as `GET /orders/*`. */
   watchAnswer?(route: string, isError: boolean): void;
+  /** Reports a timer that the program or a package sets at `site`, such as `src/jobs.ts:7`. */
+  watchOwnTimer?(site: string, timer: Timeout): void;
 }
 
 /** The status of a service at the end of a run. */

@@ -2,7 +2,7 @@
 import type { RehearsedCall, RuleFacts } from '@barksim/authoring/internal';
 import { findFaultDefinition, SECOND, type Micros, type Plan, type RunReport } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
-import { DATABASE_FAULTS } from '../faults/databases.ts';
+import { SERVICE_FAULTS } from '../faults/kinds.ts';
 import type { RehearsingProbe } from './service-status.ts';
 
 declare global {
@@ -92,7 +92,7 @@ function canRecover({ plan, faultsEnd, faultsEndMicros }: RuleFacts): boolean {
   return (
     faultsEnd &&
     plan.faults.every((fault) => {
-      const definition = findFaultDefinition(fault.kind, { extension: { faultKinds: DATABASE_FAULTS } });
+      const definition = findFaultDefinition(fault.kind, { extension: { faultKinds: SERVICE_FAULTS } });
       // A clock that stays wrong keeps no server from working.
       const isOver = definition?.isMomentary === true || definition?.family === 'clocks';
       const endMicros = ('until' in fault ? fault.until : undefined) ?? (isOver ? fault.at : Infinity);

@@ -35,7 +35,7 @@ export function adviseTimeout({ call }: WaitingCall): string {
 export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings): ProcessSuspicion[] {
   return findWaitingCalls(watched).flatMap((waiting) => {
     const connection = waiting.socket.connection!;
-    const isDead = isLost(connection) || connection.middlebox?.action === 'drop';
+    const isDead = isLost(connection) || connection.middlebox?.isSilent === true;
     const sinceMicros = sinceOf(waiting);
     if (!isDead || watched.clock.eventMicros - sinceMicros < IDLE) return [];
     const found = describeWait(

@@ -19,6 +19,8 @@ export interface FaultNeeds {
   readonly timeouts: readonly Micros[];
   /** `long` has the longest pauses, so that a fault can last. `busy` has all clients, all steps and short pauses. */
   readonly load: 'usual' | 'long' | 'busy';
+  /** The faults last at least this long, even if the steps end earlier. */
+  readonly minMicros?: Micros;
 }
 
 const DEFAULT_PAUSE_MICROS: Micros = SECOND;

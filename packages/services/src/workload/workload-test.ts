@@ -106,7 +106,11 @@ export class WorkloadTest implements ScenarioTest {
     return {
       ...plan,
       workload: { ports, stepLimitMicros, steps },
-      faultsEndMicros: Math.max(endMicros, lastFaultEndMicros(plan.faults, Infinity)),
+      faultsEndMicros: Math.max(
+        endMicros,
+        startMicros + (needs?.minMicros ?? 0),
+        lastFaultEndMicros(plan.faults, Infinity),
+      ),
     };
   }
 

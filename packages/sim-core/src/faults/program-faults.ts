@@ -5,9 +5,10 @@
 import type { FaultDefinition } from './fault-definition.ts';
 
 type Described = 'kind' | 'family' | 'summary' | 'source' | 'fields' | 'isMomentary' | 'inWords';
+type Drawn = 'needs' | 'frequency' | 'isDrawnOnce' | 'impairs' | 'draw';
 
 /** Its faults name their targets in `nodes`. */
-export type ProgramFaultKind<F = any> = Pick<FaultDefinition<F>, Described | 'needs' | 'frequency' | 'draw'>;
+export type ProgramFaultKind<F = any> = Pick<FaultDefinition<F>, Described | Drawn>;
 
 /** Returns the kind with the effect that passes its faults to the programs. */
 export function withEffect(kind: ProgramFaultKind): FaultDefinition {

@@ -2,6 +2,7 @@
 import { errnoOf } from '../../errors/system-error.ts';
 import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
+import { IPV6_PREFIX } from '../../guest/host-names.ts';
 import { keepAliveSettings } from '../../tcp/keep-alive.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
@@ -143,6 +144,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     // An earlier attempt, to another address of the name.
     this.#connection?.reset();
     this.#connection = undefined;
+    if (address.startsWith(IPV6_PREFIX)) return errnoOf('ENETUNREACH');
     this.#connectRequest = request;
     const isPath = typeof given === 'string';
     const port = isPath ? findSocketFile(guest, given) : given;

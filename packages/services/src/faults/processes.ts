@@ -1,0 +1,158 @@
+/** The faults that a process meets in production, and seldom on a laptop. `process/fault-effects.ts` carries them out. */
+import {
+  formatDuration,
+  MILLISECOND,
+  NODES_FIELD,
+  SECOND,
+  type FaultDrawing,
+  type FaultWindow,
+  type Micros,
+  type NodeId,
+  type ProgramFaultKind,
+  type Target,
+} from '@barksim/sim-core';
+
+interface ProcessFault<Kind extends string> extends FaultWindow {
+  readonly kind: Kind;
+  readonly nodes: readonly Target[];
+}
+
+export interface StallsFault extends ProcessFault<'stalls'> {
+  readonly ppm: number;
+  readonly stallMicros: Micros;
+}
+
+export const stalls: ProgramFaultKind<StallsFault> = {
+  kind: 'stalls',
+  family: 'processes',
+  summary: 'time passes inside a handler, between two readings of a clock',
+  source: 'garbage collections; containers that have used up their CPU quota',
+  fields: [
+    NODES_FIELD,
+    { name: 'ppm', type: 'ppm', description: 'probability for each reading but the first of a handler' },
+    { name: 'stallMicros', type: 'micros', description: 'length of a stall', details: 'a handler has at most one' },
+  ],
+  needs: 'dates',
+  isDrawnOnce: true,
+  draw({ random, cluster: { servers, dateReaders = servers, endMicros }, at }) {
+    if (dateReaders.length === 0) return [];
+    const ppm = random.pick([20_000, 100_000, 300_000]);
+    // Programs count in milliseconds or in seconds, and each stall passes one of them.
+    const unit = random.pick([MILLISECOND, SECOND, SECOND]);
+    const stallMicros = unit + random.int(0, unit / MILLISECOND) * MILLISECOND;
+    return [{ kind: 'stalls', nodes: [random.pick(dateReaders)], ppm, stallMicros, at, until: endMicros }];
+  },
+  impairs: ({ nodes }) => nodes,
+  inWords: ({ nodes, stallMicros }, namesOf) =>
+    `some handlers of ${namesOf(nodes)} stall for ${formatDuration(stallMicros)}, as in a garbage collection`,
+};
+
+export interface DeadConnectionFault extends ProcessFault<'dead-connection'> {
+  readonly peers: readonly Target[];
+  readonly occurrence?: number;
+}
+
+export const deadConnection: ProgramFaultKind<DeadConnectionFault> = {
+  kind: 'dead-connection',
+  family: 'links',
+  summary: 'one connection that is in use dies, and its client is never told; new connections work',
+  source: 'NAT gateways and load balancers that lose their state; failovers that move an address',
+  fields: [
+    { name: 'nodes', type: 'targets', description: 'nodes that each lose a connection that they have opened' },
+    { name: 'peers', type: 'targets', description: 'nodes that have accepted it' },
+    { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'it dies at the Nth read or write' },
+  ],
+  needs: 'connections',
+  isDrawnOnce: true,
+  draw(drawing) {
+    const { random, cluster, at } = drawing;
+    const node = random.pick(cluster.servers);
+    const peers = allNodes(drawing).filter((id) => id !== node);
+    const occurrence = random.int(1, 4);
+    return [{ kind: 'dead-connection', nodes: [node], peers, occurrence, at, until: cluster.endMicros }];
+  },
+  inWords: ({ nodes, peers }, namesOf) =>
+    `one busy connection from ${namesOf(nodes)} to ${namesOf(peers)} dies without an error, which only a heartbeat or a timeout that closes it can repair; it dies at some time from now`,
+};
+
+export interface NoKeepAliveFault extends ProcessFault<'no-keep-alive'> {
+  readonly isSilent?: boolean;
+}
+
+const noKeepAlive: ProgramFaultKind<NoKeepAliveFault> = {
+  kind: 'no-keep-alive',
+  family: 'links',
+  summary: 'HTTP/1 servers close the connection after each response',
+  source: 'RFC 9112, sections 9.5 and 9.6; proxies that drain, or limit the requests of a connection',
+  fields: [
+    NODES_FIELD,
+    { name: 'isSilent', type: 'flag', default: false, description: 'the response lacks `Connection: close`' },
+  ],
+  needs: 'connections',
+  isDrawnOnce: true,
+  draw: (drawing) => [
+    { kind: 'no-keep-alive', ...everywhere(drawing), ...(drawing.random.chance(300_000) && { isSilent: true }) },
+  ],
+  inWords: ({ nodes, isSilent = false }, namesOf) =>
+    `each HTTP response of ${namesOf(nodes)} closes its connection, ${isSilent ? 'without' : 'with'} "Connection: close"`,
+};
+
+export interface SlowReaderFault extends ProcessFault<'slow-reader'> {
+  readonly delayMicros: Micros;
+}
+
+const slowReader: ProgramFaultKind<SlowReaderFault> = {
+  kind: 'slow-reader',
+  family: 'links',
+  summary: 'the nodes read their connections late: data arrives joined, and large writes of their peers wait',
+  source: 'clients on slow networks; the guide of Node.js to backpressure in streams',
+  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'time from the arrival to the read' }],
+  needs: 'connections',
+  isDrawnOnce: true,
+  draw(drawing) {
+    const { random } = drawing;
+    const delayMicros = random.int(5, 150) * MILLISECOND;
+    return [{ kind: 'slow-reader', ...everywhere(drawing), nodes: [random.pick(allNodes(drawing))], delayMicros }];
+  },
+  inWords: ({ nodes, delayMicros }, namesOf) =>
+    `${namesOf(nodes)} reads its connections ${formatDuration(delayMicros)} late`,
+};
+
+export type DualStackFault = ProcessFault<'dual-stack'>;
+
+const dualStack: ProgramFaultKind<DualStackFault> = {
+  kind: 'dual-stack',
+  family: 'links',
+  summary: 'host names also have IPv6 addresses, to which the nodes have no route',
+  source: 'AAAA records in an IPv4 network; Happy Eyeballs (RFC 8305), the default since Node.js 20',
+  fields: [NODES_FIELD],
+  needs: 'dns',
+  frequency: 'often',
+  isDrawnOnce: true,
+  draw: (drawing) => [{ kind: 'dual-stack', ...everywhere(drawing) }],
+  inWords: ({ nodes }, namesOf) =>
+    `lookups of ${namesOf(nodes)} also return an unreachable IPv6 address, so a failed connect is an AggregateError`,
+};
+
+function allNodes({ cluster }: FaultDrawing): NodeId[] {
+  return Array.from({ length: cluster.nodeCount }, (_, id) => id);
+}
+
+/** These faults are traits of an environment, so they last as long as any fault may. */
+function everywhere(drawing: FaultDrawing): Omit<ProcessFault<string>, 'kind'> {
+  return { nodes: allNodes(drawing), at: 0, until: drawing.cluster.endMicros };
+}
+
+export const PROCESS_FAULTS: readonly ProgramFaultKind[] = [stalls, deadConnection, noKeepAlive, slowReader, dualStack];
+
+declare global {
+  namespace Barksim {
+    interface Faults {
+      stalls: StallsFault;
+      'dead-connection': DeadConnectionFault;
+      'no-keep-alive': NoKeepAliveFault;
+      'slow-reader': SlowReaderFault;
+      'dual-stack': DualStackFault;
+    }
+  }
+}

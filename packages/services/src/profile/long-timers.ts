@@ -1,0 +1,45 @@
+/** Learns when the long timers of the programs fire. Most runs end before that, so no fault would meet their work. */
+import type { Timeout } from '@barksim/processes';
+import { HOUR, SECOND, type Micros, type OpenRun } from '@barksim/sim-core/internal';
+
+/** Times count from the end of the setup. */
+export interface LongTimers {
+  /** The first turn of each timer that a run can afford to wait for, earliest first. */
+  readonly dueMicros: readonly Micros[];
+  /** The longest wait that a run can afford. A busy system has a short one. */
+  readonly affordableMicros: Micros;
+}
+
+/** Shorter timers fire during the faults of most runs. */
+const SHORTEST_MICROS: Micros = 5 * SECOND;
+/** Includes the timers of an hour. */
+const LONGEST_MICROS: Micros = 2 * HOUR;
+const AFFORDABLE_EVENTS = 10_000;
+/** The idle rate of events is measured until one of these limits. */
+const SAMPLE = { micros: 20 * SECOND, events: 300 };
+
+export class LongTimerWatch {
+  readonly #timers: { readonly site: string; readonly timer: Timeout; readonly dueMicros: Micros }[] = [];
+
+  add(site: string, timer: Timeout, nowMicros: Micros): void {
+    if (timer.delayMicros >= SHORTEST_MICROS)
+      this.#timers.push({ site, timer, dueMicros: nowMicros + timer.delayMicros });
+  }
+
+  /** Call this when the test has ended. The run goes on a little. */
+  conclude(run: OpenRun, fromMicros: Micros): LongTimers {
+    const { nowMicros, events } = run;
+    const isFull = (): boolean => run.events >= events + SAMPLE.events;
+    run.runUntil(nowMicros + SAMPLE.micros, isFull);
+    const microsPerEvent = (isFull() ? run.nowMicros - nowMicros : SAMPLE.micros) / Math.max(1, run.events - events);
+    const affordableMicros = Math.min(Math.round(AFFORDABLE_EVENTS * microsPerEvent), LONGEST_MICROS);
+    const firsts = new Map<string, Micros>();
+    for (const { site, timer, dueMicros } of this.#timers) {
+      const key = `${site} ${timer.delayMicros}`;
+      // A timer that was cleared is a timeout.
+      if (timer.run !== null && !firsts.has(key)) firsts.set(key, dueMicros - fromMicros);
+    }
+    const dueMicros = [...firsts.values()].filter((due) => due > 0 && due <= affordableMicros);
+    return { dueMicros: dueMicros.sort((left, right) => left - right), affordableMicros };
+  }
+}

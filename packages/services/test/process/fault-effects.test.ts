@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import { defineScenario } from '@barksim/authoring';
+import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type Fault } from '@barksim/sim-core';
+import { processOf } from '../support/run-programs.ts';
+
+const WINDOW = { at: 0, until: 2 * SECOND };
+
+/** Returns the values that the client passes to `show`. It starts when the fault is active. */
+async function shownWith(fault: Fault | undefined, client: string, server = ECHO): Promise<unknown[]> {
+  const prelude = `import net from 'node:net'; import { once } from 'node:events';
+    import { setTimeout as sleep } from 'node:timers/promises';
+    const show = (value) => console.log('shown', JSON.stringify(value), 'end');
+    setInterval(() => {}, 1000);
+    await sleep(100);`;
+  const nodes = { server: processOf('server', server), client: processOf('client', prelude + client) };
+  const scenario = defineScenario({ name: 'effects', nodes, faults: fault ? [fault] : [] });
+  const shown: unknown[] = [];
+  const { violations } = await callFromEventLoop(() =>
+    runSeed(scenario, '1', {
+      strict: true,
+      trace({ kind, data }) {
+        const [, json] = (kind === 'note' && /^shown (.*) end/.exec(data as string)) || [];
+        if (json !== undefined) shown.push(JSON.parse(json));
+      },
+    }),
+  );
+  expect(violations).toEqual([]);
+  return shown;
+}
+
+const ECHO = `import net from 'node:net';
+  net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(80);`;
+
+it('a stall passes between two readings of a handler, once, and only during its fault', async () => {
+  const client = `const gaps = () => { const [a, b, c] = [Date.now(), Date.now(), Date.now()]; return [b - a, c - b]; };
+    show(gaps().map((gap) => Math.round(gap / 100)));
+    await sleep(3000);
+    show(gaps().map((gap) => Math.round(gap / 100)));`;
+  const fault: Fault = { kind: 'stalls', nodes: ['client'], ppm: 1_000_000, stallMicros: SECOND, ...WINDOW };
+  expect(await shownWith(fault, client)).toEqual([
+    [10, 0],
+    [0, 0],
+  ]);
+});
+
+it('a dead connection stays silent after its fault, while a new one works', async () => {
+  const client = `const open = () => net.connect(80, 'server').on('data', (data) => show(String(data))).on('close', () => show('closed'));
+    const socket = open();
+    for (const text of ['first', 'lost']) { socket.write(text); await sleep(100); }
+    open().write('new');
+    await sleep(3000);
+    socket.write('still lost');`;
+  const fault: Fault = { kind: 'dead-connection', nodes: ['client'], peers: ['server'], occurrence: 3, ...WINDOW };
+  expect(await shownWith(fault, client)).toEqual(['first', 'new']);
+});
+
+describe('an HTTP server', () => {
+  const server = `import http from 'node:http'; http.createServer((_, response) => response.end('body')).listen(80);`;
+  const client = `const socket = net.connect(80, 'server');
+    socket.write('GET / HTTP/1.1\\r\\nHost: server\\r\\n\\r\\n');
+    const reply = String(await once(socket, 'data'));
+    await sleep(100);
+    show([/Connection: (\\S+)/.exec(reply)[1], reply.endsWith('body'), socket.readyState]);`;
+  const fault = { kind: 'no-keep-alive', nodes: ['server'], ...WINDOW } as const;
+
+  it.each([
+    ['keeps its connection without a fault', undefined, ['keep-alive', true, 'open']],
+    ['announces that it closes', fault, ['close', true, 'closed']],
+    ['closes silently', { ...fault, isSilent: true }, ['keep-alive', true, 'closed']],
+  ])('%s', async (_claim, given, expected) => {
+    expect(await shownWith(given, client, server)).toEqual([expected]);
+  });
+});
+
+it('a slow reader holds up a large write, and loses nothing', async () => {
+  const client = `const [socket, start] = [net.connect(80, 'server'), performance.now()];
+    socket.end(Buffer.alloc(500_000), () => show(performance.now() - start > 400));
+    show((await socket.toArray()).reduce((sum, { length }) => sum + length, 0));`;
+  const fault: Fault = { kind: 'slow-reader', nodes: ['server'], delayMicros: 150 * MILLISECOND, ...WINDOW };
+  expect(await shownWith(fault, client)).toEqual([true, 500_000]);
+  expect(await shownWith(undefined, client)).toEqual([false, 500_000]);
+});
+
+it('a name with both families connects, and fails with an AggregateError without a message', async () => {
+  const client = `const dns = await import('node:dns/promises');
+    show((await dns.lookup('server', { all: true })).map(({ family }) => family));
+    show((await dns.resolve6('server')).map(net.isIPv6));
+    await once(net.connect(80, 'server').resume().end(), 'connect');
+    const [{ name, message, errors }] = await once(net.connect(81, 'server'), 'error');
+    show([name, message, ...errors.map(({ code }) => code)]);`;
+  expect(await shownWith({ kind: 'dual-stack', nodes: ['client'], ...WINDOW }, client)).toEqual([
+    [4, 6],
+    [true],
+    ['AggregateError', '', 'ECONNREFUSED', 'ENETUNREACH'],
+  ]);
+});
