@@ -1,22 +1,24 @@
 /** Tells the events of a Raft node in the words of the paper, from its views before and after. */
 import type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
-import { describeAlone, isSegment, type Sent } from './packets.ts';
+import { isSegment, MessageDescriber, type Sent } from './packets.ts';
 import type { RaftKitOptions, RaftMembers, RaftMessageView, RaftNode, RaftView } from './views.ts';
 
 /** `own` is the narrator of the program, such as that of processes. Its sentences stay. */
 export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator {
   const viewOf = (state: unknown): RaftView | undefined => (state === undefined ? undefined : kit.view(state));
+  const messages = kit.message && new MessageDescriber(kit);
   const narrator: Narrator = {
     ...own,
     event(event) {
       const [before, after] = [viewOf(event.before), viewOf(event.after)];
-      if (after) remember(kit, event, after, narrator);
+      messages?.follow(event);
+      if (after) remember(messages, event, after, narrator);
       const sentences = after ? tell(kit, event, before ?? undefined, after) : [];
       return [...(own.event?.(event) ?? []), ...sentences];
     },
-    ...(kit.message && {
+    ...(messages && {
       message(message) {
-        const view = describeAlone(kit, message);
+        const view = messages.describe(message);
         return view ? describeMessage(view, message.type) : (own.message?.(message) ?? message.type);
       },
     }),
@@ -35,7 +37,7 @@ export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator 
 
 /** Notes the leader of each term, and the last message on each link that the narrator can describe. */
 function remember(
-  kit: RaftKitOptions,
+  messages: MessageDescriber | undefined,
   { node, header, memory }: NarratedEvent,
   view: RaftView,
   narrator: Narrator,
@@ -43,7 +45,7 @@ function remember(
   if (view.role === 'leader') memory.set(`leader of term ${view.term}`, node);
   if (header.kind !== 'message') return;
   // The name of a segment, such as `connection request`, says nothing about Raft.
-  const isNamed = !isSegment(header.data as Sent) || (kit.message && describeAlone(kit, header.data as Sent));
+  const isNamed = !isSegment(header.data as Sent) || messages?.describe(header.data as Sent);
   const text = isNamed ? narrator.message?.(header.data) : undefined;
   if (text !== undefined && text !== header.type) memory.set(`message from ${header.from} to ${node}`, text);
 }

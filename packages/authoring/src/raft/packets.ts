@@ -1,5 +1,7 @@
 /** Finds the messages of Raft in the datagrams and TCP segments that processes send. */
+import type { NarratedEvent } from '@barksim/sim-core';
 import { findJsonFrame, PayloadReader, type FindFrame, type Payload } from '@barksim/wire';
+import { isSameData } from './same-data.ts';
 import { findInvalidField, type ViewReader } from './view-reader.ts';
 import type { RaftKitOptions, RaftMessageView, RaftPacket } from './views.ts';
 
@@ -87,17 +89,49 @@ export function isSegment(sent: Sent | undefined): boolean {
   return sent?.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
 }
 
-/**
- * Returns what `message` makes of one message by itself, for stories. A segment stands for the frame with which it
- * starts, if it has all of it.
- */
-export function describeAlone(kit: RaftKitOptions, sent: Sent): RaftMessageView | undefined {
+function isPacket(sent: Sent): boolean {
+  return isSegment(sent) || (sent.type === 'udp' && typeof sent.bytes === 'string');
+}
+
+/** Describes messages for stories and pages. A reply may need its request, so this follows the narrated events. */
+export class MessageDescriber {
+  readonly #kit: RaftKitOptions;
+  /** By content, because each execution of a run has its own objects. Undefined if the content is ambiguous. */
+  #views = new Map<string, RaftMessageView | undefined>();
+
+  constructor(kit: RaftKitOptions) {
+    this.#kit = kit;
+  }
+
+  follow({ node, lines, memory }: NarratedEvent): void {
+    // Each narration starts with an empty memory.
+    if (!memory.has(this)) memory.set(this, (this.#views = new Map()));
+    if (!memory.has(this.#kit)) memory.set(this.#kit, new Map());
+    for (const { kind, from, to, data } of lines) {
+      if (kind !== 'send' || from !== node || !isPacket(data as Sent)) continue;
+      const view = describeSent(this.#kit, data as Sent, { from, to: to!, memory: memory.get(this.#kit) });
+      if (view === undefined) continue;
+      const key = JSON.stringify(data);
+      const isAmbiguous = this.#views.has(key) && !isSameData(this.#views.get(key), view);
+      this.#views.set(key, isAmbiguous ? undefined : view);
+    }
+  }
+
+  describe(sent: Sent): RaftMessageView | undefined {
+    const followed = isPacket(sent) ? this.#views.get(JSON.stringify(sent)) : undefined;
+    return followed ?? describeSent(this.#kit, sent, { from: '', to: '', memory: new Map() });
+  }
+}
+
+type Route = Pick<RaftPacket, 'from' | 'to' | 'memory'>;
+
+/** A segment stands for the frame with which it starts, if it has all of it. */
+function describeSent(kit: RaftKitOptions, sent: Sent, route: Route): RaftMessageView | undefined {
   const describe = (message: unknown): RaftMessageView | undefined => [kit.message!(message)].flat()[0];
-  if (!isSegment(sent) && (sent.type !== 'udp' || typeof sent.bytes !== 'string')) return describe(sent);
+  if (!isPacket(sent)) return describe(sent);
   try {
     const bytes = isSegment(sent) ? firstFrameOf(kit, sent.bytes ?? '') : sent.bytes;
     const type = isSegment(sent) ? 'tcp' : 'udp';
-    const route = { from: '', to: '', memory: new Map() };
     const view = bytes === undefined ? undefined : describe(toPacket({ type, bytes }, route));
     return view && findInvalidField(view) === undefined ? view : undefined;
   } catch {
@@ -115,7 +149,7 @@ function firstFrameOf({ frameLength }: RaftKitOptions, bytes: string): string | 
 
 function toPacket(
   { bytes, ...rest }: Pick<RaftPacket, 'type' | 'path' | 'status'> & { readonly bytes: string },
-  route: Pick<RaftPacket, 'from' | 'to' | 'memory'>,
+  route: Route,
 ): RaftPacket {
   const buffer = toBuffer(bytes);
   return { ...rest, ...route, bytes: buffer, json: /^\s*[{[]/.test(bytes) ? parseJson(String(buffer)) : undefined };
