@@ -32,7 +32,7 @@ export interface KnownNode {
   /** When it last received AppendEntries of its term, by its own clock. Undefined after a boot. */
   heardAtMicros: number | undefined;
 
-  /** The latest term in its messages, and the vote that it has sent in that term. */
+  /** The latest term that its messages require it to keep, and the vote that it has sent in that term. */
   sentTerm: number;
   sentVote: number;
   /** The latest term in which it has acknowledged entries, and the highest index. */

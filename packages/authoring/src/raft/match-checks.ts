@@ -35,8 +35,12 @@ function findProblem(run: WatchedRun, leader: number, peer: number, before: numb
   const known = nodes[leader]!;
   const follower = nodes[peer]!;
   const match = known.matchIndex[peer]!;
-  if (match < before) return follower.hasEverLostData ? undefined : `it was ${before} before`;
-  if (next <= match) return `next index ${next}`;
+  if (run.kit.followsFigure2 === true) {
+    if (match < before) return follower.hasEverLostData ? undefined : `it was ${before} before`;
+    if (next <= match) return `next index ${next}`;
+  }
+  // A lower match index claims nothing new.
+  if (match <= before) return undefined;
   if (match > known.lastIndex) return `its own log ends at entry ${known.lastIndex}`;
   if (seesAcks && follower.vagueAckTerm < known.term) {
     const acked = follower.ackedTerm === known.term ? follower.ackedIndex : 0;

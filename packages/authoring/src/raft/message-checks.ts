@@ -32,7 +32,7 @@ export function checkSent(run: WatchedRun, from: number, to: number, message: Ra
   if (type === 'append-reply') return checkAppendReply(run, from, to, message);
   run.reader.checkMessage(message, findInvalidField(message));
   const { term } = message;
-  followSentTerm(run, from, term);
+  followSentTerm(run, from, term, type === 'vote' && message.granted);
   if (type === 'request-vote') run.knownTerm(term).candidates |= 1 << from;
   if (type === 'vote') checkVote(run, from, to, term, message.granted);
   return undefined;
@@ -41,7 +41,7 @@ export function checkSent(run: WatchedRun, from: number, to: number, message: Ra
 function checkAppendEntries(run: WatchedRun, from: number, to: number, message: MessageOf<'append-entries'>) {
   run.reader.checkMessage(message, findInvalidInAppend(message));
   const { term, prevLogIndex: index, prevLogTerm: entryTerm } = message;
-  const known = followSentTerm(run, from, term);
+  const known = followSentTerm(run, from, term, true);
   if (index <= 0 || (entryTerm !== NO_TERM && termAt(known, index) === entryTerm)) return undefined;
   return { property: 'raft/previous-entry', from, to, term, index, entryTerm } satisfies Claim;
 }
@@ -49,26 +49,27 @@ function checkAppendEntries(run: WatchedRun, from: number, to: number, message: 
 function checkAppendReply(run: WatchedRun, from: number, to: number, message: MessageOf<'append-reply'>) {
   run.reader.checkMessage(message, findInvalidInReply(message));
   const { term } = message;
-  const known = followSentTerm(run, from, term);
+  const known = followSentTerm(run, from, term, message.success);
   if (!message.success) return undefined;
   if (message.matchIndex !== null) return checkAck(run, from, to, term, message.matchIndex);
   known.vagueAckTerm = Math.max(known.vagueAckTerm, term);
   return undefined;
 }
 
-/** Returns the sender. */
-function followSentTerm(run: WatchedRun, from: number, term: number): KnownNode {
+/** Returns the sender. `isPromise`: whether the receiver relies on the sender never returning to an earlier term. */
+function followSentTerm(run: WatchedRun, from: number, term: number, isPromise: boolean): KnownNode {
   const known = run.memory.nodes[from]!;
-  if (term > known.sentTerm) checkSentTerm(run, from, term);
+  if (term > known.sentTerm) checkSentTerm(run, from, term, isPromise);
   return known;
 }
 
-function checkSentTerm(run: WatchedRun, from: number, term: number): void {
+function checkSentTerm(run: WatchedRun, from: number, term: number, isPromise: boolean): void {
   const { memory, reader } = run;
+  memory.sentTerm = Math.max(memory.sentTerm, term);
+  if (!isPromise && run.kit.followsFigure2 !== true) return;
   const known = memory.nodes[from]!;
   known.sentTerm = term;
   known.sentVote = NOBODY;
-  memory.sentTerm = Math.max(memory.sentTerm, term);
   const stored = reader.hasDisk ? reader.storedState(from).term : term;
   if (stored >= term || run.hadSilentDiskFault(from)) return;
   run.violation('raft/durable-term', `${run.name(from)} sends term ${term}, but its disk has term ${stored}`, [from]);

@@ -65,7 +65,7 @@ const DEFINITIONS = {
     needs: ['log', 'message'],
   },
   'raft/match-index': {
-    expected: 'a follower holds the entries up to its match index, which never decreases in a term (§5.3)',
+    expected: 'a match index follows the entries that the follower has acknowledged (§5.3)',
     needs: ['log', 'matchIndex'],
   },
   'raft/index-order': {

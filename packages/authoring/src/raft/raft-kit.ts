@@ -34,6 +34,7 @@ const OPTIONS: OptionNames<RaftKitOptions> = {
   frameLength: true,
   describe: true,
   electionTimeout: true,
+  followsFigure2: true,
   except: true,
 };
 
@@ -101,24 +102,26 @@ export function raftKit<State = any, Entry = any, Message = any>(
       };
       return run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run);
     },
-    deadline: ({ facts, patience }, observerOf) => ({
-      property: 'raft/recovery',
-      expected: PROPERTIES['raft/recovery'].expected,
-      atMicros: facts.durationMicros,
-      isEventOnlyIfMissed: true,
-      patience: patience.isBound
-        ? patience
-        : {
-            ...patience,
-            limitMicros: Math.max(patience.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)),
-            isExhausted: (world, waitedMicros, events) =>
-              events >= RECOVERY_EVENTS &&
-              waitedMicros >= RECOVERY_TIMEOUTS * (observerOf(world) as RaftObserver).electionMicros,
-          },
-      check(world) {
-        const observer = observerOf(world);
-        return observer instanceof RaftObserver ? observer.describeNoRecovery() : undefined;
-      },
+    ...(kit.except?.includes('raft/recovery') !== true && {
+      deadline: ({ facts, patience }, observerOf) => ({
+        property: 'raft/recovery',
+        expected: PROPERTIES['raft/recovery'].expected,
+        atMicros: facts.durationMicros,
+        isEventOnlyIfMissed: true,
+        patience: patience.isBound
+          ? patience
+          : {
+              ...patience,
+              limitMicros: Math.max(patience.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)),
+              isExhausted: (world, waitedMicros, events) =>
+                events >= RECOVERY_EVENTS &&
+                waitedMicros >= RECOVERY_TIMEOUTS * (observerOf(world) as RaftObserver).electionMicros,
+            },
+        check(world) {
+          const observer = observerOf(world);
+          return observer instanceof RaftObserver ? observer.describeNoRecovery() : undefined;
+        },
+      }),
     }),
   }));
 }
@@ -136,6 +139,7 @@ function checkOptions(options: RaftKitOptions): void {
     ids = {},
     roles = {},
     disk = 'none',
+    followsFigure2 = false,
     except = [],
   } = options;
   if (typeof group !== 'string') throw new ContractError("raftKit() has no `group`: expected a name such as 'server'");
@@ -164,6 +168,8 @@ function checkOptions(options: RaftKitOptions): void {
   );
   if (typeof ids !== 'object' || ids === null || Array.isArray(ids))
     throw new ContractError('invalid `ids` in raftKit(): expected an object such as { n1: 1, n2: 2, n3: 3 }');
+  if (typeof followsFigure2 !== 'boolean')
+    throw new ContractError('invalid `followsFigure2` in raftKit(): expected true or false');
   if (!Array.isArray(except)) throw new ContractError('invalid `except` in raftKit(): expected a list of properties');
   for (const name of except) checkName(name, PROPERTY_NAMES, `property '${name}' in \`except\``);
 }

@@ -238,7 +238,7 @@ export class RaftObserver implements Observer {
   /** Returns undefined if the cluster has recovered, or if the faults have left none that can. */
   describeNoRecovery(): string | undefined {
     const run = this.#run;
-    if (run.memory.hasRecovered || run.kit.except?.includes('raft/recovery') === true) return undefined;
+    if (run.memory.hasRecovered) return undefined;
     if (run.memory.shown.size === 0) this.#refuseBlindness();
     for (const [node, { isKnown }] of run.memory.nodes.entries())
       if (isKnown && run.isUp(node)) this.#followMembers(node, run.reader.view(node)?.members);

@@ -39,6 +39,11 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly describe?: (state: State) => string;
   /** The shortest election timeout. The kit's faults last a few times as long. Default: guessed from the timers. */
   readonly electionTimeout?: Duration;
+  /**
+   * Also checks rules of figure 2 that safety does not need: a node stores its term before any message, and a match
+   * index neither decreases nor reaches the next index. Default: false.
+   */
+  readonly followsFigure2?: boolean;
   /** Properties that the implementation does not promise, such as `raft/commits-own-term`. */
   readonly except?: readonly RaftProperty[];
 }
@@ -70,7 +75,7 @@ export interface RaftView<Entry = any> {
   readonly snapshotIndex?: number | undefined;
   /** Of a leader: a list in the order of the group. Ignored in other roles. */
   readonly matchIndex?: readonly (number | undefined)[] | undefined;
-  /** Like `matchIndex`. */
+  /** Like `matchIndex`. Checked only with `followsFigure2`. */
   readonly nextIndex?: readonly (number | undefined)[] | undefined;
   /** The configuration that the node uses for its quorums. Default: all nodes of the group are voters. */
   readonly members?: RaftMembers | undefined;

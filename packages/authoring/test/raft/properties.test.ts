@@ -9,6 +9,7 @@ const cluster = (options?: Partial<RaftKitOptions>, first?: Partial<RaftView<Ent
 
 const WITH_DISK = { disk: DISK };
 const WITH_ALL = { disk: DISK, ...MESSAGES };
+const FIGURE_2 = { followsFigure2: true };
 const WITHOUT_VOTES = { log: [], commitIndex: 0 };
 const ack = (term: number, matchIndex: number): RaftMessageView => ({
   type: 'append-reply',
@@ -17,6 +18,7 @@ const ack = (term: number, matchIndex: number): RaftMessageView => ({
   matchIndex,
 });
 const vote = (term: number): RaftMessageView => ({ type: 'vote', term, granted: true });
+const refusal = (term: number): RaftMessageView => ({ type: 'vote', term, granted: false });
 const append = (term: number, prevLogIndex: number, prevLogTerm: number): RaftMessageView => ({
   type: 'append-entries',
   term,
@@ -200,7 +202,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
     'raft/match-index',
     'it decreases',
     () =>
-      cluster()
+      cluster(FIGURE_2)
         .replicate()
         .receive(0, 1, ack(1, 2), { matchIndex: [2, 2, 0] })
         .receive(0, 1, ack(1, 1), { matchIndex: [2, 1, 0] }),
@@ -265,12 +267,29 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   [
     'raft/durable-term',
     'it is sent before a sync',
-    () => unsynced(cluster(WITH_ALL)).stand(0, 1).send(0, 1, request(1)),
+    () =>
+      unsynced(cluster({ ...WITH_ALL, ...FIGURE_2 }))
+        .stand(0, 1)
+        .send(0, 1, request(1)),
+  ],
+  [
+    'raft/durable-term',
+    'an ack follows a refusal before a sync',
+    () => unsynced(cluster(WITH_ALL)).change(1, { term: 1 }).send(1, 0, refusal(1)).send(1, 0, ack(1, 0)),
+  ],
+  [
+    'raft/durable-term',
+    'a restart forgets the term of an ack',
+    () => cluster(MESSAGES).change(1, { term: 1 }).send(1, 0, ack(1, 0)).restart(1, { term: 0 }),
   ],
   [
     'raft/durable-term',
     'a restart forgets it',
-    () => cluster(MESSAGES).stand(0, 1).send(0, 1, request(1)).restart(0, { term: 0 }),
+    () =>
+      cluster({ ...MESSAGES, ...FIGURE_2 })
+        .stand(0, 1)
+        .send(0, 1, request(1))
+        .restart(0, { term: 0 }),
   ],
   ['raft/durable-vote', 'it is sent before a sync', () => cluster(WITH_ALL).change(1, { term: 1 }).send(1, 0, vote(1))],
   [
@@ -327,6 +346,29 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
           .change(1, { commitIndex: 2 })
           .change(2, { term: 1, log: entries(1, 1), commitIndex: 2 }),
       ),
+  ],
+  [
+    'a candidate that asks for votes while it stores its term',
+    () => unsynced(cluster(WITH_ALL)).stand(0, 1).send(0, 1, request(1)).restart(0, { term: 0 }),
+  ],
+  [
+    'a refusal with a term that is not stored',
+    () => unsynced(cluster(WITH_ALL)).change(1, { term: 1 }).send(1, 0, refusal(1)),
+  ],
+  [
+    'a late ack that lowers the match index',
+    () =>
+      cluster()
+        .replicate()
+        .receive(0, 1, ack(1, 2), { matchIndex: [2, 2, 0] })
+        .receive(0, 1, ack(1, 1), { matchIndex: [2, 1, 0] }),
+  ],
+  [
+    'a next index at the match index',
+    () =>
+      cluster()
+        .replicate()
+        .receive(0, 1, ack(1, 2), { matchIndex: [2, 2, 0], nextIndex: [3, 2, 1] }),
   ],
   ['elections without a log', () => ended(cluster({}, {}).elect(0, 1, [1, 2]))],
   [

@@ -109,3 +109,8 @@ it('stories speak of terms, votes and entries', () => {
   ]);
   expect(narrator.node!(after, [])).toBe('follower of term 2, with a log up to entry 2 of term 2 and commit index 2');
 });
+
+it('a run does not list the recovery among its checks if `except` has it', () => {
+  const { checks } = runSeed(scenarioWith([], { except: ['raft/recovery'] }), '1').tested;
+  expect(Object.keys(checks)).not.toContain('raft/recovery');
+});

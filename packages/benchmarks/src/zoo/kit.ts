@@ -18,7 +18,7 @@ const NOT_OF_SAFETY = [
 
 const LIMITS = [1, 5, 30];
 
-const { view, disk, message } = raftViews;
+const { view, disk, message, followsFigure2 } = raftViews;
 const LEVELS = { all: { view, disk, message }, disk: { view, disk }, message: { view, message }, view: { view } };
 
 const { values } = parseArgs({
@@ -31,7 +31,7 @@ const { values } = parseArgs({
   },
 });
 if (!Object.hasOwn(LEVELS, values.views)) refuse(`invalid --views: expected one of ${Object.keys(LEVELS).join(', ')}`);
-const scenario = makeKitOnly(LEVELS[values.views as keyof typeof LEVELS]);
+const scenario = makeKitOnly({ ...LEVELS[values.views as keyof typeof LEVELS], followsFigure2 });
 const first = parseCount('first', values.first, 0);
 
 /** Returns the first violation among the seeds, and the number of seeds that it took. */

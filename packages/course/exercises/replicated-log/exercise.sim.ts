@@ -35,6 +35,7 @@ export default defineScenario({
         commitIndex: committed,
         matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
       }),
+      followsFigure2: true,
       // The next exercise is about this one.
       except: ['raft/commits-own-term'],
     }),

@@ -36,6 +36,7 @@ export const raftViews = {
     snapshotIndex: (disk) => disk.readCell(SNAPSHOT_CELL)?.lastIndex,
   },
   message: viewMessage,
+  followsFigure2: true,
 } satisfies Omit<RaftKitOptions<RaftState, LogEntry, RaftMessage>, 'group'>;
 
 function viewMessage(message: RaftMessage): RaftMessageView | undefined {
