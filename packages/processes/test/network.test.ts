@@ -25,6 +25,20 @@ it('carries more data than fits into the window, in both directions', async () =
   expect(output['client']).toEqual(['300000']);
 });
 
+it.each<Fault>([
+  { kind: 'replay', ppm: 1_000_000, afterMicros: 2 * SECOND, at: 0, until: SECOND },
+  { kind: 'duplication', ppm: 1_000_000, spreadMicros: 5 * SECOND, at: 0, until: SECOND },
+])('opens no second connection from a client that has ended, under the fault $kind', async (fault) => {
+  const { output } = await runPrograms(
+    {
+      server: `import net from 'node:net'; net.createServer((socket) => { console.log('accepts'); socket.resume(); }).listen(7);`,
+      client: `import net from 'node:net'; setTimeout(() => net.connect(7, 'server').end('pay'), 100);`,
+    },
+    { faults: [fault] },
+  );
+  expect(output['server']).toEqual(['accepts']);
+});
+
 it('delivers all data over a network that loses and reorders messages', async () => {
   const { report, output } = await runPrograms(
     {

@@ -29,6 +29,7 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   runsOn: [],
   eventCost: 50,
   features: ['dns', 'connections', 'signals', 'dates', 'partial-writes', 'long-timeouts'],
+  handshakeType: 'syn',
   protocolAdvice:
     'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
   countsActions: true,
