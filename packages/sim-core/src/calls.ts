@@ -31,6 +31,8 @@ export interface Call {
   /** The same for all calls that differ only in their data, such as `POST shop/orders/*` or `append-entries`. */
   readonly kind: string;
   readonly medium: CallMedium;
+  /** The node that gets the call, if `kind` names only its group. */
+  readonly receiver?: string | undefined;
   /** Whether it makes earlier calls take effect. Faults prefer it. */
   readonly isCommit?: boolean;
   /** Whether it is known to change nothing. Faults try other calls first. Only a rehearsal asks, because it is slow. */

@@ -73,10 +73,13 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     this.#noteSecrets(readings);
     const calls = readings.flatMap((reading) => this.calls.onSent(reading));
     this.recorder?.onSent(readings, bytes.length);
-    if (this.#connection.endpoints.peer === this.#guest.nodeId) return;
+    const { peer } = this.#connection.endpoints;
+    if (peer === this.#guest.nodeId) return;
+    const name = this.#guest.options.hostNames[peer];
+    const receiver = name === this.#watched.groupOf(peer) ? undefined : name;
     for (const call of calls) {
       this.#watched.callHistory.noteCall(this.#record, call.kind);
-      const interference = this.#guest.probe.beginCall(call);
+      const interference = this.#guest.probe.beginCall({ ...call, receiver });
       if (interference === undefined) continue;
       this.#affected = this.recorder?.findNewest(call.kind);
       this.#interfere(interference);

@@ -12,7 +12,7 @@ export interface TraceFact {
 }
 
 /** The fact of a `note`: a `call-fault` affects a call of the node. */
-export interface CallFaultFact extends Pick<Call, 'kind' | 'medium'> {
+export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'> {
   readonly type: 'call-fault';
   readonly action: CallAction;
   readonly durationMicros: Micros;

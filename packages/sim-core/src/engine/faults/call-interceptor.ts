@@ -215,9 +215,17 @@ export class CallInterceptor {
     tracer.within('note', { node: name, data: describeCallFault(fact), fact });
   }
 
-  #factOf(position: number, { kind, medium }: Call): CallFaultFact {
+  #factOf(position: number, { kind, medium, receiver }: Call): CallFaultFact {
     const { action, awaits = kind } = this.#faultAt(position);
-    return { type: 'call-fault', action, kind, medium, durationMicros: this.#durationOf(position), awaits };
+    return {
+      type: 'call-fault',
+      action,
+      kind,
+      medium,
+      durationMicros: this.#durationOf(position),
+      awaits,
+      ...(receiver && { receiver }),
+    };
   }
 
   save(): InterceptorSave {
@@ -239,7 +247,9 @@ export class CallInterceptor {
 }
 
 /** Continues a sentence that starts with the name of the caller. */
-export function describeCallFault({ action, kind, medium, durationMicros, awaits }: CallFaultFact): string {
+export function describeCallFault(fact: CallFaultFact): string {
+  const { action, medium, durationMicros, awaits, receiver } = fact;
+  const kind = receiver === undefined ? fact.kind : `${fact.kind} (node ${receiver})`;
   const duration = formatMicros(durationMicros);
   const after = `right after ${medium === 'proxied' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
   switch (action) {
@@ -262,7 +272,7 @@ export function describeCallFault({ action, kind, medium, durationMicros, awaits
     case 'delay-reply':
       return `sends ${kind}, and gets the reply ${duration} late`;
     case 'hold':
-      return `sends ${kind}, which is delayed until ${awaits === kind ? 'another one' : awaits} is sent, at most ${duration}`;
+      return `sends ${kind}, which is delayed until ${awaits === fact.kind ? 'another one' : awaits} is sent, at most ${duration}`;
     case 'pause':
       return `pauses for ${duration} ${after}`;
     case 'kill':
