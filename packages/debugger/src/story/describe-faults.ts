@@ -17,6 +17,7 @@ import type { RunNodes } from '../model/run-nodes.ts';
 import { factOf } from '../model/trace-facts.ts';
 
 const MAX_FAULTS = 3;
+const MAX_PARTITIONS = 2;
 const MAX_CALL_FAULTS = 4;
 const MAX_INTERVENTIONS = 4;
 
@@ -27,8 +28,8 @@ const HARMFUL: readonly string[] = ['disks', 'partitions', 'processes'];
 export interface RelevantFaults {
   /** They affected one of these nodes. */
   readonly nodes: readonly NodeId[];
-  /** They ended at this time or later. */
-  readonly sinceMicros: Micros;
+  /** The times of the story's sentences, in order. */
+  readonly toldMicros: readonly Micros[];
 }
 
 /** Returns the last relevant faults, and prefers harmful ones. `relevant` is undefined if the run needs all its faults. */
@@ -49,11 +50,15 @@ export function describeFaults(
     .map(({ fault }) => fault)
     .filter(({ kind }) => kind === 'start-date')
     .map((fault) => ({ eventIndex: 0, atMicros: 0, text: inWords(fault), isFault: true }));
-  const last = active.slice(-MAX_FAULTS).flatMap((fault) => {
-    const event = events.find(({ atMicros, header }) => atMicros === fault.at && header.type === fault.kind);
-    if (event === undefined) return [];
-    return [{ eventIndex: event.index, atMicros: fault.at, text: inWords(fault), isFault: true }];
-  });
+  // A crash shows in the sentences of its node. A partition does not, so later faults must not displace it.
+  const told = new Set([...active.filter(isPartition).slice(-MAX_PARTITIONS), ...active.slice(-MAX_FAULTS)]);
+  const last = active
+    .filter((fault) => told.has(fault))
+    .flatMap((fault) => {
+      const event = events.find(({ atMicros, header }) => atMicros === fault.at && header.type === fault.kind);
+      if (event === undefined) return [];
+      return [{ eventIndex: event.index, atMicros: fault.at, text: inWords(fault), isFault: true }];
+    });
   return [...dates, ...last];
 }
 
@@ -115,7 +120,15 @@ function isRelevant(fault: Fault, nodes: RunNodes, relevant: RelevantFaults | un
   if (relevant === undefined) return true;
   const targets = targetsOf(fault);
   const isNear = targets.length === 0 || targets.some((target) => relevant.nodes.includes(target as NodeId));
-  return isNear && endOf(fault, nodes) >= relevant.sinceMicros;
+  const { toldMicros } = relevant;
+  const endMicros = endOf(fault, nodes);
+  // The first sentences are often about the background.
+  const isRecent = endMicros >= (toldMicros[(toldMicros.length - 1) >> 1] ?? 0);
+  return isNear && (isRecent || (isPartition(fault) && toldMicros.some((at) => fault.at <= at && at <= endMicros)));
+}
+
+function isPartition({ kind }: Fault): boolean {
+  return findFaultDefinition(kind)?.family === 'partitions';
 }
 
 function isHarmful({ kind }: Fault): boolean {

@@ -1,5 +1,12 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import type { Failure, ReportedViolation, Scenario, Story, TimelineEvent } from '@barksim/sim-core';
+import {
+  DivergenceError,
+  type Failure,
+  type ReportedViolation,
+  type Scenario,
+  type Story,
+  type TimelineEvent,
+} from '@barksim/sim-core';
 import { describeInGeneral } from '../model/describe-event.ts';
 import { gistOfSent } from '../model/gist.ts';
 import type { Narration } from '../model/narration.ts';
@@ -31,6 +38,7 @@ export function withStory(scenario: Scenario, failure: Failure): Failure {
   const { lines, nodes } = orProblem(
     failure.violation,
     () => tellStory(modelForStory(scenario, failure), failure).story,
+    failure.options.strict,
   );
   const story = { lines: lines.map(({ eventIndex, atMicros, text }) => ({ eventIndex, atMicros, text })), nodes };
   return lines.length === 0 ? failure : { ...failure, story };
@@ -41,12 +49,26 @@ export function storyOf(model: RunModel, options?: StoryOptions): LinkedStory {
   return orProblem(model.violation!, () => tellStory(model, options).story);
 }
 
-/** If a narrator throws, the story says so, because the failure matters more. */
-function orProblem({ eventIndex, atMicros }: ReportedViolation, tell: () => LinkedStory): LinkedStory {
+/**
+ * If a narrator throws, the story says so, because the failure matters more.
+ *
+ * A story records each state on its own, so its run diverges where a node changes a shared object. A strict run has
+ * already named that object. It gets no story, and its report shows the last events.
+ */
+function orProblem(
+  { eventIndex, atMicros }: ReportedViolation,
+  tell: () => LinkedStory,
+  isStrict = false,
+): LinkedStory {
   try {
     return tell();
   } catch (error) {
-    return { lines: [{ eventIndex, atMicros, text: `cannot tell the story: ${String(error)}` }], nodes: [] };
+    const hasDiverged = error instanceof DivergenceError;
+    if (hasDiverged && isStrict) return { lines: [], nodes: [] };
+    const text = hasDiverged
+      ? `${error.message}. Nodes may share an object: run with --strict to find it`
+      : `cannot tell the story: ${String(error)}`;
+    return { lines: [{ eventIndex, atMicros, text }], nodes: [] };
   }
 }
 
@@ -183,12 +205,11 @@ function tellOfProtocol({ model, narration, isShrunk }: FailedRun): Telling {
     ...chosen.flatMap((sentence) => [...subjectsOfSentence(sentence, nodeNames)]),
   ]);
   const involved = nodeNames.flatMap((name, id) => (named.has(name) || violation.nodes.includes(name) ? [id] : []));
-  // The first sentences are often about the background.
-  const sinceMicros = chosen[(chosen.length - 1) >> 1]?.atMicros ?? 0;
+  const toldMicros = chosen.map((sentence) => sentence.atMicros);
   // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
   const tellsAll = isShrunk || plan.faults.length === 1;
   const faults = [
-    ...describeFaults(narration.ending.faults, nodes, events, tellsAll ? undefined : { nodes: involved, sinceMicros }),
+    ...describeFaults(narration.ending.faults, nodes, events, tellsAll ? undefined : { nodes: involved, toldMicros }),
     ...describeCallFaults(
       events,
       chosen.map(({ gist }) => gist),

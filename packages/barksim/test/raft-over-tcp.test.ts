@@ -1,0 +1,47 @@
+/** The story and the page of `examples/async-raft` over framed TCP, with written faults. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { installPackages } from './support/install-packages.ts';
+import { readContent } from './support/open-page.ts';
+import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
+
+/** Three later faults follow the partition. */
+const FAULTS = [
+  { kind: 'partition', groups: [[0], [1, 2]], at: 1, until: 500_000 },
+  { kind: 'call-fault', nodes: [1, 2], action: 'delay', durationMicros: 1_000, at: 1, until: 500_000 },
+  ...[0, 1, 2].map((node) => ({ kind: 'pause', nodes: [node], at: 600_000 + node, until: 700_000 })),
+];
+
+it('a failure names the partition, the receiver of a delayed call, and the messages on its arrows', async () => {
+  const at = (file: string): string => path.join(workingDirectory(), file);
+  installPackages();
+  fs.cpSync(new URL('../../../examples/async-raft', import.meta.url), workingDirectory(), { recursive: true });
+  const source = fs
+    .readFileSync(at('sim/raft.sim.mjs'), 'utf8')
+    .replace('import {', 'import { always,')
+    .replace('checks: [', `faults: { draw: () => ${JSON.stringify(FAULTS)} }, $&`)
+    .replace('checks: [', `$& always('ends early', ({ n }) => n[0].clockMicros < 750_000 || 'n1, n2 and n3 go on'),`);
+  fs.writeFileSync(at('sim/raft.sim.mjs'), source);
+
+  const { file } = parsed(await barksim(['run', 'tcp', '--seed', '0', '--json']));
+  const story = JSON.stringify(JSON.parse(fs.readFileSync(at(file), 'utf8')).story);
+  expect(story).toContain('Fault partition: groups {n1} {n2 n3}');
+  expect(story).toMatch(/Fault: n\d sends [^"]* to n \(node n\d\)/);
+
+  expect(await barksim(['view', file, '--out', 'page.html'])).toMatchObject({ status: 0 });
+  const arrows = new Set<string>();
+  JSON.parse(readContent(at('page.html')), (key, value) => {
+    if (key === 'arrival' && value?.name !== undefined) arrows.add(value.name.replaceAll(/\d+/g, 'N'));
+    return value;
+  });
+  // Replies have only the id of their request.
+  expect([...arrows]).toEqual(
+    expect.arrayContaining([
+      'vote request of term N',
+      'vote of term N',
+      'AppendEntries of term N after entry N',
+      'ack of term N up to entry N',
+    ]),
+  );
+});
