@@ -44,6 +44,16 @@ describe('merge', () => {
       stderr: 'barksim: missing shards 1/2: add their directories, or run them again\n',
     });
   });
+
+  it('reports the shrunk failure of a shard, also after its directory has moved', async () => {
+    const shard = await barksim([...CAMPAIGN.slice(0, 4), '--seeds', '1', '--shard', '1/1', '--out', 'job', '--json']);
+    fs.renameSync(path.join(workingDirectory(), 'job'), path.join(workingDirectory(), 'moved'));
+    const smallFile = path.join('moved', path.basename(parsed(shard).failures[0].smallFile));
+    expect(parsed(await barksim(['merge', 'moved', '--json'])).failures).toMatchObject([{ smallFile }]);
+    const { stdout } = await barksim(['merge', 'moved']);
+    expect(stdout).toContain(`fingerprint ${JSON.parse(read(smallFile)).fingerprint}`);
+    expect(stdout).toContain(` replay ${smallFile}`);
+  });
 });
 
 describe('reporters', () => {
