@@ -66,6 +66,18 @@ export async function findRecordedScenario(catalog: Catalog, name: string): Prom
   return findByName(catalog, await findProject(catalog.directory), name, remedy);
 }
 
+/** Whether a failure file with this name of a scenario has lost it. Program files are never a part of the catalog. */
+export async function isUnknownScenario(catalog: Catalog, name: string): Promise<boolean> {
+  if (name.startsWith(PROGRAMS_PREFIX)) return false;
+  try {
+    await findByName(catalog, await findProject(catalog.directory), name, '');
+    return false;
+  } catch (error) {
+    if (error instanceof UsageError) return true;
+    throw error;
+  }
+}
+
 /** The scenarios of the project take precedence over the built-in ones. */
 async function findByName(catalog: Catalog, project: Project, wanted: string, remedy: string): Promise<FoundScenario> {
   const failures = path.relative('', project.failures);

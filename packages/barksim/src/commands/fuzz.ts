@@ -9,6 +9,7 @@ import {
   findRecordedFailures,
   findUnshrunkFailures,
   firstSeeds,
+  groupRecordedFailures,
   identifyCampaign,
   keyOfFailure,
   SEED_LIMIT_MILLIS,
@@ -21,6 +22,7 @@ import {
   type SeedOptions,
   type SeedSequence,
 } from '@barksim/fuzzer';
+import { isUnknownScenario, type Catalog } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts';
 import { replayRecordedFile } from '../input/recorded-file.ts';
@@ -101,7 +103,7 @@ export const fuzzCommand = defineCommand({
   ],
   async execute(context, args) {
     const plan = readPlan(await openScenario(context, args.scenario, args), args);
-    return untilInterrupted((signal, leaveSummary) => fuzz({ ...plan, signal, leaveSummary }));
+    return untilInterrupted((signal, leaveSummary) => fuzz(context.catalog, { ...plan, signal, leaveSummary }));
   },
 });
 
@@ -139,7 +141,7 @@ function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'si
   };
 }
 
-async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
+async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const { terminal, scenario, args, options } = plan;
   const reports = new CampaignReports(terminal, args);
   checkOutDirectory(plan.out);
@@ -149,6 +151,7 @@ async function fuzz(plan: FuzzPlan): Promise<ExitStatus> {
   let result: CampaignResult;
   try {
     warnOfUnshrunk(plan);
+    await warnOfUnknownScenarios(catalog, plan);
     recorded = await withRunProgress(terminal, 'replaying saved failures', () => replayRecorded(plan));
     result = await runPlan(plan, files);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
@@ -192,6 +195,20 @@ function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void 
     terminal,
     printable(`barksim: ${skipped}, because ${reason}. ${remedy}: ${shrinkLine(terminal, files[0])}`),
   );
+}
+
+/** This is not an error, because a test file may define the scenario, and replay its failures. */
+async function warnOfUnknownScenarios(
+  catalog: Catalog,
+  { terminal, scenario, failures, args }: FuzzPlan,
+): Promise<void> {
+  if (!replaysRecorded(args)) return;
+  for (const [name, files] of groupRecordedFailures(failures)) {
+    if (name === scenario.name || !(await isUnknownScenario(catalog, name))) continue;
+    const skipped = `skipped ${counted(files.length, 'saved failure')} of the unknown scenario ${JSON.stringify(name)}`;
+    const remedy = 'If you renamed it, change "scenario" in each file. If you removed it, delete them';
+    printError(terminal, printable(`barksim: ${skipped}. ${remedy}: ${files.join(', ')}`));
+  }
 }
 
 async function replayRecorded({

@@ -12,7 +12,17 @@ import { InputFileError } from './versioned-file.ts';
  * not count, because nobody fixes them.
  */
 export function findRecordedFailures(directory: string, scenario: string): string[] {
-  return filesIn(directory).filter((file) => file.endsWith(SHRUNK_ENDING) && (isFailureOf(scenario, file) ?? true));
+  return shrunkFilesIn(directory).filter((file) => (scenarioOf(file) ?? scenario) === scenario);
+}
+
+/** Returns the files with a recorded failure, by the name of their scenario. */
+export function groupRecordedFailures(directory: string): Map<string, string[]> {
+  const groups = new Map<string, string[]>();
+  for (const file of shrunkFilesIn(directory)) {
+    const name = scenarioOf(file);
+    if (typeof name === 'string') groups.set(name, [...(groups.get(name) ?? []), file]);
+  }
+  return groups;
 }
 
 /**
@@ -25,8 +35,12 @@ export function findUnshrunkFailures(directory: string, scenario: string): strin
       file.endsWith('.json') &&
       !file.endsWith(SHRUNK_ENDING) &&
       !fs.existsSync(shrunkFileOf(file)) &&
-      isFailureOf(scenario, file) === true,
+      scenarioOf(file) === scenario,
   );
+}
+
+function shrunkFilesIn(directory: string): string[] {
+  return filesIn(directory).filter((file) => file.endsWith(SHRUNK_ENDING));
 }
 
 function filesIn(directory: string): string[] {
@@ -36,10 +50,10 @@ function filesIn(directory: string): string[] {
 }
 
 /** Returns false for the failure of a planted bug, and undefined if the file cannot be read. */
-function isFailureOf(scenario: string, file: string): boolean | undefined {
+function scenarioOf(file: string): string | false | undefined {
   try {
     const failure = readFailureFile(file);
-    return failure.scenario === scenario && failure.options.bug === null;
+    return failure.options.bug === null && failure.scenario;
   } catch (error) {
     if (error instanceof InputFileError) return undefined;
     throw error;
