@@ -19,6 +19,9 @@ function diceWithBug(onRoll: (host: Host) => void = () => {}): Scenario {
   });
 }
 
+/** Has the same check, and never shows a six. */
+const fixedDice = dice({ onRoll: (_roll, host) => host.probe.always(true, 'dice/no-six', 'a roll below 6', '') });
+
 /** Returns the message of a test, or an empty string if it passes. */
 async function run(scenario: Scenario, options: SimulationOptions = {}): Promise<string> {
   try {
@@ -53,6 +56,14 @@ describe('a recorded failure', () => {
     expect(message).toMatch(/^dice still fails in the run of .*\.small\.json\n\nViolation dice\/no-six\n/);
     expect(message).toMatch(/\nReplay: run this test again\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
     expect(message).toContain(file);
+    expect(await run(fixedDice)).toBe('');
+  });
+
+  it('is fixed if its check is called only to fail, and is not called any more', async () => {
+    const failing = dice({
+      onRoll: (roll, host) => void (roll === 6 && host.probe.always(false, 'dice/no-six', '', 'a six')),
+    });
+    expect(await run(failing, { seeds: 50 })).toContain('Violation dice/no-six');
     expect(await run(dice())).toBe('');
   });
 
@@ -168,6 +179,45 @@ export default defineScenario({
     expect(parsed(afterShrinking).recorded).toMatchObject([{ property: 'no six' }]);
   });
 
+  describe('after a change of the scenario', () => {
+    const FUZZ = ['--seeds', '1', '--workers', '1', '--json'];
+    const FIXED = PLAYER.replace('int(1, 6)', 'int(1, 5)');
+
+    /** Returns the shrunk file. */
+    async function failAndChangeTo(source: string): Promise<string> {
+      const file = path.join(workingDirectory(), 'dice.sim.ts');
+      fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+      fs.writeFileSync(file, PLAYER);
+      const { smallFile } = parsed(await barksim(['fuzz', 'dice', ...FUZZ])).failures[0];
+      fs.writeFileSync(file, source);
+      return smallFile;
+    }
+
+    it('names the saved failures whose scenario is gone, and not those of another scenario', async () => {
+      const file = await failAndChangeTo(FIXED.replace("'dice'", "'cubes'"));
+      const { stderr } = await barksim(['fuzz', 'cubes', ...FUZZ]);
+      expect(stderr).toContain('skipped 1 saved failure of the unknown scenario "dice"');
+      expect(stderr).toContain(file);
+      fs.writeFileSync(path.join(workingDirectory(), 'other.sim.ts'), FIXED);
+      expect((await barksim(['fuzz', 'cubes', ...FUZZ])).stderr).not.toContain('skipped');
+    });
+
+    it('does not take a check that is gone for a fix', async () => {
+      const file = await failAndChangeTo(PLAYER.replace('no six', 'no seven').replace('<= 5', '<= 6'));
+      for (const command of ['replay', 'shrink'])
+        expect(await barksim([command, file])).toMatchObject({
+          status: 4,
+          stdout: expect.stringMatching(/^Not checked: no six /),
+        });
+      expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({
+        status: 2,
+        stderr: expect.stringContaining("does not check 'no six' any more"),
+      });
+      fs.writeFileSync(path.join(workingDirectory(), 'dice.sim.ts'), FIXED);
+      expect(await barksim(['replay', file])).toMatchObject({ status: 0 });
+    });
+  });
+
   it('names the seed in which a check turns out to be invalid, and the command that shows it again', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
@@ -176,8 +226,8 @@ export default defineScenario({
     const problem = "the check 'no six' gives 0";
     const { status, stderr } = await barksim(['fuzz', 'dice', '--workers', '1']);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^barksim: dice cannot run seed (\d+): .*\n.*Reproduce: .* run dice --seed \1\n$/);
+    expect(stderr).toMatch(/^barksim: dice cannot run seed (\d+): .*\n.*Reproduce: .* run dice --seed \1\n$/m);
     expect(stderr).toContain(problem);
-    expect((await barksim(['run', 'dice', '--seed', /\d+/.exec(stderr)![0]])).stderr).toContain(problem);
+    expect((await barksim(['run', 'dice', '--seed', /--seed (\d+)/.exec(stderr)![1]!])).stderr).toContain(problem);
   });
 });

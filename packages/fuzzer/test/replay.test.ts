@@ -26,6 +26,15 @@ function renamed(property: string): Scenario {
 }
 
 describe('a replay', () => {
+  it('is unchecked if the scenario has disabled the rule, for all nodes or for the group of the violation', () => {
+    const ofRule = { ...failure, isCheckListed: false, violation: { ...failure.violation, property: 'checks/run' } };
+    const [group] = Object.keys(runSeed(fixed, '0').tested.nodes);
+    const outcomes = (['checks/run', `checks/run:${group}`, 'checks/run:other'] as const).map(
+      (rule) => replayFailure({ ...fixed, disabledRules: [rule] }, ofRule).outcome,
+    );
+    expect(outcomes).toEqual(['unchecked', 'unchecked', 'gone']);
+  });
+
   it('is the recorded run', () => {
     const replay = replayFailure(tokenRing, failure);
     expect(replay).toMatchObject({ outcome: 'reproduced', isSameRun: true, divergence: undefined });

@@ -78,6 +78,7 @@ const STATUS: Readonly<Record<ReplayOutcome, ExitStatus>> = {
   reproduced: EXIT.violation,
   different: EXIT.violation,
   gone: EXIT.pass,
+  unchecked: EXIT.inconclusive,
   inconclusive: EXIT.inconclusive,
   nondeterministic: EXIT.harness,
 };

@@ -9,8 +9,9 @@ import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
 import { checkOutDirectory, describeFileError } from '../output/out-directory.ts';
 import { createShrinkProgress, withProgress } from '../output/progress.ts';
+import { describeUnchecked } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
-import { shrinkFailure } from '../runs.ts';
+import { replayFailure, shrinkFailure } from '../runs.ts';
 import { defineCommand } from './command.ts';
 import { untilInterrupted } from './interruption.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
@@ -39,8 +40,11 @@ export const shrinkCommand = defineCommand({
       isInterrupted: signal.aborted,
     }));
     if (shrunk === undefined) {
+      const isUnchecked = !isInterrupted && (await replayFailure(scenario, failure)).outcome === 'unchecked';
       if (args.json === true) printJson(terminal, { events: null, file: null });
+      else if (isUnchecked) print(terminal, printable(describeUnchecked(failure)));
       else print(terminal, `Gone: ${failure.violation.property} does not fail any more.`);
+      if (isUnchecked) return EXIT.inconclusive;
       return isInterrupted ? EXIT.interrupted : EXIT.pass;
     }
     const smallFile = saveShrunk(terminal, out === undefined ? file : path.join(out, path.basename(file)), shrunk);

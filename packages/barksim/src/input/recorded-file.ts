@@ -28,5 +28,10 @@ export async function replayRecordedFile(scenario: Scenario, file: string, limit
   const isGone = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
   const name = isGone ? findOutdatedName(scenario, recorded) : undefined;
   if (name !== undefined) throw outdated(`has no ${name}`, 'Write its new name into the file');
+  if (isGone && replay.outcome === 'unchecked')
+    throw outdated(
+      `does not check '${failure.violation.property}' any more`,
+      'Restore the check, write its new name into the file',
+    );
   return searched;
 }

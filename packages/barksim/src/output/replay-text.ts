@@ -61,6 +61,8 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
         : 'Reproduced: the same property fails at the same event, but the run has changed.';
     case 'different':
       return `Another property fails: ${titleOf(found!)} instead of ${property}.`;
+    case 'unchecked':
+      return describeUnchecked(recorded);
     case 'inconclusive':
       return `Inconclusive: ${property} does not fail, but a check could not be decided: ${report.inconclusive.join('; ')}`;
     case 'nondeterministic':
@@ -72,6 +74,10 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
         ? `Gone: ${property} does not fail any more, in the same run.`
         : `Gone: ${property} does not fail any more, also not with the same faults and ${OTHER_SEEDS} other seeds.`;
   }
+}
+
+export function describeUnchecked({ violation }: Failure): string {
+  return `Not checked: ${violation.property} does not run any more, so the bug may still be there. Restore the check, or write its new name into the file.`;
 }
 
 export function replayAsJson(replayReport: ReplayReport, wallMillis: number): object {

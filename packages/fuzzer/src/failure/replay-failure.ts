@@ -1,6 +1,7 @@
 /** Replays a failure from its plan, and tells whether the bug is still there. */
 import {
   failureOf,
+  isRuleOn,
   LAST_EVENTS_KEPT,
   originOf,
   replayOptions,
@@ -10,6 +11,7 @@ import {
   usualEndMicros,
   withoutTapes,
   type Failure,
+  type Rule,
   type RunOptions,
   type RunReport,
   type Scenario,
@@ -23,6 +25,8 @@ export type ReplayOutcome =
   /** Another property is violated. */
   | 'different'
   | 'gone'
+  /** No property is violated, but the recorded one is not checked any more. */
+  | 'unchecked'
   /** No property is violated, but a check could not be decided. */
   | 'inconclusive'
   /** Two replays differ. */
@@ -62,7 +66,7 @@ export function replayFailure(
   const other = earlier ?? (isSameRun ? failure : runSeed(scenario, failure.seed, options)).fingerprint;
   if (other !== report.fingerprint)
     return { ...replay, outcome: 'nondeterministic', divergence: findDivergence(scenario, failure.seed, options) };
-  return { ...replay, outcome: outcomeOf(failure, report), divergence: undefined };
+  return { ...replay, outcome: outcomeOf(scenario, usable, report), divergence: undefined };
 }
 
 /**
@@ -85,10 +89,25 @@ function tryTapes(scenario: Scenario, failure: Failure): { usable: Failure; fing
   }
 }
 
-function outcomeOf({ violation }: Failure, { violations: [found], inconclusive }: RunReport): ReplayOutcome {
-  if (found !== undefined) return titleOf(found) === titleOf(violation) ? 'reproduced' : 'different';
+function outcomeOf(scenario: Scenario, failure: Failure, report: RunReport): ReplayOutcome {
+  const [found] = report.violations;
+  if (found !== undefined) return titleOf(found) === titleOf(failure.violation) ? 'reproduced' : 'different';
+  if (!isStillChecked(scenario, failure, report)) return 'unchecked';
   // A shrunk failure is cut short, so skipped checks do not count.
-  return inconclusive.length > 0 ? 'inconclusive' : 'gone';
+  return report.inconclusive.length > 0 ? 'inconclusive' : 'gone';
+}
+
+function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport): boolean {
+  const { property, nodes } = failure.violation;
+  const [group] =
+    Object.entries(report.tested.nodes).find(([, members]) => nodes.some((node) => node in members)) ?? [];
+  if (!isRuleOn(scenario.disabledRules, property as Rule, group)) return false;
+  const lists = ({ tested }: RunReport): boolean => Object.hasOwn(tested.checks, property);
+  if (failure.isCheckListed !== true || lists(report)) return true;
+  // A shrunk run may now end before it reaches the check. The first two of these runs are the likeliest to reach it.
+  return runsAfterChange(scenario, failure)
+    .slice(0, 2)
+    .some(({ seed, options }) => lists(runSeed(scenario, seed, options)));
 }
 
 /** A run that may show a recorded failure. */

@@ -76,6 +76,7 @@ const failure = fields(
   {
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse }),
     foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse }),
+    isCheckListed: trueOrFalse,
     tapesWithCredentials: listOf(text),
     starvation: anything,
     story,

@@ -234,7 +234,9 @@ class HostProbe implements RuntimeProbe {
   }
 
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {
-    this.#world.tally.countCheck(name);
+    const { tally } = this.#world;
+    // Code may call this only to fail. Correct runs would not list such a check: see `Failure.isCheckListed`.
+    if (condition === true || tally.checks.has(name)) tally.countCheck(name);
     if (condition === true && typeof name === 'string') return;
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
     const wrong = readAlways(condition, name, seen, () => rememberCaller(this.always)());

@@ -1,5 +1,6 @@
 /** A failing run: everything that is needed to reproduce it, its last events and its story. */
 import type { Starvation } from '../starvation/starvation.ts';
+import { titleOf } from '../properties/findings.ts';
 import type { ReportedViolation } from '../properties/observer.ts';
 import type { RunOptions, RunReport } from '../run.ts';
 import type { Plan, Scenario } from '../scenario.ts';
@@ -24,6 +25,8 @@ export interface Failure {
   /** The nodes whose tapes in `plan` have a credential. Tapes are not masked. */
   readonly tapesWithCredentials?: readonly string[];
   readonly violation: ReportedViolation;
+  /** Set if runs list the violated check in `tested.checks` also while it holds. A replay then notices its removal. */
+  readonly isCheckListed?: boolean;
   readonly events: number;
   /**
    * The run before shrinking. If a limit has ended the search, `maxEvents` is its budget. `isTimedOut` is true for the
@@ -74,6 +77,7 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     plan: { ...report.plan, ...focusOn(violation), ...(report.tapes && { tapes: report.tapes }) },
     ...(report.tapesWithCredentials && { tapesWithCredentials: report.tapesWithCredentials }),
     violation,
+    ...(Object.hasOwn(report.tested.checks, titleOf(violation)) && { isCheckListed: true }),
     events: report.events,
     simulatedMicros: report.simulatedMicros,
     fingerprint: report.fingerprint,
