@@ -5,12 +5,17 @@
 import { inspect } from 'node:util';
 import { wholeStackOf, locateTopLevelCall } from '../source-positions.ts';
 
+/** The boot of a framework creates tens of thousands of promises, and a stack trace for each would take seconds. */
+const MAX_STACK_TRACES = 300;
+
 export class TopLevelCalls {
   readonly #file: string;
   readonly #calls: { readonly promise: Promise<unknown>; readonly place: string }[] = [];
-  /** A stack trace for each promise is slow, so only the event that starts the program is watched. */
+  /** Only the event that starts the program is watched. */
   isWatching = false;
   #isImporting = false;
+  #requireDepth = 0;
+  #stackTraces = 0;
 
   constructor(file: string) {
     this.#file = file;
@@ -18,8 +23,10 @@ export class TopLevelCalls {
 
   /** Call this for each new promise that is not chained to another one. `hook` is the function that V8 has called. */
   add(promise: Promise<unknown>, hook: Function): void {
-    const place =
-      this.isWatching && !this.#isImporting ? locateTopLevelCall(wholeStackOf(hook), this.#file) : undefined;
+    if (!this.isWatching || this.#isImporting || this.#requireDepth > 0) return;
+    if (this.#stackTraces === MAX_STACK_TRACES) return;
+    this.#stackTraces += 1;
+    const place = locateTopLevelCall(wholeStackOf(hook), this.#file);
     if (place !== undefined) this.#calls.push({ promise, place });
   }
 
@@ -30,6 +37,16 @@ export class TopLevelCalls {
       return await load();
     } finally {
       this.#isImporting = false;
+    }
+  }
+
+  /** The same for `require`. */
+  ignoreRequired<Result>(load: () => Result): Result {
+    this.#requireDepth += 1;
+    try {
+      return load();
+    } finally {
+      this.#requireDepth -= 1;
     }
   }
 

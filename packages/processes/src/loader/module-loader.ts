@@ -79,7 +79,10 @@ export class ModuleLoader {
       register: (specifier, parentUrl, data) => this.#register(specifier, parentUrl, data),
       registerHooks: (hooks) => this.#hooks.add(hooks),
       loadAddon: (file) => loadAddon(guest, file),
-      evaluate: (...args) => this.#evaluateRequired(...args),
+      evaluate: (module, source, file, require) => {
+        const evaluate = (): unknown => this.#evaluateRequired(module, source, file, require);
+        return file === this.#mainFile ? evaluate() : guest.topLevelCalls.ignoreRequired(evaluate);
+      },
     });
   }
 
