@@ -178,6 +178,12 @@ const EMPTY_PASSES: readonly Case[] = [
     'Its last lines never run',
   ],
   [
+    'a client that needs more time, and has the name of the test process',
+    { nodes: { server, test: run(`for (let n = 0; n < 20; n++) { ${ask()} await sleep(1000); }`) } },
+    'process/finishes:test',
+    'Its last lines never run',
+  ],
+  [
     'a client whose main function is never called',
     { nodes: { server, client, checker: run('function main() {}') } },
     'process/takes-part:checker',
