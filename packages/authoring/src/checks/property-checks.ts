@@ -27,13 +27,14 @@ export function checkerOf(property: Property): Checker {
 }
 
 function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadline {
-  const { name, expected = name, isChecked } = property;
+  const { name, expected = name, about, isChecked } = property;
   const patience = isChecked === 'eventually' ? facts.patience : undefined;
   const momentOf = (view: WorldView): Moment => ({ node: undefined, history: view.history, memory: new Map(), view });
   return {
     property: name,
     atMicros: timeOf(property, facts),
     expected,
+    ...(about && { about }),
     ...(patience && { patience }),
     applies: (view) => property.applies?.(momentOf(view), facts) ?? true,
     check: (view) => property.check(cluster.view(view), momentOf(view), facts)?.seen,

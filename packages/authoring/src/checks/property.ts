@@ -1,5 +1,5 @@
 /** Properties as functions that look at the nodes and the history. */
-import type { EventPosition, History, Micros, NodeId, Patience, Rule, WorldView } from '@barksim/sim-core';
+import type { Deadline, EventPosition, History, Micros, NodeId, Patience, Rule, WorldView } from '@barksim/sim-core';
 import type { NodeView } from '../node-view.ts';
 
 /** The history and the last event, for checks that need more than the nodes. */
@@ -18,6 +18,8 @@ export interface Property {
   readonly name: string;
   /** The condition that must hold. Default: the name. */
   readonly expected?: string;
+  /** Only for a check with a time, or `eventually`. */
+  readonly about?: Deadline['about'];
   /**
    * When to check: after every event, at the end of the run, or at a virtual time, which a run that is cut short may not
    * reach. `eventually`: at the end too, but a run without a fixed duration goes on until the property holds.

@@ -1,5 +1,5 @@
 /** The properties of a PostgreSQL server that are judged at the end of a run. */
-import { nameSession, type SessionSubject } from '@barksim/wire';
+import { aboutQuery, nameSession, type SessionSubject } from '@barksim/wire';
 import type { Check, NodeView } from '@barksim/authoring';
 import { checkOf, type EndRule } from '@barksim/authoring/internal';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
@@ -43,6 +43,7 @@ export function checkOfQuery(name: string, sql: string): Check {
   return checkOf({
     name,
     expected: expectationOf(sql),
+    about: [aboutQuery(sql)],
     isChecked: 'eventually',
     check(groups: Groups) {
       for (const { node, protocol } of listServers(groups)) {

@@ -30,6 +30,12 @@ it('tells a commit before the statement that has waited for it, and names both i
   });
 });
 
+it('names the tables of a check in `eventually` in its violation', async () => {
+  const db = bank({ eventually: { 'all is paid out': 'select balance from account where balance > 0' } });
+  const { report } = await run(scenarioOf(`await ask(await connect(), '${WITHDRAW}');`, { nodes: { db } }));
+  expect(report.violations[0]!.about).toEqual([{ type: 'query', names: expect.arrayContaining(['account']) }]);
+});
+
 it('tells what a crash has done to a transaction, and does not reuse its number', async () => {
   const code = `await ask(await connect(), 'begin'); await sleep(3000); await ask(await connect(), 'begin');`;
   const { told } = await run(

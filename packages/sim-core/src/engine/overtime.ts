@@ -145,7 +145,7 @@ export class Overtime {
     const world = this.#world;
     const { view, nowMicros, eventCount } = world;
     const { failingSince } = this.state;
-    const { property, expected, patience, ...deadline } = this.#deadlines[position]!;
+    const { property, expected, about, patience, ...deadline } = this.#deadlines[position]!;
     const seen = deadline.applies?.(view) === false ? undefined : deadline.check(view);
     const sinceMicros = patience!.sinceMicros(view);
     const waitedMicros = nowMicros - (sinceMicros ?? nowMicros);
@@ -161,7 +161,7 @@ export class Overtime {
     // The cause is before the first miss, and the events since then only repeat themselves.
     const { at } = failingSince.get(position)!;
     if (this.#isDecided(property, at)) {
-      world.violation(property, expected, this.#short!.violation.seen, [], { at });
+      world.violation(property, expected, this.#short!.violation.seen, [], { at, about });
       return undefined;
     }
     const leftMicros = patience!.limitMicros - waitedMicros;
@@ -172,7 +172,7 @@ export class Overtime {
     const givenMicros = leftMicros > 0 ? waitedMicros - (waitedMicros % SECOND) : patience!.limitMicros;
     const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(givenMicros)}`;
     const separator = seen.includes('\n') ? '\n' : ' ';
-    world.violation(property, expected, `${seen}${separator}(${verdict} without faults)`, [], { at });
+    world.violation(property, expected, `${seen}${separator}(${verdict} without faults)`, [], { at, about });
     return undefined;
   }
 

@@ -82,7 +82,7 @@ export interface ViolationEvents {
   /** Index of the other event of a conflict. The debugger shows it with the violation. */
   readonly evidence?: number;
   /** The things that `seen` names, as plain data. The page marks `{ type: 'entry', index, node }` in its grid of logs. */
-  readonly about?: readonly TraceFact[];
+  readonly about?: readonly TraceFact[] | undefined;
 }
 
 /** Receives the findings of an observer. */
@@ -128,6 +128,8 @@ export interface Deadline {
   readonly atMicros: Micros;
   /** Description of the condition that must hold. */
   readonly expected: string;
+  /** What a violation is about, such as the tables of a query. Stories prefer these. */
+  readonly about?: readonly TraceFact[] | undefined;
   /** Whether there is anything to check, such as an operation in the history. Default: true. */
   readonly applies?: (view: WorldView) => boolean;
   /** Returns undefined if the property holds, otherwise what was observed instead. */

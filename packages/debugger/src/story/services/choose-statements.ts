@@ -1,7 +1,7 @@
 /** Chooses the transactions of a story, their statements that explain the violation, and the columns to show. */
 import type { ReportedViolation } from '@barksim/sim-core';
 import { conflicts, type TableAccess } from '@barksim/wire';
-import { queriedNamesOf, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
+import { queriedNamesOf, transactionsNamedBy, transactionsOf, type TransactionKey } from '../../model/trace-facts.ts';
 import { tellTransactions } from '../transactions.ts';
 import type { Fact, StatementFact } from './facts.ts';
 import type { Ratings } from './rate-facts.ts';
@@ -46,10 +46,15 @@ export function chooseStatements(
   const related = ranked
     .flatMap((fact) => (ratings.of(fact) > RELATED ? transactionsOf(fact.step) : []))
     .filter((name) => busy.has(name));
-  const last = statements.flatMap(({ step }) => transactionsOf(step).slice(0, 1)).slice(-1);
+  const checked = queriedNamesOf(violation);
+  // A check at the end of a run names no transaction. The last ones that have written its tables take their place.
+  const writes = statements.filter(
+    (fact) => accessesOf(fact).some(({ action, table }) => action !== 'read' && checked.includes(table)),
+  );
+  const writers = [...new Set(writes.flatMap(ownTransactionOf))].filter((name) => busy.has(name)).slice(-2);
+  const last = writers.length > 0 ? writers : statements.flatMap(ownTransactionOf).slice(-1);
   // Other transactions on the same rows do not explain a race that the violation names.
   const names = named.length > 1 ? named : [...named, ...related];
-  const checked = queriedNamesOf(violation);
   const steps = statements.map((fact) => ({ transactions: transactionsOf(fact.step), fact }));
   const told = tellTransactions(names.length === 0 ? last : names, steps, (transactions) => {
     const weighed = transactions.flatMap((own) => {
@@ -68,6 +73,10 @@ export function chooseStatements(
     told: new Map(chosen.map((step) => [step.fact, told.get(step)!])),
     columns: [...checked, ...changes.flatMap(({ given }) => given)],
   };
+}
+
+function ownTransactionOf({ step }: StatementFact): TransactionKey[] {
+  return transactionsOf(step).slice(0, 1);
 }
 
 function accessesOf({ step }: StatementFact): readonly TableAccess[] {
