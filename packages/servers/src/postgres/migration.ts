@@ -14,7 +14,7 @@ import { packImage, unpackImage } from '../real/image.ts';
 import { ScheduledServer, type Launch, type ServerReply, type ServerRequest } from '../real/scheduled-server.ts';
 import { ServerLink } from '../real/server-link.ts';
 import { describeBatch } from './client-session.ts';
-import { describeOutput } from './command-output.ts';
+import { describeOutput, describeWait } from './command-output.ts';
 
 export interface MigrationJob {
   readonly launch: Launch;
@@ -51,6 +51,8 @@ const MAX_IDLE_SECONDS = 40;
 const MAX_SILENT_SECONDS = 300;
 /** A service that polls is never silent. */
 const MAX_SERVICE_SECONDS = 300;
+/** The pause between two notices that a service has not printed its text yet. */
+const NOTICE_SECONDS = 20;
 /** The exit status of a shell that does not find a program. */
 const NOT_FOUND = 127;
 /** The option that creates what a login misses, by the code of its error. */
@@ -123,9 +125,12 @@ async function runStep(
   const watch = setInterval(() => {
     silentSeconds += 1;
     seconds += 1;
-    if (stopAfter === undefined) stall ??= describeStall(relay, silentSeconds);
-    else if (seconds >= MAX_SERVICE_SECONDS) stall ??= `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s`;
+    stall ??=
+      stopAfter === undefined
+        ? describeStall(relay, silentSeconds)
+        : describeMissingText(stopAfter, relay, { seconds, silentSeconds });
     if (stall !== undefined) stop();
+    else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) console.error(describeWait(stopAfter, output));
   }, 1_000);
   const isDone = (): boolean => stopAfter !== undefined && output.includes(stopAfter);
   for (const stream of [child.stdout, child.stderr])
@@ -168,6 +173,17 @@ function describeStall({ running, isConnected }: MigrationRelay, silentSeconds: 
   if (silentSeconds < MAX_SILENT_SECONDS) return undefined;
   if (running === undefined) return `has been silent for ${silentSeconds} s, but does not end`;
   return `has waited ${silentSeconds} s for the reply to: ${describeBatch({ ...running, results: [] })}`;
+}
+
+/** Returns why a service that has not printed the text of `stopAfter` has to be killed, or undefined. */
+export function describeMissingText(
+  stopAfter: string,
+  { running, isConnected }: Pick<MigrationRelay, 'running' | 'isConnected'>,
+  { seconds, silentSeconds }: { readonly seconds: number; readonly silentSeconds: number },
+): string | undefined {
+  const isIdle = running === undefined && isConnected && silentSeconds >= MAX_IDLE_SECONDS;
+  if (!isIdle && seconds < MAX_SERVICE_SECONDS) return undefined;
+  return `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s. Set \`stopAfter\` to a text that it prints when it has migrated`;
 }
 
 /** Some tools fail without printing the error of the server. */

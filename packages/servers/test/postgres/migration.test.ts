@@ -5,7 +5,8 @@ import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { postgresServer } from '../../src/index.ts';
-import { describeOutput } from '../../src/postgres/command-output.ts';
+import { describeOutput, describeWait } from '../../src/postgres/command-output.ts';
+import { describeMissingText } from '../../src/postgres/migration.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';
 import { listSqlFiles, readUpSection } from '../../src/postgres/sql-files.ts';
 import { needPostgres } from '../installed-servers.ts';
@@ -43,6 +44,19 @@ it('stops a service once it says that it has migrated, and keeps its tables', ()
   const migrate = { command: `node ${folder}/service.cjs`, inputs: [folder], stopAfter: 'listening' };
   const db = postgresServer({ migrate, sql: `${folder}/after.sql` });
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).not.toThrow();
+});
+
+it('gives up on the text of `stopAfter` after 40 idle seconds, or after five busy minutes', () => {
+  const judge = (seconds: number, silentSeconds: number): string | undefined =>
+    describeMissingText('ready', { running: undefined, isConnected: true }, { seconds, silentSeconds });
+  expect(judge(299, 39)).toBeUndefined();
+  expect(judge(45, 40)).toContain('has not printed "ready" in 45 s');
+  expect(judge(300, 0)).toContain('has not printed "ready" in 300 s');
+});
+
+it('shows what a service prints in place of the text of `stopAfter`', () => {
+  expect(describeWait('ready', 'a\nb\nc\nReady\n')).toMatch(/"ready".*printed:\n.* b\n.* c\n.* Ready$/);
+  expect(describeWait('ready', '')).toContain('has printed nothing');
 });
 
 it('says that a command cannot download a part of itself', () => {
