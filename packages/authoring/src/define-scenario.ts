@@ -115,6 +115,7 @@ class Definition {
   #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
   readonly #learning: Learning = {
     profile: undefined,
+    learn: (hasFaults = true) => this.#learn(hasFaults),
     rehearse: () => callOptions(this.#locate, () => (this.#extension?.rehearse ?? rehearse)(this.#rehearsalSetup())),
   };
   #found: { readonly extension: ScenarioExtension | undefined } | undefined;
@@ -325,8 +326,17 @@ class Definition {
     return this.#test?.addWorkload(plan, streams, hasFaults) ?? plan;
   }
 
+  #learn(hasFaults: boolean): void {
+    this.#sample();
+    if (this.#test === undefined && !(hasFaults && this.#faults.isDrawn)) return;
+    const learn = this.#extension?.learn ?? rehearse;
+    this.#learning.profile ??= callOptions(this.#locate, () => learn(this.#rehearsalSetup()));
+  }
+
   get #profile(): ActivityProfile {
-    return (this.#learning.profile ??= (this.#extension?.learn ?? rehearse)(this.#rehearsalSetup())) as ActivityProfile;
+    const { profile } = this.#learning;
+    if (profile !== undefined) return profile as ActivityProfile;
+    throw new ContractError('the scenario has no profile yet: expected a call of `learning.learn()` before `draw`');
   }
 
   /** State machines set their timers early. Programs take their time. */

@@ -1,5 +1,6 @@
 import {
   FAULT_DEFINITIONS,
+  learnAndDraw,
   runSeed,
   SECOND,
   SeededStreams,
@@ -37,10 +38,17 @@ const scenarioWith = (faults: FaultChoice<'asker'>): Scenario =>
   defineScenario({ name: 'askers', nodes: { asker: [3, asker] }, faults });
 
 function faultsOf(scenario: Scenario, first: number, count: number): Fault[] {
-  return Array.from({ length: count }, (_, n) => scenario.draw(new SeededStreams(String(first + n))).faults).flat();
+  return Array.from({ length: count }, (_, n) => learnAndDraw(scenario, String(first + n)).faults).flat();
 }
 
 const aimedOf = (faults: readonly Fault[]): CallFault[] => faults.filter((fault) => fault.kind === 'call-fault');
+
+it('drawing a plan never starts the rehearsal', () => {
+  const scenario = scenarioWith(['call-fault']);
+  expect(() => scenario.draw(new SeededStreams('1'))).toThrow('expected a call of `learning.learn()`');
+  scenario.learning!.learn();
+  expect(scenario.draw(new SeededStreams('1'))).toEqual(learnAndDraw(scenario, '1'));
+});
 
 describe('faults that aim at calls', () => {
   const scenario = scenarioWith(['call-fault', 'pause', 'crash']);

@@ -1,4 +1,4 @@
-import { ContractError, MILLISECOND, runSeed, SeededStreams, type RunReport, type Scenario } from '@barksim/sim-core';
+import { ContractError, learnAndDraw, MILLISECOND, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
 import type { FaultChoice } from '../src/faults.ts';
@@ -160,7 +160,7 @@ describe('faults', () => {
   it('affect only the nodes of the given groups', () => {
     const nodes = { client: [3, idle], server: [2, idle] } as const;
     const scenario = defineScenario({ name: 'servers', nodes, faults: { kinds: ['crash', 'pause'], on: ['server'] } });
-    const plans = Array.from({ length: 50 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))));
+    const plans = Array.from({ length: 50 }, (_, seed) => learnAndDraw(scenario, String(seed)));
     const affected = plans.flatMap(({ faults }) => faults.flatMap((fault) => ('nodes' in fault ? fault.nodes : [])));
     expect(new Set(affected)).toEqual(new Set([3, 4]));
   });

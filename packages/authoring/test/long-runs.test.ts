@@ -3,6 +3,7 @@ import {
   FAULT_DEFINITIONS,
   faultProblem,
   HOUR,
+  learnAndDraw,
   runSeed,
   SECOND,
   SeededStreams,
@@ -77,7 +78,7 @@ describe('a run of 30 days', () => {
 describe('a timer that is longer than the run', () => {
   it('does not make all faults last until the end', () => {
     const scenario = defineScenario({ name: 'short', nodes, faults: ['pause'], duration: '10s' });
-    const faults = ['1', '2', '3', '4'].flatMap((seed) => scenario.draw(new SeededStreams(seed)).faults);
+    const faults = ['1', '2', '3', '4'].flatMap((seed) => learnAndDraw(scenario, seed).faults);
     expect(faults.some((fault) => 'until' in fault && fault.until! < 6 * SECOND)).toBe(true);
   });
 });

@@ -1,4 +1,4 @@
-import { SeededStreams, type NarratedEvent } from '@barksim/sim-core';
+import { learnAndDraw, type NarratedEvent } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { raftKit, type RaftView } from '../src/entries/raft.ts';
 import { defineScenario, program } from '../src/index.ts';
@@ -48,7 +48,7 @@ it('restarts no node by default if the nodes store nothing', () => {
     nodes: { n: [3, program({ start: () => viewOf('follower', [], 0) })] },
     checks: [raftKit({ group: 'n', view: (state) => state, disk: 'none' })],
   });
-  const faults = Array.from({ length: 30 }, (_, seed) => scenario.draw(new SeededStreams(`${seed}`)).faults).flat();
+  const faults = Array.from({ length: 30 }, (_, seed) => learnAndDraw(scenario, `${seed}`).faults).flat();
   expect(faults.filter(({ kind }) => kind === 'partition')).not.toEqual([]);
   expect(faults.filter(({ kind }) => /crash|kill|deploy/.test(kind))).toEqual([]);
 });

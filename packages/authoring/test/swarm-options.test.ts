@@ -1,5 +1,5 @@
 /** The options of `defineScenario` that the swarms of Raft and BarkFS need. */
-import { NO_FAULTS, runSeed, SeededStreams } from '@barksim/sim-core';
+import { learnAndDraw, NO_FAULTS, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import {
   endCall,
@@ -102,7 +102,7 @@ describe('faults of `draw`', () => {
 
   it('keep all nodes when the run is simplified', () => {
     const scenario = define(false);
-    const plan = scenario.draw(new SeededStreams('1'));
+    const plan = learnAndDraw(scenario, '1');
     expect(scenario.simplifications!.map((simplify) => simplify(plan, 0)?.nodeCounts).filter(Boolean)).toEqual([]);
   });
 });
@@ -335,7 +335,7 @@ it.each([
 it("`kinds: 'common'` keeps the default faults beside those of `draw`", () => {
   const faultsOf = (faults: object): Fault[][] => {
     const scenario = defineScenario({ name: 'a', nodes: { greeter: [3, greeter] }, faults });
-    return seeds(8).map((seed) => [...scenario.draw(new SeededStreams(seed)).faults]);
+    return seeds(8).map((seed) => [...learnAndDraw(scenario, seed).faults]);
   };
   const usual = faultsOf({});
   expect(usual.flat()).not.toEqual([]);

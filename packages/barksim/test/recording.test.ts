@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { findScenario } from '@barksim/scenarios';
 import {
+  learnAndDraw,
   RECORDING_FORMAT,
   recordProgram,
   runSeed,
-  SeededStreams,
   type Scenario,
   type WorldView,
 } from '@barksim/sim-core';
@@ -16,7 +16,7 @@ import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 /** With the bug S5, a primary confirms a write before the last replica has it. */
 function record(bug?: string, header: object = { bug }): void {
   const scenario = findScenario('barkfs/recorded')!;
-  const plan = scenario.draw(new SeededStreams('0'));
+  const plan = learnAndDraw(scenario, '0');
   const spec = scenario.build(plan, bug);
   const nodes = spec.nodes.map(({ name }) => name);
   const files = nodes.map((node): unknown[] => [

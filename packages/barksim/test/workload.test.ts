@@ -7,11 +7,11 @@ import { nodeProcess } from '@barksim/services';
 import {
   callFromEventLoop,
   failureOf,
+  learnAndDraw,
   MINUTE,
   NO_FAULTS,
   runSeed,
   SECOND,
-  SeededStreams,
   Timeline,
   type RunOptions,
   type RunReport,
@@ -256,6 +256,6 @@ describe('defineScenario', () => {
       checks: ({ isChecked }) => (isChecked ? [always('few', () => seen.length < 5)] : []),
     });
     isDefined = true;
-    expect(() => scenario.draw(new SeededStreams('1'))).toThrow('always() in `checks` runs outside of the simulation');
+    expect(() => learnAndDraw(scenario, '1')).toThrow('always() in `checks` runs outside of the simulation');
   });
 });

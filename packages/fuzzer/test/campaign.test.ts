@@ -182,7 +182,7 @@ describe('a campaign', () => {
       broken: { seed: '4' },
     });
     expect(result.broken!.message).toMatch(
-      /^no result after 0\.4 s of wall-clock time; a handler may be in an infinite loop\. It is in spin \(.*token-ring\.mjs:\d+\), called by draw \(.*token-ring\.mjs:\d+\), called by drawPlan \(.*build-world\.ts:\d+\)/,
+      /^no result after 0\.4 s of wall-clock time; a handler may be in an infinite loop\. It is in spin \(.*token-ring\.mjs:\d+\), called by draw \(.*token-ring\.mjs:\d+\), called by learnAndDraw \(.*build-world\.ts:\d+\)/,
     );
   });
 

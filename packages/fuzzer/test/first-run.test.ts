@@ -45,16 +45,13 @@ describe('a scenario that learns from a rehearsal', () => {
     let count = 0;
     const learning: Learning = {
       profile: undefined,
+      learn: () => void (learning.profile ??= learning.rehearse()),
       rehearse() {
         const { events, fingerprint } = runSeed(tokenRing, NO_FAULTS, { untilMicros: lastsMicros(count++) });
         return { rehearsal: { events, fingerprint } };
       },
     };
-    const draw: Scenario['draw'] = (streams) => {
-      learning.profile ??= learning.rehearse();
-      return tokenRing.draw(streams);
-    };
-    return { scenario: { ...tokenRing, learning, draw }, countRehearsals: () => count };
+    return { scenario: { ...tokenRing, learning }, countRehearsals: () => count };
   }
 
   it('repeats it once in a campaign', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
-import { callFromEventLoop, SeededStreams, targetsOf, type NodeId } from '@barksim/sim-core';
+import { callFromEventLoop, learnAndDraw, targetsOf, type NodeId } from '@barksim/sim-core';
 import { stub } from '../src/index.ts';
 import { processOf } from './support/run-programs.ts';
 
@@ -18,7 +18,7 @@ const store = processOf('store', serve(''));
 async function crashed(nodes: Parameters<typeof defineScenario>[0]['nodes'], on?: string[]): Promise<string[]> {
   const scenario = defineScenario({ name: 'shop', nodes, duration: '2s', ...(on && { faults: { on } }) });
   const plans = await callFromEventLoop(() =>
-    Array.from({ length: 50 }, (_, seed) => scenario.draw(new SeededStreams(String(seed)))),
+    Array.from({ length: 50 }, (_, seed) => learnAndDraw(scenario, String(seed))),
   );
   const targets = plans.flatMap(({ faults }) => faults.filter(({ kind }) => kind === 'crash').flatMap(targetsOf));
   return Object.keys(nodes).filter((_, id: NodeId) => targets.includes(id));

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario, program, type Node, type Scenario } from '@barksim/authoring';
 import type { NodeProgram, PlacedProgram } from '@barksim/authoring/protocols';
-import { callFromEventLoop, runSeed, SeededStreams, Timeline, type NodeKind, type Realm } from '@barksim/sim-core';
+import { callFromEventLoop, learnAndDraw, runSeed, Timeline, type NodeKind, type Realm } from '@barksim/sim-core';
 import { processOf } from './support/run-programs.ts';
 
 /** The memory of each adder, which its state only summarizes. */
@@ -92,7 +92,7 @@ describe.each([
   it('draws failures of DNS only for the process', async () => {
     const scenario = scenarioWith(adder(), ['dns-failure']);
     const plans = await callFromEventLoop(() =>
-      Array.from({ length: 20 }, (_, seed) => scenario.draw(new SeededStreams(String(seed)))),
+      Array.from({ length: 20 }, (_, seed) => learnAndDraw(scenario, String(seed))),
     );
     const targets = new Set(plans.flatMap(({ faults }) => faults.flatMap((fault) => (fault as any).nodes)));
     const { nodes } = scenario.build(plans[0]!);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario, eventually } from '@barksim/authoring';
-import { callFromEventLoop, SECOND, SeededStreams, type Fault, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, learnAndDraw, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { runsWith, violatedIn } from './support/campaign.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
 
@@ -70,7 +70,7 @@ describe('the default faults', () => {
   it('have short and long outages, and a start during one, within 36 seeds', async () => {
     const scenario = subscribing('3');
     const plans = await callFromEventLoop(() =>
-      Array.from({ length: 36 }, (_, seed) => scenario.draw(new SeededStreams(String(seed))).faults),
+      Array.from({ length: 36 }, (_, seed) => learnAndDraw(scenario, String(seed)).faults),
     );
     const outages = plans.filter((faults) => faults.some(({ kind }) => kind === 'refused-connections'));
     expect(outages.map((faults) => faults.map(({ kind }) => kind))).toEqual([

@@ -39,7 +39,7 @@ export class WorldSource {
     this.bug = options.bug;
     this.#isPhaseForced = options.liveness === true;
     this.#shortOvertime = options.shortOvertime;
-    const plan = options.plan ?? withGuards(() => drawPlan(scenario, seed, options.liveness === true));
+    const plan = options.plan ?? withGuards(() => learnAndDraw(scenario, seed, options.liveness === true));
     this.plan = options.focus === undefined ? plan : { ...plan, focus: options.focus };
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
     checkMicros(this.untilMicros, 'the end of the run (untilMicros)');
@@ -73,8 +73,12 @@ export class WorldSource {
   }
 }
 
-/** Draws the plan. Its random streams are separate from those of the world, which start from the beginning. */
-function drawPlan(scenario: Scenario, seed: string, withLiveness: boolean): Plan {
+/**
+ * Lets the scenario learn its profile, and then draws the plan of a seed. The random streams are separate from those of
+ * the world, which start from the beginning.
+ */
+export function learnAndDraw(scenario: Scenario, seed: string, withLiveness = false): Plan {
+  scenario.learning?.learn(seed !== NO_FAULTS);
   const streams = new SeededStreams(seed);
   if (seed === NO_FAULTS)
     return scenario.drawWithoutFaults?.(streams) ?? { settings: scenario.draw(streams).settings, faults: [] };

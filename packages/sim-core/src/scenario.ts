@@ -142,7 +142,7 @@ export interface Scenario extends FindingPolicy {
   prepare?(): void;
   /** Holds the profile, if plans may depend on a run without faults. */
   readonly learning?: Learning;
-  /** Runs nothing, once the scenario has its profile. */
+  /** Runs nothing. Call `learning.learn` first. */
   draw(streams: RandomStreams): Plan;
   /** Draws only the settings and inputs, which needs no run. Default: those of `draw`. */
   drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
@@ -178,8 +178,10 @@ export interface Scenario extends FindingPolicy {
 
 /** The profile of a scenario, and the way to check it. Copies of a scenario share this object. */
 export interface Learning {
-  /** Undefined until a plan has needed it. Set it to the profile that another thread has learned. */
+  /** Undefined until `learn` has needed it. Set it to the profile that another thread has learned. */
   profile: Profile | undefined;
+  /** Sets `profile`, if it is missing and plans need it. `hasFaults` is false for the seed `no-faults`. Default: true. */
+  learn(hasFaults?: boolean): void;
   /** Runs the rehearsal again. `profile` stays as it is. */
   rehearse(): Profile;
 }

@@ -1,4 +1,4 @@
-import { runSeed, SeededStreams, type NarratedEvent, type Scenario } from '@barksim/sim-core';
+import { learnAndDraw, runSeed, type NarratedEvent, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { raftKit, type RaftKitOptions, type RaftView } from '../../src/entries/raft.ts';
 import { always, defineScenario, program, type FaultKind, type Node } from '../../src/index.ts';
@@ -23,7 +23,7 @@ function scenarioWith(faults: readonly FaultKind[], kit: Partial<RaftKitOptions>
 }
 
 function faultsOf(scenario: Scenario) {
-  return Array.from({ length: 20 }, (_, seed) => scenario.draw(new SeededStreams(`${seed}`)).faults).flat();
+  return Array.from({ length: 20 }, (_, seed) => learnAndDraw(scenario, `${seed}`).faults).flat();
 }
 
 it('the option `kit` checks the group', () => {
@@ -67,7 +67,7 @@ it('nodes that store nothing get no restarts from the kit', () => {
 
 it('a minority stays down only if no other check may wait for it', () => {
   const losesNodes = (scenario: Scenario) =>
-    Array.from({ length: 60 }, (_, seed) => scenario.draw(new SeededStreams(`${seed}`)).faults)
+    Array.from({ length: 60 }, (_, seed) => learnAndDraw(scenario, `${seed}`).faults)
       .flat()
       .some((fault) => fault.kind === 'crash' && fault.until === undefined);
   const checks = [raftKit({ group: 'n', view: (state) => state }), always('anything', () => true)];

@@ -27,7 +27,10 @@ export async function readRecording(catalog: Catalog, folder: string): Promise<R
     throw error instanceof UsageError ? new UsageError(`cannot run ${folder}: ${error.message}`) : error;
   });
   const { scenario } = found;
-  const plan = { settings: header.settings ?? scenario.draw(new SeededStreams('0')).settings, ...recorded };
+  const plan = {
+    settings: header.settings ?? (scenario.drawSettings ?? scenario.draw)(new SeededStreams('0')).settings,
+    ...recorded,
+  };
   const names = scenario
     .build(plan)
     .nodes.map(({ name }) => name)

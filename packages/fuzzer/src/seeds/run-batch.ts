@@ -13,6 +13,7 @@ import {
   ScenarioError,
   titleOf,
   trapModules,
+  withGuards,
   type CodeCoverage,
   type Profile,
   type RunOptions,
@@ -177,6 +178,12 @@ export function runBatch(
       }
       if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
+      // Without a workload, this seed has not needed the profile, and each worker would learn it on its own.
+      const goesOn = seed === NO_FAULTS && runs.judged.verdict !== 'violation' && gaps.length === 0;
+      if (goesOn && onRun !== undefined && hasCostlyRuns(scenario)) {
+        onRun(position);
+        withGuards(() => learning?.learn());
+      }
     } catch (error) {
       broken = brokenSeed(seed, error);
       break;

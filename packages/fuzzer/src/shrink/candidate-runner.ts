@@ -3,13 +3,14 @@ import {
   allowsOvertime,
   failureOf,
   LAST_EVENTS_KEPT,
+  learnAndDraw,
   originOf,
   replayOptions,
   runSeed,
-  SeededStreams,
   titleOf,
   titleOfFinding,
   usualEndMicros,
+  withoutTapes,
   type EndRules,
   type Failure,
   type Micros,
@@ -20,7 +21,6 @@ import {
   type Scenario,
   type Suspicion,
   type TraceLine,
-  withoutTapes,
 } from '@barksim/sim-core/internal';
 import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
@@ -122,7 +122,7 @@ export class CandidateRunner {
 
   /** Returns no plans if the scenario cannot draw any. The first one needs a rehearsal, which may fail or hang. */
   readonly draw = (count: number): readonly Plan[] => {
-    const drawPlan = (_: unknown, seed: number): Plan => this.#scenario.draw(new SeededStreams(String(seed)));
+    const drawPlan = (_: unknown, seed: number): Plan => learnAndDraw(this.#scenario, String(seed));
     try {
       const ended = withinLimit(() => Array.from({ length: count }, drawPlan));
       return ended.end === 'done' ? ended.result : [];

@@ -51,7 +51,7 @@ const SPARE_MICROS: Micros = 20 * MINUTE;
 /** The rehearsal goes on for this long after the final check has started. */
 const CHECK_MICROS: Micros = 4 * SECOND;
 
-/** Only the first call takes time. */
+/** The scenario must have learned it. */
 export function profileOf(scenario: ExtendedScenario): ServiceProfile {
   return scenario.profile() as ServiceProfile;
 }

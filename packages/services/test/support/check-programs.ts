@@ -1,5 +1,5 @@
 import { defineScenario, type Duration } from '@barksim/authoring';
-import { callFromEventLoop, runSeed, SeededStreams, type DisabledRule, type Fault } from '@barksim/sim-core';
+import { callFromEventLoop, learnAndDraw, runSeed, type DisabledRule, type Fault } from '@barksim/sim-core';
 import type { ProcessOptions } from '../../src/index.ts';
 import { processOf } from './run-programs.ts';
 
@@ -46,9 +46,7 @@ export async function verdictOf(
   const {
     violations: [violation],
     remarks: [warning] = [],
-  } = await callFromEventLoop(() =>
-    runSeed(scenario, '1', { plan: { ...scenario.draw(new SeededStreams('1')), faults } }),
-  );
+  } = await callFromEventLoop(() => runSeed(scenario, '1', { plan: { ...learnAndDraw(scenario, '1'), faults } }));
   const withoutPaths = (text: string): string => text.replaceAll(/\([^\s()]*\//g, '(');
   if (violation !== undefined) return withoutPaths(`${violation.property}: ${violation.seen}`);
   return warning === undefined ? 'pass' : withoutPaths(`warning ${warning.title.split(':')[0]}: ${warning.seen}`);

@@ -1,7 +1,7 @@
 /** A node for unit tests of its program. The test delivers messages, fires timers and ends syncs. */
+import { learnAndDraw } from '../build-world.ts';
 import type { NodeId, Typed } from '../ids.ts';
 import type { NodeProgram } from '../node-contract.ts';
-import { SeededStreams } from '../random/seeded-streams.ts';
 import type { Scenario } from '../scenario.ts';
 import { ScriptedHost } from './scripted-host.ts';
 
@@ -64,7 +64,7 @@ export class ScriptedNode<State, Message extends Typed, Timer extends Typed, Opt
  * console.log(server.host.sent);
  */
 export function scriptNode(scenario: Scenario, name: string, seed = '0'): ScriptedNode<any, any, any, unknown> {
-  const { nodes } = scenario.build(scenario.draw(new SeededStreams(seed)));
+  const { nodes } = scenario.build(learnAndDraw(scenario, seed));
   const id = nodes.findIndex((node) => node.name === name);
   const spec = nodes[id];
   if (spec === undefined) {
