@@ -13,14 +13,18 @@ import {
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import type { SeedOptions } from '../seed-options.ts';
+import { hasCostlyRuns } from './seed-sequence.ts';
 
-/** More events than this after the violation do not run again. */
+/**
+ * More events than this after the violation do not run again. A costly run repeats none, because a run that goes beyond
+ * its violation needs a further one for its last events.
+ */
 const MAX_REPEATED_OVERTIME = 10_000;
 
 /** The facts about the first run that an examination needs. Plain data. */
 export interface FirstRun extends Pick<RunOptions, 'focus'> {
   readonly fingerprint: string;
-  /** Without last events. Only if the run has gone on for long after its violation. */
+  /** Without last events. Only if the events after the violation do not run again. */
   readonly longFailure?: Failure;
 }
 
@@ -32,7 +36,7 @@ export function firstRunOf(
   violation: ReportedViolation,
 ): FirstRun {
   const { fingerprint, events } = report;
-  const isLong = events - violation.eventIndex > MAX_REPEATED_OVERTIME;
+  const isLong = events - violation.eventIndex > (hasCostlyRuns(scenario) ? 0 : MAX_REPEATED_OVERTIME);
   const longFailure = isLong ? failureOf(scenario, { ...report, violations: [violation] }, options) : undefined;
   return { fingerprint, ...focusOn(violation), ...(longFailure && { longFailure }) };
 }
@@ -44,7 +48,7 @@ export interface Examination {
   readonly divergence: Divergence | undefined;
 }
 
-/** After a long overtime, the second run only has to miss the same check at the same event and time. */
+/** A second run that is cut short only has to miss the same check at the same event and time. */
 export function examineFailure(
   scenario: Scenario,
   seed: string,
@@ -58,7 +62,7 @@ export function examineFailure(
     ...(focus !== undefined && { focus }),
     lastEvents: LAST_EVENTS_KEPT,
   });
-  if (longFailure !== undefined && endsAt(report, longFailure.violation))
+  if (longFailure !== undefined && report.events < longFailure.events && reaches(report, longFailure.violation))
     return { failure: { ...longFailure, lastEvents: report.lastEvents }, divergence: undefined };
   return {
     failure: failureOf(scenario, report, options),
@@ -66,9 +70,6 @@ export function examineFailure(
   };
 }
 
-function endsAt(
-  { events, violations: [found] }: RunReport,
-  { property, eventIndex, atMicros }: ReportedViolation,
-): boolean {
-  return events === eventIndex && found?.property === property && found.atMicros === atMicros;
+function reaches({ violations: [found] }: RunReport, { property, eventIndex, atMicros }: ReportedViolation): boolean {
+  return found?.eventIndex === eventIndex && found.property === property && found.atMicros === atMicros;
 }
