@@ -1,13 +1,22 @@
+import { aboutQuery } from '@barksim/wire';
 import type { QuerySubject } from '@barksim/wire';
 import { expect, it } from 'vitest';
 import { chooseStatements } from '../src/story/services/choose-statements.ts';
 import type { StatementFact } from '../src/story/services/facts.ts';
 
-const session = { client: 'app', transaction: 1 };
-
+/** A statement belongs to transaction 1, unless it ends with a comment such as `-- 2`. */
 function factOf(sql: string, eventIndex: number): StatementFact {
-  const table = /from (\w+)/.exec(sql)?.[1];
-  const read = { action: 'read', known: [], assigned: [], given: [], isUnconditional: false } as const;
+  const table = /(?:from|update) (\w+)/.exec(sql)?.[1];
+  const session = { client: 'app', transaction: Number(/-- (\d)/.exec(sql)?.[1] ?? 1) };
+  const known = [...sql.matchAll(/(\w+) = (\d)/g)].map(([, column, value]) => ({ column: column!, values: [value!] }));
+  const action = sql.startsWith('update') ? 'change' : 'read';
+  const access = {
+    action,
+    known,
+    assigned: [],
+    given: known.map(({ column }) => column),
+    isUnconditional: false,
+  } as const;
   return {
     kind: 'statement',
     node: 'db',
@@ -17,7 +26,7 @@ function factOf(sql: string, eventIndex: number): StatementFact {
       session,
       batch: { id: '', sql },
       result: '(balance 100)',
-      accesses: table === undefined ? [] : [{ ...read, table }],
+      accesses: table === undefined ? [] : [{ ...access, table }],
       isFailed: false,
       hasEffect: true,
       tookMicros: 0,
@@ -25,10 +34,17 @@ function factOf(sql: string, eventIndex: number): StatementFact {
   };
 }
 
-it('tells a repeated read once, and reads of different rows although their results are equal', () => {
-  const reads = [1, 1, 2].map((id) => `select balance from account where id = ${id}`);
+it('tells a repeated read once, also with a further condition, and reads of different rows with equal results', () => {
+  const reads = [1, 1, '1 and bank = 7', 2].map((id) => `select balance from account where id = ${id}`);
   const facts = ['begin', ...Array<string>(12).fill('select * from cart'), ...reads, 'commit'].map(factOf);
-  const query: QuerySubject = { type: 'query', names: ['account'] };
+  const query: QuerySubject = aboutQuery('select * from account');
   const { told } = chooseStatements(facts, { of: () => 0 }, { about: [query] });
   expect([...told.keys()]).toEqual([facts[0], ...facts.slice(-3)]);
+});
+
+it('tells the last two transactions that write a checked table, if the violation leads to no others', () => {
+  const writes = [1, 2, 3].map((transaction) => `update account set balance = 5 -- ${transaction}`);
+  const facts = [...writes, 'select * from job -- 4'].map(factOf);
+  const { told } = chooseStatements(facts, { of: () => 0 }, { about: [aboutQuery('select * from account')] });
+  expect([...told.keys()]).toEqual(facts.slice(1, 3));
 });

@@ -48,8 +48,8 @@ export function chooseStatements(
     .filter((name) => busy.has(name));
   const checked = queriedNamesOf(violation);
   // A check at the end of a run names no transaction. The last ones that have written its tables take their place.
-  const writes = statements.filter(
-    (fact) => accessesOf(fact).some(({ action, table }) => action !== 'read' && checked.includes(table)),
+  const writes = statements.filter((fact) =>
+    accessesOf(fact).some(({ action, table }) => action !== 'read' && checked.includes(table)),
   );
   const writers = [...new Set(writes.flatMap(ownTransactionOf))].filter((name) => busy.has(name)).slice(-2);
   const last = writers.length > 0 ? writers : statements.flatMap(ownTransactionOf).slice(-1);
@@ -90,10 +90,9 @@ interface Surroundings {
   readonly ratings: Pick<Ratings, 'of'>;
 }
 
-/** Returns the weight of each statement of a transaction. Of equal reads in a row with equal results, only the last has one. */
+/** Returns the weight of each statement of a transaction. Of repeated reads in a row, only the last has one. */
 function weighStatements(own: readonly StatementFact[], { others, checked, ratings }: Surroundings): number[] {
   const waits = new Set(own.flatMap(({ step }) => (step.type === 'lock-wait' ? step.batch.id : [])));
-  const isWrite = (fact: StatementFact): boolean => accessesOf(fact).some(({ action }) => action !== 'read');
   const weights = own.map((fact) => {
     const { step } = fact;
     const reasons: Record<keyof typeof WEIGHTS, boolean> = {
@@ -108,13 +107,28 @@ function weighStatements(own: readonly StatementFact[], { others, checked, ratin
     );
     return weight > 0 && isWrite(fact) ? weight + WRITE_WEIGHT : weight;
   });
-  const readOf = (fact: StatementFact | undefined): string | undefined =>
-    fact?.step.type !== 'statement' || isWrite(fact)
-      ? undefined
-      : JSON.stringify([fact.step.batch.sql, fact.step.accesses, fact.step.result, fact.step.returned]);
   return weights.map((weight, at) => {
     const next = own.find((_, later) => later > at && weights[later]! > 0);
-    const isRepeated = weight < WEIGHTS.isHeldUp && readOf(next) !== undefined && readOf(next) === readOf(own[at]);
+    const isRepeated = weight < WEIGHTS.isHeldUp && next !== undefined && repeatsRead(own[at]!, next);
     return isRepeated ? 0 : weight;
   });
+}
+
+function isWrite(fact: StatementFact): boolean {
+  return accessesOf(fact).some(({ action }) => action !== 'read');
+}
+
+/** Whether the later statement reads the same rows with the same result. It may have further conditions. */
+function repeatsRead(earlier: StatementFact, later: StatementFact): boolean {
+  const [first, next] = [earlier.step, later.step];
+  if (first.type !== 'statement' || next.type !== 'statement' || isWrite(earlier) || isWrite(later)) return false;
+  if (JSON.stringify([first.result, first.returned]) !== JSON.stringify([next.result, next.returned])) return false;
+  const [before, after] = [knownValuesOf(earlier), knownValuesOf(later)];
+  // Values of the result alone identify no row.
+  const hasConditions = first.accesses.some(({ given }) => given.length > 0);
+  return (hasConditions || first.batch.sql === next.batch.sql) && before.every((each) => after.includes(each));
+}
+
+function knownValuesOf(fact: StatementFact): string[] {
+  return accessesOf(fact).flatMap(({ table, known }) => known.map((values) => JSON.stringify([table, values])));
 }
