@@ -26,15 +26,17 @@ interface Connection {
   readonly next: { client: number; server: number };
 }
 
+type PacketViews = Pick<ViewReader, 'nameOf' | 'frameLength' | 'messages' | 'refuse'>;
+
 /** Processes have no checkpoints, so this state is not saved. */
 export class PacketReader {
-  readonly #reader: ViewReader;
+  readonly #reader: PacketViews;
   readonly #findFrame: FindFrame;
   readonly #connections = new Map<string, Connection>();
   readonly #requests = new WeakMap<Payload, { packet: RaftPacket; message: RaftMessageView | undefined }>();
   readonly #memory = new Map<unknown, unknown>();
 
-  constructor({ frameLength }: RaftKitOptions, reader: ViewReader) {
+  constructor({ frameLength }: RaftKitOptions, reader: PacketViews) {
     this.#reader = reader;
     this.#findFrame = (bytes) => {
       if (frameLength !== undefined) {
@@ -103,13 +105,13 @@ export class MessageDescriber {
     this.#kit = kit;
   }
 
-  follow({ node, lines, memory }: NarratedEvent): void {
+  follow({ node, nodeNames, lines, memory }: NarratedEvent): void {
     // Each narration starts with an empty memory.
     if (!memory.has(this)) memory.set(this, (this.#views = new Map()));
-    if (!memory.has(this.#kit)) memory.set(this.#kit, new Map());
+    if (!memory.has(this.#kit)) memory.set(this.#kit, lenientReader(this.#kit, nodeNames));
     for (const { kind, from, to, data } of lines) {
       if (kind !== 'send' || from !== node || !isPacket(data as Sent)) continue;
-      const view = describeSent(this.#kit, data as Sent, { from, to: to!, memory: memory.get(this.#kit) });
+      const view = firstMessage(memory.get(this.#kit), nodeNames.indexOf(from), nodeNames.indexOf(to!), data as Sent);
       if (view === undefined) continue;
       const key = JSON.stringify(data);
       const isAmbiguous = this.#views.has(key) && !isSameData(this.#views.get(key), view);
@@ -118,38 +120,43 @@ export class MessageDescriber {
   }
 
   describe(sent: Sent): RaftMessageView | undefined {
-    const followed = isPacket(sent) ? this.#views.get(JSON.stringify(sent)) : undefined;
-    return followed ?? describeSent(this.#kit, sent, { from: '', to: '', memory: new Map() });
+    if (!isPacket(sent)) return [this.#kit.message!(sent)].flat()[0];
+    // A packet from before the narrated events is read by itself.
+    return this.#views.get(JSON.stringify(sent)) ?? firstMessage(lenientReader(this.#kit, ['']), 0, 0, sent);
   }
 }
 
-type Route = Pick<RaftPacket, 'from' | 'to' | 'memory'>;
+function lenientReader(kit: RaftKitOptions, nodeNames: readonly string[]): PacketReader {
+  return new PacketReader(kit, {
+    nameOf: (node) => nodeNames[node]!,
+    frameLength(bytes) {
+      const length = kit.frameLength!(bytes);
+      return length! >= 1 ? length : undefined;
+    },
+    messages: (packet) =>
+      orNone(() => [kit.message!(packet)].flat().flatMap((view) => (view && !findInvalidField(view) ? view : []))),
+    refuse(problem) {
+      throw new Error(problem);
+    },
+  });
+}
 
-/** A segment stands for the frame with which it starts, if it has all of it. */
-function describeSent(kit: RaftKitOptions, sent: Sent, route: Route): RaftMessageView | undefined {
-  const describe = (message: unknown): RaftMessageView | undefined => [kit.message!(message)].flat()[0];
-  if (!isPacket(sent)) return describe(sent);
+function firstMessage(reader: PacketReader, from: number, to: number, sent: Sent): RaftMessageView | undefined {
+  return orNone(() => reader.read(from, to, sent))[0]?.message;
+}
+
+/** A narration may start inside a connection, or after a request. The observer reports real errors. */
+function orNone<Item>(read: () => Item[]): Item[] {
   try {
-    const bytes = isSegment(sent) ? firstFrameOf(kit, sent.bytes ?? '') : sent.bytes;
-    const type = isSegment(sent) ? 'tcp' : 'udp';
-    const view = bytes === undefined ? undefined : describe(toPacket({ type, bytes }, route));
-    return view && findInvalidField(view) === undefined ? view : undefined;
+    return read();
   } catch {
-    // It needs an earlier message. The observer reports real errors.
-    return undefined;
+    return [];
   }
-}
-
-function firstFrameOf({ frameLength }: RaftKitOptions, bytes: string): string | undefined {
-  if (bytes === '') return undefined;
-  const frame =
-    frameLength === undefined ? findJsonFrame(bytes) : ([0, frameLength(toBuffer(bytes)) ?? Infinity] as const);
-  return frame && frame[1] <= bytes.length ? bytes.slice(...frame) : undefined;
 }
 
 function toPacket(
   { bytes, ...rest }: Pick<RaftPacket, 'type' | 'path' | 'status'> & { readonly bytes: string },
-  route: Route,
+  route: Pick<RaftPacket, 'from' | 'to' | 'memory'>,
 ): RaftPacket {
   const buffer = toBuffer(bytes);
   return { ...rest, ...route, bytes: buffer, json: /^\s*[{[]/.test(bytes) ? parseJson(String(buffer)) : undefined };

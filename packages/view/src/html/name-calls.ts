@@ -14,6 +14,7 @@ export function withCallNames(run: RunOverview): RunOverview {
   const sentences = new Map<number, EventSentence[]>();
   const arrows = new Map<number, string>();
   const isProtocol = hasReplicas(run);
+  const isReplica = (node: string): boolean => (run.replicas[run.nodeNames.indexOf(node)]?.length ?? 0) > 0;
   for (const call of run.activity.calls) {
     const { node, target, start, arrival, end } = call;
     const title = shortened(call.title, MAX_TITLE);
@@ -24,7 +25,7 @@ export function withCallNames(run: RunOverview): RunOverview {
       tell(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }
-    // The narrator of a protocol can read its frames.
+    // The title of such a call is raw bytes, and the next bytes need not be its reply.
     const namesArrows = !isProtocol || call.replies !== 'unknown';
     tell(start.eventIndex, node, `${node} sends to ${target}: ${title}`);
     if (arrival !== undefined) {
@@ -43,11 +44,13 @@ export function withCallNames(run: RunOverview): RunOverview {
     messages.map((message) => ({ ...message, name: nameDatagram(message.name, run.nodeNames) }));
   const events = run.events.map((event): OverviewEvent => {
     const { index, isMinor, arrival } = event;
+    // Between replicas, a call names only the arrows for which the narrator has no name.
+    const isNamed = arrival && arrival.name !== event.type && isReplica(arrival.from) && isReplica(arrival.to);
     return {
       ...event,
       ...(isProtocol && { losses: rename(event.losses), routineLosses: rename(event.routineLosses) }),
       ...(isMinor && sentences.has(index) && { sentences: sentences.get(index)! }),
-      ...(arrival !== undefined && arrows.has(index) && { arrival: { ...arrival, name: arrows.get(index)! } }),
+      ...(arrival && !isNamed && arrows.has(index) && { arrival: { ...arrival, name: arrows.get(index)! } }),
       ...(isProtocol && arrival && event.type === 'udp' && { arrival: rename([arrival])[0]! }),
     };
   });

@@ -1,4 +1,4 @@
-/** The story and the page of `examples/async-raft` over framed TCP, with written faults. */
+/** The story and the page of `examples/async-raft` over each kind of connection, with written faults. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -13,10 +13,12 @@ const FAULTS = [
   ...[0, 1, 2].map((node) => ({ kind: 'pause', nodes: [node], at: 600_000 + node, until: 700_000 })),
 ];
 
-it('a failure names the partition, the receiver of a delayed call, and the messages on its arrows', async () => {
+it.each(['tcp', 'http', 'grpc'])('a failure over %s names its faults, and the messages on its arrows', async (name) => {
   const at = (file: string): string => path.join(workingDirectory(), file);
   installPackages();
   fs.cpSync(new URL('../../../examples/async-raft', import.meta.url), workingDirectory(), { recursive: true });
+  fs.mkdirSync(at('src/node_modules'));
+  fs.symlinkSync(new URL('../../processes/node_modules/@grpc', import.meta.url), at('src/node_modules/@grpc'));
   const source = fs
     .readFileSync(at('sim/raft.sim.mjs'), 'utf8')
     .replace('import {', 'import { always,')
@@ -24,10 +26,10 @@ it('a failure names the partition, the receiver of a delayed call, and the messa
     .replace('checks: [', `$& always('ends early', ({ n }) => n[0].clockMicros < 750_000 || 'n1, n2 and n3 go on'),`);
   fs.writeFileSync(at('sim/raft.sim.mjs'), source);
 
-  const { file } = parsed(await barksim(['run', 'tcp', '--seed', '0', '--json']));
+  const { file } = parsed(await barksim(['run', name, '--seed', '0', '--json']));
   const story = JSON.stringify(JSON.parse(fs.readFileSync(at(file), 'utf8')).story);
   expect(story).toContain('Fault partition: groups {n1} {n2 n3}');
-  expect(story).toMatch(/Fault: n\d sends [^"]* to n \(node n\d\)/);
+  expect(story).toMatch(/Fault: n\d sends [^"]* \(node n\d\)/);
 
   expect(await barksim(['view', file, '--out', 'page.html'])).toMatchObject({ status: 0 });
   const arrows = new Set<string>();
@@ -35,7 +37,7 @@ it('a failure names the partition, the receiver of a delayed call, and the messa
     if (key === 'arrival' && value?.name !== undefined) arrows.add(value.name.replaceAll(/\d+/g, 'N'));
     return value;
   });
-  // Replies have only the id of their request.
+  // Over TCP, replies have only the id of their request.
   expect([...arrows]).toEqual(
     expect.arrayContaining([
       'vote request of term N',
