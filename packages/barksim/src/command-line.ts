@@ -3,7 +3,7 @@ import yargs, { type Arguments, type Argv } from 'yargs';
 import type { Catalog } from './catalog.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './commands/command.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
-import { HarnessError, InterruptedError, isUsageError } from './harness-error.ts';
+import { HarnessError, InterruptedError, isDivergenceError, isUsageError } from './harness-error.ts';
 import { explainUsage } from './commands/explain-usage.ts';
 import { withCheckedOutput } from './output/checked-output.ts';
 import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
@@ -179,8 +179,8 @@ function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatu
     printProblem(terminal, error.message);
     return EXIT.usage;
   }
-  if (error instanceof Error && error.name === 'DivergenceError') {
-    printError(terminal, `barksim: ${error.message}; run \`${PROGRAM} fuzz --verify\` to find the cause`);
+  if (isDivergenceError(error)) {
+    printError(terminal, `barksim: ${error.message}`);
     return EXIT.harness;
   }
   const { message, cause, result } =

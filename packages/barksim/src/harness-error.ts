@@ -20,9 +20,14 @@ export function isUsageError(error: unknown): error is Error {
   return error instanceof UsageError || (error instanceof Error && error.name === 'ScenarioError');
 }
 
+export function isDivergenceError(error: unknown): error is Error {
+  return error instanceof Error && error.name === 'DivergenceError';
+}
+
 /** Returns a rejection handler, which turns unexpected errors into a HarnessError. */
 export function asHarnessError(message: string, result: object = {}): (error: unknown) => never {
   return (error) => {
-    throw isUsageError(error) || error instanceof InterruptedError ? error : new HarnessError(message, error, result);
+    const isExpected = isUsageError(error) || isDivergenceError(error) || error instanceof InterruptedError;
+    throw isExpected ? error : new HarnessError(message, error, result);
   };
 }

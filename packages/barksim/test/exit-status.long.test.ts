@@ -122,7 +122,7 @@ describe('exit status 3', () => {
     const { status, stderr } = await barksim(['debug', 'odd/drifting'], { main: ODD_MAIN, input: 'step\n' });
     expect(status).toBe(3);
     expect(stderr).toMatch(
-      /^barksim: seed 0 is nondeterministic: .*event \d+ .*; run `barksim fuzz --verify` to find the cause\n$/,
+      /^barksim: seed 0 is nondeterministic: .*event \d+ .* `barksim fuzz --verify` for other causes\n$/,
     );
   });
 

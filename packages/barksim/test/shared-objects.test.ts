@@ -1,7 +1,11 @@
+import fs from 'node:fs';
+import path from 'node:path';
 import { expect, it } from 'vitest';
 import { withStory } from '@barksim/debugger';
 import { failureOf, runSeed } from '@barksim/sim-core';
 import { always, defineScenario, firstSeeds, program, runCampaign } from '../src/index.ts';
+import { installPackages } from './support/install-packages.ts';
+import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 it('a campaign names a default that its nodes share, and reports a run that fails again', async () => {
   const DEFAULTS = { list: [] as number[] };
@@ -35,4 +39,24 @@ it('the story of a plain run in which nodes share an object points to --strict',
   const scenario = defineScenario({ name: 'shared', nodes: { n: [2, counter] }, faults: [], checks });
   const { story } = withStory(scenario, failureOf(scenario, runSeed(scenario, '0'))!);
   expect(story!.lines).toMatchObject([{ text: expect.stringContaining('share an object: run with --strict') }]);
+});
+
+it('view says in one line why it cannot repeat a run in which nodes share an object', async () => {
+  installPackages();
+  fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+  fs.writeFileSync(
+    path.join(workingDirectory(), 'shared.sim.mjs'),
+    `import { defineScenario, program } from 'barksim';
+const list = [];
+const appender = program({
+  start: (node) => (node.after('50ms', 'tick'), { list }),
+  timers: { tick: (state) => void state.list.push(1) },
+});
+export default defineScenario({ name: 'shared', nodes: { n: [2, appender] }, faults: ['crash'] });`,
+  );
+  const [{ file }] = parsed(await barksim(['fuzz', 'shared', '--seeds', '3', '--workers', '1', '--json'])).failures;
+  expect(await barksim(['view', file, '--format', 'mermaid'])).toMatchObject({
+    status: 3,
+    stderr: expect.stringMatching(/^barksim: .* Nodes may share an object: .*\n$/),
+  });
 });

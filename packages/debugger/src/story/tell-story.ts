@@ -65,9 +65,7 @@ function orProblem(
   } catch (error) {
     const hasDiverged = error instanceof DivergenceError;
     if (hasDiverged && isStrict) return { lines: [], nodes: [] };
-    const text = hasDiverged
-      ? `${error.message}. Nodes may share an object: run with --strict to find it`
-      : `cannot tell the story: ${String(error)}`;
+    const text = hasDiverged ? error.message : `cannot tell the story: ${String(error)}`;
     return { lines: [{ eventIndex, atMicros, text }], nodes: [] };
   }
 }

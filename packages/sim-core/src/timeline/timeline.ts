@@ -253,7 +253,8 @@ export class Timeline {
     const index = hasStepped ? world.eventCount : world.eventCount + 1;
     if (this.#hashes.at(index) !== (hasStepped ? hashOf(world) : undefined)) {
       throw new DivergenceError(
-        `seed ${this.seed} is nondeterministic: event ${index} differs when the run is repeated`,
+        `seed ${this.seed} is nondeterministic: event ${index} differs when the run is repeated. ` +
+          'Nodes may share an object: run with --strict to find it, or `barksim fuzz --verify` for other causes',
       );
     }
     this.#repeatViolation(world);
