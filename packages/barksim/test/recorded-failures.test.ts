@@ -214,7 +214,16 @@ export default defineScenario({
         stderr: expect.stringContaining("does not check 'no six' any more"),
       });
       fs.writeFileSync(path.join(workingDirectory(), 'dice.sim.ts'), FIXED);
-      expect(await barksim(['replay', file])).toMatchObject({ status: 0 });
+      expect(await barksim(['replay', file])).toMatchObject({
+        status: 0,
+        stdout: expect.not.stringContaining('Removing'),
+      });
+    });
+
+    it('says that it cannot tell a fix from a removal if runs do not list the check', async () => {
+      const file = path.resolve(workingDirectory(), await failAndChangeTo(FIXED));
+      fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), isCheckListed: false }));
+      expect((await barksim(['replay', file])).stdout).toMatch(/^Gone: .*Removing\san\sassertion/s);
     });
   });
 

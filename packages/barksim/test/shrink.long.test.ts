@@ -36,7 +36,10 @@ describe('shrink', () => {
     const fixed = { ...failure, options: { ...failure.options, bug: null } };
     fs.writeFileSync(path.join(workingDirectory(), 'fixed.json'), JSON.stringify(fixed));
     const ended = await barksim(['shrink', 'fixed.json', ...LIMIT]);
-    expect(ended).toMatchObject({ status: 0, stdout: `Gone: ${failure.violation.property} does not fail any more.\n` });
+    expect(ended).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining(`Gone: ${failure.violation.property} does not fail any more.`),
+    });
   });
 });
 

@@ -9,7 +9,7 @@ import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
 import { checkOutDirectory, describeFileError } from '../output/out-directory.ts';
 import { createShrinkProgress, withProgress } from '../output/progress.ts';
-import { describeUnchecked } from '../output/replay-text.ts';
+import { describeGone, describeUnchecked } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { replayFailure, shrinkFailure } from '../runs.ts';
 import { defineCommand } from './command.ts';
@@ -42,8 +42,8 @@ export const shrinkCommand = defineCommand({
     if (shrunk === undefined) {
       const isUnchecked = !isInterrupted && (await replayFailure(scenario, failure)).outcome === 'unchecked';
       if (args.json === true) printJson(terminal, { events: null, file: null });
-      else if (isUnchecked) print(terminal, printable(describeUnchecked(failure)));
-      else print(terminal, `Gone: ${failure.violation.property} does not fail any more.`);
+      else if (!isInterrupted)
+        print(terminal, printable(isUnchecked ? describeUnchecked(failure) : describeGone(failure)));
       if (isUnchecked) return EXIT.inconclusive;
       return isInterrupted ? EXIT.interrupted : EXIT.pass;
     }

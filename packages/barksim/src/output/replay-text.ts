@@ -70,10 +70,17 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
     case 'gone':
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but does not fail this scenario.`;
-      return isSameRun
-        ? `Gone: ${property} does not fail any more, in the same run.`
-        : `Gone: ${property} does not fail any more, also not with the same faults and ${OTHER_SEEDS} other seeds.`;
+      return describeGone(
+        recorded,
+        isSameRun ? ', in the same run' : `, also not with the same faults and ${OTHER_SEEDS} other seeds`,
+      );
   }
+}
+
+export function describeGone({ violation, isCheckListed }: Failure, where = ''): string {
+  const doubt =
+    isCheckListed === true ? '' : ' Removing an assertion or observer that reported it would look the same.';
+  return `Gone: ${titleOf(violation)} does not fail any more${where}.${doubt}`;
 }
 
 export function describeUnchecked({ violation }: Failure): string {
