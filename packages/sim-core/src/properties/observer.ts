@@ -128,7 +128,7 @@ export interface Deadline {
   readonly atMicros: Micros;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /** What a violation is about, such as the tables of a query. Stories prefer these. */
+  /** The subjects of a violation, such as the tables of a query. Stories prefer these. */
   readonly about?: readonly TraceFact[] | undefined;
   /** Whether there is anything to check, such as an operation in the history. Default: true. */
   readonly applies?: (view: WorldView) => boolean;
