@@ -311,7 +311,9 @@ export class TcpConnection {
         this.#onSynAck();
         return;
       case 'rst':
-        this.#fail(segment.isRefused ? 'ECONNREFUSED' : 'ECONNRESET');
+        // Linux gives a slow reader the data that has arrived before the reset.
+        if (this.#timers.has('read')) this.#deliver();
+        if (!this.isClosed) this.#fail(segment.isRefused ? 'ECONNREFUSED' : 'ECONNRESET');
         return;
       case 'ack':
         this.#onAck(segment.ack, true);

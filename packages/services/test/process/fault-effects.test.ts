@@ -81,6 +81,14 @@ it('a slow reader holds up a large write, and loses nothing', async () => {
   expect(await shownWith(undefined, client)).toEqual([false, 500_000]);
 });
 
+it('a slow reader gets the data that has arrived before a reset', async () => {
+  const server = `import net from 'node:net';
+    net.createServer((socket) => { socket.write('reply'); setTimeout(() => socket.resetAndDestroy(), 40); }).listen(80);`;
+  const client = `net.connect(80, 'server').on('data', (data) => show(String(data))).on('error', ({ code }) => show(code));`;
+  const fault: Fault = { kind: 'slow-reader', nodes: ['client'], delayMicros: 150 * MILLISECOND, ...WINDOW };
+  expect(await shownWith(fault, client, server)).toEqual(['reply', 'ECONNRESET']);
+});
+
 it('a name with both families connects, and fails with an AggregateError without a message', async () => {
   const client = `const dns = await import('node:dns/promises');
     show((await dns.lookup('server', { all: true })).map(({ family }) => family));
