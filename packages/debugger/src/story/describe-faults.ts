@@ -43,7 +43,7 @@ export function describeFaults(
     .filter(({ fault, status }) => (status === 'active' || status === 'over') && isRelevant(fault, nodes, relevant))
     .map(({ fault }) => fault)
     .filter(({ kind }) => kind !== 'call-fault' && kind !== 'start-date')
-    .sort((a, b) => Number(isHarmful(a)) - Number(isHarmful(b)) || a.at - b.at);
+    .sort((a, b) => Number(isHarmful(a, nodes)) - Number(isHarmful(b, nodes)) || a.at - b.at);
   const inWords = (fault: Fault): string => faultInWords(fault, nodes.names, nodes.definitionOf(fault));
   // The date explains events long after the start, so every story tells it.
   const dates = statuses
@@ -131,8 +131,8 @@ function isPartition({ kind }: Fault): boolean {
   return findFaultDefinition(kind)?.family === 'partitions';
 }
 
-function isHarmful({ kind }: Fault): boolean {
-  return HARMFUL.includes(findFaultDefinition(kind)?.family ?? '');
+function isHarmful(fault: Fault, nodes: RunNodes): boolean {
+  return HARMFUL.includes(nodes.definitionOf(fault)?.family ?? '');
 }
 
 function endOf(fault: Fault, nodes: RunNodes): Micros {

@@ -23,6 +23,7 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import { SERVICE_FAULTS } from '../faults/kinds.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import { routesToRecover } from '../profile/usual-behavior.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.ts';
@@ -202,5 +203,5 @@ function sparesTester(view: WorldView, fault: Fault): boolean {
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;
   return fault.kind === 'call-fault'
     ? !stopsCaller(fault.action)
-    : findFaultDefinition(fault.kind)?.family !== 'processes';
+    : findFaultDefinition(fault.kind, { extension: { faultKinds: SERVICE_FAULTS } })?.family !== 'processes';
 }
