@@ -21,11 +21,13 @@ function describe(path, request, reply) {
 // Over HTTP and gRPC, a reply comes with its request.
 const ofCall = ({ path, json, request }) => (request ? describe(path, request.json, json) : describe(path, json));
 
-// Over UDP and TCP, an id connects them.
-function ofEnvelope({ json, memory }) {
-  if (json.path !== undefined) memory.set(json.id, json);
-  const { path, body } = memory.get(json.id);
-  return describe(path, body, json.path === undefined ? json.body : undefined);
+// Over UDP and TCP, an id connects them. All nodes share `memory`, and two of them may choose the same id.
+function ofEnvelope({ from, to, json, memory }) {
+  const isRequest = json.path !== undefined;
+  const key = isRequest ? `${from} ${to} ${json.id}` : `${to} ${from} ${json.id}`;
+  if (isRequest) memory.set(key, json);
+  const { path, body } = memory.get(key);
+  return describe(path, body, isRequest ? undefined : json.body);
 }
 
 function scenario(name, TRANSPORT, message, ELECTION_MILLIS = '150') {
