@@ -1,4 +1,5 @@
 # A pull request runs the same seeds every time, and the saved failures, so it fails only for its own change.
+# That change can still lead a seed to a bug that was there before.
 # Each night searches with seeds that no earlier run has used.
 name: barksim
 

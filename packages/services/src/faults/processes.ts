@@ -55,7 +55,7 @@ export interface DeadConnectionFault extends ProcessFault<'dead-connection'> {
 export const deadConnection: ProgramFaultKind<DeadConnectionFault> = {
   kind: 'dead-connection',
   family: 'links',
-  summary: 'one connection that is in use dies, and its client is never told; new connections work',
+  summary: 'one busy connection dies silently, while new ones work',
   source: 'NAT gateways and load balancers that lose their state; failovers that move an address',
   fields: [
     { name: 'nodes', type: 'targets', description: 'nodes that each lose a connection that they have opened' },

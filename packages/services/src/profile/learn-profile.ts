@@ -138,7 +138,7 @@ function rehearse<Result>(
     return direct(run, (test) => {
       const activity = run.profile();
       const usual = behavior.toPlan(activity.calls, run);
-      // Last, because the run may go on for it.
+      // The run may go on for the traffic and the long timers, so they come last.
       const traffic = learnTraffic(run, setup.cluster, setup.findsIdlePaths);
       if (test === undefined) return { ...activity, usual, traffic };
       const calls = activity.calls.map((call) => ({
