@@ -78,9 +78,16 @@ function watched(scenario: Scenario, views: Set<WeakRef<object>>): Scenario {
   };
 }
 
+/** V8's caches and compiler threads keep objects for a varying number of collections. A leak survives all of them. */
+const MAX_COLLECTIONS = 100;
+
 async function countSurvivors(references: Iterable<WeakRef<object>>): Promise<number> {
-  for (let turn = 0; turn < 3; turn += 1) await callFromEventLoop(collectGarbage);
-  return [...references].filter((each) => each.deref() !== undefined).length;
+  let survivors = [...references];
+  for (let turn = 0; turn < MAX_COLLECTIONS && survivors.length > 0; turn += 1) {
+    await callFromEventLoop(collectGarbage);
+    survivors = survivors.filter((each) => each.deref() !== undefined);
+  }
+  return survivors.length;
 }
 
 it.each(Object.entries(PROGRAMS))('a run with %s is collected', async (_what, main) => {
