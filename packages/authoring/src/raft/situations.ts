@@ -39,6 +39,7 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'isolated-leader', ppm: 800_000, most: 4, restarts: false, draw: drawIsolatedLeader },
   { name: 'deaf-leader', ppm: 400_000, most: 2, restarts: false, draw: drawDeafLeader },
   { name: 'old-messages', ppm: 120_000, most: 1, restarts: false, isAlone: true, draw: drawOldMessages },
+  { name: 'returning-leaders', ppm: 100_000, most: 1, restarts: false, isAlone: true, draw: drawReturningLeaders },
   { name: 'idle-and-lossy', ppm: 200_000, most: 1, restarts: false, draw: drawIdleAndLossy },
   { name: 'slow-elections', ppm: 300_000, most: 1, restarts: false, draw: drawSlowElections },
   { name: 'quick-restarts', ppm: 500_000, most: 3, restarts: true, draw: drawQuickRestarts },
@@ -124,6 +125,22 @@ function drawOldMessages(drawing: Drawing): Fault[] {
     { kind: 'slow-link', extraMicros: length, from: servers, to: ['leader'], at, until },
     { kind: 'one-way-partition', from: ['leader'], to: servers, at, until },
   ];
+}
+
+/**
+ * Each leader is cut off just after the previous one has returned. The first has a slow disk. Nodes lead again without
+ * a restart, so they remember an earlier term, in which their log was longer.
+ */
+function drawReturningLeaders({ random, servers, timeoutMicros, endMicros }: Drawing): Fault[] {
+  let at = random.int(2 * timeoutMicros, 3 * timeoutMicros);
+  const extraMicros = random.int(timeoutMicros >> 5, timeoutMicros >> 3);
+  const faults: Fault[] = [{ kind: 'slow-disk', nodes: ['leader'], extraMicros, at, until: endMicros }];
+  for (let rounds = random.int(4, 12); rounds > 0 && at < endMicros; rounds -= 1) {
+    const until = Math.min(at + random.int(2 * timeoutMicros, 4 * timeoutMicros), endMicros);
+    faults.push({ kind: 'partition', groups: [['leader'], servers], at, until });
+    at = until + random.int(timeoutMicros >> 2, timeoutMicros);
+  }
+  return faults;
 }
 
 /** Elections fail again and again, and no new entry makes the logs differ or helps to commit earlier ones. */
