@@ -6,6 +6,7 @@ export type { Cluster, Ready } from './groups.ts';
 export type { Attempt, TestContext, TestDefinition, TestFunctions } from './test-options.ts';
 export type { ExtendedScenario, ExtendingProgram, ScenarioExtension, ScenarioTest } from './extension.ts';
 export type { FaultPlan, FaultSteering } from './faults.ts';
+export { LONG_PATIENCE_MICROS } from './recovery.ts';
 export { Rehearsal, type RehearsalSetup } from './rehearsal.ts';
 export type { AimOptions } from './swarm/aim-at-calls.ts';
 export type { FaultTargets } from './swarm/fault-targets.ts';

@@ -35,7 +35,8 @@ export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctio
   readonly duration?: Duration;
   /**
    * The time that the system gets to recover, once faults and workload are over. By then, `finalCheck` and `eventually` must
-   * hold, and steps, requests and calls must have ended. Default: 6 minutes with processes, and 1 minute without.
+   * hold, and steps, requests and calls must have ended. Default: 1 minute, or 6 with processes, of which the checks of a
+   * busy system may get only 2.
    */
   readonly recoversWithin?: Duration;
   /**

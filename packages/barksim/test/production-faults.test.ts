@@ -37,6 +37,7 @@ const FILES = {
       nodes: { echo: stub('echo.js'), app: nodeProcess('app.js', { env: { MISTAKE: process.env.MISTAKE ?? '' } }) },
       workload: { ask: () => fetch('http://app/') },
       finalCheck: async () => (await fetch('http://app/')).ok,
+      recoversWithin: '6m',
     });`,
 };
 

@@ -145,6 +145,8 @@ export interface NodeInspector<State = any> {
   /** Returns the content of such a file as text. Required with `filesOf`. */
   showFile?(bytes: Uint8Array): string;
   statusOf?(state: State): ProcessStatus;
+  /** Returns the longest delay of the timers that the program has set, among those that a run would wait for. */
+  longestTimerOf?(state: State): Micros;
   /**
    * Returns the timers, connections and files of the program, the most notable first. `nowMicros` is on the monotonic
    * clock of the node. `stateOf` returns undefined for a node that is down. The result is undefined if the program is

@@ -19,6 +19,7 @@ import {
   findFaultDefinition,
   HOUR,
   MILLISECOND,
+  MINUTE,
   SECOND,
   shuffled,
   type CallFault,
@@ -129,11 +130,17 @@ function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault
   });
 }
 
-/** All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. */
+/**
+ * All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. Its stored
+ * deadlines are late by as much as the step, so the step is no longer than the run can wait.
+ */
 function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
-  const { servers, dateReaders = [] } = options;
+  const { servers, dateReaders = [], longTimers, endMicros } = options;
   if (dateReaders.length === 0) return [];
-  return [{ kind: 'clock-correction', nodes: servers, stepMicros: -HOUR, at: drawEarlyTime(random, options) }];
+  const longestMicros = Math.min(HOUR, longTimers?.affordableMicros ?? endMicros / 3);
+  const unitMicros = longestMicros >= MINUTE ? MINUTE : MILLISECOND;
+  const stepMicros = -Math.floor(longestMicros / unitMicros) * unitMicros;
+  return [{ kind: 'clock-correction', nodes: servers, stepMicros, at: drawEarlyTime(random, options) }];
 }
 
 function drawOutage(

@@ -39,6 +39,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onAssertionFailed: (text) => reportAssertion(watched, text),
 
     onTimerSet(timer) {
+      watched.noteTimer(timer.delayMicros);
       activity?.noteTimer(timer);
       return watchTimer(guest, timer);
     },

@@ -40,6 +40,8 @@ export const SERVICE: NodeKind<ProcessState> = {
       if (watchedOf(machine.main.guest).options.isReadyMade === true) return undefined;
       return listHoldings(machine, nowMicros, (node) => findMachine(stateOf(node) as ProcessState));
     },
+    longestTimerOf: (state) =>
+ Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
     statusOf: (state): ServiceStatus => ({
       ...inspector.statusOf!(state),
       brokenRoutes: Object.fromEntries(

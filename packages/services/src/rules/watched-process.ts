@@ -1,4 +1,5 @@
 /** One life of a process or a thread as the built-in rules see it: its records, and the means to report a finding. */
+import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
 import type { Guest } from '@barksim/processes';
 import { MINUTE, type Rule, type RuleFinding } from '@barksim/sim-core';
 import { CallHistory } from './call-history.ts';
@@ -41,6 +42,8 @@ export class WatchedProcess {
   readonly lastOutput = new LastOutput();
   /** Whether a rule has ended the process. */
   isStoppedByRule = false;
+  /** The longest delay of its timers so far, up to the default time to recover. */
+  longestTimerMicros = 0;
 
   constructor(guest: Guest, options: RuleOptions) {
     this.guest = guest;
@@ -57,6 +60,10 @@ export class WatchedProcess {
   get failsAtStart(): boolean {
     const { probe, machine, clock } = this.guest;
     return probe.isUndisturbed() && !machine.hasListened && clock.eventMicros - clock.bootMicros < MINUTE;
+  }
+
+  noteTimer(delayMicros: number): void {
+    if (delayMicros <= LONG_PATIENCE_MICROS) this.longestTimerMicros = Math.max(this.longestTimerMicros, delayMicros);
   }
 
   /** Returns the group of a node, or else its name. */

@@ -173,6 +173,8 @@ export class WorkloadTest implements ScenarioTest {
     const timing = { atMicros: this.plannedEndOf(plan) - QUIET_MICROS + FIRST_TRY_MICROS, patience };
     const workloadEnds: Deadline = {
       ...timing,
+      // A step that waits has not settled on a result. The timeouts of `fetch` may still end it.
+      patience: { ...patience, isExhausted: () => false },
       property: 'the workload ends',
       expected: 'the test starts, and each of its steps returns or throws',
       check(view) {

@@ -6,7 +6,7 @@
 import { DEADLINE } from '../events/event-kind.ts';
 import { LAST_TIE } from '../events/event-queue.ts';
 import { titleOf, type EndRules, type Suspicion } from '../properties/findings.ts';
-import type { Deadline, ReportedViolation } from '../properties/observer.ts';
+import type { Deadline, Patience, ReportedViolation } from '../properties/observer.ts';
 import { RECOVERED } from '../properties/rules.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../time.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
@@ -169,10 +169,8 @@ export class Overtime {
     if (leftMicros > 0 && !isExhausted) return nowMicros + Math.min(pauseAfter(waitedMicros), leftMicros);
     // The run goes on if the scenario accepts the violation.
     failingSince.delete(position);
-    const givenMicros = leftMicros > 0 ? waitedMicros - (waitedMicros % SECOND) : patience!.limitMicros;
-    const verdict = `${patience!.isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(givenMicros)}`;
     const separator = seen.includes('\n') ? '\n' : ' ';
-    world.violation(property, expected, `${seen}${separator}(${verdict} without faults)`, [], { at, about });
+    world.violation(property, expected, `${seen}${separator}(${describeWait(patience!, waitedMicros)})`, [], { at, about });
     return undefined;
   }
 
@@ -190,6 +188,13 @@ export class Overtime {
     if (this.#extendsRun) this.untilMicros = atMicros;
     this.#world.queue.push(atMicros, LAST_TIE, DEADLINE, -1, this.#deadlines.length, 0, 0, undefined);
   }
+}
+
+function describeWait({ limitMicros, isBound }: Patience, waitedMicros: Micros): string {
+  if (waitedMicros >= limitMicros)
+    return `${isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(limitMicros)} without faults`;
+  const waited = formatDuration(waitedMicros - (waitedMicros % SECOND));
+  return `still so after ${waited} without faults; to wait longer, set \`recoversWithin\``;
 }
 
 function pauseAfter(waitedMicros: Micros): Micros {
