@@ -75,6 +75,8 @@ export interface RunReport {
   readonly simulatedMicros: Micros;
   /** 16 hexadecimal digits. */
   readonly fingerprint: string;
+  /** The fingerprints at the violations of built-in rules and of checks that got time to recover, by event index. */
+  readonly fingerprintsAt?: Readonly<Record<number, string>>;
   readonly strict: boolean;
   /**
    * Counts by name:

@@ -24,8 +24,14 @@ const MAX_REPEATED_OVERTIME = 10_000;
 /** The facts about the first run that an examination needs. Plain data. */
 export interface FirstRun extends Pick<RunOptions, 'focus'> {
   readonly fingerprint: string;
-  /** Without last events. Only if the events after the violation do not run again. */
-  readonly longFailure?: Failure;
+  /** Only if the events after the violation do not run again. */
+  readonly long?: LongRun;
+}
+
+interface LongRun {
+  /** Without last events. */
+  readonly failure: Failure;
+  readonly fingerprintAtViolation: string;
 }
 
 /** `violation` is one of those of the report. */
@@ -37,8 +43,11 @@ export function firstRunOf(
 ): FirstRun {
   const { fingerprint, events } = report;
   const isLong = events - violation.eventIndex > (hasCostlyRuns(scenario) ? 0 : MAX_REPEATED_OVERTIME);
-  const longFailure = isLong ? failureOf(scenario, { ...report, violations: [violation] }, options) : undefined;
-  return { fingerprint, ...focusOn(violation), ...(longFailure && { longFailure }) };
+  const first = { fingerprint, ...focusOn(violation) };
+  const fingerprintAtViolation = report.fingerprintsAt?.[violation.eventIndex];
+  if (!isLong || fingerprintAtViolation === undefined) return first;
+  const failure = failureOf(scenario, { ...report, violations: [violation] }, options)!;
+  return { ...first, long: { failure, fingerprintAtViolation } };
 }
 
 export interface Examination {
@@ -48,28 +57,28 @@ export interface Examination {
   readonly divergence: Divergence | undefined;
 }
 
-/** A second run that is cut short only has to miss the same check at the same event and time. */
+/** A second run that is cut short must miss the same check at the same event, with the same fingerprint. */
 export function examineFailure(
   scenario: Scenario,
   seed: string,
   options: SeedOptions,
-  { fingerprint, longFailure, focus }: FirstRun,
+  { fingerprint, long, focus }: FirstRun,
 ): Examination {
-  const short = longFailure && { shortOvertime: { violation: longFailure.violation, laterEvents: 0 } };
+  const short = long && { shortOvertime: { violation: long.failure.violation, laterEvents: 0 } };
   const report = runSeed(scenario, seed, {
     ...options,
     ...short,
     ...(focus !== undefined && { focus }),
     lastEvents: LAST_EVENTS_KEPT,
   });
-  if (longFailure !== undefined && report.events < longFailure.events && reaches(report, longFailure.violation))
-    return { failure: { ...longFailure, lastEvents: report.lastEvents }, divergence: undefined };
+  if (long !== undefined && report.events < long.failure.events && reaches(report, long))
+    return { failure: { ...long.failure, lastEvents: report.lastEvents }, divergence: undefined };
   return {
     failure: failureOf(scenario, report, options),
     divergence: report.fingerprint === fingerprint ? undefined : findDivergence(scenario, seed, options),
   };
 }
 
-function reaches({ violations: [found] }: RunReport, { property, eventIndex, atMicros }: ReportedViolation): boolean {
-  return found?.eventIndex === eventIndex && found.property === property && found.atMicros === atMicros;
+function reaches({ violations: [found], fingerprintsAt }: RunReport, { failure, fingerprintAtViolation }: LongRun): boolean {
+  return found?.property === failure.violation.property && fingerprintsAt?.[found.eventIndex] === fingerprintAtViolation;
 }

@@ -24,6 +24,8 @@ export class FindingLog {
   readonly remarks = new Map<string, Remark>();
   /** By title, in the order in which they were found. */
   readonly #failing = new Map<string, { readonly violation: Violation; readonly error: unknown }>();
+  /** By event index. */
+  readonly #fingerprints = new Map<number, string>();
   readonly #world: World;
   readonly #options: FindingOptions;
 
@@ -44,6 +46,19 @@ export class FindingLog {
   /** Returns what the program has thrown, if that has caused the violation. */
   errorOf(violation: Violation): unknown {
     return this.#failing.get(titleOf(violation))?.error;
+  }
+
+  /** Returns the position of the current event, and keeps its fingerprint. A violation may be dated back to it. */
+  markEvent(): EventPosition {
+    const { eventCount, nowMicros, fingerprint } = this.#world;
+    if (!this.#fingerprints.has(eventCount)) this.#fingerprints.set(eventCount, fingerprint.toString());
+    return { eventIndex: eventCount, atMicros: nowMicros };
+  }
+
+  /** The fingerprints at the events of the violations, by event index, as far as these are marked. */
+  get fingerprints(): Record<number, string> {
+    const indexes = this.violations.map(({ eventIndex }) => eventIndex);
+    return Object.fromEntries([...this.#fingerprints].filter(([index]) => indexes.includes(index)));
   }
 
   has(title: string): boolean {
@@ -68,6 +83,7 @@ export class FindingLog {
       return void this.remarks.set(title, { kind: 'warning', title, seen });
     const violation = { property, title, expected, seen, ...at, nodes: [node], ...(about && { about }) };
     this.#failing.set(title, { violation, error });
+    this.markEvent();
     world.tracer?.within('violation', { type: property, data: { expected, seen } });
     if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }

@@ -112,14 +112,14 @@ export class Overtime {
 
   /** Reports the suspicions that are due. Returns the time for the next check of each other one. */
   #checkEndRules(): Micros[] {
-    const { view, nowMicros, eventCount, findings, tally } = this.#world;
+    const { view, nowMicros, findings, tally } = this.#world;
     const endRules = this.#endRules!;
     const before = this.#suspected;
     this.#suspected = new Map();
     for (const found of endRules.suspect(view)) {
       const title = findings.titleOf(found);
       if (findings.has(title) || this.#suspected.has(title)) continue;
-      const { at = { eventIndex: eventCount, atMicros: nowMicros }, suspicion: last = found } = before.get(title) ?? {};
+      const { at = findings.markEvent(), suspicion: last = found } = before.get(title) ?? {};
       // The timer that has postponed it is gone once it fires, but its effects still need their time.
       const suspicion = { ...found, dueMicros: Math.max(found.dueMicros, last.dueMicros) };
       const { seen, about } = this.#short?.violation ?? found;
@@ -157,7 +157,7 @@ export class Overtime {
     if (sinceMicros === undefined) return nowMicros + MIN_PAUSE_MICROS;
     const before = failingSince.get(position);
     if (before === undefined || (before.seen !== seen && waitedMicros < SETTLING_MICROS))
-      failingSince.set(position, { at: { eventIndex: eventCount, atMicros: nowMicros }, seen });
+      failingSince.set(position, { at: world.findings.markEvent(), seen });
     // The cause is before the first miss, and the events since then only repeat themselves.
     const { at } = failingSince.get(position)!;
     if (this.#isDecided(property, at)) {
