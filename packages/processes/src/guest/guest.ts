@@ -325,6 +325,7 @@ export class Guest {
 
   /** Ends the process without its `exit` listeners, because its node has crashed or the run is over. */
   dispose(): void {
+    this.topLevelCalls.stop();
     this.exitCode ??= 137;
     this.changes.dispose();
     this.listener.onDispose?.();

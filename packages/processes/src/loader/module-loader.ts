@@ -81,7 +81,7 @@ export class ModuleLoader {
       loadAddon: (file) => loadAddon(guest, file),
       evaluate: (module, source, file, require) => {
         const evaluate = (): unknown => this.#evaluateRequired(module, source, file, require);
-        return file === this.#mainFile ? evaluate() : guest.topLevelCalls.ignoreRequired(evaluate);
+        return guest.topLevelCalls.run(file === this.#mainFile, evaluate);
       },
     });
   }
@@ -106,7 +106,7 @@ export class ModuleLoader {
       return;
     }
     const load = async (): Promise<unknown> => {
-      for (const specifier of imports) await guest.topLevelCalls.ignore(() => this.#import({ specifier, importer }));
+      for (const specifier of imports) await this.#import({ specifier, importer });
       return isEsModule
         ? this.#import({ specifier: main, importer: NO_IMPORTER })
         : this.commonJs.load(main, null, true);
@@ -308,11 +308,11 @@ export class ModuleLoader {
     this.#esModules.set(idOf(module), module);
     const evaluation = (module.evaluation = new Evaluation());
     const isMain = idOf(module) === this.#mainFile;
-    const importStatically = (request: Import): Promise<Namespace> => {
-      const load = (): Promise<Namespace> => this.#import({ ...request, waiting: module });
-      return evaluation.track(isMain ? this.#guest.topLevelCalls.ignore(load) : load());
-    };
-    evaluation.run(importCount, () => this.#call(module, run, importStatically));
+    const { topLevelCalls } = this.#guest;
+    const importStatically = (request: Import): Promise<Namespace> =>
+      topLevelCalls.run(false, () => evaluation.track(this.#import({ ...request, waiting: module })));
+    evaluation.run(importCount, () => topLevelCalls.run(isMain, () => this.#call(module, run, importStatically)));
+    if (isMain) topLevelCalls.followUntil(evaluation.finished);
   }
 
   /** Calls the function of an ES module, which returns a promise unless the module is required. */

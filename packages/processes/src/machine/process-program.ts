@@ -89,7 +89,7 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
     findShownChanges()?.hide();
     for (const { guest } of machine.lives) {
       guest.changes.endEvent();
-      guest.topLevelCalls.isWatching = false;
+      guest.topLevelCalls.stop();
     }
   }
   const { guest } = machine.main;

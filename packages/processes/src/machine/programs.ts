@@ -29,7 +29,9 @@ function start(life: Life): void {
   const { guest, tcp } = life;
   const { waitFor, watchesTopLevelCalls = false } = guest.options;
   const isFirstLife = guest.clock.eventMicros === 0;
-  const watchCalls = (): void => void (guest.topLevelCalls.isWatching = watchesTopLevelCalls);
+  const watchCalls = (): void => {
+ if (watchesTopLevelCalls) guest.topLevelCalls.start();
+};
   guest.enter(() =>
     waitForServers(guest, tcp, isFirstLife ? waitFor : [], () => guest.machine.runProgram(life, watchCalls)),
   );

@@ -18,6 +18,14 @@ export function unwatchPromises(): void {
   stopWatching?.();
 }
 
+/**
+ * Calls `onReaction` with the promise of each reaction that starts, and without one when it ends. Returns a function that
+ * stops this. Assumes that V8 creates such a promise as the last step of each `await`.
+ */
+export function watchReactions(onReaction: (promise?: Promise<unknown>) => void): Function {
+  return promiseHooks.createHook({ before: onReaction, after: () => onReaction() });
+}
+
 /** Drops the running promise reaction and all that are queued. The code that started them continues. */
 export function stopReactions(): void {
   const session = new inspector.Session();

@@ -216,7 +216,7 @@ const onException = (error: unknown): void => currentGuest().fail(error, 'uncaug
 function onPromise(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
   const guest = findCurrentGuest();
   guest?.busyLoops.countPromise();
-  if (parent === undefined) guest?.topLevelCalls.add(promise, onPromise);
+  guest?.topLevelCalls.add(promise, parent !== undefined, onPromise);
 }
 
 export const processRealm: Realm = {
