@@ -29,7 +29,9 @@ const FILES = {
     setInterval(() => {
       const report = net.connect(7, 'echo').resume().end('report');
       if (!has('hourly-job')) report.on('error', () => {});
-    }, 3_600_000);`,
+    }, 3_600_000);
+    setInterval(() => {}, 86_400_000);
+    AbortSignal.timeout(86_400_000);`,
   'app.sim.mjs': `
     import { defineScenario, nodeProcess, stub } from 'barksim';
     export default defineScenario({
@@ -55,4 +57,24 @@ it.each([
   const run = (MISTAKE: string) => barksim(['run', 'app', '--seed', seed], { env: { MISTAKE } });
   expect((await run(mistake)).stdout).toMatch(report);
   expect((await run('')).status).toBe(0);
+});
+
+it('names a daily timer that no outage meets, but no timeout', async () => {
+  const { stdout } = await barksim(['run', 'app', '--seed', '18']);
+  expect(stdout).toMatch(/timers that fire too late for any outage: app\.js:23\n/);
+});
+
+it('never stalls the test process', async () => {
+  const scenario = `
+    import { defineScenario, nodeProcess, stub } from 'barksim';
+    const stall = (node) => ({ kind: 'stalls', nodes: [node], ppm: 1e6, stallMicros: 1e6, at: 1e6, until: 9e6 });
+    export default defineScenario({
+      name: 'stalled',
+      nodes: { echo: stub('echo.js'), app: nodeProcess('app.js') },
+      faults: [stall('app'), stall('test')],
+      workload: { ask: () => fetch('http://app/') },
+    });`;
+  fs.writeFileSync(path.join(workingDirectory(), 'stalled.sim.mjs'), scenario);
+  const { stdout } = await barksim(['run', 'stalled', '--seed', '1', '--json']);
+  expect(JSON.parse(stdout).coverage).toMatchObject({ 'fault/stalls': 1, 'unfired/stalls': 1 });
 });

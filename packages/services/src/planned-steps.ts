@@ -13,6 +13,8 @@ export interface Workload {
   readonly stepLimitMicros: Micros;
   /** In the order of their times. */
   readonly steps: readonly PlannedStep[];
+  /** Only with a lasting outage: the places of the long timers that fire too late for it. The run counts them. */
+  readonly unreachedTimers?: readonly string[];
   /** Only for the rehearsal: all times are delayed by as long as the start, the setup and the earlier steps have taken. */
   readonly isSelfPaced?: true;
 }

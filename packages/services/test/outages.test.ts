@@ -80,3 +80,19 @@ describe('the default faults', () => {
     ]);
   });
 });
+
+it('outages reach three dependencies within 36 seeds, and later ones meet names with two addresses', async () => {
+  const feed = processOf('feed', server);
+  const client = processOf(
+    'client',
+    `import net from 'node:net'; for (const host of 'abc') net.connect(81, host).write('subscribe');`,
+  );
+  const scenario = defineScenario({ name: 'feeds', nodes: { a: feed, b: feed, c: feed, client } });
+  const plans = await callFromEventLoop(() =>
+    Array.from({ length: 100 }, (_, seed) => learnAndDraw(scenario, String(seed)).faults),
+  );
+  const refusing = (faults: readonly Fault[]) =>
+    faults.flatMap((fault) => (fault.kind === 'refused-connections' ? fault.nodes : []));
+  expect(new Set(plans.slice(0, 36).flatMap(refusing))).toEqual(new Set([0, 1, 2]));
+  expect(plans.filter((faults) => refusing(faults).length > 0).flat().map(({ kind }) => kind)).toContain('dual-stack');
+});

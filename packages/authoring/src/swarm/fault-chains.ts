@@ -5,13 +5,15 @@
  * Each link of a chain is an ordinary fault, of a kind that the run has anyway. The shrinker treats it like any other.
  */
 import type { Fault, FaultDefinition, Micros, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
-import { FAULT_DEFINITIONS, findFaultDefinition, MILLISECOND, shuffled, targetsOf } from '@barksim/sim-core';
+import { FAULT_DEFINITIONS, MILLISECOND, shuffled, targetsOf } from '@barksim/sim-core';
 
 export interface ChainOptions {
   readonly nodeCount: number;
   readonly decisiveMicros: readonly Micros[];
   /** No fault starts after this time. */
   readonly latestMicros: Micros;
+  /** All kinds of the scenario. Default: those of the engine. */
+  readonly definitions?: readonly FaultDefinition[];
   /** The kinds that the run has. */
   readonly kinds: ReadonlySet<FaultDefinition>;
   /** Draws a fault as the scenario does, for nodes that it names by id. */
@@ -32,12 +34,12 @@ const FOLLOWERS = FAULT_DEFINITIONS.filter(
 export function drawChains(streams: RandomStreams, faults: readonly Fault[], options: ChainOptions): Fault[] {
   if (!streams.stream('faults/chains').chance(CHAINS_PPM)) return [];
   return faults
-    .filter((fault) => recoveringFrom(fault).length > 0)
+    .filter((fault) => recoveringFrom(fault, options).length > 0)
     .flatMap((fault) => drawChain(streams.stream(`faults/chains/${fault.kind}/${fault.at}`), fault, options));
 }
 
 function drawChain(random: RandomStream, first: Fault, options: ChainOptions): Fault[] {
-  const nodes = recoveringFrom(first);
+  const nodes = recoveringFrom(first, options);
   if (nodes.length === 0 || !random.chance(FOLLOWS_PPM)) return [];
   const endMicros = 'until' in first ? first.until! : first.at;
   // The node is still booting, has its first messages in flight, or is catching up.
@@ -48,8 +50,9 @@ function drawChain(random: RandomStream, first: Fault, options: ChainOptions): F
 }
 
 /** Returns the nodes that have to recover at the end of the fault. The node of a role is not known in advance. */
-function recoveringFrom(fault: Fault): NodeId[] {
-  const targets = fault.kind === 'isolation' ? fault.nodes : findFaultDefinition(fault.kind)?.impairs?.(fault);
+function recoveringFrom(fault: Fault, { definitions = FAULT_DEFINITIONS }: ChainOptions): NodeId[] {
+  const definition = definitions.find(({ kind }) => kind === fault.kind);
+  const targets = fault.kind === 'isolation' ? fault.nodes : definition?.impairs?.(fault);
   return (targets ?? []).filter((target) => typeof target === 'number');
 }
 

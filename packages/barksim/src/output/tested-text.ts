@@ -6,6 +6,7 @@ import {
   RECOVERED,
   REFUSED,
   totalActivity,
+  UNREACHED_TIMER,
   type Counts,
   type Gap,
   type NodeActivity,
@@ -40,7 +41,9 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
   const stepRows = Object.entries(steps)
     .sort(byName)
     .map(([step, { outcomes = {} }]) => [printable(step), describeOutcomes(outcomes)]);
-  const notes = [describeFaults(coverage), ...describeRecoveries(coverage), ...describeRefusals(coverage)];
+  const notes = [describeFaults(coverage), ...describeRecoveries(coverage), 
+// A program that catches a refusal runs without the feature that needs the call.
+...describeNames('not simulated, and refused', REFUSED, coverage), ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage)];
   return [
     style.strong('Tested'),
     alignedRows([['node', 'boots', 'requests'], ...nodeRows], [1]),
@@ -77,10 +80,10 @@ function describeRecoveries(coverage: Counts): string[] {
     );
 }
 
-/** A program that catches a refusal runs without the feature that needs the call. */
-function describeRefusals(coverage: Counts): string[] {
-  const calls = Object.keys(coverage).flatMap((name) => (name.startsWith(REFUSED) ? [name.slice(REFUSED.length)] : []));
-  return calls.length === 0 ? [] : [`not simulated, and refused: ${printable(calls.join(', '))}`];
+/** Returns a line with the coverage names that have this prefix, if there are any. */
+function describeNames(title: string, prefix: string, coverage: Counts): string[] {
+  const names = Object.keys(coverage).flatMap((name) => (name.startsWith(prefix) ? [name.slice(prefix.length)] : []));
+  return names.length === 0 ? [] : [`${title}: ${printable(names.join(', '))}`];
 }
 
 function byName([left]: readonly [string, unknown], [right]: readonly [string, unknown]): number {

@@ -112,6 +112,7 @@ export function abortAfter(delayMillis: number): AbortSignal {
     Error.stackTraceLimit = stackTraceLimit;
     controller.abort(reason);
   };
-  setTimeout(expire, delayMillis).unref();
+  const timer = setTimeout(expire, delayMillis).unref();
+  timer.isOfSignal = true;
   return controller.signal;
 }

@@ -38,6 +38,8 @@ export class Timeout {
   readonly isInterval: boolean;
   /** When the program set the timer, on the monotonic clock. Repetitions of an interval do not change it. */
   setAtMicros: Micros | undefined = undefined;
+  /** Whether it is that of `AbortSignal.timeout`, which no program can clear. */
+  isOfSignal = false;
   /** Null once the timer is cleared. */
   run: (() => void) | null;
   /** Undefined while the timer is not armed. */

@@ -29,7 +29,7 @@ import {
   type RandomStream,
   type SwarmCluster,
 } from '@barksim/sim-core';
-import { deadConnection, stalls } from '../faults/processes.ts';
+import { deadConnection, dualStack, stalls } from '../faults/processes.ts';
 import type { LongTimers } from '../profile/long-timers.ts';
 import type { Dependency } from '../profile/fault-targets.ts';
 import { TEST_NODE } from '../planned-steps.ts';
@@ -52,6 +52,9 @@ const FOCUSES = [
 ] as const;
 
 export type Focus = (typeof FOCUSES)[number];
+
+/** The outages start their turns at different dependencies, so that early seeds reach more of them. */
+const FIRST_DEPENDENCY: Partial<Record<Focus, number>> = { 'long-outage': 2, 'start-in-outage': 4 };
 
 const MAX_SLOW_CALLS = 24;
 /** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
@@ -83,7 +86,15 @@ export function focusAt(place: number): FocusedRun {
 export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
   const faults = drawTrouble(random, run, options);
   // `stops` decides about kills.
-  return faults.every(({ kind }) => kind === 'kill' || options.draws(kind)) ? faults : [];
+  if (!faults.every(({ kind }) => kind === 'kill' || options.draws(kind))) return [];
+  const hasOutage = faults.some(({ kind }) => kind === 'refused-connections');
+  return hasOutage ? [...drawDualStack(random, run, options), ...faults] : faults;
+}
+
+/** A second address changes the error of a refused connection. The first run of each focus has the usual error. */
+function drawDualStack(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): readonly Fault[] {
+  if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
+  return dualStack.draw({ random, cluster: options, at: 0, until: options.endMicros });
 }
 
 function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
@@ -149,7 +160,7 @@ function drawOutage(
   { dependencies, servers, stops, endMicros }: FocusOptions,
 ): Fault[] {
   if (dependencies.length === 0) return [];
-  const dependency = dependencies[turn % dependencies.length]!;
+  const dependency = dependencies[((FIRST_DEPENDENCY[focus] ?? 0) + turn) % dependencies.length]!;
   const nodes = random.chance(500_000) ? dependency.nodes : [random.pick(dependency.nodes)];
   const percent = (least: number, most: number): Micros => Math.ceil((endMicros * random.int(least, most)) / 100);
   const at = percent(5, focus === 'long-outage' ? 20 : 40);

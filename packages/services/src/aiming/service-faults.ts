@@ -77,7 +77,8 @@ export class ServiceFaults implements FaultSteering {
       return { load: 'busy' };
     if (focus === 'long-outage' && this.#hasOutages(plan)) return { load: 'long' };
     if (focus !== 'lasting-outage' || !this.#hasOutages(plan)) return {};
-    return { minMicros: planOutages(profileOf(this.#scenario).longTimers!).at(-1)!.until };
+    const longTimers = profileOf(this.#scenario).longTimers!;
+    return { minMicros: planOutages(longTimers).at(-1)!.until, unreachedTimers: longTimers.unreached };
   }
 
   #hasOutages(plan: Plan): boolean {

@@ -120,7 +120,7 @@ const slowReader: ProgramFaultKind<SlowReaderFault> = {
 
 export type DualStackFault = ProcessFault<'dual-stack'>;
 
-const dualStack: ProgramFaultKind<DualStackFault> = {
+export const dualStack: ProgramFaultKind<DualStackFault> = {
   kind: 'dual-stack',
   family: 'links',
   summary: 'host names also have IPv6 addresses, to which the nodes have no route',

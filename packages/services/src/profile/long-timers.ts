@@ -6,6 +6,8 @@ import { HOUR, SECOND, type Micros, type OpenRun } from '@barksim/sim-core/inter
 export interface LongTimers {
   /** The first turn of each timer that a run can afford to wait for, earliest first. */
   readonly dueMicros: readonly Micros[];
+  /** The places that set the other timers, such as `src/jobs.ts:7`. */
+  readonly unreached: readonly string[];
   /** The longest wait that a run can afford. A busy system has a short one. */
   readonly affordableMicros: Micros;
 }
@@ -33,13 +35,17 @@ export class LongTimerWatch {
     run.runUntil(nowMicros + SAMPLE.micros, isFull);
     const microsPerEvent = (isFull() ? run.nowMicros - nowMicros : SAMPLE.micros) / Math.max(1, run.events - events);
     const affordableMicros = Math.min(Math.round(AFFORDABLE_EVENTS * microsPerEvent), LONGEST_MICROS);
-    const firsts = new Map<string, Micros>();
+    const firsts = new Map<string, { readonly site: string; readonly due: Micros }>();
     for (const { site, timer, dueMicros } of this.#timers) {
       const key = `${site} ${timer.delayMicros}`;
-      // A timer that was cleared is a timeout.
-      if (timer.run !== null && !firsts.has(key)) firsts.set(key, dueMicros - fromMicros);
+      const isTimeout = timer.run === null || timer.isOfSignal;
+      if (!isTimeout && !firsts.has(key)) firsts.set(key, { site, due: dueMicros - fromMicros });
     }
-    const dueMicros = [...firsts.values()].filter((due) => due > 0 && due <= affordableMicros);
-    return { dueMicros: dueMicros.sort((left, right) => left - right), affordableMicros };
+    const timers = [...firsts.values()].sort((left, right) => left.due - right.due);
+    return {
+      dueMicros: timers.flatMap(({ due }) => (due > 0 && due <= affordableMicros ? due : [])),
+      unreached: [...new Set(timers.flatMap(({ site, due }) => (due > affordableMicros ? site : [])))],
+      affordableMicros,
+    };
   }
 }

@@ -16,7 +16,7 @@ import {
   readCheckResult,
   SECOND,
   SeededStreams,
-  textAt,
+  textAt, UNREACHED_TIMER,
   type PlacedNote,
   type SourcePlace,
   type Micros,
@@ -89,7 +89,8 @@ export class TestRun {
 
   async run({ setup, workload = {}, finalCheck }: TestFunctions): Promise<void> {
     const guest = this.#guest;
-    const { steps, faultsEndMicros, healthChecks } = this.#options;
+    const { steps, faultsEndMicros, healthChecks, unreachedTimers = [] } = this.#options;
+    for (const site of unreachedTimers) guest.probe.sometimes(UNREACHED_TIMER + site);
     guest.handles.add({ keepsRunning: true });
     guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
     watchedOf(guest).callHistory.onResponse = (route, status) =>

@@ -21,6 +21,8 @@ export interface FaultNeeds {
   readonly load: 'usual' | 'long' | 'busy';
   /** The faults last at least this long, even if the steps end earlier. */
   readonly minMicros?: Micros;
+  /** See `Workload.unreachedTimers`. */
+  readonly unreachedTimers?: readonly string[];
 }
 
 const DEFAULT_PAUSE_MICROS: Micros = SECOND;

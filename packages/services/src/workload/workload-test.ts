@@ -99,6 +99,7 @@ export class WorkloadTest implements ScenarioTest {
   #withSteps(plan: Plan, timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Plan {
     const { ports, stepLimitMicros, startMicros, stepMicros } = timing;
     const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...timing }, needs);
+    const { unreachedTimers = [] } = needs ?? {};
     const last = steps.at(-1);
     const endMicros =
       last === undefined
@@ -106,7 +107,7 @@ export class WorkloadTest implements ScenarioTest {
         : last.atMicros + (stepMicros[last.name] ?? 0) + TAIL_MICROS;
     return {
       ...plan,
-      workload: { ports, stepLimitMicros, steps },
+      workload: { ports, stepLimitMicros, steps, ...(unreachedTimers.length > 0 && { unreachedTimers }) },
       faultsEndMicros: Math.max(
         endMicros,
         startMicros + (needs?.minMicros ?? 0),

@@ -28,5 +28,7 @@ export const EXPOSED = 'exposed/';
 export const UNEXPOSED = 'unexposed/';
 /** Starts the coverage name that counts the calls which a process was refused, such as `refused/WebSocket`. */
 export const REFUSED = 'refused/';
+/** Starts the coverage name of a timer that fires too late for any outage, such as `unreached-timer/src/jobs.ts:7`. */
+export const UNREACHED_TIMER = 'unreached-timer/';
 /** Starts the coverage name that counts a check which held only in overtime, such as `recovered/12s/all are done`. */
 export const RECOVERED = 'recovered/';
