@@ -3,13 +3,18 @@ import { currentStack, locateCall, type Guest, type ServedRequest, type TcpConne
 import { formatDuration, type Fault, type FaultKind, type Micros } from '@barksim/sim-core';
 import { at } from '../rules/suspicion.ts';
 
+/** A node has one probe for all its processes, also after a restart. */
+const transfersByNode = new WeakMap<Guest['probe'], Map<Fault, number>>();
+
 export class FaultEffects {
   readonly #guest: Guest;
-  /** The number of reads and writes that each `dead-connection` has seen. */
-  readonly #transfers = new Map<Fault, number>();
+  /** The number of reads and writes that each `dead-connection` has seen on this node. */
+  readonly #transfers: Map<Fault, number>;
 
   constructor(guest: Guest) {
     this.#guest = guest;
+    this.#transfers = transfersByNode.get(guest.probe) ?? new Map();
+    transfersByNode.set(guest.probe, this.#transfers);
   }
 
   /** Returns the time that passes before this reading of a clock. */

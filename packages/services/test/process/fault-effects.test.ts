@@ -6,14 +6,14 @@ import { processOf } from '../support/run-programs.ts';
 const WINDOW = { at: 0, until: 2 * SECOND };
 
 /** Returns the values that the client passes to `show`. It starts when the fault is active. */
-async function shownWith(fault: Fault | undefined, client: string, server = ECHO): Promise<unknown[]> {
+async function shownWith(fault: Fault | Fault[] | undefined, client: string, server = ECHO): Promise<unknown[]> {
   const prelude = `import net from 'node:net'; import { once } from 'node:events';
     import { setTimeout as sleep } from 'node:timers/promises';
     const show = (value) => console.log('shown', JSON.stringify(value), 'end');
     setInterval(() => {}, 1000);
     await sleep(100);`;
   const nodes = { server: processOf('server', server), client: processOf('client', prelude + client) };
-  const scenario = defineScenario({ name: 'effects', nodes, faults: fault ? [fault] : [] });
+  const scenario = defineScenario({ name: 'effects', nodes, faults: [fault ?? []].flat() });
   const shown: unknown[] = [];
   const { violations } = await callFromEventLoop(() =>
     runSeed(scenario, '1', {
@@ -52,6 +52,13 @@ it('a dead connection stays silent after its fault, while a new one works', asyn
     socket.write('still lost');`;
   const fault: Fault = { kind: 'dead-connection', nodes: ['client'], peers: ['server'], occurrence: 3, ...WINDOW };
   expect(await shownWith(fault, client)).toEqual(['first', 'new']);
+});
+
+it('only one connection of a node dies, even if its process starts again', async () => {
+  const client = `net.connect(80, 'server').on('data', (data) => show(String(data))).write('ping');`;
+  const dead: Fault = { kind: 'dead-connection', nodes: ['client'], peers: ['server'], ...WINDOW };
+  const kill: Fault = { kind: 'kill', nodes: ['client'], at: SECOND / 2, until: SECOND };
+  expect(await shownWith([dead, kill], client)).toEqual(['ping']);
 });
 
 describe('an HTTP server', () => {
