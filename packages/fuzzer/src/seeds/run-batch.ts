@@ -130,12 +130,18 @@ export interface BatchResult {
 /** Runs one seed. `position` is its position in the batch. */
 export type RunInBatch = (scenario: Scenario, seed: string, options: RunOptions, position: number) => RunReport;
 
+interface ThreadOptions {
+  /** Starts the time limit again, for a run that does not go through `run`. */
+  readonly onRun?: (position: number) => void;
+  /** Whether other threads get the profile from the result of the run without faults. */
+  readonly sharesProfile?: boolean;
+}
+
 export function runBatch(
   scenario: Scenario,
   task: Omit<BatchTask, 'scenario'>,
   run: RunInBatch = runSeed,
-  /** Starts the time limit again, for a run that does not go through `run`. */
-  onRun?: (position: number) => void,
+  { onRun, sharesProfile = false }: ThreadOptions = {},
 ): BatchResult {
   const { seeds, options, bail, sample, throughImmer } = task;
   // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
@@ -180,8 +186,8 @@ export function runBatch(
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
       // Without a workload, this seed has not needed the profile, and each worker would learn it on its own.
       const goesOn = seed === NO_FAULTS && runs.judged.verdict !== 'violation' && gaps.length === 0;
-      if (goesOn && onRun !== undefined && hasCostlyRuns(scenario)) {
-        onRun(position);
+      if (goesOn && sharesProfile && hasCostlyRuns(scenario)) {
+        onRun?.(position);
         withGuards(() => learning?.learn());
       }
     } catch (error) {

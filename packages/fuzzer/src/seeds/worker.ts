@@ -29,5 +29,5 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
     onRun(position);
     return runSeed(variant, seed, options);
   };
-  return callFromEventLoop(() => runBatch(scenario, task, run, onRun));
+  return callFromEventLoop(() => runBatch(scenario, task, run, { onRun, sharesProfile: true }));
 }
