@@ -49,7 +49,7 @@ const MIGRATION_PORT = '1';
 const MAX_IDLE_SECONDS = 40;
 /** For a command that is not connected, such as a compiler, or whose statement waits. */
 const MAX_SILENT_SECONDS = 300;
-/** A service that polls is never silent. */
+/** A service that polls is never silent, and one that compiles may be silent for long. */
 const MAX_SERVICE_SECONDS = 300;
 /** The pause between two notices that a service has not printed its text yet. */
 const NOTICE_SECONDS = 20;
@@ -128,7 +128,7 @@ async function runStep(
     stall ??=
       stopAfter === undefined
         ? describeStall(relay, silentSeconds)
-        : describeMissingText(stopAfter, relay, { seconds, silentSeconds });
+        : describeMissingText(stopAfter, seconds);
     if (stall !== undefined) stop();
     else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) console.error(describeWait(stopAfter, output));
   }, 1_000);
@@ -176,13 +176,8 @@ function describeStall({ running, isConnected }: MigrationRelay, silentSeconds: 
 }
 
 /** Returns why a service that has not printed the text of `stopAfter` has to be killed, or undefined. */
-export function describeMissingText(
-  stopAfter: string,
-  { running, isConnected }: Pick<MigrationRelay, 'running' | 'isConnected'>,
-  { seconds, silentSeconds }: { readonly seconds: number; readonly silentSeconds: number },
-): string | undefined {
-  const isIdle = running === undefined && isConnected && silentSeconds >= MAX_IDLE_SECONDS;
-  if (!isIdle && seconds < MAX_SERVICE_SECONDS) return undefined;
+export function describeMissingText(stopAfter: string, seconds: number): string | undefined {
+  if (seconds < MAX_SERVICE_SECONDS) return undefined;
   return `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s. Set \`stopAfter\` to a text that it prints when it has migrated`;
 }
 

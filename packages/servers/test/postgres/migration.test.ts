@@ -46,12 +46,9 @@ it('stops a service once it says that it has migrated, and keeps its tables', ()
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).not.toThrow();
 });
 
-it('gives up on the text of `stopAfter` after 40 idle seconds, or after five busy minutes', () => {
-  const judge = (seconds: number, silentSeconds: number): string | undefined =>
-    describeMissingText('ready', { running: undefined, isConnected: true }, { seconds, silentSeconds });
-  expect(judge(299, 39)).toBeUndefined();
-  expect(judge(45, 40)).toContain('has not printed "ready" in 45 s');
-  expect(judge(300, 0)).toContain('has not printed "ready" in 300 s');
+it('gives up on the text of `stopAfter` after five minutes', () => {
+  expect(describeMissingText('ready', 299)).toBeUndefined();
+  expect(describeMissingText('ready', 300)).toContain('has not printed "ready" in 300 s');
 });
 
 it('shows what a service prints in place of the text of `stopAfter`', () => {
