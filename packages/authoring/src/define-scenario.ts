@@ -434,7 +434,11 @@ class Definition {
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
     const rules = { isOn, hasDrawnFaults, localhost, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
     const quietFromMicros = this.#faultsEndOf(plan);
-    const patience = patienceOf(this.#options, { faults: plan.faults, faultsEndMicros: quietFromMicros!, nodeKinds: cluster.nodeKinds });
+    const patience = patienceOf(this.#options, {
+      faults: plan.faults,
+      faultsEndMicros: quietFromMicros!,
+      nodeKinds: cluster.nodeKinds,
+    });
     const run = {
       ...rules,
       programs: { ...cluster.programs, ...replaced },

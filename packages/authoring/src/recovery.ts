@@ -1,5 +1,13 @@
 /** Decides how long the checks at the end of a run wait for the system to recover. */
-import { ContractError, MINUTE, type Fault, type Micros, type NodeKind, type Patience, type WorldView } from '@barksim/sim-core';
+import {
+  ContractError,
+  MINUTE,
+  type Fault,
+  type Micros,
+  type NodeKind,
+  type Patience,
+  type WorldView,
+} from '@barksim/sim-core';
 import { toMicros } from './duration.ts';
 import type { FaultOptions } from './faults.ts';
 import type { Cluster, Groups } from './groups.ts';
@@ -24,7 +32,10 @@ interface RecoveringRun {
 }
 
 /** Returns the option `recoversWithin`, or its default (docs/reference/workloads.md, "The time to recover"). */
-export function patienceOf({ recoversWithin }: Options, { faults, faultsEndMicros, nodeKinds }: RecoveringRun): Patience {
+export function patienceOf(
+  { recoversWithin }: Options,
+  { faults, faultsEndMicros, nodeKinds }: RecoveringRun,
+): Patience {
   const sinceMicros = (): Micros => faultsEndMicros;
   if (recoversWithin !== undefined)
     return { sinceMicros, limitMicros: toMicros(recoversWithin, '`recoversWithin`'), isBound: true };
@@ -48,7 +59,9 @@ function setbackOf(faults: readonly Fault[]): Micros {
 }
 
 function longestTimerOf(view: WorldView, nodeKinds: readonly NodeKind[]): Micros {
-  const delays = nodeKinds.map(({ inspector }, id) => view.isUp(id) ? (inspector?.longestTimerOf?.(view.stateOf(id)) ?? 0) : 0);
+  const delays = nodeKinds.map(({ inspector }, id) =>
+    view.isUp(id) ? (inspector?.longestTimerOf?.(view.stateOf(id)) ?? 0) : 0,
+  );
   return Math.max(...delays);
 }
 

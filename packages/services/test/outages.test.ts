@@ -94,5 +94,10 @@ it('outages reach three dependencies within 36 seeds, and later ones meet names 
   const refusing = (faults: readonly Fault[]) =>
     faults.flatMap((fault) => (fault.kind === 'refused-connections' ? fault.nodes : []));
   expect(new Set(plans.slice(0, 36).flatMap(refusing))).toEqual(new Set([0, 1, 2]));
-  expect(plans.filter((faults) => refusing(faults).length > 0).flat().map(({ kind }) => kind)).toContain('dual-stack');
+  expect(
+    plans
+      .filter((faults) => refusing(faults).length > 0)
+      .flat()
+      .map(({ kind }) => kind),
+  ).toContain('dual-stack');
 });

@@ -4,7 +4,10 @@ import { expect, it } from 'vitest';
 import { processOf } from './support/run-programs.ts';
 
 /** Returns the message of the violation, if any. The job of the queue is due after 200 seconds. */
-async function seenWith(polling: string, options: Partial<ScenarioOptions<any, any>> = {}): Promise<string | undefined> {
+async function seenWith(
+  polling: string,
+  options: Partial<ScenarioOptions<any, any>> = {},
+): Promise<string | undefined> {
   const source = `import { expose } from 'barksim/inside';
     let [runAt, isDone] = [Date.now() + 200_000, false];
     const poll = () => (isDone ||= Date.now() >= runAt);

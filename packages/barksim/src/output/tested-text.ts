@@ -41,9 +41,13 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
   const stepRows = Object.entries(steps)
     .sort(byName)
     .map(([step, { outcomes = {} }]) => [printable(step), describeOutcomes(outcomes)]);
-  const notes = [describeFaults(coverage), ...describeRecoveries(coverage), 
-// A program that catches a refusal runs without the feature that needs the call.
-...describeNames('not simulated, and refused', REFUSED, coverage), ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage)];
+  const notes = [
+    describeFaults(coverage),
+    ...describeRecoveries(coverage),
+    // A program that catches a refusal runs without the feature that needs the call.
+    ...describeNames('not simulated, and refused', REFUSED, coverage),
+    ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
+  ];
   return [
     style.strong('Tested'),
     alignedRows([['node', 'boots', 'requests'], ...nodeRows], [1]),

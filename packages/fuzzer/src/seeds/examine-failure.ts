@@ -79,6 +79,11 @@ export function examineFailure(
   };
 }
 
-function reaches({ violations: [found], fingerprintsAt }: RunReport, { failure, fingerprintAtViolation }: LongRun): boolean {
-  return found?.property === failure.violation.property && fingerprintsAt?.[found.eventIndex] === fingerprintAtViolation;
+function reaches(
+  { violations: [found], fingerprintsAt }: RunReport,
+  { failure, fingerprintAtViolation }: LongRun,
+): boolean {
+  return (
+    found?.property === failure.violation.property && fingerprintsAt?.[found.eventIndex] === fingerprintAtViolation
+  );
 }

@@ -30,8 +30,8 @@ function start(life: Life): void {
   const { waitFor, watchesTopLevelCalls = false } = guest.options;
   const isFirstLife = guest.clock.eventMicros === 0;
   const watchCalls = (): void => {
- if (watchesTopLevelCalls) guest.topLevelCalls.start();
-};
+    if (watchesTopLevelCalls) guest.topLevelCalls.start();
+  };
   guest.enter(() =>
     waitForServers(guest, tcp, isFirstLife ? waitFor : [], () => guest.machine.runProgram(life, watchCalls)),
   );

@@ -125,10 +125,7 @@ async function runStep(
   const watch = setInterval(() => {
     silentSeconds += 1;
     seconds += 1;
-    stall ??=
-      stopAfter === undefined
-        ? describeStall(relay, silentSeconds)
-        : describeMissingText(stopAfter, seconds);
+    stall ??= stopAfter === undefined ? describeStall(relay, silentSeconds) : describeMissingText(stopAfter, seconds);
     if (stall !== undefined) stop();
     else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) console.error(describeWait(stopAfter, output));
   }, 1_000);

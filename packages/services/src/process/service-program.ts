@@ -41,7 +41,7 @@ export const SERVICE: NodeKind<ProcessState> = {
       return listHoldings(machine, nowMicros, (node) => findMachine(stateOf(node) as ProcessState));
     },
     longestTimerOf: (state) =>
- Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
+      Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
     statusOf: (state): ServiceStatus => ({
       ...inspector.statusOf!(state),
       brokenRoutes: Object.fromEntries(

@@ -12,16 +12,19 @@ const FILES = {
   'app.cjs': `const { boot } = require('./framework.cjs'); ${MAIN}
     for (let n = 0; n < 400; n++) Promise.resolve();
     main();`,
-  'app.mjs': `import { boot } from './framework.cjs'; ${MAIN}
-    await boot(); await null; await { then: (resolve) => resolve() }; for await (const each of [boot()]);
+  'app.mjs': `import { AsyncLocalStorage } from 'node:async_hooks'; import { boot } from './framework.cjs'; ${MAIN}
+    await new AsyncLocalStorage().run(1, boot); await { then: (go) => go() }; for await (const each of [boot()]);
     main();`,
 };
 
-it.each(['app.cjs', 'app.mjs'])('%s: a main() that waits forever is found after thousands of promises, with few stack traces', async (file) => {
-  const scenario = defineScenario({ name: 'boot', nodes: { app: nodeProcess(`${writeFiles(FILES)}/${file}`) } });
-  const capture = vi.spyOn(Error, 'captureStackTrace');
-  onTestFinished(() => capture.mockRestore());
-  const { violations } = await callFromEventLoop(() => runSeed(scenario, NO_FAULTS));
-  expect(violations[0]?.seen).toContain(`${file}:3 still waits`);
-  expect(capture.mock.calls.length).toBeLessThan(500);
-});
+it.each(['app.cjs', 'app.mjs'])(
+  '%s: a main() that waits forever is found after thousands of promises, with few stack traces',
+  async (file) => {
+    const scenario = defineScenario({ name: 'boot', nodes: { app: nodeProcess(`${writeFiles(FILES)}/${file}`) } });
+    const capture = vi.spyOn(Error, 'captureStackTrace');
+    onTestFinished(() => capture.mockRestore());
+    const { violations } = await callFromEventLoop(() => runSeed(scenario, NO_FAULTS));
+    expect(violations[0]?.seen).toContain(`${file}:3 still waits`);
+    expect(capture.mock.calls.length).toBeLessThan(500);
+  },
+);

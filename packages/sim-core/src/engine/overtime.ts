@@ -170,7 +170,10 @@ export class Overtime {
     // The run goes on if the scenario accepts the violation.
     failingSince.delete(position);
     const separator = seen.includes('\n') ? '\n' : ' ';
-    world.violation(property, expected, `${seen}${separator}(${describeWait(patience!, waitedMicros)})`, [], { at, about });
+    world.violation(property, expected, `${seen}${separator}(${describeWait(patience!, waitedMicros)})`, [], {
+      at,
+      about,
+    });
     return undefined;
   }
 
