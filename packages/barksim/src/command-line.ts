@@ -7,7 +7,7 @@ import { HarnessError, InterruptedError, isDivergenceError, isUsageError } from 
 import { explainUsage } from './commands/explain-usage.ts';
 import { withCheckedOutput } from './output/checked-output.ts';
 import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
-import { UsageError } from './usage-error.ts';
+import { UncheckedFailureError, UsageError } from './usage-error.ts';
 
 /** The commands, by their heading in `--help`. */
 const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
@@ -177,7 +177,7 @@ function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatu
   }
   if (isUsageError(error)) {
     printProblem(terminal, error.message);
-    return EXIT.usage;
+    return error instanceof UncheckedFailureError ? EXIT.inconclusive : EXIT.usage;
   }
   if (isDivergenceError(error)) {
     printError(terminal, `barksim: ${error.message}`);

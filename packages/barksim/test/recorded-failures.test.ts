@@ -210,7 +210,7 @@ export default defineScenario({
           stdout: expect.stringMatching(/^Not checked: no six /),
         });
       expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({
-        status: 2,
+        status: 4,
         stderr: expect.stringContaining("does not check 'no six' any more"),
       });
       fs.writeFileSync(path.join(workingDirectory(), 'dice.sim.ts'), FIXED);

@@ -2,7 +2,7 @@
 import { adaptFailure, describeError, findOutdatedName, InputFileError, readFailureFile } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { replayAndSearch, type Limiter, type SearchedReplay } from '../replay-and-search.ts';
-import { UsageError } from '../usage-error.ts';
+import { UncheckedFailureError, UsageError } from '../usage-error.ts';
 
 /** Rejects with UsageError if the file is broken or outdated. */
 export async function replayRecordedFile(scenario: Scenario, file: string, limit: Limiter): Promise<SearchedReplay> {
@@ -13,25 +13,27 @@ export async function replayRecordedFile(scenario: Scenario, file: string, limit
     if (error instanceof InputFileError) throw new UsageError(`${error.message}. Restore the file, or delete it.`);
     throw error;
   }
-  const outdated = (why: string, remedy: string): UsageError =>
-    new UsageError(`${file} is outdated: ${scenario.name} ${why}. ${remedy}, or delete the file.`);
+  const outdated = (why: string, remedy: string): string =>
+    `${file} is outdated: ${scenario.name} ${why}. ${remedy}, or delete the file.`;
   let failure: Failure;
   try {
     failure = adaptFailure(scenario, recorded);
   } catch (error) {
     const [reason] = describeError(error).split('\n');
-    throw outdated(`cannot run its plan (${reason})`, 'Correct the plan');
+    throw new UsageError(outdated(`cannot run its plan (${reason})`, 'Correct the plan'));
   }
   const searched = await replayAndSearch(scenario, failure, limit);
   const { replay, similar } = searched;
   // A failure may be gone only because its plan names something that was renamed.
   const isGone = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
   const name = isGone ? findOutdatedName(scenario, recorded) : undefined;
-  if (name !== undefined) throw outdated(`has no ${name}`, 'Write its new name into the file');
+  if (name !== undefined) throw new UsageError(outdated(`has no ${name}`, 'Write its new name into the file'));
   if (isGone && replay.outcome === 'unchecked')
-    throw outdated(
-      `does not check '${failure.violation.property}' any more`,
-      'Restore the check, write its new name into the file',
+    throw new UncheckedFailureError(
+      outdated(
+        `does not check '${failure.violation.property}' any more`,
+        'Restore the check, write its new name into the file',
+      ),
     );
   return searched;
 }
