@@ -35,7 +35,8 @@ function scenario(name, TRANSPORT, message, ELECTION_MILLIS = '150') {
   const ids = { n1: 0, n2: 1, n3: 2 };
   return defineScenario({
     name,
-    nodes: { n: [3, nodeProcess('./sim/server.mjs', { env, onError: 'restart' })] },
+    // A node exits after an error of its disk. An uncaught error still fails the run.
+    nodes: { n: [3, nodeProcess('./sim/server.mjs', { env, onError: 'report' })] },
     duration: '5s',
     // Raft may lose any request, so a node need not finish its requests before it stops.
     rules: { disable: ['process/stops-gracefully'] },

@@ -2,6 +2,7 @@
 import { printable, wrapped } from '@barksim/debugger';
 import { outcomesOfOperations, type CampaignResult } from '@barksim/fuzzer';
 import {
+  ALLOWED_ERROR,
   describeOutcomes,
   RECOVERED,
   REFUSED,
@@ -47,6 +48,7 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
     // A program that catches a refusal runs without the feature that needs the call.
     ...describeNames('not simulated, and refused', REFUSED, coverage),
     ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
+    ...describeAllowedErrors(coverage),
   ];
   return [
     style.strong('Tested'),
@@ -88,6 +90,17 @@ function describeRecoveries(coverage: Counts): string[] {
 function describeNames(title: string, prefix: string, coverage: Counts): string[] {
   const names = Object.keys(coverage).flatMap((name) => (name.startsWith(prefix) ? [name.slice(prefix.length)] : []));
   return names.length === 0 ? [] : [`${title}: ${printable(names.join(', '))}`];
+}
+
+/** Returns a line for each uncaught error after which a process has only restarted. */
+function describeAllowedErrors(coverage: Counts): string[] {
+  return Object.entries(coverage)
+    .filter(([name]) => name.startsWith(ALLOWED_ERROR))
+    .sort(byName)
+    .map(
+      ([name, count]) =>
+        `allowed by onError, ${counted(count, 'time')}: a process ${printable(name.slice(ALLOWED_ERROR.length))}`,
+    );
 }
 
 function byName([left]: readonly [string, unknown], [right]: readonly [string, unknown]): number {

@@ -1,5 +1,6 @@
 /** Decides whether the end of a process is a violation. */
 import { adviseErrorListener, locateError, UNSETTLED_AWAIT, type Guest } from '@barksim/processes';
+import { ALLOWED_ERROR } from '@barksim/sim-core';
 import { reportAssertion } from './assertions.ts';
 import { titleOfError } from './error-title.ts';
 import { inFile } from './suspicion.ts';
@@ -45,11 +46,13 @@ function reportFailure(watched: WatchedProcess): void {
   const isReported = !isAllowed && options.isOn('process/no-crash');
   const policy = uncaught === undefined ? 'report' : 'restart';
   const advice = probe.isUndisturbed() ? '' : ` (if it is meant to end and start again, set onError: '${policy}')`;
+  const description = uncaught === undefined ? describeExit(watched) : describeError(uncaught, guest.mask);
+  if (isAllowed && uncaught !== undefined) probe.sometimes(ALLOWED_ERROR + description.subject);
   watched.report({
     // Without faults, no value of `onError` allows an end.
     rule: isReported ? 'process/no-crash' : 'process/stays-up',
     expected: isReported ? `no error ends the process${advice}` : 'without faults, no error ends the process',
-    ...(uncaught === undefined ? describeExit(watched) : describeError(uncaught, guest.mask)),
+    ...description,
     ...(watched.failsAtStart && { endsRun: 'at once' }),
     error: uncaught?.error,
   });

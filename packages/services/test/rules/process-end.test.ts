@@ -28,13 +28,14 @@ describe('an error that nobody catches', () => {
     expect(await adviceAfter([])).toBeUndefined();
   });
 
-  it('starts the process again if the scenario says so', async () => {
+  it('starts the process again if the scenario says so, and is counted', async () => {
     const { report, output } = await runPrograms(
       { main: `console.log('start'); setTimeout(() => { throw new Error('boom'); }, 6_000);` },
       { onError: 'restart' },
     );
     expect(report.verdict).toBe('pass');
     expect(output['main']!.filter((line) => line === 'start')).toHaveLength(2);
+    expect(Object.entries(report.coverage)).toContainEqual([expect.stringMatching(/^allowed-error.*boom/), 1]);
   });
 });
 

@@ -30,5 +30,8 @@ export const UNEXPOSED = 'unexposed/';
 export const REFUSED = 'refused/';
 /** Starts the coverage name of a timer that fires too late for any outage, such as `unreached-timer/src/jobs.ts:7`. */
 export const UNREACHED_TIMER = 'unreached-timer/';
+
+/** Starts the coverage name of an uncaught error that the scenario allows. Its description follows. */
+export const ALLOWED_ERROR = 'allowed-error/';
 /** Starts the coverage name that counts a check which held only in overtime, such as `recovered/12s/all are done`. */
 export const RECOVERED = 'recovered/';
