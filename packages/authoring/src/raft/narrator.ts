@@ -1,5 +1,6 @@
 /** Tells the events of a Raft node in the words of the paper, from its views before and after. */
 import type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
+import { describeEnd } from './election-checks.ts';
 import { isSegment, MessageDescriber, type Sent } from './packets.ts';
 import type { RaftKitOptions, RaftMembers, RaftMessageView, RaftNode, RaftView } from './views.ts';
 
@@ -35,7 +36,7 @@ export function raftNarrator(kit: RaftKitOptions, own: Narrator = {}): Narrator 
   return narrator;
 }
 
-/** Notes the leader of each term, and the last message on each link that the narrator can describe. */
+/** Notes the leader of each term, vote requests, and the last message on each link that the narrator can describe. */
 function remember(
   messages: MessageDescriber | undefined,
   { node, header, memory }: NarratedEvent,
@@ -44,8 +45,10 @@ function remember(
 ): void {
   if (view.role === 'leader') memory.set(`leader of term ${view.term}`, node);
   if (header.kind !== 'message') return;
+  const message = messages?.describe(header.data as Sent);
+  if (message?.type === 'request-vote') memory.set(`request of ${header.from} in term ${message.term}`, message);
   // The name of a segment, such as `connection request`, says nothing about Raft.
-  const isNamed = !isSegment(header.data as Sent) || messages?.describe(header.data as Sent);
+  const isNamed = !isSegment(header.data as Sent) || message;
   const text = isNamed ? narrator.message?.(header.data) : undefined;
   if (text !== undefined && text !== header.type) memory.set(`message from ${header.from} to ${node}`, text);
 }
@@ -72,6 +75,14 @@ function compareWithLeader(
   return '';
 }
 
+/** Returns a clause about the log in a vote request, or an empty string. A process may vote long after its delivery. */
+function describeRequest({ memory }: NarratedEvent, candidate: string, term: number): string {
+  const request = memory.get(`request of ${candidate} in term ${term}`);
+  if (request === undefined) return '';
+  const isEmpty = request.lastLogIndex <= 0 && request.lastLogTerm <= 0;
+  return `, whose request claims ${isEmpty ? 'an empty log' : `a log up to ${describeEnd(request)}`}`;
+}
+
 function tell(kit: RaftKitOptions, event: NarratedEvent, before: RaftView | undefined, after: RaftView): Sentence[] {
   const { node, nodeNames, hasBooted, header } = event;
   const sentences: Sentence[] = [];
@@ -90,7 +101,7 @@ function tell(kit: RaftKitOptions, event: NarratedEvent, before: RaftView | unde
   else if (isNewTerm || role !== before.role) say(1, `becomes ${role} of term ${term}`);
   const vote = nameOf(after.votedFor, nodeNames);
   if (vote !== undefined && vote !== node && (isNewTerm || after.votedFor !== before.votedFor))
-    say(2, `votes for ${vote} in term ${term}`);
+    say(2, `votes for ${vote} in term ${term}${describeRequest(event, vote, term)}`);
 
   const source = header.kind === 'message' && role !== 'leader' ? ` from ${header.from}` : '';
   let changed = Math.min(lastIndexOf(before), lastIndexOf(after)) + 1;

@@ -5,7 +5,7 @@
 import { identityOf, nodesOf, patternOf, textsOf } from '../model/gist.ts';
 import { withRemark } from '../model/run-event.ts';
 import type { TransactionKey } from '../model/trace-facts.ts';
-import type { MergedSentence } from './merge-sentences.ts';
+import { MAX_REPEATS, type MergedSentence } from './merge-sentences.ts';
 import { tellTransactions } from './transactions.ts';
 
 /**
@@ -18,8 +18,6 @@ const SUBJECTS =
 const MAX_SENTENCES = 14;
 /** Maximum number of sentences of one kind. */
 const MAX_ALIKE = 5;
-/** If a node does the same more often, such as starting elections, only the last time is told. */
-const MAX_REPEATS = 2;
 /** Further sentences need this share of the best score. */
 const MIN_SHARE = 0.3;
 const ALWAYS_CHOSEN = 8;

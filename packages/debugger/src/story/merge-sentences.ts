@@ -4,6 +4,8 @@ import { withRemark, type NodeSentence, type PlacedSentence } from '../model/run
 
 /** Sentences further apart are not merged. */
 const MAX_DISTANCE = 20;
+/** If a node does the same more often, such as starting elections, only the last time is told. */
+export const MAX_REPEATS = 2;
 
 export interface MergedSentence extends NodeSentence {
   /** Number of equal sentences that were merged into this one. Default: 1. */
@@ -43,13 +45,14 @@ function mergeRepeated(events: readonly MergedSentence[]): MergedSentence[] {
 function mergeNodes(events: readonly MergedSentence[]): MergedSentence[] {
   const groups: { readonly members: MergedSentence[]; readonly place: number }[] = [];
   const latest = new Map<string, (typeof groups)[number]>();
+  const loops = findLoops(events);
   for (const [place, event] of events.entries()) {
     const predicate = `${identityOf(event)} ${event.count}`;
     const same = latest.get(predicate);
     const isOperation = event.startOf !== undefined || event.endOf !== undefined;
     const isNear =
       same !== undefined && place - same.place <= MAX_DISTANCE && !same.members.some(({ node }) => node === event.node);
-    if (isNear && !isOperation) {
+    if (isNear && !isOperation && !loops.has(event) && !loops.has(same.members[0]!)) {
       same.members.push(event);
       continue;
     }
@@ -61,6 +64,17 @@ function mergeNodes(events: readonly MergedSentence[]): MergedSentence[] {
     const first = members[0] as MergedSentence;
     return members.length === 1 ? first : { ...first, text: `${subjectOf(members)}${predicateOf(first)}`, members };
   });
+}
+
+/**
+ * Returns the sentences that their node keeps repeating, such as the error of a crash loop, except for turning points.
+ * They are counted for each node. If they were merged, a story would tell them once for each set of nodes.
+ */
+function findLoops(events: readonly MergedSentence[]): Set<MergedSentence> {
+  const keys = events.map((event) => `${event.node} ${identityOf(event)}`);
+  const counts = new Map<string, number>();
+  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return new Set(events.filter(({ importance }, place) => importance < 3 && counts.get(keys[place]!)! > MAX_REPEATS));
 }
 
 /** Such as `each of n1 and n2`. */

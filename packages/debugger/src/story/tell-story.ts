@@ -206,8 +206,9 @@ function tellOfProtocol({ model, narration, isShrunk }: FailedRun): Telling {
   const toldMicros = chosen.map((sentence) => sentence.atMicros);
   // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
   const tellsAll = isShrunk || plan.faults.length === 1;
+  const statuses = tellsAll ? narration.ending.faults : narration.ending.effectiveFaults;
   const faults = [
-    ...describeFaults(narration.ending.faults, nodes, events, tellsAll ? undefined : { nodes: involved, toldMicros }),
+    ...describeFaults(statuses, nodes, events, tellsAll ? undefined : { nodes: involved, toldMicros }),
     ...describeCallFaults(
       events,
       chosen.map(({ gist }) => gist),
