@@ -99,6 +99,8 @@ function checkTruncation(run: WatchedRun, node: number, from: number, before: Be
     const seen = `${removal}, although it has acknowledged entry ${promised} in this term ${known.term}`;
     run.violation('raft/durable-ack', seen, [node]);
   }
+  // The removal stays valid if a crash takes the node back to the term of its ack.
+  if (known.term > known.ackedTerm) known.promisedIndex = Math.min(known.promisedIndex, from - 1);
 }
 
 /** Compares an entry with the table. Returns its term. */

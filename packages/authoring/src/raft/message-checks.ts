@@ -106,6 +106,9 @@ function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, te
   const known = run.memory.nodes[voter]!;
   const { leader } = run.knownTerm(term);
   if (!isEligible(run, request, known) || known.hasLostData || (leader !== NOBODY && leader !== candidate)) return;
+  // A node that hears from a leader may refuse every candidate (dissertation 4.2.3).
+  const showsNoLeader = known.leader !== undefined && run.reader.position(voter, 'leader', known.leader) === NOBODY;
+  if (leader !== NOBODY && !showsNoLeader) return;
   const seen = `${run.name(voter)} has voted for ${run.name(candidate)} in term ${term}, and refuses when it asks again`;
   run.violation('raft/grants-vote', seen, [voter, candidate]);
 }
