@@ -68,11 +68,13 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: R
   const isUnseen = () =>
     term <= unseenTerm || nodes[candidate]!.termJumps.some(([from, to]) => from < term && term < to);
   const voting = `${run.name(voter)} votes for ${run.name(candidate)} in term ${term}`;
-  if (!has(run.knownTerm(term).candidates, candidate) && !isUnseen())
+  if (!has(run.knownTerm(term).candidates, candidate) && !isUnseen()) {
+    if (view.role === 'candidate') checkIds(run, voter, candidate);
     run.violation('raft/votes-for-candidate', `${voting}, in which ${run.name(candidate)} never was a candidate`, [
       voter,
       candidate,
     ]);
+  }
   const [own, other] = [nodes[voter]!, nodes[candidate]!];
   // The log of a candidate does not change during its election.
   if (!other.isKnown || other.role !== 'candidate' || other.term !== term || voter === candidate) return;
@@ -84,6 +86,20 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: R
   const seen = `${voting}, whose log ends with ${describeEnd(otherEnd)}; its own ends with ${describeEnd(ownEnd)}`;
   const ends = [run.entry(own.lastIndex, voter), run.entry(other.lastIndex, candidate)];
   run.violation('raft/election-restriction', seen, [voter, candidate], 0, ...ends);
+}
+
+/**
+ * Runs if a candidate votes for another node. If that node has never asked for a vote, the candidate can only mean
+ * itself, and the kit has mistaken its id.
+ */
+function checkIds(run: WatchedRun, candidate: number, named: number): void {
+  const { nodes, terms } = run.memory;
+  if (nodes[candidate]!.vote === named || [...terms.values()].some(({ candidates }) => has(candidates, named))) return;
+  const id = run.kit.ids?.[run.name(named)] ?? run.reader.firstId + named;
+  run.reader.refuse(
+    `${run.name(candidate)} starts an election with a vote for id ${id}, which stands for ${run.name(named)}: ` +
+      "expected its own id; set the option `ids` to the implementation's id of each node",
+  );
 }
 
 interface LogEnd {

@@ -6,6 +6,8 @@ import type { RaftView } from './views.ts';
 export interface KnownNode {
   /** False from a boot until its first view, and after a handler was interrupted. The view is then out of date. */
   isKnown: boolean;
+  /** The event of its first view since its last boot. */
+  firstViewInEvent: number;
   term: number;
   role: RaftView['role'];
   /** These two are as in the view. */
@@ -40,7 +42,7 @@ export interface KnownNode {
   ackedIndex: number;
   /** The latest term in which it has sent an ack without an index. */
   vagueAckTerm: number;
-  /** Like `ackedIndex`, but a loss of data resets it. */
+  /** Like `ackedIndex`, but a loss of data resets it, and a removal of entries in a later term lowers it. */
   promisedIndex: number;
   /** The last index that it has committed as leader while its own disk held the entry. */
   ownCommitIndex: number;
@@ -52,6 +54,7 @@ export interface KnownNode {
 export function newKnownNode(members: Members): KnownNode {
   return {
     isKnown: false,
+    firstViewInEvent: -1,
     term: 0,
     role: 'follower',
     votedFor: undefined,

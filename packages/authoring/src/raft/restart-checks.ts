@@ -11,6 +11,7 @@ import type { WatchedRun } from './watched-run.ts';
 export function checkRestart(run: WatchedRun, node: number): void {
   const { memory } = run;
   const known = memory.nodes[node]!;
+  known.firstViewInEvent = run.world.eventCount;
   if (run.kit.disk === 'none') {
     // The node cannot keep any promise. The five safety properties show whether that does harm.
     forgive(run, node);

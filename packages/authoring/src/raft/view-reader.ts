@@ -54,6 +54,8 @@ export class ViewReader {
   readonly #world: WorldView;
   readonly #names: readonly string[];
   readonly #onUnreadable: OnUnreadable;
+  /** The last argument of `message`, for errors. */
+  #lastMessage: unknown;
 
   /** `onUnreadable` runs if a function of `disk` throws after a fault. */
   constructor(kit: KitDefinition, world: WorldView, servers: readonly number[], onUnreadable: OnUnreadable) {
@@ -202,19 +204,24 @@ export class ViewReader {
   }
 
   uncheckedMessage(message: unknown): RaftMessageView | undefined {
+    this.#lastMessage = message;
     try {
       return (this.#kit.message?.(message) ?? undefined) as RaftMessageView | undefined;
     } catch (error) {
-      return this.#refuseThrown('`message`', error);
+      return this.#refuseMessage(`\`message\` has thrown ${String(error)}`);
     }
   }
 
-  /** Throws if there is an invalid field. */
+  /** Throws if the last result of `message` has an invalid field. */
   checkMessage(view: RaftMessageView, invalidField: string | undefined): void {
     if (invalidField === undefined) return;
-    this.refuse(
+    this.#refuseMessage(
       `invalid \`${invalidField}\` in the result of \`message\`, ${show(view)}: expected a RaftMessageView, or undefined`,
     );
+  }
+
+  #refuseMessage(problem: string): never {
+    return this.refuse(`${problem}; the message is ${showMessage(this.#lastMessage)}`);
   }
 
   frameLength(bytes: Uint8Array): number | undefined {
@@ -320,6 +327,14 @@ export function findInvalidInReply(view: MessageOf<'append-reply'>): string | un
   if (view.success === false) return undefined;
   if (view.success !== true) return 'success';
   return view.matchIndex === null || isAtLeast(view.matchIndex, -1) ? undefined : 'matchIndex';
+}
+
+function showMessage(message: unknown): string {
+  const { from, to, path, status, bytes, json, memory } = message as RaftPacket;
+  const isPacket = memory instanceof Map;
+  if (!isPacket) return show(message);
+  const call = path === undefined ? '' : `, a ${status === undefined ? 'request' : 'reply'} of ${path}`;
+  return `${show(json ?? String(bytes))} from ${from} to ${to}${call}`;
 }
 
 const MAX_SHOWN = 120;

@@ -10,6 +10,7 @@ import {
 } from '@barksim/sim-core';
 import type { KitRun } from '../checks/kit.ts';
 import type { EntryTable } from './entry-table.ts';
+import { listGlueFacts } from './glue-facts.ts';
 import { newKnownNode, type KnownNode } from './known-node.ts';
 import { PROPERTIES, type RaftProperty, type Source } from './properties.ts';
 import { isQuorum, NOBODY, type Members } from './quorums.ts';
@@ -175,7 +176,8 @@ export class WatchedRun {
     if (this.kit.except?.includes(property) === true) return;
     const ids = [...new Set(nodes)].filter((node) => node !== NOBODY).map((node) => this.reader.firstId + node);
     const details = { ...(evidence > 0 && { evidence }), ...(about.length > 0 && { about }) };
-    this.#report.violation(property, PROPERTIES[property].expected, seen, ids, details);
+    const text = [seen, ...listGlueFacts(this, property, nodes[0]!)].join('; ');
+    this.#report.violation(property, PROPERTIES[property].expected, text, ids, details);
   }
 
   sometimes(name: string): void {

@@ -32,6 +32,13 @@ function unsynced(scripted: ScriptedCluster): ScriptedCluster {
   return scripted;
 }
 
+const voted = () => cluster(MESSAGES).stand(0, 1).change(1, { term: 1, votedFor: 0 }).send(1, 0, vote(1));
+
+function refusesAgain(scripted: ScriptedCluster): ScriptedCluster {
+  Object.assign(scripted.world, { handled: request(1), handledFrom: 0 });
+  return scripted.send(1, 0, refusal(1));
+}
+
 function wiped(scripted: ScriptedCluster): ScriptedCluster {
   scripted.world.startedFaults.push({ kind: 'wipe-disk', nodes: [1], at: 0 });
   return scripted;
@@ -166,6 +173,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
     'an equal log gets no vote',
     () => cluster(MESSAGES).stand(0, 1).send(0, 1, request(1)).receive(1, 0, request(1), { term: 1 }),
   ],
+  ['raft/grants-vote', 'a vote is not repeated', () => refusesAgain(voted())],
   [
     'raft/log-terms-ordered',
     'an entry is from the future',
@@ -442,6 +450,23 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
         .send(1, 0, { type: 'append-reply', term: 1, success: true, matchIndex: null })
         .receive(0, 1, ack(1, 2), { matchIndex: [0, 2, 0] }),
   ],
+  [
+    'a follower that removes acknowledged entries in a later term, and crashes before it stores that term',
+    () =>
+      cluster(MESSAGES, WITHOUT_VOTES, 5)
+        .elect(0, 1, [1, 2])
+        .change(0, { log: entries(1, 1) })
+        .change(1, { log: entries(1, 1) })
+        .send(1, 0, ack(1, 2))
+        .elect(4, 2, [2, 3])
+        .change(4, { log: entries(2) })
+        .change(1, { term: 2, log: entries(2) })
+        .restart(1, { term: 1 }),
+  ],
+  [
+    'a voter that refuses a late copy of a request after the election',
+    () => refusesAgain(voted().change(0, { role: 'leader' })),
+  ],
   ['no recovery without a quorum', () => ended(afterAbort(afterAbort(cluster(), 0), 1))],
   [
     'an old leader that replaces an entry which a later one has committed elsewhere',
@@ -512,6 +537,23 @@ it.each<[string, Partial<RaftKitOptions>, object]>([
 it('a message without a field gets an error that names it', () => {
   const reply = { type: 'append-reply', term: 1, success: true } as RaftMessageView;
   expect(() => cluster(MESSAGES).send(0, 1, reply)).toThrow('invalid `matchIndex` in the result of `message`');
+});
+
+it('an error about the result of `message` shows the message', () => {
+  expect(() => cluster({ message: () => ({}) as RaftMessageView }).send(0, 1, vote(1))).toThrow(
+    'the message is {"type":"vote","term":1,"granted":true}',
+  );
+});
+
+it('ids from 1 that are not declared get an error in the first election', () => {
+  expect(() => cluster().change(0, { term: 1, role: 'candidate', votedFor: 1 })).toThrow(
+    'n1 starts an election with a vote for id 1, which stands for n2',
+  );
+});
+
+it('a candidate that keeps an earlier vote is a violation, and no mistake of ids', () => {
+  const { violations } = cluster().elect(0, 1).change(1, { term: 2, role: 'candidate' });
+  expect(violations).toEqual(['raft/votes-for-candidate']);
 });
 
 it('properties count as unchecked until a leader is elected, or commits', () => {

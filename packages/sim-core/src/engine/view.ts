@@ -70,6 +70,12 @@ export class View implements WorldView {
     return this.#node(node).disk.durable;
   }
 
+  durableFileSizesOf(node: NodeId): Readonly<Record<string, number>> {
+    const { nodeKind, disk } = this.#node(node);
+    const files = nodeKind.inspector.filesOf?.(disk.save()) ?? [];
+    return Object.fromEntries(files.flatMap(({ path, durable }) => (durable ? [[path, durable.length]] : [])));
+  }
+
   wallClockOf(node: NodeId): Micros {
     return this.#node(node).clock.wall(this.#world.nowMicros);
   }

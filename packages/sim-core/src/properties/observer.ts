@@ -33,6 +33,8 @@ export interface WorldView {
   diskOf(node: NodeId): Disk;
   /** The data that would survive a power loss now. */
   durableDiskOf(node: NodeId): DurableView;
+  /** Of a process: the size in bytes of each file that would survive, by path. Slow. Missing in an exhaustive search. */
+  durableFileSizesOf?(node: NodeId): Readonly<Record<string, number>>;
   /** Reading of the node's wall clock. */
   wallClockOf(node: NodeId): Micros;
   /** Reading of the node's monotonic clock. */
