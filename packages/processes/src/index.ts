@@ -63,6 +63,7 @@ export {
   locateCaller,
   locateError,
   ownerOfCall,
+  messageOfError,
   partsOfError,
   placeOfCall,
   placeOfCaller,

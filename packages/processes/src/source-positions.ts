@@ -177,13 +177,21 @@ interface ErrorParts {
   readonly place: SourcePlace | undefined;
 }
 
+/** Returns the message. An `AggregateError` without one, as from a failed connect, gets those of its errors. */
+export function messageOfError(error: Error): string {
+  if (error.message !== '' || !(error instanceof AggregateError) || !Array.isArray(error.errors)) return error.message;
+  const messages = error.errors.flatMap((each: unknown) => (each instanceof Error ? each.message : []));
+  return [...new Set(messages)].join('; ');
+}
+
 export function partsOfError(error: Error, toHost: (file: string) => string): ErrorParts {
   const stack = mapFiles(String(error.stack), toHost);
-  const hasCause = error.cause instanceof Error && error.cause.message !== error.message;
-  const cause = hasCause ? `: ${(error.cause as Error).message}` : '';
+  const message = messageOfError(error);
+  const ofCause = error.cause instanceof Error ? messageOfError(error.cause) : message;
+  const cause = ofCause === message ? '' : `: ${ofCause}`;
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
   const place = placeOfFrame(findCaller(stack), (text) => text);
-  return { message: (isImport ? IMPORT_IN_EVAL : error.message) + cause, stack, place };
+  return { message: (isImport ? IMPORT_IN_EVAL : message) + cause, stack, place };
 }
 
 /** Adds the cause and the line of the program to the message of an error, and names the real files in its stack. */
