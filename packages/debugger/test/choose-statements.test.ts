@@ -48,3 +48,14 @@ it('tells the last two transactions that write a checked table, if the violation
   const { told } = chooseStatements(facts, { of: () => 0 }, { about: [aboutQuery('select * from account')] });
   expect([...told.keys()]).toEqual(facts.slice(1, 3));
 });
+
+it('keeps the writers of a checked table beside a related read, and prefers a related writer', () => {
+  const writes = [1, 2, 3].map((transaction) => `update account set balance = 5 -- ${transaction}`);
+  const facts = [...writes, 'select * from job -- 4'].map(factOf);
+  const about = [aboutQuery('select * from account')];
+  const toldFor = (related: number) => [
+    ...chooseStatements(facts, { of: (fact) => Number(fact === facts[related]) }, { about }).told.keys(),
+  ];
+  expect(toldFor(3)).toEqual(facts.slice(1));
+  expect(toldFor(0)).toEqual(facts.slice(0, 1));
+});

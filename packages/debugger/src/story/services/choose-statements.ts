@@ -47,14 +47,13 @@ export function chooseStatements(
     .flatMap((fact) => (ratings.of(fact) > RELATED ? transactionsOf(fact.step) : []))
     .filter((name) => busy.has(name));
   const checked = queriedNamesOf(violation);
-  // A check at the end of a run names no transaction. The last ones that have written its tables take their place.
-  const writes = statements.filter((fact) =>
-    accessesOf(fact).some(({ action, table }) => action !== 'read' && checked.includes(table)),
-  );
-  const writers = [...new Set(writes.flatMap(ownTransactionOf))].filter((name) => busy.has(name)).slice(-2);
-  const last = writers.length > 0 ? writers : statements.flatMap(ownTransactionOf).slice(-1);
+  // A check at the end of a run names no transaction. Those that have written its tables take their place.
+  const writers = findWriters(statements, checked).filter((name) => busy.has(name));
+  const relatedWriters = related.filter((name) => writers.includes(name));
+  const suspects = [named, relatedWriters].find(({ length }) => length > 0) ?? writers.slice(-2);
   // Other transactions on the same rows do not explain a race that the violation names.
-  const names = named.length > 1 ? named : [...named, ...related];
+  const names = named.length > 1 ? named : [...suspects, ...related];
+  const last = statements.flatMap(ownTransactionOf).slice(-1);
   const steps = statements.map((fact) => ({ transactions: transactionsOf(fact.step), fact }));
   const told = tellTransactions(names.length === 0 ? last : names, steps, (transactions) => {
     const weighed = transactions.flatMap((own) => {
@@ -73,6 +72,13 @@ export function chooseStatements(
     told: new Map(chosen.map((step) => [step.fact, told.get(step)!])),
     columns: [...checked, ...changes.flatMap(({ given }) => given)],
   };
+}
+
+function findWriters(statements: readonly StatementFact[], tables: readonly string[]): TransactionKey[] {
+  const writes = statements.filter((fact) =>
+    accessesOf(fact).some(({ action, table }) => action !== 'read' && tables.includes(table)),
+  );
+  return [...new Set(writes.flatMap(ownTransactionOf))];
 }
 
 function ownTransactionOf({ step }: StatementFact): TransactionKey[] {
