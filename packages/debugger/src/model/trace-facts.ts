@@ -33,6 +33,11 @@ export function isNamedBy(violation: ReportedViolation, { target, title }: RunCa
   return violation.nodes.includes(target) && subjectsOf(violation, 'request').some((named) => named.title === title);
 }
 
+/** Whether a violation says that its node waits for a call like this one. */
+export function isAwaitedIn(violation: ReportedViolation, { node, kind }: RunCall): boolean {
+  return violation.nodes.includes(node) && subjectsOf(violation, 'waiting-call').some((named) => named.kind === kind);
+}
+
 export function sessionFactOf(line: WithFact): SessionFact | undefined {
   return factOf(line, 'statement', 'lock-wait', 'session-end', 'session-lost');
 }

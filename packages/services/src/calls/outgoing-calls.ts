@@ -17,6 +17,8 @@ export interface OpenCall {
   readonly protocol: Protocol;
   /** On the monotonic clock of the caller. */
   readonly startedAtMicros: Micros;
+  /** Whether it is the first request of an HTTP/1 connection, which a client opens for that request. */
+  readonly hasOpenedConnection: boolean;
   /** Set once the head of an HTTP response has arrived. */
   status?: number;
   hasLength?: boolean;
@@ -103,7 +105,8 @@ export class OutgoingCalls {
   }
 
   #begin(call: Call, protocol: Protocol, settle: Settle): void {
-    this.#open.push({ call, kind: call.kind, protocol, settle, startedAtMicros: this.#caller.now() });
+    const hasOpenedConnection = !this.#isUsed && protocol.replies === 'status' && protocol.isMultiplexed !== true;
+    this.#open.push({ call, kind: call.kind, protocol, settle, hasOpenedConnection, startedAtMicros: this.#caller.now() });
   }
 
   onReceived({ protocol, events }: Reading): void {

@@ -2,7 +2,7 @@
 import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
 import { adviseLongLived, LONG_WAIT_MICROS, type IncomingRequest } from './incoming-requests.ts';
 import { IDLE } from './resources.ts';
-import { adviseTimeout, describeCall, findWaitingCalls } from './stuck-calls.ts';
+import { aboutCall, adviseTimeout, describeCall, findWaitingCalls } from './stuck-calls.ts';
 import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
@@ -37,13 +37,18 @@ function isStillOwed(
 
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {
   const { name, route, place, receivedMicros } = request;
-  const waiting = findWaitingCalls(watched).find(({ call }) => call.startedAtMicros >= receivedMicros);
+  const calls = findWaitingCalls(watched);
+  const waiting =
+    calls.find(({ call }) => call.startedAtMicros >= receivedMicros) ??
+    // Replies come in order, so a command also waits for the older ones of its connection.
+    calls.find(({ call, socket }) => call.protocol.replies === 'each' && socket.usedMicros >= receivedMicros);
   const reason =
     waiting === undefined
       ? `Send a response on every path, also after an error. ${adviseLongLived(request)}`
       : `It waits for its call ${describeCall(waiting)}. ${adviseTimeout(waiting)}`;
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
-  return { subject: `does not answer ${route}`, seen, about: aboutRequest(name), sinceMicros: receivedMicros };
+  const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];
+  return { subject: `does not answer ${route}`, seen, about, sinceMicros: receivedMicros };
 }
 
 function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): ProcessSuspicion | undefined {

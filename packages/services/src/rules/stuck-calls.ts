@@ -1,5 +1,5 @@
 /** The rule `process/calls-end`: no call waits forever for a reply. */
-import { formatMicros, type Micros } from '@barksim/sim-core';
+import { formatMicros, type Micros, type WaitingCallFact } from '@barksim/sim-core';
 import type { OpenCall } from '../calls/outgoing-calls.ts';
 import { IDLE, type Resource } from './resources.ts';
 import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
@@ -23,12 +23,18 @@ export function findWaitingCalls({ resources }: WatchedProcess): WaitingCall[] {
   });
 }
 
+/** Only the line that has opened the connection is known. The story finds the line of a later call. */
 export function describeCall({ call, socket }: WaitingCall): string {
-  return `${call.kind}${at(socket.site.place)}`;
+  return call.hasOpenedConnection ? `${call.kind}${at(socket.site.place)}` : call.kind;
 }
 
-export function adviseTimeout({ call }: WaitingCall): string {
-  return call.protocol.timeoutAdvice ?? 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
+export function aboutCall({ call }: WaitingCall): WaitingCallFact[] {
+  return [{ type: 'waiting-call', kind: call.kind }];
+}
+
+export function adviseTimeout({ call: { protocol } }: WaitingCall): string {
+  if (protocol.replies === 'status') return 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
+  return protocol.timeoutAdvice ?? 'Give the call a timeout that closes the connection, and connect again';
 }
 
 /** A server that still has the call may hold it on purpose. If it speaks HTTP, `process/answers` judges that. */
@@ -76,6 +82,7 @@ function describeWait(
   return {
     subject: `${isCertain ? 'waits' : 'may wait'} forever for ${call.kind}`,
     seen: `has waited ${waited} for its call ${describeCall(waiting)}. ${reason}. ${adviseTimeout(waiting)}`,
+    about: aboutCall(waiting),
     isWarning: !isCertain,
   };
 }

@@ -43,7 +43,7 @@ describe('process/calls-end', () => {
     const server = `net.createServer((socket) => socket.resume()).listen(6379);`;
     const programs = { server, client: redis('GET') };
     expect(await verdictOf(programs, { faults: crashOf(0) })).toMatch(
-      /^process\/calls-end: .* its call GET k to server/,
+      /^process\/calls-end: .* its call GET k to server\. .* a timeout that closes the connection/,
     );
     expect(await verdictOf({ server, client: redis('BLPOP') })).toBe('pass');
   });
@@ -100,6 +100,15 @@ describe('process/answers', () => {
   ])('reports a silent server that %s the whole body', async (_what, handler, bytes) => {
     const verdict = await verdictOf({ server: `serve((request) => ${handler});`, client: posting(bytes, bytes) });
     expect(verdict).toContain('process/answers: server has not answered POST /notes');
+  });
+
+  it('names an older command behind which that of the request waits', async () => {
+    const programs = {
+      cache: 'net.createServer((socket) => socket.resume()).listen(6379);',
+      server: `const socket = net.connect(6379, 'cache'); const ping = () => socket.write('*1\\r\\n$4\\r\\nPING\\r\\n'); ping(); serve(ping);`,
+      client: `await sleep(500); await get('/');`,
+    };
+    expect(await verdictOf(programs)).toContain('It waits for its call PING to cache. Give the client a timeout');
   });
 
   it('warns of a request that only the timeout of fetch ends, and reports it if that is too late', async () => {

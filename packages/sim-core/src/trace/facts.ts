@@ -58,6 +58,11 @@ export interface RequestFact {
   readonly title: string;
 }
 
+/** A fact of a violation: its node waits for the reply to a call of this kind. */
+export interface WaitingCallFact extends Pick<Call, 'kind'> {
+  readonly type: 'waiting-call';
+}
+
 /** A fact of a violation: it is about an entry of a replicated log. */
 export interface EntryFact {
   readonly type: 'entry';
@@ -66,7 +71,7 @@ export interface EntryFact {
   readonly node?: string;
 }
 
-export type EngineFact = CallFaultFact | LostWritesFact | PlacedNote | ProgramEndFact | RequestFact;
+export type EngineFact = CallFaultFact | LostWritesFact | PlacedNote | ProgramEndFact | RequestFact | WaitingCallFact;
 
 /** Returns the `about` of a finding that names this request. */
 export function aboutRequest(title: string): RequestFact[] {

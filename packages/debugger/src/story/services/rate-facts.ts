@@ -1,6 +1,6 @@
 /** Rates how much each fact explains a violation, from 0 to 1. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
-import { isNamedBy, transactionsOf } from '../../model/trace-facts.ts';
+import { isAwaitedIn, isNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
 import {
   isCall,
@@ -253,10 +253,11 @@ export class Ratings {
       (fact) => isNetworkCall(fact) && nodes.includes(fact.node) && fact.end !== undefined,
     );
     const named = this.#calls.findLast(({ arrival, end, call }) => arrival && !end && isNamedBy(violation, call));
+    const awaited = this.#calls.find(({ end, orphaned, call }) => !end && !orphaned && isAwaitedIn(violation, call));
     return [
-      ...(named === undefined ? [] : [named]),
+      ...[named, awaited].filter((fact) => fact !== undefined),
       ...waiting.slice(0, nodes.length === 0 ? MAX_WAITING : 0),
-      ...(causes.length === 0 && last ? [last] : causes),
+      ...(causes.length === 0 && !awaited && last ? [last] : causes),
     ];
   }
 
