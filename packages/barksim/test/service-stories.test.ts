@@ -186,6 +186,23 @@ describe('a lost connection', () => {
   });
 });
 
+describe('a stuck command', () => {
+  const app = `import net from 'node:net'; const socket = net.connect(6379, 'redis').on('error', () => {}).resume();
+    const ping = () => socket.write('*1\\r\\n$4\\r\\nPING\\r\\n');
+    ping(); setTimeout(ping, 3000); setTimeout(ping, 40_000);`;
+  const pauses = [4, 5, 6, 7].map((n): Fault => ({ kind: 'pause', nodes: [2], at: n * SECOND, until: n * SECOND + 1 }));
+
+  it.each<Fault>([
+    { kind: 'dead-connection', nodes: [1], peers: [0], at: SECOND, until: 4 * SECOND },
+    { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND, at: 2 * SECOND },
+  ])('is told with its line, and with the $kind among other faults', async (fault) => {
+    const story = (await storyOf({ app, other: STAY }, [fault, ...pauses])).join('\n');
+    expect(story).toContain(`Fault ${fault.kind}`);
+    expect(story).toContain('PING (app.mjs:2) -> no reply');
+    expect(story).toMatch(/no call has arrived since 3\.\d+s\. The run goes on, and its last call is at 40\./);
+  });
+});
+
 describe('a story', () => {
   it('names the lines of the packages that are own code', async () => {
     const app = `${USE_CLIENT} await send('GET job7'); ${failsAfter(1)}`;

@@ -176,7 +176,17 @@ it('tells every fault of a shrunk run, and only counts the unrelated ones of ano
   const facts = [...faults, ...others(100)];
   expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toHaveLength(6);
   const story = storyOf('wrong', facts, { isShrunk: false });
-  expect(story.filter((line) => /fault/i.test(line))).toEqual([expect.stringContaining('6 more faults are not told')]);
+  expect(story.filter((line) => /fault/i.test(line))).toEqual([expect.stringContaining('6 more faults are not told (pause)')]);
+});
+
+it('tells an outage that has begun before the related call that it blocks', () => {
+  const sent = call(20, 'PUT /jobs/job1', '');
+  const end = { ...at(21), outcome: 'ECONNREFUSED', isFailed: true };
+  const refused = { ...sent, arrival: undefined, call: { ...sent.call, end } };
+  const facts = [fault(1, 'kill'), refused, ...[2, 3, 4, 5].map((n) => fault(40 + n, 'pause', n))];
+  expect(storyOf('job1 is lost', facts, { isShrunk: false }).filter((line) => line.includes('Fault'))).toEqual([
+    '#1 Fault: queue is killed, and stays down until 1.000000s',
+  ]);
 });
 
 it('names the first call that the run without faults has, and this one lacks', () => {

@@ -78,6 +78,8 @@ export class ActivityRecorder implements ActivityListener {
       return void this.#connections.set(id, { id, node, target: step.target, start: moment, calls: [] });
     const known = this.#connections.get(id)!;
     if (step.type === 'call') known.calls.push(step.call);
+    else if (step.type === 'request') this.#connections.set(id, { ...known, lastRequest: step.call });
+    else if (step.type === 'drop') this.#connections.set(id, { ...known, dropped: { ...moment, isBusy: step.isBusy } });
     else if (step.type === 'open') this.#connections.set(id, { ...known, opened: moment });
     else if (step.type === 'process-end')
       this.#connections.set(id, { ...known, processEnds: { ...known.processEnds, [step.side]: moment } });

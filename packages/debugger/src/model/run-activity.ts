@@ -50,10 +50,14 @@ export interface RunConnection {
   readonly opened?: EventMoment;
   /** As in `ConnectionStep`. */
   readonly end?: EventMoment & { readonly cause?: string };
+  /** When the network has stopped passing its segments. As in `ConnectionStep`. */
+  readonly dropped?: EventMoment & { readonly isBusy: boolean };
   /** When the process at each side has ended. Only known for a connection with `calls`. */
   readonly processEnds?: { readonly client?: EventMoment; readonly server?: EventMoment };
   /** The ids of its calls, in order. Leaves out the requests of HTTP/1, which do not depend on one connection. */
   readonly calls: readonly string[];
+  /** The id of its last request of HTTP/1. */
+  readonly lastRequest?: string;
 }
 
 /** The text that a process has printed with one call. */

@@ -7,6 +7,7 @@ export class Middlebox {
    * of the client, and answers those of the server with a reset.
    */
   action: 'pass' | 'drop' | 'reset' | 'reset-server' = 'pass';
+  onForget: (() => void) | undefined = undefined;
   hasLostData = false;
   /** The longest time between two segments so far. */
   longestIdleMicros: Micros = 0;
@@ -15,6 +16,13 @@ export class Middlebox {
   /** Whether the connection is lost, and the client is never told. */
   get isSilent(): boolean {
     return this.action === 'drop' || this.action === 'reset-server';
+  }
+
+  /** Stops passing the segments of the connection. */
+  forget(action: Exclude<Middlebox['action'], 'pass'>): void {
+    const wasKnown = this.action === 'pass';
+    this.action = action;
+    if (wasKnown) this.onForget?.();
   }
 
   /** Returns the time since the last segment. */

@@ -230,7 +230,7 @@ export class TcpStack {
       ({ endpoints, middlebox, isOpen }) =>
         isOpen && peers.includes(endpoints.peer) && (middlebox?.idleMicros(this.nowMicros) ?? -1) >= idleMicros,
     );
-    for (const { middlebox } of idle) middlebox!.action = resets ? 'reset' : 'drop';
+    for (const { middlebox } of idle) middlebox!.forget(resets ? 'reset' : 'drop');
     return idle.length > 0;
   }
 

@@ -34,6 +34,9 @@ export class ConnectionRecorder implements Delivery {
     activity.deliveries.set(id, this);
     activity.connections.push(connection.endpoints);
     this.#note({ id, type: 'start', target: this.#target });
+    const { middlebox } = connection;
+    if (middlebox !== undefined)
+      middlebox.onForget = () => this.#note({ id, type: 'drop', isBusy: middlebox.action === 'reset-server' });
   }
 
   get #id(): number {
@@ -138,8 +141,8 @@ export class ConnectionRecorder implements Delivery {
       });
     this.#records.set(call, record);
     // A request of HTTP/1 opens a connection if there is none, so a client need not replace a lost one.
-    if (protocol.replies !== 'status' || protocol.isMultiplexed === true)
-      this.#note({ id: this.#id, type: 'call', call: record.id });
+    const type = protocol.replies !== 'status' || protocol.isMultiplexed === true ? 'call' : 'request';
+    this.#note({ id: this.#id, type, call: record.id });
     this.#inFlight.push({ call: record, offset: this.#sentBytes });
     this.#newest.push({ call: record, kind });
     if (http !== undefined) this.#unhandled.push({ id: record.id, title });

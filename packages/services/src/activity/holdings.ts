@@ -25,8 +25,8 @@ interface Item {
   readonly place?: SourcePlace | undefined;
   /** Such as `idle for 70s`. May be empty. */
   readonly state: string;
-  /** The id of a lost connection. */
-  readonly lostId?: number;
+  /** The id of a connection that the process has opened. */
+  readonly id?: number;
 }
 
 export function listHoldings(
@@ -55,13 +55,13 @@ export function listHoldings(
 }
 
 function describeGroup(items: readonly Item[]): Holding {
-  const { kind, noun, detail, place, state } = items[0]!;
+  const { kind, noun, detail, place, state, id } = items[0]!;
   const isOne = items.length === 1;
   const count = isOne ? `${noun === 'interval' ? 'an' : 'a'} ${noun}` : `${items.length} ${noun}s`;
   return {
     kind,
     ...(place && { place }),
-    ...(kind === 'lost connection' && { lostConnections: items.map(({ lostId }) => lostId!) }),
+    ...(id !== undefined && { connections: items.map((item) => item.id!) }),
     text: `${count}${detail}${state === '' ? '' : `, ${isOne ? '' : 'the first '}${state}`}`,
   };
 }
@@ -109,7 +109,7 @@ function describeResource(
     detail,
     place,
     state,
-    ...(isLost && { lostId: connection!.endpoints.id }),
+    ...(site.kind === 'socket' && { id: connection!.endpoints.id }),
   };
 }
 

@@ -49,7 +49,7 @@ export class FaultEffects {
       this.#transfers.set(each, count);
       return count === (each.occurrence ?? 1);
     });
-    if (fault !== undefined) middlebox.action = 'reset-server';
+    if (fault !== undefined) middlebox.forget('reset-server');
   }
 
   /** Returns the first active fault of a kind that applies, and counts its effect. */

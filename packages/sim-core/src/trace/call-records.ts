@@ -24,8 +24,8 @@ export interface Holding {
   readonly kind: 'timer' | 'file' | 'connection' | 'lost connection';
   /** The line that `text` names. */
   readonly place?: SourcePlace | undefined;
-  /** The ids of the connections, for the kind `lost connection`. */
-  readonly lostConnections?: readonly number[];
+  /** The ids of the connections, if the node has opened them. */
+  readonly connections?: readonly number[];
 }
 
 /** The data of a line of the kind `connection`: something happens to a connection that the node has begun. */
@@ -34,6 +34,10 @@ export type ConnectionStep = { readonly id: number } & (
   | { readonly type: 'open' }
   /** `call` is the id of a call that starts on it. */
   | { readonly type: 'call'; readonly call: string }
+  /** The same for a request of HTTP/1. */
+  | { readonly type: 'request'; readonly call: string }
+  /** The network stops passing its segments. `isBusy`: at a read or write, and not at the start of a fault. */
+  | { readonly type: 'drop'; readonly isBusy: boolean }
   /** The process at this side ends, for whatever reason. Only for a connection with calls. */
   | { readonly type: 'process-end'; readonly side: 'client' | 'server' }
   /** `cause` is such as `ETIMEDOUT` or `EOF`. It is missing if the node itself has closed the connection. */

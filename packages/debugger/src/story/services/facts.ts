@@ -15,7 +15,7 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import type { SessionFact } from '@barksim/wire';
-import type { CrashedFile, EventMoment, OutputLine, RunActivity, RunCall, RunCrash } from '../../model/run-activity.ts';
+import type { CrashedFile, EventMoment, OutputLine, RunActivity, RunCall, RunConnection, RunCrash } from '../../model/run-activity.ts';
 import { identityOf, textsOf } from '../../model/gist.ts';
 import type { NodeSentence } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
@@ -52,9 +52,12 @@ export interface FaultFact extends FactBase {
   readonly kind: 'fault';
   readonly fault:
     | { readonly type: 'planned'; readonly plan: Fault; readonly definition?: FaultDefinition | undefined }
+    | { readonly type: 'dead-connection'; readonly target: string }
     | CallFaultFact;
   /** The nodes that it affects. Empty: all. */
   readonly targets: readonly string[];
+  /** The open connections that it drops, or whose server it ends. */
+  readonly broken?: readonly RunConnection[];
 }
 
 /** The files of a node after its crash. */
@@ -118,11 +121,9 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
   const printers = new Set(activity.output.map(printerOf));
   const ownPrinters = new Set(activity.output.filter(({ place }) => place !== undefined).map(printerOf));
   const exits = listExits(activity, lastIndex);
-  const facts: Fact[] = exits.map((exit) => {
-    const { eventIndex, atMicros, position = 0, node } = exit;
-    const at = { eventIndex, atMicros, order: eventIndex + position * LINE_STEP };
-    return { kind: 'life', at, node, change: exit };
-  });
+  const facts: Fact[] = exits.map((exit) => ({ kind: 'life', at: withOrder(exit), node: exit.node, change: exit }));
+  const { connections = [] } = activity;
+  facts.push(...connections.flatMap(readDeath).filter(({ at }) => at.eventIndex <= lastIndex));
   // A process that ends at the violation, without an exit of its own, does so because of it.
   const isTold = (eventIndex: number, node: string): boolean =>
     eventIndex === lastIndex || exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node);
@@ -141,7 +142,7 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
         const { text = printed, isRoutine = false } = record ?? {};
         facts.push({ kind: noteKind, at, node, text, place: hasPlace ? place : undefined, problem, isRoutine });
       } else if (kind !== 'exit' || !isTold(eventIndex, node)) {
-        facts.push(...readLine(line, at, nodes));
+        facts.push(...readLine(line, at, nodes, connections));
       }
     }
   }
@@ -174,11 +175,7 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
   const momentOf = (moment: EventMoment | undefined): Moment | undefined =>
     moment === undefined || moment.eventIndex > lastIndex
       ? undefined
-      : {
-          eventIndex: moment.eventIndex,
-          atMicros: moment.atMicros,
-          order: moment.eventIndex + (moment.position ?? 0) * LINE_STEP,
-        };
+      : withOrder(moment);
   const endsOfLives = [
     // The end of a process at the violation is its consequence.
     ...crashes.filter(({ eventIndex }) => eventIndex < lastIndex),
@@ -221,16 +218,34 @@ function mayBlock({ blocksMicros }: RunCall, waitedMicros: number): boolean {
   return blocksMicros !== undefined && (blocksMicros === 0 || waitedMicros <= blocksMicros + REPLY_MICROS);
 }
 
-function readLine(line: TraceLine, at: Moment, nodes: RunNodes): Fact[] {
+function readDeath(connection: RunConnection): FaultFact[] {
+  const { node, target, dropped } = connection;
+  if (dropped?.isBusy !== true) return [];
+  const fault = { type: 'dead-connection', target } as const;
+  return [{ kind: 'fault', at: withOrder(dropped), node, fault, targets: [node], broken: [connection] }];
+}
+
+function withOrder({ eventIndex, atMicros, position = 0 }: EventMoment): Moment {
+  return { eventIndex, atMicros, order: eventIndex + position * LINE_STEP };
+}
+
+function findBrokenAt({ eventIndex }: Moment, connections: readonly RunConnection[]): RunConnection[] {
+  return connections.filter(
+    ({ dropped, processEnds, end }) =>
+      (dropped ?? processEnds?.server)?.eventIndex === eventIndex && (end?.eventIndex ?? Infinity) >= eventIndex,
+  );
+}
+
+function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: readonly RunConnection[]): Fact[] {
   const { kind, type, node = '', data } = line;
   const [hit, end] = [factOf(line, 'call-fault'), factOf(line, 'exit', 'disk-error')];
   const step = sessionFactOf(line);
   if (step !== undefined) return [{ kind: 'statement', at, node, step }];
-  if (hit !== undefined) return [{ kind: 'fault', at, node, fault: hit, targets: [node] }];
+  if (hit !== undefined) return [{ kind: 'fault', at, node, fault: hit, targets: [node], broken: findBrokenAt(at, connections) }];
   if (end !== undefined) return [{ kind: 'life', at, node, change: end }];
   if (kind === 'boot') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
-  // A `call-fault` is told when it affects a call.
-  if (kind !== 'fault' || type === 'call-fault') return [];
+  // These two faults are told when they affect a call or a connection.
+  if (kind !== 'fault' || type === 'call-fault' || type === 'dead-connection') return [];
   const plan = data as Fault;
   return [
     {
@@ -239,6 +254,7 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes): Fact[] {
       node,
       fault: { type: 'planned', plan, definition: nodes.definitionOf(plan) },
       targets: nodes.targetsOf(plan),
+      broken: findBrokenAt(at, connections),
     },
   ];
 }

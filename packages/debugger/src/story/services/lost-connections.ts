@@ -9,7 +9,7 @@ const MAX_LINES = 2;
 /** A client may need this long to connect again. */
 const RECONNECT_MICROS = 5 * SECOND;
 
-interface Loss {
+export interface Loss {
   readonly connection: RunConnection;
   readonly lastCall: RunCall;
   /** When the connection has last worked, as far as it is known. */
@@ -18,19 +18,25 @@ interface Loss {
   readonly undelivered: RunCall | undefined;
 }
 
-/** Returns a line for each of the last losses after which a running process has no new connection at `endMicros`. */
-export function describeLostConnections(
-  activity: RunActivity,
-  endMicros: Micros,
-  wanted: readonly string[],
-): EventSentence[] {
-  const { connections = [], holdings = {} } = activity;
+/** Returns the last losses after which a running process has no new connection at `endMicros`. */
+export function findLastLosses(activity: RunActivity, endMicros: Micros): Loss[] {
+  const { holdings = {} } = activity;
   const losses = findLosses(activity, endMicros, ({ node, id }) =>
-    (holdings[node] ?? []).some(({ lostConnections }) => lostConnections?.includes(id)),
+    (holdings[node] ?? []).some(({ kind, connections }) => kind === 'lost connection' && connections?.includes(id)),
   );
   losses.sort((a, b) => a.at.eventIndex - b.at.eventIndex);
   const lastOfPairs = new Map(losses.map((loss) => [`${loss.connection.node} ${loss.connection.target}`, loss]));
-  return [...lastOfPairs.values()].slice(-MAX_LINES).map((loss) => {
+  return [...lastOfPairs.values()].slice(-MAX_LINES);
+}
+
+/** Returns a line for each loss. */
+export function describeLostConnections(
+  losses: readonly Loss[],
+  { connections = [] }: RunActivity,
+  { violationIndex, endMicros }: { readonly violationIndex: number; readonly endMicros: Micros },
+  wanted: readonly string[],
+): EventSentence[] {
+  return losses.map((loss) => {
     const { node, target } = loss.connection;
     const tries = connections.filter(
       (other) =>
@@ -42,7 +48,7 @@ export function describeLostConnections(
         : `tries to connect to ${target} ${tries === 1 ? 'once' : `${tries} times`} in vain`;
     const place = ownPlaceOf(loss.lastCall);
     return {
-      text: `${describeLoss(loss, wanted)}. Until ${formatMicros(endMicros)}, ${node} ${sequel}`,
+      text: `${describeLoss(loss, violationIndex, wanted)}. Until ${formatMicros(endMicros)}, ${node} ${sequel}`,
       ...(place && { mentions: [place] }),
     };
   });
@@ -90,13 +96,18 @@ function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventM
   return end.cause === 'EOF' && isAnswered && !isServerGone ? undefined : end;
 }
 
-function describeLoss({ connection: { target, end }, lastCall, undelivered }: Loss, wanted: readonly string[]): string {
-  const last = `${formatMicros(lastCall.start.atMicros)}: ${describeRequest(lastCall, wanted)}${placeOf(lastCall)}`;
-  const silence =
-    undelivered && `Nothing has reached ${target} on it since ${formatMicros(undelivered.start.atMicros)}`;
+/** Tells the steps in their order. They may follow the violation, because a run waits for a recovery. */
+function describeLoss({ connection, lastCall, undelivered }: Loss, violationIndex: number, wanted: readonly string[]): string {
+  const { node, target, end } = connection;
+  const silence = undelivered ? `, on which no call has arrived since ${formatMicros(undelivered.start.atMicros)}` : '';
+  const last = lastCall.start.eventIndex > violationIndex ? 'The run goes on, and its last call is' : 'Its last call is';
   const ending =
     end === undefined
-      ? `${lastCall.node} keeps it open`
-      : `${end.cause === undefined ? `${lastCall.node} closes it` : `It ends with ${end.cause}`} at ${formatMicros(end.atMicros)}`;
-  return [`Last call on a lost connection, at ${last}`, ...(silence === undefined ? [] : [silence]), ending].join('. ');
+      ? `${node} keeps it open`
+      : `${end.cause === undefined ? `${node} closes it` : `It ends with ${end.cause}`} at ${formatMicros(end.atMicros)}`;
+  return [
+    `A lost connection from ${node} to ${target}${silence}`,
+    `${last} at ${formatMicros(lastCall.start.atMicros)}: ${describeRequest(lastCall, wanted)}${placeOf(lastCall)}`,
+    ending,
+  ].join('. ');
 }

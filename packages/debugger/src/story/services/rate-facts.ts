@@ -17,6 +17,7 @@ import {
   type LifeFact,
 } from './facts.ts';
 import type { Identifiers } from './identifiers.ts';
+import type { Loss } from './lost-connections.ts';
 
 /** The rating of a fact that every story tells. */
 export const ESSENTIAL = 2;
@@ -73,7 +74,7 @@ export class Ratings {
   readonly #lives: readonly LifeFact[];
   readonly #ratings = new Map<Fact, number>();
 
-  constructor(facts: readonly Fact[], identifiers: Identifiers, { violation, isShrunk, tester }: Rated) {
+  constructor(facts: readonly Fact[], identifiers: Identifiers, { violation, isShrunk, tester }: Rated, losses: readonly Loss[]) {
     this.#facts = facts;
     this.#calls = facts.filter(isCall);
     this.#lives = facts.filter(isLife);
@@ -107,7 +108,7 @@ export class Ratings {
     this.#rateRefusingNodes();
     this.#rateFailedWrites();
     this.#rateLostWrites();
-    const faults = this.#chooseFaults(isShrunk, violation);
+    const faults = this.#chooseFaults(isShrunk, violation, losses);
     // The first of equal faults says how often it repeats.
     for (const fault of faults.filter(
       (each) => each === faults.find((other) => patternOf(other) === patternOf(each)),
@@ -261,7 +262,7 @@ export class Ratings {
     ];
   }
 
-  #chooseFaults(isShrunk: boolean, { nodes }: ReportedViolation): FaultFact[] {
+  #chooseFaults(isShrunk: boolean, { nodes }: ReportedViolation, lost: readonly Loss[]): FaultFact[] {
     const faults = this.#facts.filter(isFault);
     if (isShrunk) return faults;
     const lastOfViolator = faults.findLast(({ targets }) => targets.some((target) => nodes.includes(target)));
@@ -269,7 +270,8 @@ export class Ratings {
       const losses = this.#lives.filter(({ at }) => at.eventIndex === fault.at.eventIndex);
       const effects = [...this.#findHit(fault), ...losses].map((effect) => this.of(effect));
       const stopsViolator = fault === lastOfViolator && losses.length > 0;
-      return Math.max(stopsViolator ? RELATED : 0, ...effects);
+      const causesLoss = lost.some(({ connection }) => fault.broken?.includes(connection));
+      return Math.max(causesLoss ? 1 : 0, stopsViolator ? RELATED : 0, ...effects);
     };
     const ranked = faults
       .map((fault) => ({ fault, relevance: relevanceOf(fault) }))
@@ -277,13 +279,26 @@ export class Ratings {
     const related = ranked.filter(({ relevance }) => relevance >= RELATED).slice(0, MAX_FAULTS);
     // A fault may matter without touching a call, as a clock step does.
     const guesses = faults.length <= MAX_GUESSES ? ranked : ranked.filter(({ relevance }) => relevance > 0);
-    return (related.length > 0 && faults.length > 1 ? related : guesses.slice(0, MAX_GUESSES)).map(
-      ({ fault }) => fault,
-    );
+    const best = related.length > 0 && faults.length > 1 ? related : guesses.slice(0, MAX_GUESSES);
+    const lasting = ranked.filter(({ fault }) => this.#blocksRelatedCall(fault));
+    return [...new Set([...best, ...lasting])].slice(0, MAX_FAULTS).map(({ fault }) => fault);
   }
 
-  /** Returns the call at which a fault aims, and then the calls of its nodes that are in progress if it stops them. */
-  #findHit({ at, node, fault, targets }: FaultFact): CallFact[] {
+  /** Whether a related call to a node of the fault starts while it lasts, and fails without arriving. */
+  #blocksRelatedCall({ at, fault, targets }: FaultFact): boolean {
+    const until = fault.type === 'planned' && 'until' in fault.plan ? (fault.plan.until ?? 0) : 0;
+    return this.#calls.some((fact) => {
+      const isDuring = fact.at.order > at.order && fact.at.atMicros < until;
+      const isBlocked = hasFailed(fact) && fact.call.fault === undefined && fact.arrival === undefined;
+      return isDuring && isBlocked && targets.includes(fact.call.target) && this.of(fact) >= RELATED;
+    });
+  }
+
+  /**
+   * Returns the call at which a fault aims, the calls of its nodes that are in progress if it stops them, and the best
+   * call that gets no reply on a connection that it breaks.
+   */
+  #findHit({ at, node, fault, targets, broken = [] }: FaultFact): CallFact[] {
     const aimed = this.#calls.findLast(
       (fact) =>
         fact.node === node &&
@@ -298,7 +313,11 @@ export class Ratings {
       const isTarget = targets.includes(call.target) || (node === '' && targets.includes(call.node));
       return isInProgress && isTarget && (end === undefined || call.end!.isFailed);
     });
-    return [...(aimed === undefined ? [] : [aimed]), ...interrupted.slice(-MAX_WAITING)];
+    const ids = new Set(broken.flatMap(({ calls, lastRequest = [] }) => calls.concat(lastRequest)));
+    const unanswered = this.#calls
+      .filter((fact) => ids.has(fact.call.id) && (!fact.end || (hasFailed(fact) && fact.end.order > at.order)))
+      .sort((a, b) => this.of(b) - this.of(a));
+    return [...new Set([...(aimed ? [aimed] : []), ...interrupted.slice(-MAX_WAITING), ...unanswered.slice(0, 1)])];
   }
 
   /** Rates what the nodes of a fault do right before it, and how they go on. Returns their next calls that are slow. */

@@ -5,10 +5,10 @@ import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
 import { transactionsOf } from '../../model/trace-facts.ts';
 import { describeAftermath } from './aftermath.ts';
 import { chooseStatements } from './choose-statements.ts';
-import { isCall, patternOf, type CallFact, type Fact } from './facts.ts';
+import { isCall, isFault, patternOf, type CallFact, type Fact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
-import { describeLostConnections } from './lost-connections.ts';
+import { describeLostConnections, findLastLosses } from './lost-connections.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
 import { describeHandler, describeHoldings, findUnanswered } from './stuck-nodes.ts';
 import { describeReply, type ToldLine } from './tell-calls.ts';
@@ -46,7 +46,9 @@ export interface ServiceStory {
 export function tellServices(run: ServiceRun): ServiceStory {
   const { facts, violation, nodeNames, healthyCalls } = run;
   const identifiers = new Identifiers(facts, nodeNames);
-  const ratings = new Ratings(facts, identifiers, run);
+  const endMicros = run.endMicros ?? violation.atMicros;
+  const losses = findLastLosses(run.activity, endMicros);
+  const ratings = new Ratings(facts, identifiers, run, losses);
   const statements = chooseStatements(facts, ratings, violation);
   const teller = new Teller(facts, { violation, nodeNames, wanted: identifiers.followed, statements });
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, identifiers.followed);
@@ -91,21 +93,16 @@ export function tellServices(run: ServiceRun): ServiceStory {
   );
   addBestFacts(chosen, tellable, ratings, (told) => teller.tell(told).length + extra.length);
   const lines = [...teller.tell(chosen), ...extra].sort((a, b) => a.at.order - b.at.order);
-  const toldFaults = new Set([...chosen].map(patternOf));
-  const untold = facts.filter((fact) => fact.kind === 'fault' && !toldFaults.has(patternOf(fact))).length;
   const { eventIndex, atMicros } = violation;
   const omission = healthyCalls && describeOmission(facts, healthyCalls, identifiers);
   const isNew = omission !== undefined && omission.text !== difference?.text;
   const closing: EventSentence[] = [
     ...(isNew ? [{ ...omission, text: `Only the run without faults has this call: ${omission.text}` }] : []),
     ...describeHoldings(symptoms, run.activity.holdings),
-    ...describeLostConnections(run.activity, run.endMicros ?? atMicros, identifiers.followed),
+    ...describeLostConnections(losses, run.activity, { violationIndex: eventIndex, endMicros }, identifiers.followed),
     ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed).map((text) => ({ text })),
+    ...describeUntoldFaults(facts, chosen),
   ];
-  if (untold > 0)
-    closing.push({
-      text: `${untold} more ${untold === 1 ? 'fault is' : 'faults are'} not told; shrinking shows which faults matter`,
-    });
   return {
     lines: [
       ...lines.map(({ at, ...sentence }) => ({ ...sentence, eventIndex: at.eventIndex, atMicros: at.atMicros })),
@@ -113,6 +110,16 @@ export function tellServices(run: ServiceRun): ServiceStory {
     ],
     followed: identifiers.followed,
   };
+}
+
+/** A fault may matter without a trace in the calls, so each kind is named. */
+function describeUntoldFaults(facts: readonly Fact[], chosen: ReadonlySet<Fact>): EventSentence[] {
+  const told = new Set([...chosen].map(patternOf));
+  const untold = facts.filter(isFault).filter((fact) => !told.has(patternOf(fact)));
+  if (untold.length === 0) return [];
+  const kinds = new Set(untold.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type)));
+  const count = `${untold.length} more ${untold.length === 1 ? 'fault is' : 'faults are'}`;
+  return [{ text: `${count} not told (${[...kinds].join(', ')}); shrinking shows which faults matter` }];
 }
 
 /** Whether a call has waited for long, and its database has not told it. Only then a story needs the client's side. */

@@ -22,6 +22,11 @@ const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
 export function tellFault({ node, fault, targets }: FaultFact, nodeNames: readonly string[]): EventSentence {
   if (fault.type === 'planned')
     return { ...describePlanned(fault.plan, targets, nodeNames, fault.definition), isFault: true };
+  if (fault.type === 'dead-connection')
+    return {
+      text: `Fault dead-connection: a connection from ${node} to ${fault.target} dies without an error, which only a heartbeat or a timeout that closes it can repair`,
+      isFault: true,
+    };
   return { text: callFaultInWords(node, fault), isFault: true };
 }
 
