@@ -199,6 +199,7 @@ describe('a stuck command', () => {
     const story = (await storyOf({ app, other: STAY }, [fault, ...pauses])).join('\n');
     expect(story).toContain(`Fault ${fault.kind}`);
     expect(story).toContain('PING (app.mjs:2) -> no reply');
+    expect(story).toMatch(/app then has a connection to redis \(app.mjs:1\) .*, last used by app.mjs:2/);
     expect(story).toMatch(/no call has arrived since 3\.\d+s\. The run goes on, and its last call is at 40\./);
   });
 });

@@ -23,10 +23,12 @@ import {
   currentContext,
   endEventOfOrigins,
   enterRequest,
+  enterStep,
   enterTimer,
   followOrigins,
   triggerOf,
   type Context,
+  type OpenStep,
   type Origin,
 } from './origins.ts';
 import { placesOf, RecordedCall, UNKNOWN_PROTOCOL } from './recorded-call.ts';
@@ -78,6 +80,8 @@ export class GuestActivity {
   readonly timerPlaces = new WeakMap<Timeout, SourcePlace | undefined>();
   /** All connections that the process has opened or accepted. */
   readonly connections: { readonly id: number; readonly side: Side }[] = [];
+  /** Oldest first. Only the test process has steps. */
+  readonly openSteps = new Set<OpenStep>();
   readonly #watched: WatchedProcess;
   readonly #guest: Guest;
   readonly #shared: SharedRecords;
@@ -251,6 +255,14 @@ export class GuestActivity {
     const connection = request.connection?.connection?.endpoints.id;
     const id = this.deliveries.get(connection ?? -1)?.takeRequest(request.name);
     enterRequest(id === undefined ? undefined : { id, record: request });
+  }
+
+  /** Call this before a step of the workload, and the result after it. */
+  beginStep(title: string): () => void {
+    const step = { title, origins: [] };
+    this.openSteps.add(step);
+    enterStep(step);
+    return () => this.openSteps.delete(step);
   }
 
   noteDatagram(to: NodeId, bytes: string): void {

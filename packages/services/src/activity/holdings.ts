@@ -1,4 +1,4 @@
-/** Describes what a process still holds: its connections, timers and files. Stories tell it at a hang or a leak. */
+/** Describes what a process still holds: its connections, timers, files and steps. Stories tell it at a hang or a leak. */
 import type { Guest, Machine, Timeout } from '@barksim/processes';
 import {
   formatDuration,
@@ -13,6 +13,7 @@ import {
 import { IDLE, type Resource } from '../rules/resources.ts';
 import { watchedOf } from '../rules/watched-process.ts';
 import { findActivity } from './guest-activity.ts';
+import { placesOf } from './recorded-call.ts';
 
 const ORDER: readonly Holding['kind'][] = ['lost connection', 'timer', 'file', 'connection'];
 
@@ -51,7 +52,15 @@ export function listHoldings(
     const key = `${item.kind} ${item.noun}${item.detail}`;
     groups.set(key, [...(groups.get(key) ?? []), item]);
   }
-  return [...groups.values()].map(describeGroup).sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
+  const held = [...groups.values()].map(describeGroup).sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
+  return [...held, ...lives.flatMap(({ guest }) => describeOldestStep(guest) ?? [])];
+}
+
+/** Returns undefined if no step is open, or if its line is unknown. */
+function describeOldestStep(guest: Guest): Holding | undefined {
+  const [step] = findActivity(guest)?.openSteps ?? [];
+  const [place] = placesOf(step?.origins.findLast(({ pendingPromises }) => pendingPromises > 0)?.calls ?? []);
+  return place && { kind: 'step', place, text: `the step ${step!.title} still waits at ${place.file}:${place.line}` };
 }
 
 function describeGroup(items: readonly Item[]): Holding {

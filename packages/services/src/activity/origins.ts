@@ -34,6 +34,14 @@ export interface Origin {
   pendingPromises: number;
 }
 
+/** A step of the workload that has not ended. */
+export interface OpenStep {
+  /** Such as `pay (id7)`. */
+  readonly title: string;
+  /** The lines that have run for it and may still wait, in order. */
+  origins: readonly Origin[];
+}
+
 export interface SetTimer {
   readonly timer: Timeout;
   /** The innermost line that has set it, also if that is in a package. */
@@ -49,6 +57,7 @@ export interface Trigger {
 export interface Context {
   readonly origin?: Origin | undefined;
   readonly request?: HandledRequest | undefined;
+  readonly step?: OpenStep | undefined;
   readonly trigger?: Trigger | undefined;
   /** The `eventCount` at which the context was made. Missing for a timer, whose callback always has its trigger. */
   readonly event?: number | undefined;
@@ -115,6 +124,8 @@ function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | u
   const origin = { calls, request, pendingPromises: 0 };
   running.origins.set(key, origin);
   if (request !== undefined) findActivity(findCurrentGuest())?.noteHandling(origin);
+  const { step } = inheritedContext();
+  if (step !== undefined) step.origins = [...step.origins.filter(({ pendingPromises }) => pendingPromises > 0), origin];
   return origin;
 }
 
@@ -133,6 +144,12 @@ export function enterRequest(request: HandledRequest | undefined): void {
   const resource = executionAsyncResource();
   // Any other resource is the one in which the whole run executes.
   if (contexts.has(resource)) contexts.set(resource, { request, trigger: { request }, event: eventCount });
+}
+
+/** Says that the rest of the running callback, and all that follows from it, belongs to this step. */
+export function enterStep(step: OpenStep): void {
+  const resource = executionAsyncResource();
+  if (contexts.has(resource)) contexts.set(resource, { ...inheritedContext(), step });
 }
 
 /** Says that the callback of the timer that was set last, and all that follows from it, is the work of this timer. */
@@ -175,7 +192,7 @@ const hook = createHook({
     if (activity === undefined) return;
     if (type === 'Timeout') newestTimeout = resource;
     const inherited = inheritedContext();
-    const begun = { trigger: runningTrigger(inherited, activity), event: eventCount };
+    const begun = { trigger: runningTrigger(inherited, activity), event: eventCount, step: inherited.step };
     if (!activity.trace.wantsOrigin()) return void contexts.set(resource, { request: inherited.request, ...begun });
     const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
     const context = currentContext(isUnchained ? withoutEntry(currentCalls()) : currentCalls());

@@ -24,6 +24,7 @@ import {
   type RandomStream,
   type ScenarioError,
 } from '@barksim/sim-core';
+import { findActivity } from '../activity/guest-activity.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { isServerError } from '../rules/incoming-requests.ts';
 import { watchedOf } from '../rules/watched-process.ts';
@@ -161,6 +162,7 @@ export class TestRun {
     const { probe } = this.#guest;
     this.#guest.note(() => `client ${client} starts ${name} (${id})`);
     this.#update({ openSteps: [...this.#progress.openSteps, { name, id }] });
+    const endStep = findActivity(this.#guest)?.beginStep(`${name} (${id})`);
     try {
       await this.#call(planned, workload);
       probe.count({ steps: { [name]: { outcomes: { ok: 1 } } } });
@@ -170,6 +172,7 @@ export class TestRun {
       else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
       else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
     }
+    endStep?.();
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
     if (!this.#options.countsResponses) return;
     for (const { route, status } of this.#responses.slice(responsesBefore))

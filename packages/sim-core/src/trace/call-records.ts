@@ -21,7 +21,7 @@ export interface CallPlaces {
 export interface Holding {
   /** Such as `a connection to db (src/pool.ts:4), idle for 70s`. */
   readonly text: string;
-  readonly kind: 'timer' | 'file' | 'connection' | 'lost connection';
+  readonly kind: 'timer' | 'file' | 'connection' | 'lost connection' | 'step';
   /** The line that `text` names. */
   readonly place?: SourcePlace | undefined;
   /** The ids of the connections, if the node has opened them. */

@@ -10,7 +10,7 @@ import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { describeLostConnections, findLastLosses } from './lost-connections.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
-import { describeHandler, describeHoldings, findUnanswered } from './stuck-nodes.ts';
+import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './stuck-nodes.ts';
 import { describeReply, type ToldLine } from './tell-calls.ts';
 import { Teller } from './teller.ts';
 
@@ -98,7 +98,8 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const isNew = omission !== undefined && omission.text !== difference?.text;
   const closing: EventSentence[] = [
     ...(isNew ? [{ ...omission, text: `Only the run without faults has this call: ${omission.text}` }] : []),
-    ...describeHoldings(symptoms, run.activity.holdings),
+    ...describeOpenStep(violation, run.activity),
+    ...describeHoldings(symptoms, run.activity),
     ...describeLostConnections(losses, run.activity, { violationIndex: eventIndex, endMicros }, identifiers.followed),
     ...describeAftermath(ratings.ending, run.activity, violation, identifiers.followed).map((text) => ({ text })),
     ...describeUntoldFaults(facts, chosen),

@@ -1,9 +1,9 @@
 /** Tells the state of the nodes that explain a hang or a leak: how far a handler has come, and what a node still holds. */
 import { SECOND, type Holding, type ReportedViolation } from '@barksim/sim-core';
-import type { RunActivity, RunCall } from '../../model/run-activity.ts';
+import type { RunActivity, RunCall, RunConnection } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { isNamedBy } from '../../model/trace-facts.ts';
-import { isCall, type CallFact, type Fact } from './facts.ts';
+import { isCall, ownPlaceOf, type CallFact, type Fact } from './facts.ts';
 import type { Difference } from './first-difference.ts';
 
 const MAX_NODES = 2;
@@ -46,12 +46,42 @@ export function describeHandler({ handlerPlaces = [] }: RunCall): EventSentence 
 }
 
 /** Returns a line for each node that is stuck, or none if the violation is neither a hang nor a leak. */
-export function describeHoldings(symptoms: Symptoms, holdings: RunActivity['holdings'] = {}): EventSentence[] {
+export function describeHoldings(symptoms: Symptoms, { holdings = {}, connections = [] }: RunActivity): EventSentence[] {
   const nodes = new Set(findStuckNodes(symptoms, holdings).filter((node) => Object.hasOwn(holdings, node)));
-  return [...nodes].slice(0, MAX_NODES).map((node) => ({
-    text: `${node} then has ${listHoldings(holdings[node]!)}`,
-    mentions: holdings[node]!.slice(0, MAX_HOLDINGS).flatMap(({ place }) => place ?? []),
-  }));
+  return [...nodes].slice(0, MAX_NODES).map((node) => {
+    const held = holdings[node]!.filter(({ kind }) => kind !== 'step');
+    const told = held.slice(0, MAX_HOLDINGS).map((holding) => describeHolding(holding, connections, symptoms.facts));
+    const parts = [
+      ...told.map(({ text }) => text),
+      ...(held.length > told.length ? [`${held.length - told.length} more`] : []),
+      ...(held.some(({ kind }) => kind === 'timer') ? [] : ['no timer']),
+    ];
+    return { text: `${node} then has ${parts.join('; ')}`, mentions: told.flatMap(({ mentions = [] }) => mentions) };
+  });
+}
+
+/** Adds the lines that have last used connections. If a pool is exhausted, these may not have released them. */
+function describeHolding(holding: Holding, connections: readonly RunConnection[], facts: readonly Fact[]): EventSentence {
+  const places = connections
+    .filter(({ id }) => holding.connections?.includes(id))
+    .flatMap(({ calls }) => {
+      const ids = new Set(calls);
+      const last = facts.filter(isCall).findLast(({ call }) => ids.has(call.id) && call.isPushed !== true);
+      return (last && ownPlaceOf(last.call)) ?? [];
+    });
+  const users = new Map(places.map((place) => [`${place.file}:${place.line}`, place]));
+  return {
+    text: holding.text + (users.size === 0 ? '' : `, last used by ${[...users.keys()].join(' and ')}`),
+    mentions: [...(holding.place ? [holding.place] : []), ...users.values()],
+  };
+}
+
+/** Tells where the oldest open step of the workload waits, if the violation is a deadline, which names no node. */
+export function describeOpenStep({ nodes }: ReportedViolation, { holdings = {} }: RunActivity): EventSentence[] {
+  if (nodes.length > 0) return [];
+  return Object.entries(holdings).flatMap(([node, held]) =>
+    held.flatMap(({ kind, text, place }) => (kind === 'step' ? { text: `${node}: ${text}`, mentions: [place!] } : [])),
+  );
 }
 
 function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['holdings']>): string[] {
@@ -69,13 +99,4 @@ function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['h
   const { omittedBy, atMicros = 0 } = difference ?? {};
   const actsLater = facts.some(({ node, at }) => node === omittedBy && at.atMicros >= atMicros);
   return omittedBy === undefined || actsLater ? waiting : [...waiting, omittedBy];
-}
-
-function listHoldings(holdings: readonly Holding[]): string {
-  const more = holdings.length - MAX_HOLDINGS;
-  return [
-    ...holdings.slice(0, MAX_HOLDINGS).map(({ text }) => text),
-    ...(more > 0 ? [`${more} more`] : []),
-    ...(holdings.some(({ kind }) => kind === 'timer') ? [] : ['no timer']),
-  ].join('; ');
 }
