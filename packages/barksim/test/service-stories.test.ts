@@ -204,6 +204,27 @@ describe('a stuck command', () => {
   });
 });
 
+describe('a file', () => {
+  const app = `import fs from 'node:fs'; import http from 'node:http';
+    http.createServer(({ url }, response) => {
+      if (url.startsWith('/save')) { fs.writeFileSync('new', url); fs.renameSync('new', 'jobs'); }
+      response.end(url === '/read' ? fs.readFileSync('jobs') : '');
+    }).listen(80);`;
+  const storyAfter = async (...saves: string[]): Promise<string> => {
+    const paths = [...saves, ...Array.from({ length: 10 }, (_, n) => n), 'read'];
+    const client = `for (const path of ${JSON.stringify(paths)}) await (await fetch('http://app/' + path)).text();`;
+    return (await storyOf({ app, client: client + failsAfter(1) })).join('\n');
+  };
+
+  it('is told with the call that erases an identifier of the violation', async () => {
+    expect(await storyAfter('save/job7', 'save/job8')).toMatch(/write new \/save\/job7.*rename new to jobs/s);
+  });
+
+  it('is told with its last changes if the last request reads it', async () => {
+    expect(await storyAfter('save/job8')).toMatch(/write new \/save\/job8.*rename new to jobs.*read jobs/s);
+  });
+});
+
 describe('a story', () => {
   it('names the lines of the packages that are own code', async () => {
     const app = `${USE_CLIENT} await send('GET job7'); ${failsAfter(1)}`;

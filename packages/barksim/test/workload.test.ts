@@ -66,6 +66,12 @@ describe('a workload', () => {
     expect(tested.steps!['maybeHang']!.outcomes!['ok']).toBeGreaterThan(0);
   });
 
+  it('tells the line at which a hanging step waits', async () => {
+    const failure = failureOf(scenarios.hanging, await run(scenarios.hanging))!;
+    const { story } = await callFromEventLoop(() => withStory(scenarios.hanging, failure));
+    expect(story!.lines.at(-1)!.text).toMatch(/the step maybeHang \(id\d+\) still waits at .*store\.sim\.ts:\d+$/);
+  });
+
   it('is no pass if a step never succeeds without faults', async () => {
     expect(await gapsOf(scenarios.unavailable)).toEqual(
       expect.arrayContaining([

@@ -176,7 +176,9 @@ it('tells every fault of a shrunk run, and only counts the unrelated ones of ano
   const facts = [...faults, ...others(100)];
   expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toHaveLength(6);
   const story = storyOf('wrong', facts, { isShrunk: false });
-  expect(story.filter((line) => /fault/i.test(line))).toEqual([expect.stringContaining('6 more faults are not told (pause)')]);
+  expect(story.filter((line) => /fault/i.test(line))).toEqual([
+    expect.stringContaining('6 more faults are not told (pause)'),
+  ]);
 });
 
 it('tells an outage that has begun before the related call that it blocks', () => {

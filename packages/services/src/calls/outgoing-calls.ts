@@ -106,7 +106,14 @@ export class OutgoingCalls {
 
   #begin(call: Call, protocol: Protocol, settle: Settle): void {
     const hasOpenedConnection = !this.#isUsed && protocol.replies === 'status' && protocol.isMultiplexed !== true;
-    this.#open.push({ call, kind: call.kind, protocol, settle, hasOpenedConnection, startedAtMicros: this.#caller.now() });
+    this.#open.push({
+      call,
+      kind: call.kind,
+      protocol,
+      settle,
+      hasOpenedConnection,
+      startedAtMicros: this.#caller.now(),
+    });
   }
 
   onReceived({ protocol, events }: Reading): void {

@@ -15,7 +15,15 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import type { SessionFact } from '@barksim/wire';
-import type { CrashedFile, EventMoment, OutputLine, RunActivity, RunCall, RunConnection, RunCrash } from '../../model/run-activity.ts';
+import type {
+  CrashedFile,
+  EventMoment,
+  OutputLine,
+  RunActivity,
+  RunCall,
+  RunConnection,
+  RunCrash,
+} from '../../model/run-activity.ts';
 import { identityOf, textsOf } from '../../model/gist.ts';
 import type { NodeSentence } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
@@ -173,9 +181,7 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
     ),
   );
   const momentOf = (moment: EventMoment | undefined): Moment | undefined =>
-    moment === undefined || moment.eventIndex > lastIndex
-      ? undefined
-      : withOrder(moment);
+    moment === undefined || moment.eventIndex > lastIndex ? undefined : withOrder(moment);
   const endsOfLives = [
     // The end of a process at the violation is its consequence.
     ...crashes.filter(({ eventIndex }) => eventIndex < lastIndex),
@@ -241,7 +247,8 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
   const [hit, end] = [factOf(line, 'call-fault'), factOf(line, 'exit', 'disk-error')];
   const step = sessionFactOf(line);
   if (step !== undefined) return [{ kind: 'statement', at, node, step }];
-  if (hit !== undefined) return [{ kind: 'fault', at, node, fault: hit, targets: [node], broken: findBrokenAt(at, connections) }];
+  if (hit !== undefined)
+    return [{ kind: 'fault', at, node, fault: hit, targets: [node], broken: findBrokenAt(at, connections) }];
   if (end !== undefined) return [{ kind: 'life', at, node, change: end }];
   if (kind === 'boot') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
   // These two faults are told when they affect a call or a connection.

@@ -97,10 +97,15 @@ function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventM
 }
 
 /** Tells the steps in their order. They may follow the violation, because a run waits for a recovery. */
-function describeLoss({ connection, lastCall, undelivered }: Loss, violationIndex: number, wanted: readonly string[]): string {
+function describeLoss(
+  { connection, lastCall, undelivered }: Loss,
+  violationIndex: number,
+  wanted: readonly string[],
+): string {
   const { node, target, end } = connection;
   const silence = undelivered ? `, on which no call has arrived since ${formatMicros(undelivered.start.atMicros)}` : '';
-  const last = lastCall.start.eventIndex > violationIndex ? 'The run goes on, and its last call is' : 'Its last call is';
+  const last =
+    lastCall.start.eventIndex > violationIndex ? 'The run goes on, and its last call is' : 'Its last call is';
   const ending =
     end === undefined
       ? `${node} keeps it open`

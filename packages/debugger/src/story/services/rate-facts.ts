@@ -16,6 +16,7 @@ import {
   type FaultFact,
   type LifeFact,
 } from './facts.ts';
+import { findErasure, findSourcesOfReply } from './file-history.ts';
 import type { Identifiers } from './identifiers.ts';
 import type { Loss } from './lost-connections.ts';
 
@@ -50,6 +51,7 @@ const TO_CHECK = 0.95;
 const COMPETING = 0.95;
 const CALLS_OF_COMPETITOR = 4;
 const FAILED_FILE_CALL = 0.9;
+const FILE_HISTORY = 0.9;
 const LOST_WRITE = 0.75;
 const LOST_WRITES = 2;
 /** In a run that is not shrunk, a fault matters if it hits a call with this rating. */
@@ -74,7 +76,12 @@ export class Ratings {
   readonly #lives: readonly LifeFact[];
   readonly #ratings = new Map<Fact, number>();
 
-  constructor(facts: readonly Fact[], identifiers: Identifiers, { violation, isShrunk, tester }: Rated, losses: readonly Loss[]) {
+  constructor(
+    facts: readonly Fact[],
+    identifiers: Identifiers,
+    { violation, isShrunk, tester }: Rated,
+    losses: readonly Loss[],
+  ) {
     this.#facts = facts;
     this.#calls = facts.filter(isCall);
     this.#lives = facts.filter(isLife);
@@ -108,6 +115,7 @@ export class Ratings {
     this.#rateRefusingNodes();
     this.#rateFailedWrites();
     this.#rateLostWrites();
+    this.#rateFileHistory(identifiers);
     const faults = this.#chooseFaults(isShrunk, violation, losses);
     // The first of equal faults says how often it repeats.
     for (const fault of faults.filter(
@@ -210,6 +218,14 @@ export class Ratings {
     );
     const lost = changes.filter(({ path }) => names.has(path) || isLost(path));
     for (const { fact } of lost.slice(-LOST_WRITES)) this.#raise(fact, LOST_WRITE);
+  }
+
+  /** Rates how the file behind the last reply has got its content, and what has erased the subject from a file. */
+  #rateFileHistory(identifiers: Identifiers): void {
+    if (this.#lives.some((life) => lostFilesOf(life).length > 0 && identifiers.isAboutViolation(life))) return;
+    const erasure = findErasure(this.#calls, (fact) => identifiers.isAboutViolation(fact));
+    const told = erasure.length > 0 ? erasure : findSourcesOfReply(this.#calls, this.ending);
+    for (const fact of told) this.#raise(fact, FILE_HISTORY);
   }
 
   /** Rates the first write that fails by itself, and the next one to the same file. */

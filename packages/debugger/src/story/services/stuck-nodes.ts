@@ -46,7 +46,10 @@ export function describeHandler({ handlerPlaces = [] }: RunCall): EventSentence 
 }
 
 /** Returns a line for each node that is stuck, or none if the violation is neither a hang nor a leak. */
-export function describeHoldings(symptoms: Symptoms, { holdings = {}, connections = [] }: RunActivity): EventSentence[] {
+export function describeHoldings(
+  symptoms: Symptoms,
+  { holdings = {}, connections = [] }: RunActivity,
+): EventSentence[] {
   const nodes = new Set(findStuckNodes(symptoms, holdings).filter((node) => Object.hasOwn(holdings, node)));
   return [...nodes].slice(0, MAX_NODES).map((node) => {
     const held = holdings[node]!.filter(({ kind }) => kind !== 'step');
@@ -61,7 +64,11 @@ export function describeHoldings(symptoms: Symptoms, { holdings = {}, connection
 }
 
 /** Adds the lines that have last used connections. If a pool is exhausted, these may not have released them. */
-function describeHolding(holding: Holding, connections: readonly RunConnection[], facts: readonly Fact[]): EventSentence {
+function describeHolding(
+  holding: Holding,
+  connections: readonly RunConnection[],
+  facts: readonly Fact[],
+): EventSentence {
   const places = connections
     .filter(({ id }) => holding.connections?.includes(id))
     .flatMap(({ calls }) => {
