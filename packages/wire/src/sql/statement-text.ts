@@ -57,7 +57,9 @@ function omitQualifiers(text: string): string {
 }
 
 function shortenList(match: string, select?: string, _columns?: string, returning?: string): string {
-  return match.length > MAX_LIST_LENGTH && !match.includes('(') ? `${select ?? returning}…` : match;
+  // The result repeats the names of returned columns.
+  const isOmitted = match.length > MAX_LIST_LENGTH || /^ returning \w+(?:, ?\w+)+$/i.test(match);
+  return isOmitted && !match.includes('(') ? `${select ?? returning}…` : match;
 }
 
 /** Returns such as `(id 1, balance 100)`, `no rows` or `2 rows`. Empty if the result says nothing, as for BEGIN. */

@@ -122,3 +122,12 @@ describe('two statements', () => {
     ]);
   });
 });
+
+it.each([
+  ['"createdAt", id', '…'],
+  ['id', 'id'],
+  ['id, n + 1', 'id, n + 1'],
+])('shows the returned list %s as %s', (list, shown) => {
+  const start = 'delete from job returning';
+  expect(describeStatement({ text: `${start} ${list}`, values: [] })).toBe(`${start} ${shown}`);
+});
