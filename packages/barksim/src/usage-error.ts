@@ -5,7 +5,7 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** A saved failure whose check is gone. It ends every command with `EXIT.inconclusive`. */
+/** A saved failure whose check is gone or undecided. It ends every command with `EXIT.inconclusive`. */
 export class UncheckedFailureError extends UsageError {}
 
 /** Returns the error for a name that is not among `known`. It suggests a similar name, or else the `remedy`. */

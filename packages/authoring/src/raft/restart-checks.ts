@@ -13,7 +13,7 @@ export function checkRestart(run: WatchedRun, node: number): void {
   const known = memory.nodes[node]!;
   known.firstViewInEvent = run.world.eventCount;
   if (run.kit.disk === 'none') {
-    // The node cannot keep any promise. The five safety properties show whether that does harm.
+    // The node cannot keep any promise. A second vote and the five safety properties show whether that does harm.
     forgive(run, node);
   } else if (!known.hasLostData) {
     checkTermAndVote(run, node);

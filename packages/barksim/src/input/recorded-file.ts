@@ -35,5 +35,9 @@ export async function replayRecordedFile(scenario: Scenario, file: string, limit
         'Restore the check, write its new name into the file',
       ),
     );
+  if (isGone && replay.outcome === 'inconclusive')
+    throw new UncheckedFailureError(
+      `${file} may still fail, because a check could not be decided: ${replay.report.inconclusive.join('; ')}`,
+    );
   return searched;
 }
