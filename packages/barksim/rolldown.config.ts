@@ -11,7 +11,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { strToU8, zipSync } from 'fflate';
-import type { BuildOptions, Plugin } from 'rolldown';
+import { RolldownMagicString, type BuildOptions, type Plugin } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import license, { type Dependency } from 'rollup-plugin-license';
 import { transform } from 'sucrase';
@@ -152,6 +152,29 @@ const editorExtension: Plugin = {
   },
 };
 
+/** The modules that handle the events of state machines. */
+const HOT_MODULES = /[/\\](sim-core|authoring|barkfs-nodes|scenarios)[/\\]dist[/\\]/;
+
+/**
+ * V8 assumes that a function declaration at the top of a module may be reassigned, and checks it at each call. This
+ * declares such functions as constants, at the start of their chunk, where JavaScript would hoist them.
+ */
+const constantFunctions: Plugin = {
+  name: 'constant-functions',
+  renderChunk(code, { moduleIds }) {
+    if (!moduleIds.some((id) => HOT_MODULES.test(id))) return undefined;
+    const edited = new RolldownMagicString(code);
+    const { body } = this.parse(code);
+    const top = body.find(({ type }) => type !== 'ImportDeclaration' && type !== 'FunctionDeclaration')?.start;
+    for (const node of body) {
+      if (node.type !== 'FunctionDeclaration') continue;
+      edited.prependRight(node.start, `const ${node.id!.name} = `).appendLeft(node.end, ';\n');
+      if (top !== undefined && node.start > top) edited.move(node.start, node.end, top);
+    }
+    return edited;
+  },
+};
+
 /** The licenses of the bundled packages. Most require that copies include their text. */
 function licenseTexts(dependencies: readonly Dependency[]): string {
   return dependencies
@@ -211,6 +234,7 @@ export const code: BuildOptions = {
     copiedNativeFiles,
     javaScriptTemplate,
     editorExtension,
+    constantFunctions,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
   ],
   output: {

@@ -4,7 +4,8 @@ import { chooseSentences } from '../src/story/choose-sentences.ts';
 import { keepOrder, mergeSentences } from '../src/story/merge-sentences.ts';
 
 it('tells the error of a crash loop once for each node, with its count', () => {
-  const sentences = 'abcabacbcbabc'.split('')
+  const sentences = 'abcabacbcbabc'
+    .split('')
     .flatMap((node) => [
       { node, text: `${node} restarts`, importance: 3 as const, gist: { kind: 'restart' } },
       { node, text: `${node} fails`, importance: 2 as const, gist: { kind: 'note' } },

@@ -39,12 +39,15 @@ export class WorldSource {
     this.bug = options.bug;
     this.#isPhaseForced = options.liveness === true;
     this.#shortOvertime = options.shortOvertime;
-    const plan = options.plan ?? withGuards(() => learnAndDraw(scenario, seed, options.liveness === true));
-    this.plan = options.focus === undefined ? plan : { ...plan, focus: options.focus };
+    const { plan, built } = withGuards(() => {
+      const drawn = options.plan ?? learnAndDraw(scenario, seed, options.liveness === true);
+      const focused = options.focus === undefined ? drawn : { ...drawn, focus: options.focus };
+      return { plan: focused, built: scenario.build(focused, options.bug) };
+    });
+    this.plan = plan;
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
     checkMicros(this.untilMicros, 'the end of the run (untilMicros)');
     const { schedule, inputs, interventions } = this.plan;
-    const built = withGuards(() => scenario.build(this.plan, options.bug));
     const spec = schedule === undefined ? built : withSchedule(built, schedule);
     this.#spec = inputs === undefined ? spec : withInputs(spec, inputs);
     this.#interventions =

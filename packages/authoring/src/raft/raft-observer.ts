@@ -144,16 +144,18 @@ export class RaftObserver implements Observer {
         followNewCommit(run, node, log, commitIndex!, role === 'leader' ? 'stays' : 'never', members);
       this.#endChange(known, commitIndex, lastApplied);
     }
+    const from = senderOfEvent(run);
+    if (from === NOBODY) return;
     if (matchIndex !== undefined && known.role === 'leader') {
-      const peer = senderOfEvent(run);
-      if (peer !== NOBODY && matchIndex[peer]! < known.matchIndex[peer]!) this.#followMembers(node, view.members);
-      if (peer !== NOBODY) checkMatchIndex(run, node, peer, matchIndex, view.nextIndex);
+      const { nextIndex } = view;
+      const before = known.matchIndex[from]!;
+      if (matchIndex[from]! < before) this.#followMembers(node, view.members);
+      const isUnchanged = matchIndex[from] === before && (nextIndex?.[from] ?? 0) > before;
+      if (!isUnchanged) checkMatchIndex(run, node, from, matchIndex, nextIndex);
     }
     // Most events need no look at their message.
     const mayReact = term < run.memory.sentTerm || isCampaigning(known) || this.#hasElectionTimeout;
     if (!mayReact || !this.#seesMessages) return;
-    const from = senderOfEvent(run);
-    if (from === NOBODY) return;
     this.#followMembers(node, view.members);
     checkReceived(run, node, from, term);
   }

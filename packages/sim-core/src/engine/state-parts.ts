@@ -19,13 +19,17 @@ export function visit(root: unknown, enter: (part: object, path: string) => bool
     seen.add(value);
     if (!enter(value, path)) return;
     if (Array.isArray(value)) {
-      for (const [at, item] of value.entries()) visitValue(item, `${path}[${at}]`);
+      for (let at = 0; at < value.length; at += 1)
+        if (typeof value[at] === 'object') visitValue(value[at], `${path}[${at}]`);
     } else if (value instanceof Map) {
       for (const [key, item] of value) visitValue(item, `${path}.get(${JSON.stringify(key)})`);
     } else if (value instanceof Set) {
       for (const item of value) visitValue(item, `${path}.values()`);
     } else {
-      for (const [key, item] of Object.entries(value)) visitValue(item, path === '' ? key : `${path}.${key}`);
+      for (const key of Object.keys(value)) {
+        const item: unknown = value[key as keyof object];
+        if (typeof item === 'object') visitValue(item, path === '' ? key : `${path}.${key}`);
+      }
     }
   };
   visitValue(root, '');

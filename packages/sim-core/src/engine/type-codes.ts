@@ -6,48 +6,56 @@ import type { Typed } from '../ids.ts';
 import type { AnyProgram } from '../node-contract.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
-const NO_TYPE: string = '\0';
-
 export class TypeCodes {
   readonly messageNames: readonly string[];
   readonly timerNames: readonly string[];
-  readonly #messageCodes: ReadonlyMap<string, number>;
-  readonly #timerCodes: ReadonlyMap<string, number>;
-  /** The last two lookups, which are often a request and its reply. V8 compares faster if both are always strings. */
-  #recentType = NO_TYPE;
-  #recentCode = 0;
-  #earlierType = NO_TYPE;
-  #earlierCode = 0;
+  readonly #messages: CodeTable;
+  readonly #timers: CodeTable;
 
   constructor(programs: readonly AnyProgram[]) {
     const kinds = [...new Set(programs)];
     this.messageNames = [...new Set(kinds.flatMap((program) => program.messageTypes))];
     this.timerNames = [...new Set(kinds.flatMap((program) => program.timerTypes))];
-    this.#messageCodes = new Map(this.messageNames.map((name, code) => [name, code]));
-    this.#timerCodes = new Map(this.timerNames.map((name, code) => [name, code]));
+    this.#messages = tableOf(this.messageNames);
+    this.#timers = tableOf(this.timerNames);
   }
 
   /** Throws ContractError if no program declares the type. */
   message(message: Typed): number {
-    const { type } = message;
-    if (type === this.#recentType) return this.#recentCode;
-    return type === this.#earlierType ? this.#earlierCode : this.#lookUp(message, type);
-  }
-
-  #lookUp(message: Typed, type: string): number {
-    const code = this.#messageCodes.get(type) ?? undeclared('message', message, this.messageNames);
-    this.#earlierType = this.#recentType;
-    this.#earlierCode = this.#recentCode;
-    this.#recentType = type;
-    this.#recentCode = code;
-    return code;
+    return codeOf(this.#messages, message.type) ?? undeclared('message', message, this.messageNames);
   }
 
   /** Throws ContractError if no program declares the type. */
   timer(timer: Typed): number {
-    const code = this.#timerCodes.get(timer.type);
-    return code === undefined ? undeclared('timer', timer, this.timerNames) : code;
+    return codeOf(this.#timers, timer.type) ?? undeclared('timer', timer, this.timerNames);
   }
+}
+
+/** A hash table whose hash is the length of a name. V8 inlines its lookup, but not that of a Map. */
+type CodeTable = readonly (Entry | null)[];
+
+interface Entry {
+  readonly name: string;
+  readonly code: number;
+  readonly next: Entry | null;
+}
+
+const BUCKETS = 32;
+
+function tableOf(names: readonly string[]): CodeTable {
+  const table = Array<Entry | null>(BUCKETS).fill(null);
+  for (const [code, name] of names.entries()) {
+    const bucket = name.length % BUCKETS;
+    table[bucket] = { name, code, next: table[bucket] ?? null };
+  }
+  return table;
+}
+
+function codeOf(table: CodeTable, name: unknown): number | undefined {
+  if (typeof name !== 'string') return undefined;
+  let entry = table[name.length % BUCKETS] ?? null;
+  while (entry !== null && entry.name !== name) entry = entry.next;
+  return entry?.code;
 }
 
 function undeclared(what: string, value: Typed, declared: readonly string[]): never {
