@@ -157,7 +157,8 @@ const HOT_MODULES = /[/\\](sim-core|authoring|barkfs-nodes|scenarios)[/\\]dist[/
 
 /**
  * V8 assumes that a function declaration at the top of a module may be reassigned, and checks it at each call. This
- * declares such functions as constants, at the start of their chunk, where JavaScript would hoist them.
+ * declares such functions as constants, at the start of their chunk, where JavaScript would hoist them. It assumes that
+ * no code reassigns such a function, and that no chunks import each other in a cycle.
  */
 const constantFunctions: Plugin = {
   name: 'constant-functions',
@@ -171,7 +172,8 @@ const constantFunctions: Plugin = {
       edited.prependRight(node.start, `const ${node.id!.name} = `).appendLeft(node.end, ';\n');
       if (top !== undefined && node.start > top) edited.move(node.start, node.end, top);
     }
-    return edited;
+    // The default map has only the start of each line, and a line of the bundle may join several of the source.
+    return { code: edited.toString(), map: edited.generateMap({ hires: 'boundary' }).toString() };
   },
 };
 

@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { barksim, filesIn, workingDirectory } from './support/spawn-barksim.ts';
@@ -27,5 +28,19 @@ describe('the bundled command line', () => {
     const { status, stderr } = await barksim(['list', '--json'], { env: { NODE_OPTIONS: `--import=${breakOutput}` } });
     expect(status).toBe(3);
     expect(stderr).toMatch(/at Object\.execute \(.*packages\/barksim\/src\/commands\/list\.ts:\d+:\d+\)/);
+  });
+
+  it('maps each `throw` of the engine to its line, although the build moves functions', () => {
+    const bundle = new URL('../bundle/', import.meta.url);
+    const read = (file: string): string => readFileSync(new URL(file, bundle), 'utf8');
+    const engine = readdirSync(bundle).find((file) => /^engine-.*\.js$/.test(file))!;
+    const map = new SourceMap(JSON.parse(read(`${engine}.map`)));
+    expect.hasAssertions();
+    for (const [line, text] of read(engine).split('\n').entries()) {
+      const column = text.indexOf('throw new ContractError');
+      if (column < 0) continue;
+      const { originalSource, originalLine } = map.findEntry(line, column) as SourceMapping;
+      expect(read(originalSource).split('\n')[originalLine]).toContain('throw');
+    }
   });
 });
