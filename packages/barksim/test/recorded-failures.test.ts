@@ -59,6 +59,20 @@ describe('a recorded failure', () => {
     expect(await run(fixedDice)).toBe('');
   });
 
+  it('does not count as fixed if a check is undecided, unless that is allowed', async () => {
+    const file = await findBug();
+    const undecided = dice({
+      onRoll: (_roll, host) => host.probe.always(true, 'dice/no-six', 'a roll below 6', ''),
+      observer: (_view, report) => ({
+        afterEvent: () => report.inconclusive('dice/fair', 'no budget'),
+        save: () => null,
+        load() {},
+      }),
+    });
+    expect(await run(undecided)).toContain(`${file} may still fail, because a check could not be decided: dice/fair`);
+    expect(await run(undecided, { allowsUndecided: true })).toBe('');
+  });
+
   it('is fixed if its check is called only to fail, and is not called any more', async () => {
     const failing = dice({
       onRoll: (roll, host) => void (roll === 6 && host.probe.always(false, 'dice/no-six', '', 'a six')),

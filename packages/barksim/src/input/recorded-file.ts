@@ -4,8 +4,13 @@ import type { Failure, Scenario } from '@barksim/sim-core';
 import { replayAndSearch, type Limiter, type SearchedReplay } from '../replay-and-search.ts';
 import { UncheckedFailureError, UsageError } from '../usage-error.ts';
 
-/** Rejects with UsageError if the file is broken or outdated. */
-export async function replayRecordedFile(scenario: Scenario, file: string, limit: Limiter): Promise<SearchedReplay> {
+/** Rejects with UsageError if the file is broken or outdated, or if its run is undecided and that is not allowed. */
+export async function replayRecordedFile(
+  scenario: Scenario,
+  file: string,
+  limit: Limiter,
+  { allowsUndecided = false } = {},
+): Promise<SearchedReplay> {
   let recorded: Failure;
   try {
     recorded = readFailureFile(file);
@@ -35,7 +40,7 @@ export async function replayRecordedFile(scenario: Scenario, file: string, limit
         'Restore the check, write its new name into the file',
       ),
     );
-  if (isGone && replay.outcome === 'inconclusive')
+  if (isGone && replay.outcome === 'inconclusive' && !allowsUndecided)
     throw new UncheckedFailureError(
       `${file} may still fail, because a check could not be decided: ${replay.report.inconclusive.join('; ')}`,
     );

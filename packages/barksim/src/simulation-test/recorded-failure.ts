@@ -29,7 +29,7 @@ export async function checkRecordedFailure(test: SimulationTest, file: string): 
     callFromEventLoop(() => callWithin(seedLimitMillis, run, work, describeTrace)).catch((error) => {
       throw new SimulationError(`${scenario.name} cannot run ${file}: ${describeError(error)}`, error);
     });
-  const { replay, similar } = await replayRecordedFile(scenario, file, limit).catch(withoutUsageStack);
+  const { replay, similar } = await replayRecordedFile(scenario, file, limit, test.options).catch(withoutUsageStack);
   if (replay.divergence !== undefined)
     throw new SimulationError(describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, replay.divergence));
   const found = similar?.failure ?? replay.failure;
