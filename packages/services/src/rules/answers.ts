@@ -44,11 +44,17 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
     calls.find(({ call, socket }) => call.protocol.replies === 'each' && socket.usedMicros >= receivedMicros);
   const reason =
     waiting === undefined
-      ? `Send a response on every path, also after an error. ${adviseLongLived(request)}`
+      ? `Send a response on every path, also after an error. ${advisePool(watched)}${adviseLongLived(request)}`
       : `It waits for its call ${describeCall(waiting)}. ${adviseTimeout(waiting)}`;
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
   const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];
   return { subject: `does not answer ${route}`, seen, about, sinceMicros: receivedMicros };
+}
+
+/** A wait for a pool makes no call, so only the open connections hint at it. Returns a sentence, or an empty string. */
+function advisePool({ resources }: WatchedProcess): string {
+  if (resources.list('socket').length === 0) return '';
+  return 'If it waits for a connection of a pool, make sure that earlier requests release theirs. ';
 }
 
 function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): ProcessSuspicion | undefined {

@@ -102,6 +102,12 @@ describe('process/answers', () => {
     expect(verdict).toContain('process/answers: server has not answered POST /notes');
   });
 
+  it('mentions a pool only if the silent server holds a connection', async () => {
+    const others = { db: 'net.createServer().listen(5432);', client: `await sleep(500); await get('/');` };
+    expect(await verdictOf({ server: `net.connect(5432, 'db'); serve(() => {});`, ...others })).toContain('of a pool');
+    expect(await verdictOf({ server: 'serve(() => {});', ...others })).toContain('after an error. If it is a stream');
+  });
+
   it('names an older command behind which that of the request waits', async () => {
     const programs = {
       cache: 'net.createServer((socket) => socket.resume()).listen(6379);',
