@@ -35,7 +35,7 @@ function describeUnreadDisk(run: WatchedRun, property: RaftProperty, node: numbe
     read === 'hardState' ? reader.storedState(node).term > 0 : reader.storedTermAt(node, firstIndex) !== NO_TERM;
   if (isFound) return undefined;
   const missing = read === 'hardState' ? 'term' : `entry ${firstIndex}`;
-  const listed = files.slice(0, MAX_FILES).map(([path, bytes]) => `${path} (${bytes} bytes)`);
+  const listed = files.slice(0, MAX_FILES).map(([path, bytes]) => `${path} (${bytes} synced bytes)`);
   if (files.length > MAX_FILES) listed.push(`and ${files.length - MAX_FILES} more`);
   return `\`disk.${read}\` finds no ${missing} on the disk of ${run.name(node)}, which has ${listed.join(', ')}`;
 }

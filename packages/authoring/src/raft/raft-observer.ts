@@ -259,6 +259,12 @@ export class RaftObserver implements Observer {
 
   atTheEnd(): void {
     checkCommitKept(this.#run);
+    const { memory, world, reader } = this.#run;
+    const hasWorked = memory.electionCount > 0 && world.startedFaults.length === 0;
+    if (hasWorked && reader.hasReadMessage && memory.sentTerm === 0)
+      reader.refuse(
+        '`message` has returned nothing during the whole run: expected { type, term, … } for Raft messages',
+      );
   }
 
   /** A property of logs counts for each commit, and any other for each election. */

@@ -75,6 +75,11 @@ export class ViewReader {
       this.refuse(`\`ids\` has ${named.join(', ')}: expected ${this.#names.join(', ')}, in this order`);
   }
 
+  /** Whether the option `message` has been called. */
+  get hasReadMessage(): boolean {
+    return this.#kit.message !== undefined && this.#lastMessage !== undefined;
+  }
+
   nameOf(node: number): string {
     return this.#names[node] ?? 'nobody';
   }

@@ -545,6 +545,11 @@ it('an error about the result of `message` shows the message', () => {
   );
 });
 
+it('a `message` that never returns anything is an error', () => {
+  const silent = cluster({ message: () => undefined }).elect(0, 1);
+  expect(() => ended(silent.send(1, 0, vote(1)))).toThrow('`message` has returned nothing');
+});
+
 it('ids from 1 that are not declared get an error in the first election', () => {
   expect(() => cluster().change(0, { term: 1, role: 'candidate', votedFor: 1 })).toThrow(
     'n1 starts an election with a vote for id 1, which stands for n2',
