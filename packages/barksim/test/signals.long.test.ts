@@ -31,6 +31,15 @@ async function writeFailure(): Promise<void> {
   fs.writeFileSync(path.join(workingDirectory(), 'failure.json'), JSON.stringify(failure));
 }
 
+it.skipIf(process.platform === 'win32')('a second SIGTERM does not cut off the summary', async () => {
+  const { stderr } = await barksim(['fuzz', ...SEED, '--workers', '1', '--out', '.'], {
+    main: ODD_MAIN,
+    env: { STALLS: '1' },
+    onStart: (child) => whenExists('begun', () => child.kill() && setTimeout(() => child.kill(), 100)),
+  });
+  expect(stderr).toContain('1 finding in 1 seed (interrupted)');
+});
+
 describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as const)('%s', (signal) => {
   it.each([
     ['run', [...SEED, '--trace', 'run.jsonl']],

@@ -237,12 +237,15 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
   const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
   const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
+  const early = new EarlyReport(terminal, scenario.name, plan.options);
   const save = (found: CampaignFailure): void => {
     const file = found.failure && saveFailure(terminal, plan.out, found.failure);
-    if (file !== undefined) files.set(keyOfFailure(found), file);
+    if (file === undefined) return;
+    files.set(keyOfFailure(found), file);
+    early.addFile(found.title, file);
+    plan.leaveSummary(early.summarize());
   };
   const progress = createProgress(terminal, { seeds: seeds.count, timeBudgetMillis });
-  const early = new EarlyReport(terminal, scenario.name, plan.options);
   const onFewerWorkers = (count: number): void => {
     plan.workers = count;
     progress.print(`barksim: going on with ${counted(count, 'worker')}, because more may not fit into memory`);

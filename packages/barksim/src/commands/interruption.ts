@@ -10,7 +10,7 @@ type Interruptible<T> = (signal: AbortSignal, leaveSummary: (text: string) => vo
 
 /**
  * Runs `work`. The first Ctrl-C or SIGTERM aborts its signal, so that it can report what it has. The process ends if
- * `work` takes more than five seconds for that, or at the second signal.
+ * `work` takes more than five seconds for that, or at a second Ctrl-C.
  */
 export function untilInterrupted<T>(work: Interruptible<T>): Promise<T> {
   return withSignalThread({ graceMillis: GRACE_MILLIS }, work);

@@ -10,7 +10,7 @@ import { createRequire } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 
 export interface SignalPolicy {
-  /** Wall-clock time from the first signal until the process is ended. A second signal ends it at once. */
+  /** Wall-clock time from the first signal until the process is ended. A second Ctrl-C ends it at once. */
   readonly graceMillis: number;
   /** A file to delete before that. */
   readonly unfinished?: string;
@@ -33,6 +33,8 @@ function tell(news: SignalNews): void {
 }
 
 function onSignal(signal: NodeJS.Signals): void {
+  // `timeout` and package managers deliver SIGTERM twice: to the process, and to its group.
+  if (isInterrupted && signal === 'SIGTERM') return;
   if (isInterrupted || graceMillis === 0) return endProcess(signal);
   isInterrupted = true;
   tell('interrupted');

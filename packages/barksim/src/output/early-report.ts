@@ -11,6 +11,7 @@ export class EarlyReport {
   readonly #options: SeedOptions;
   /** The first one of each title. */
   readonly #violations = new Map<string, string>();
+  readonly #files = new Map<string, string>();
   #seedsRun = 0;
 
   constructor(terminal: Terminal, scenario: string, options: SeedOptions) {
@@ -33,6 +34,10 @@ export class EarlyReport {
     return text;
   }
 
+  addFile(title: string, file: string): void {
+    if (!this.#files.has(title)) this.#files.set(title, file);
+  }
+
   update({ seedsRun }: CampaignProgress): void {
     this.#seedsRun = seedsRun;
   }
@@ -41,6 +46,7 @@ export class EarlyReport {
   summarize(): string {
     const findings = counted(this.#violations.size, 'finding');
     const totals = `${this.#scenario}: ${findings} in ${counted(this.#seedsRun, 'seed')} (interrupted)`;
-    return [totals, ...this.#violations.values()].join('\n');
+    const saved = [...this.#files.values()].map((file) => `Saved: ${printable(file)}`);
+    return [totals, ...this.#violations.values(), ...saved].join('\n');
   }
 }

@@ -241,7 +241,7 @@ class Campaign {
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
     this.#totals.add(batch);
     // Failing seeds run again, which may take long.
-    if (batch.failing.length > 0) this.#reportProgress();
+    if (batch.failing.length > 0) this.#reportProgress(batch.failing);
     for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
     if (batch.warmRun?.mismatch !== undefined) this.#addColdMismatch(batch.warmRun.mismatch);
     for (const seed of batch.nondeterministic) this.#addNondeterministic(seed);
@@ -251,10 +251,11 @@ class Campaign {
     this.#reportProgress();
   }
 
-  #reportProgress(): void {
+  #reportProgress(unexamined: readonly ViolatingSeed[] = []): void {
     const { seedsRun, failures, events } = this.#totals;
     const wallMillis = this.#wallMillis();
-    this.#options.onProgress?.({ seedsRun, failures: countFailedSeeds(failures), events, wallMillis });
+    const failed = countFailedSeeds(failures) + new Set(unexamined.map(({ seed }) => seed)).size;
+    this.#options.onProgress?.({ seedsRun, failures: failed, events, wallMillis });
   }
 
   #addFailure(failing: ViolatingSeed): void {
