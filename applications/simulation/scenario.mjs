@@ -11,7 +11,9 @@ const { name, hosts, postgres, redis, port } = JSON.parse(
 const FAULTS = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
 
 function toProcess([{ file, ...options }, ...sidecars]) {
-  return nodeProcess(file, { ...options, sidecars: sidecars.map((sidecar) => toProcess([sidecar])) });
+  // As in the control, which runs without barksim.
+  const env = { NODE_ENV: 'production', ...options.env };
+  return nodeProcess(file, { ...options, env, sidecars: sidecars.map((sidecar) => toProcess([sidecar])) });
 }
 
 export const nodes = Object.fromEntries(Object.entries(hosts).map(([host, programs]) => [host, toProcess(programs)]));

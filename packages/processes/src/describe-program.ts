@@ -33,7 +33,7 @@ export interface ProcessContext {
 export type Environment = Readonly<Record<string, string>>;
 
 export interface ProgramOptions {
-  /** Environment variables. The process sees no others, except the defaults `NODE_ENV=production`, `HOME=/app` and `PATH`. */
+  /** Environment variables. The process sees no others, except `HOME=/app`, `PATH` and those of its env files. */
   readonly env?: Environment | ((context: ProcessContext) => Environment);
   /** Command-line arguments. */
   readonly args?: readonly string[] | ((context: ProcessContext) => readonly string[]);
@@ -94,7 +94,8 @@ export const PROGRAM_OPTION_NAMES: OptionNames<ProgramOptions> = {
   patch: true,
 };
 const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
-const DEFAULT_ENVIRONMENT: Environment = { NODE_ENV: 'production', HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
+/** Only what every shell has. Any other default would hide the value of an env file, which never replaces a variable. */
+const DEFAULT_ENVIRONMENT: Environment = { HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 
 /** Throws ScenarioError if this Node.js cannot run simulated processes. */
 export function checkRuntime(): void {

@@ -39,6 +39,16 @@ it('can be stepped through like any other run', async () => {
   expect(event.lines.map(({ data }) => data)).toEqual([expect.stringContaining('tick')]);
 });
 
+it('has no NODE_ENV until an env file gives one', async () => {
+  const output = await outputOf(`
+    import fs from 'node:fs';
+    console.log(Object.keys(process.env).join());
+    fs.writeFileSync('settings.env', 'NODE_ENV=development');
+    process.loadEnvFile('settings.env');
+    console.log(process.env.NODE_ENV);`);
+  expect(output).toEqual(['HOME,PATH', 'development']);
+});
+
 describe('time', () => {
   it('fires timers by deadline, then in the order in which they were set', async () => {
     expect(

@@ -65,7 +65,7 @@ describe('a run with processes', () => {
       inspector.filesOf(nodes[0]!.disk.save()),
     ]);
     expect(state).toMatchObject({
-      env: { NODE_ENV: 'production' },
+      env: { HOME: '/app' },
       listening: [80],
       connections: [{ from: expect.stringMatching(/^customer:\d+$/), received: 'POST /orders  {"item":7}' }],
       timers: expect.arrayContaining(['interval of 300 ms', 'timeout of 1000 ms']),
