@@ -23,6 +23,14 @@ it('tells the life of a process in order', async () => {
   expect(events.slice(0, 5)).toEqual(['prints hello', 'is loaded', 'wakes up after 5000', 'calls exit', 'ends']);
 });
 
+it('tells the output of `exit` listeners, and none of the code after `process.exit`', async () => {
+  const main = `
+    process.on('exit', () => console.error('last'));
+    Promise.resolve().then(() => console.error('reaction'));
+    try { process.exit(0); } catch (error) { console.error(error); }`;
+  expect(await eventsOf(main, (log) => ({ onOutput: log }))).toEqual(['last']);
+});
+
 it('tells both ends of a connection what they send and get', async () => {
   const main = `
     import net from 'node:net';

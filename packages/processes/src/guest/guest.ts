@@ -386,6 +386,8 @@ export class Guest {
 
   /** Adds output to the trace, without its colors, and with the line of the program that wrote it. */
   print(output: string, isDetail = false): void {
+    // Code that catches ProcessEnded would not have run in Node.js.
+    if (this.isDead) return;
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
     this.noteAt(() => ({ text, place: placeOfCaller(currentStack()) }), isDetail);

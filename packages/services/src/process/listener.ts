@@ -33,7 +33,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
 
     onOutput(text, isDetail) {
       if (!isDetail) lastOutput.add(text);
-      if (!isDetail && !guest.isDead) activity?.print(text);
+      if (!isDetail) activity?.print(text);
       checkOutput(watched, text);
     },
     onAssertionFailed: (text) => reportAssertion(watched, text),
