@@ -3,8 +3,8 @@
  * database protocol. docs/internals/real-servers.md explains the design.
  *
  * One process of the server runs at a time, until it would sleep. That is a turn. scheduler.c gives the turns, and
- * interpose.c replaces the functions of libc that sleep or that depend on the real machine. migration.c is for the
- * commands that create a schema. disk-space.c notices a full disk.
+ * interpose.c replaces the functions of libc that sleep or that depend on the real machine. migration.c and
+ * migration-filter.c are for the commands that create a schema. disk-space.c notices a full disk.
  */
 #ifndef LOCKSTEP_H
 #define LOCKSTEP_H
@@ -78,6 +78,21 @@ void run_scheduler(const char *server_socket);
 
 /* From now on, this process and all that it starts can reach no other PostgreSQL than this one, and no TCP port. */
 void confine_migration(const char *socket_path);
+
+/* Makes the kernel stop each `connect` without the mark. May return in a new child, whose parent then handles them. */
+void filter_connections(void);
+
+/* The `connect` that passes the filter. */
+int connect_with_mark(int fd, const void *address, socklen_t length);
+
+/* Returns a socket to the server of barksim if a migration command finds it at this address, or -1. */
+int connect_to_database(const struct sockaddr *address, socklen_t length, int flags);
+
+/* Returns -1 if the address is not one of IP. */
+int port_of(const struct sockaddr *address);
+
+/* Returns the number in the first line of a file in /proc that has this format of `scanf`, or 0. */
+int read_proc_field(const char *path, const char *format);
 
 /* The `connect` of all threads that are not scheduled. */
 int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length);

@@ -1,49 +1,34 @@
 /*
- * Keeps a migration command away from existing databases. Its connections to PostgreSQL lead to the server of barksim.
- *
- * Preloading does not reach programs that are linked statically, such as those in Go, or that clear their environment.
- * A seccomp filter does. It refuses each `connect` that does not come from this library.
+ * Keeps a migration command away from existing databases. Its connections to PostgreSQL lead to the server of barksim,
+ * whatever their host. Besides, it reaches only the Unix sockets of its own processes.
  */
 #include "lockstep.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
+#include <netdb.h>
 #include <netinet/in.h>
-#include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
 /* The command is told to use the first one, on which nothing listens. */
 enum { MIGRATION_PORT = 1, POSTGRES_PORT = 5432 };
-/* The filter looks for this number in the last argument of the system call, which the kernel ignores. */
-enum { MARK = 0x6c6f636b };
 
 /* Set in a migration command. */
 static const char *migration_socket;
+/* The port of the server in the scenario. */
+static int scenario_port;
+/* The process that has started the command. */
+static pid_t ancestor;
 
 void confine_migration(const char *socket_path) {
   migration_socket = strdup(socket_path);
-  struct sock_filter steps[] = {
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_connect, 0, 3),
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[5])),
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, MARK, 1, 0),
-    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES),
-    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
-  };
-  struct sock_fprog filter = {.len = sizeof steps / sizeof *steps, .filter = steps};
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0) return;
-  perror("barksim cannot keep this command away from other databases (seccomp)");
-  _exit(1);
-}
-
-static int connect_with_mark(int fd, const void *address, socklen_t length) {
-  return syscall(SYS_connect, (long)fd, address, (long)length, 0L, 0L, (long)MARK);
+  scenario_port = atoi(getenv("LOCKSTEP_PORT"));
+  ancestor = atoi(getenv("LOCKSTEP_ANCESTOR"));
+  filter_connections();
 }
 
 struct sockaddr_un address_of(const char *path) {
@@ -60,29 +45,67 @@ int connect_to(const char *path, int flags) {
   return -1;
 }
 
-/* Replaces the socket by one to the server of barksim. */
-static int redirect(int fd) {
-  int redirected = connect_to(migration_socket, fcntl(fd, F_GETFL) & O_NONBLOCK ? SOCK_NONBLOCK : 0);
-  if (redirected < 0) return -1;
-  dup3(redirected, fd, O_CLOEXEC);
-  return close(redirected);
+int port_of(const struct sockaddr *address) {
+  if (address->sa_family != AF_INET && address->sa_family != AF_INET6) return -1;
+  /* The port has the same place in both versions of IP. */
+  return ntohs(((const struct sockaddr_in *)address)->sin_port);
 }
 
-int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length) {
-  if (migration_socket == NULL) return connect_with_mark(fd, address, length);
-  if (address->sa_family == AF_UNIX) {
-    bool is_postgres = memmem(address, length, ".s.PGSQL.", strlen(".s.PGSQL.")) != NULL;
-    return is_postgres ? redirect(fd) : connect_with_mark(fd, address, length);
-  }
-  /* The port has the same place in both versions of IP. */
-  int port = ntohs(((const struct sockaddr_in *)address)->sin_port);
-  if (port == MIGRATION_PORT || port == POSTGRES_PORT) return redirect(fd);
+int connect_to_database(const struct sockaddr *address, socklen_t length, int flags) {
+  int port = port_of(address);
+  bool is_database = address->sa_family == AF_UNIX
+    ? memmem(address, length, ".s.PGSQL.", strlen(".s.PGSQL.")) != NULL
+    : port == MIGRATION_PORT || port == POSTGRES_PORT || port == scenario_port;
+  return is_database ? connect_to(migration_socket, flags) : -1;
+}
+
+int read_proc_field(const char *path, const char *format) {
+  FILE *file = fopen(path, "re");
+  if (file == NULL) return 0;
+  char line[256];
+  int value = 0;
+  while (fgets(line, sizeof line, file) != NULL && sscanf(line, format, &value) != 1) continue;
+  fclose(file);
+  return value;
+}
+
+static bool is_part_of_command(pid_t pid) {
+  char path[64];
+  snprintf(path, sizeof path, "/proc/%d/status", pid);
+  return pid > 0 && (pid == ancestor || is_part_of_command(read_proc_field(path, "PPid: %d")));
+}
+
+static int refuse(void) {
   errno = EACCES;
   return -1;
 }
 
-/* A redirected socket has no options of TCP. */
-int setsockopt(int fd, int level, int name, const void *value, socklen_t length) {
-  if (migration_socket != NULL && level == IPPROTO_TCP) return 0;
-  return syscall(SYS_setsockopt, fd, level, name, value, length);
+/* Tools such as tsx talk to their own processes. Any other socket, such as that of Docker, may lead to a database. */
+static int connect_within_command(int fd, const struct sockaddr *address, socklen_t length) {
+  if (connect_with_mark(fd, address, length) != 0) return -1;
+  struct ucred peer;
+  socklen_t size = sizeof peer;
+  if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && is_part_of_command(peer.pid)) return 0;
+  shutdown(fd, SHUT_RDWR);
+  return refuse();
+}
+
+int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length) {
+  /* Without the mark: a task runner may pass on LD_PRELOAD, and drop the other variables. */
+  if (migration_socket == NULL) return syscall(SYS_connect, (long)fd, address, (long)length, 0L, 0L, 0L);
+  int redirected = connect_to_database(address, length, fcntl(fd, F_GETFL) & O_NONBLOCK ? SOCK_NONBLOCK : 0);
+  if (redirected < 0) return address->sa_family == AF_UNIX ? connect_within_command(fd, address, length) : refuse();
+  dup3(redirected, fd, O_CLOEXEC);
+  return close(redirected);
+}
+
+/* In a migration command, every name has a loopback address. */
+int getaddrinfo(const char *name, const char *service, const struct addrinfo *hints, struct addrinfo **result) {
+  if (migration_socket == NULL || name == NULL) return REAL(getaddrinfo)(name, service, hints, result);
+  struct addrinfo numeric = hints == NULL ? (struct addrinfo){0} : *hints;
+  bool allows_names = !(numeric.ai_flags & AI_NUMERICHOST);
+  numeric.ai_flags = (numeric.ai_flags | AI_NUMERICHOST) & ~AI_ADDRCONFIG;
+  int status = REAL(getaddrinfo)(name, service, &numeric, result);
+  if (status != EAI_NONAME || !allows_names) return status;
+  return REAL(getaddrinfo)(numeric.ai_family == AF_INET6 ? "::1" : "127.0.0.1", service, &numeric, result);
 }

@@ -22,6 +22,8 @@ export interface MigrationJob {
   readonly emptyImage: Buffer;
   /** The working directory of the commands. */
   readonly directory: string;
+  /** The port of the server in the scenario. */
+  readonly port: number;
   readonly user: string | undefined;
   readonly database: string | undefined;
   readonly steps: readonly MigrationStep[];
@@ -35,6 +37,10 @@ export interface MigrationStep {
   readonly name: string;
   /** The program and its arguments. */
   readonly args: readonly string[];
+  /** Relative to the directory of the job. */
+  readonly cwd?: string | undefined;
+  /** They replace the default variables. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
   /** Its standard input. Default: none. */
   readonly input?: string;
   /** Whether it may take long enough for a line of progress. */
@@ -67,15 +73,21 @@ export async function migrate(job: MigrationJob): Promise<Buffer> {
   try {
     const relay = new MigrationRelay(server);
     await once(listener.on('connection', (client) => relay.serve(client)).listen(socket), 'listening');
-    const env = {
-      ...environmentOf(job),
-      // A path in LD_PRELOAD cannot contain spaces.
-      LD_PRELOAD: path.basename(server.library),
-      LD_LIBRARY_PATH: [server.directory, process.env['LD_LIBRARY_PATH']].filter(Boolean).join(path.delimiter),
-      LOCKSTEP_MODE: 'migrate',
-      LOCKSTEP_SOCKET: socket,
-    };
-    for (const step of job.steps) await runStep(step, relay, { cwd: job.directory, env });
+    for (const step of job.steps) {
+      const cwd = path.resolve(job.directory, step.cwd ?? '.');
+      const own = { ...environmentOf(job, cwd), ...step.env };
+      const env = {
+        ...own,
+        // A path in LD_PRELOAD cannot contain spaces.
+        LD_PRELOAD: path.basename(server.library),
+        LD_LIBRARY_PATH: [server.directory, own['LD_LIBRARY_PATH']].filter(Boolean).join(path.delimiter),
+        LOCKSTEP_MODE: 'migrate',
+        LOCKSTEP_SOCKET: socket,
+        LOCKSTEP_PORT: String(job.port),
+        LOCKSTEP_ANCESTOR: String(process.pid),
+      };
+      await runStep(step, relay, { cwd, env });
+    }
     relay.shutDown();
     return packImage(server.captureImage());
   } finally {
@@ -84,7 +96,7 @@ export async function migrate(job: MigrationJob): Promise<Buffer> {
   }
 }
 
-function environmentOf({ directory, user = 'postgres', database = 'postgres' }: MigrationJob): NodeJS.ProcessEnv {
+function environmentOf({ user = 'postgres', database = 'postgres' }: MigrationJob, directory: string): NodeJS.ProcessEnv {
   // Variables such as PGSERVICE and PGOPTIONS belong to the user's own databases.
   const inherited = Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name));
   const [userName, databaseName] = [user, database].map(encodeURIComponent);
@@ -96,6 +108,8 @@ function environmentOf({ directory, user = 'postgres', database = 'postgres' }: 
     PGPORT: MIGRATION_PORT,
     PGUSER: user,
     PGDATABASE: database,
+    // Some clients require TLS by default.
+    PGSSLMODE: 'disable',
     PGCLIENTENCODING: 'UTF8',
   };
 }
@@ -157,10 +171,7 @@ async function runStep(
 function adviseOn(output: string): string {
   if (/https:\/\/[^]*\b(?:EAI_AGAIN|ENOTFOUND|EACCES)\b/.test(output))
     return 'It cannot use the network. If it downloads a part of itself, install that first, as with `npx prisma --version`';
-  return (
-    'It must use DATABASE_URL or port 5432, and cannot use the network. ' +
-    'Programs in Go, such as dbmate, cannot connect at all: give their files to the option `sql`'
-  );
+  return 'It must use DATABASE_URL or the `port` of the server, and cannot use the network or Docker. Give it its settings in `migrate.env`';
 }
 
 /** Returns why a command that prints nothing and gets no reply has to be killed, or undefined. */

@@ -29,6 +29,10 @@ export interface Migration {
   readonly command: string;
   /** The files and directories that it reads, such as `['migrations']`. It runs again only if one of them changes. */
   readonly inputs: readonly string[];
+  /** More variables, usually those of the service. Every host name leads to this server, at its `port` and at 5432. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** The directory in which it runs, such as `packages/db`. `inputs` are not relative to it. */
+  readonly cwd?: string;
   /** For a service that migrates at its start, and then keeps running. It is killed once it has printed this text. */
   readonly stopAfter?: string;
 }
@@ -46,6 +50,8 @@ const OPTION_NAMES: OptionNames<PostgresOptions> = {
   always: true,
   eventually: true,
 };
+
+const MIGRATION_NAMES: OptionNames<Migration> = { command: true, inputs: true, env: true, cwd: true, stopAfter: true };
 
 const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
 const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
@@ -83,4 +89,13 @@ export function checkPostgresOptions(options: PostgresOptions): void {
     if (value !== undefined && !test(value))
       throw new ContractError(`invalid \`${name}\` of postgresServer(): expected ${expected}`);
   }
+  if (options.migrate !== undefined) checkMigration(options.migrate);
+}
+
+function checkMigration(migration: Migration): void {
+  checkOptionNames(migration, MIGRATION_NAMES, '`migrate`');
+  const { env = {}, cwd = '.' } = migration;
+  if (!isRecord(env) || Object.values(env).some((value) => typeof value !== 'string'))
+    throw new ContractError("invalid `migrate.env`: expected strings by name, such as { DB_PORT: '5432' }");
+  if (!isText(cwd)) throw new ContractError("invalid `migrate.cwd`: expected a directory, such as 'packages/db'");
 }

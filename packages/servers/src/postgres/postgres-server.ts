@@ -41,6 +41,7 @@ export function postgresServerIn(
     checkSettings(options.settings);
     for (const name of [options.sql ?? []].flat()) findFile('SQL file', name, base);
     for (const name of options.migrate?.inputs ?? []) findFile('input of the migration:', name, base);
+    if (options.migrate?.cwd !== undefined) findFile('directory of the migration:', options.migrate.cwd, base);
   });
   const { port = 5432, failures = {}, database = 'postgres', always = {}, eventually = {} } = options;
   const watched: CheckedServer = { database, always, eventually, locate };

@@ -28,14 +28,14 @@ const SELF_TEST =
 
 /** `base` is the directory that the paths of the options are relative to. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
-  const { version, binary, user, database, migrate, settings } = options;
+  const { version, binary, user, database, migrate, settings, port = 5432 } = options;
   const sqlFiles = [options.sql ?? []].flat().flatMap((each) => listSqlFiles(base, each));
   const inputs = [...(migrate?.inputs ?? []).flatMap((each) => listFiles(base, each)), ...withIncludes(base, sqlFiles)];
   const contents = inputs.map((file) => [
     file,
     fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
   ]);
-  const command = migrate?.stopAfter === undefined ? migrate?.command : [migrate.command, migrate.stopAfter];
+  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd, port];
   const digest = digestOf('postgres', version, binary, user, database, command, settings, contents);
   return {
     digest,
@@ -49,7 +49,7 @@ export function describePostgres(options: PostgresOptions, base: string): Server
       const packed = cached(name(digest, launch.args), () => {
         const emptyImage = cached(name(), () => initialize(installation));
         const steps = listSteps(installation, options, sqlFiles, base);
-        return runMigration({ launch, emptyImage, directory: base, user, database, steps });
+        return runMigration({ launch, emptyImage, directory: base, port, user, database, steps });
       });
       return { launch, image: unpackImage(packed), imageDigest: createHash('sha256').update(packed).digest('hex') };
     },
@@ -117,7 +117,9 @@ function listSteps(
           {
             name: `\`${migrate.command}\``,
             args: ['/bin/sh', '-c', migrate.command],
-            isShown: true,
+            cwd: migrate.cwd,
+ env: migrate.env,
+ isShown: true,
             stopAfter: migrate.stopAfter,
           },
         ]),

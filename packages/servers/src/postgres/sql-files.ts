@@ -14,6 +14,8 @@ const DOWN_NAMES = [
   // Postgrator
   /^\d+\.undo\./,
 ];
+/** The names of folders with such files. */
+const DOWN_FOLDER = /(?:^|\/)(?:downs?|downgrades?|revert|rollbacks?|undo)\//i;
 /** A migration of Flyway: one with a version, or a repeatable one. */
 const FLYWAY_NAME = /^(?:V(\d+(?:[._]\d+)*)|R)__/;
 const INCLUDE = /^\s*\\i(?:nclude)?(r|_relative)?\s+'?([^'\s;]+)/gm;
@@ -33,7 +35,7 @@ function compareWithNumbers(left: string, right: string): number {
 }
 
 export function listSqlFiles(base: string, name: string): string[] {
-  const all = listFiles(base, name);
+  const all = listFiles(base, name).filter((file) => !DOWN_FOLDER.test(path.posix.relative(name, file)));
   const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
   if (files.length > 0) return inOrderOfFlyway(files);
   throw new ScenarioError(

@@ -9,7 +9,7 @@ import { cached } from './cache.ts';
 import { installCommand } from './installation.ts';
 import { withServerDirectory } from './server-directory.ts';
 
-const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c', 'disk-space.c', 'migration.c'];
+const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c', 'disk-space.c', 'migration.c', 'migration-filter.c'];
 
 let library: Buffer | undefined;
 

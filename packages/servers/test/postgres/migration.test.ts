@@ -3,14 +3,15 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { nodeProcess } from '@barksim/services';
 import { postgresServer } from '../../src/index.ts';
 import { describeOutput, describeWait } from '../../src/postgres/command-output.ts';
 import { describeMissingText } from '../../src/postgres/migration.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';
 import { listSqlFiles, readUpSection } from '../../src/postgres/sql-files.ts';
 import { needPostgres } from '../installed-servers.ts';
-import { scenarioOf, writeFiles } from './run-sql.ts';
+import { printedBy, scenarioOf, writeFiles } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
@@ -80,6 +81,9 @@ it.each([
   ['U1.1__item.sql', 'V1.1__item.sql', false],
   ['001.undo.item.sql', '001.do.item.sql', false],
   ['1.item.rollback.sql', '1.item.sql', false],
+  ['down/1.sql', '1.sql', false],
+  ['v1/revert/item.sql', 'v1/deploy/item.sql', false],
+  ['countdown/1.sql', '1.sql', true],
   ['Users__all.sql', '1.sql', true],
   ['2-cool-down.sql', '1-item.sql', true],
   ['2_countdown.sql', '1_item.sql', true],
@@ -125,13 +129,52 @@ it('notices a change of an included file', () => {
   expect(digest()).not.toBe(before);
 });
 
-it('keeps a command that escapes the library away from a real server', async () => {
-  const real = net.createServer().listen(0, '127.0.0.1');
-  await once(real, 'listening');
-  const { port } = real.address() as net.AddressInfo;
-  const program = `require('node:net').connect(${port}, '127.0.0.1', () => process.exit())`;
-  const file = path.join(writeFiles({ 'escape.cjs': program }), 'escape.cjs');
-  const db = postgresServer({ migrate: { command: `env -i ${process.execPath} ${file}`, inputs: [file] } });
-  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow('EACCES');
-  real.close();
+/** Starts Node.js with the library, without it, and with the library but without its variables. */
+const NODES = ['', 'env -u LD_PRELOAD', 'env -u LOCKSTEP_MODE'].map((prefix) => `${prefix} "${process.execPath}"`);
+
+/** Starts a server of this machine, which never replies. */
+async function listenAt(options: net.ListenOptions): Promise<net.Server> {
+  const server = net.createServer((socket) => socket.destroy()).listen(options);
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  return server;
+}
+
+it('gives a command and the service the same hosts, port and login, although a real server has that port', async () => {
+  const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
+  const folder = writeFiles({
+    'visit.mjs': `import pg from 'pg';
+      for (const host of ['shop_db-1', 'localhost', '127.0.0.1']) {
+        const client = new pg.Client(process.env.SHOP_URL.replace('HOST', host));
+        await client.connect();
+        await client.query('create table if not exists visit (id serial)');
+        console.log('>', (await client.query('insert into visit default values returning id')).rows[0].id);
+        await client.end();
+      }`,
+    'after.sql': 'insert into visit default values;',
+  });
+  const env = { SHOP_URL: `postgres://Shop-user:secret@HOST:${port}/shop-dev` };
+  const command = NODES.map((node) => `${node} visit.mjs`).join(' && ');
+  const migrate = { command, inputs: [folder], cwd: folder, env };
+  const nodes = {
+    'shop_db-1': postgresServer({ port, user: 'Shop-user', database: 'shop-dev', migrate, sql: folder }),
+    app: nodeProcess(`${folder}/visit.mjs`, { env, waitFor: [`localhost:${port}`] }),
+  };
+  expect(await printedBy('', { nodes, localhost: { [port]: 'shop_db-1' } })).toEqual(['11', '12', '13']);
+});
+
+it('keeps a command away from the ports and Unix sockets of this machine, but not from its own socket', async () => {
+  const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
+  await listenAt({ path: `\0real-${port}` });
+  const cwd = writeFiles({
+    'escape.mjs': `import { once } from 'node:events';
+      import net from 'node:net';
+      net.createServer().listen('\\0own-${port}');
+      const attempt = (target) => once(net.connect(target), 'connect').then(() => 'open', ({ code }) => code);
+      console.log(...(await Promise.all([${port}, '\\0real-${port}', '\\0own-${port}'].map(attempt))));
+      process.exit();`,
+  });
+  const command = NODES.map((node) => `${node} escape.mjs`).join('; ');
+  const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(/EACCES EACCES open(?:\n.* EACCES EACCES EACCES){2}/);
 });

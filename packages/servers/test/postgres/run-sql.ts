@@ -17,7 +17,10 @@ process.env['BARKSIM_CACHE'] = pathOf('../../node_modules/.cache/barksim');
 /** Writes files into a new folder, and returns it. */
 export function writeFiles(files: Readonly<Record<string, string>>): string {
   const folder = temporaryFolder('files-');
-  for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) {
+ fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+ fs.writeFileSync(path.join(folder, name), text);
+}
   return folder;
 }
 
