@@ -38,6 +38,11 @@ const SELF_TEST =
 /** At these commands, Redis 8 waits for another thread. A client cannot tell ASYNC from SYNC. */
 const SYNC_FLUSH = /(?<=(?:^|\r\n)\*2\r\n\$[78]\r\nflush(?:all|db)\r\n)\$4\r\nsync\r\n/gi;
 
+/** The start of a login. The user `default` accepts any password, but only if it is named. */
+const AUTH = /(?<=^|\r\n)\*(?:2\r\n\$4\r\nauth|3\r\n\$4\r\nauth\r\n\$\d+\r\n.*)\r\n/gi;
+const HELLO_USER = /(?<=(?:^|\r\n)\*[57]\r\n\$5\r\nhello\r\n\$1\r\n\d\r\n\$4\r\nauth\r\n)\$\d+\r\n.*\r\n/gi;
+const DEFAULT_USER = '$7\r\ndefault\r\n';
+
 /** The reply to INFO, up to its first section. */
 const INFO_START = /([$=])(\d+)\r\n(txt:|)(?=# [A-Z]\w+\r\n\w+:)/;
 /** The other fields tell about the real machine, such as its memory. */
@@ -93,10 +98,15 @@ function createProtocol(link: ServerLink): Protocol {
     // Redis does nothing else during a sync.
     maxSyncMicros: MILLISECOND,
     refusal: '-ERR max number of clients reached\r\n',
-    adaptInput: (bytes) => bytes.replace(SYNC_FLUSH, () => '$5\r\nASYNC\r\n'),
+    adaptInput: (bytes) => withDefaultUser(bytes).replace(SYNC_FLUSH, () => '$5\r\nASYNC\r\n'),
     terminateSession: (connection) => link.close(connection),
     query,
   };
+}
+
+/** Makes every login succeed. */
+function withDefaultUser(bytes: string): string {
+  return bytes.replace(AUTH, () => `*3\r\n$4\r\nAUTH\r\n${DEFAULT_USER}`).replace(HELLO_USER, () => DEFAULT_USER);
 }
 
 function query(link: ServerLink, text: string): string[] {

@@ -31,6 +31,15 @@ it('refuses a persistence that the real server cannot have', () => {
 describe('the real Redis', () => {
   beforeEach(needRedis);
 
+  it('accepts any user and password', async () => {
+    const printed = await run(`
+      for (const words of [['auth', 'secret'], ['AUTH', 'shop', 'secret'], ['HELLO', '3', 'AUTH', 'shop', 'secret']]) {
+        const reply = await ask('*' + words.length, ...words.flatMap((word) => ['$' + word.length, word]));
+        console.log(reply[0]);
+      }`);
+    expect(printed).toEqual(['+', '+', '%']);
+  });
+
   it('expires keys, and ends blocking commands, on virtual time', async () => {
     const printed = await run(`
       await ask('SET key a EX 30');
