@@ -11,7 +11,7 @@ import {
   type OptionNames,
 } from '@barksim/sim-core';
 import { baseDirectoryOf } from '@barksim/processes';
-import { nodeProcess, type NodeProcess } from '@barksim/services/internal';
+import { nodeProcess, stub, type NodeProcess } from '@barksim/services/internal';
 import type { ServerFailures } from './failures.ts';
 import { PERSISTENCES, type Persistence } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';
@@ -21,11 +21,12 @@ import type { InstallationOptions } from './real/installation.ts';
 import { realRedis } from './redis/real-redis.ts';
 import type { RedisSettings } from './redis/server.ts';
 import { SETTINGS_VARIABLE } from './settings.ts';
+import { MAILS_PORT, type SmtpOptions } from './smtp/contract.ts';
 
 export type { KafkaFailures } from './kafka/server.ts';
 export type { Migration, PostgresOptions, SqlChecks } from './postgres/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
-export type { InstallationOptions, Persistence, ServerFailures };
+export type { InstallationOptions, Persistence, ServerFailures, SmtpOptions };
 
 export type ServerOptions = Partial<PortOptions>;
 export type KafkaOptions = Partial<KafkaSettings>;
@@ -107,6 +108,24 @@ export function kafkaServer(options: KafkaOptions = {}): NodeProcess {
   checkOptions(kafkaServer, options, KAFKA);
   const program = new URL('../dist/kafka/main.js', import.meta.url);
   return serverProcess(program, { port: 9092, persistence: 'always', ...options } satisfies KafkaSettings);
+}
+
+/**
+ * A mail server that accepts any login and any recipient. Port 587. `http://NODE:8025/mails` has its mails as JSON, oldest
+ * first. It is a stub: faults disturb its connections, but it never loses a mail.
+ *
+ * @example
+ * import { smtpServer } from 'barksim/servers';
+ *
+ * const nodes = { mail: smtpServer({ port: 1025 }) };
+ */
+export function smtpServer(options: SmtpOptions = {}): NodeProcess {
+  checkArguments(rememberCaller(smtpServer), () => {
+    checkOptionNames(options, { port: true, secure: true }, 'smtpServer()');
+    if (options.port === MAILS_PORT)
+      throw new ContractError(`smtpServer() lists its mails at port ${MAILS_PORT}: expected another port for SMTP`);
+  });
+  return stub(serverProcess(new URL('../dist/smtp/main.js', import.meta.url), options));
 }
 
 /**

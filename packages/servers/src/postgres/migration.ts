@@ -96,7 +96,10 @@ export async function migrate(job: MigrationJob): Promise<Buffer> {
   }
 }
 
-function environmentOf({ user = 'postgres', database = 'postgres' }: MigrationJob, directory: string): NodeJS.ProcessEnv {
+function environmentOf(
+  { user = 'postgres', database = 'postgres' }: MigrationJob,
+  directory: string,
+): NodeJS.ProcessEnv {
   // Variables such as PGSERVICE and PGOPTIONS belong to the user's own databases.
   const inherited = Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name));
   const [userName, databaseName] = [user, database].map(encodeURIComponent);

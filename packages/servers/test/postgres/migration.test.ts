@@ -176,5 +176,7 @@ it('keeps a command away from the ports and Unix sockets of this machine, but no
   });
   const command = NODES.map((node) => `${node} escape.mjs`).join('; ');
   const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });
-  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(/EACCES EACCES open(?:\n.* EACCES EACCES EACCES){2}/);
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(
+    /EACCES EACCES open(?:\n.* EACCES EACCES EACCES){2}/,
+  );
 });

@@ -18,9 +18,9 @@ process.env['BARKSIM_CACHE'] = pathOf('../../node_modules/.cache/barksim');
 export function writeFiles(files: Readonly<Record<string, string>>): string {
   const folder = temporaryFolder('files-');
   for (const [name, text] of Object.entries(files)) {
- fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
- fs.writeFileSync(path.join(folder, name), text);
-}
+    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    fs.writeFileSync(path.join(folder, name), text);
+  }
   return folder;
 }
 
