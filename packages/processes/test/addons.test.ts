@@ -50,6 +50,7 @@ it('finds the binaries for the real machine', () => {
   const mac = { platform: 'darwin', arch: 'arm64' } as const;
   expect(toHostPackage('@scope/hash-linux-x64-gnu', mac)).toBe('@scope/hash-darwin-arm64');
   expect(toHostPackage('@img/sharp-linux-x64/sharp.node', mac)).toBe('@img/sharp-darwin-arm64/sharp.node');
+  expect(toHostPackage('@scope/linux-x64-gnu', mac)).toBe('@scope/darwin-arm64');
   expect(toHostPackage('./tool-linux-x64', mac)).toBe('./tool-linux-x64');
   expect(toHostBinary(path.join(BCRYPT, 'prebuilds/linux-x64/bcrypt.glibc.node'), mac)).toBe(
     path.join(BCRYPT, 'prebuilds/darwin-arm64/bcrypt.node'),

@@ -11,7 +11,7 @@ import { KNOWN_ADDONS } from './known-addons.ts';
 
 /** Returns the exports of an addon. `file` is a path inside the simulation. */
 export function loadAddon(guest: Guest, file: string): unknown {
-  const name = packageOf(file)?.replace(/-(?:linux|darwin|win32)\w*-.*/, '') ?? path.basename(file);
+  const name = packageOf(file)?.replace(/[-/](?:linux|darwin|win32)\w*-.*/, '') ?? path.basename(file);
   const entry = { ...KNOWN_ADDONS, ...guest.options.addons }[name];
   if (entry === undefined) return refuseMembers({}, name);
   if (entry === 'hide')

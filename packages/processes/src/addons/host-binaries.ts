@@ -10,9 +10,9 @@ const LIBRARY_SUFFIXES: Readonly<Record<string, string>> = { linux: '-gnu', win3
 /** Turns a name such as `@scope/hash-linux-x64-gnu` into that of the package for the real machine. */
 export function toHostPackage(specifier: string, { platform, arch }: Machine = process): string {
   return specifier.replace(
-    /^((?:@[^/]+\/)?\w[^/]*)-linux-x64(-gnu)?(?=\/|$)/,
+    /^((?:@[^/]+\/)?\w[^/]*-|@[^/]+\/)linux-x64(-gnu)?(?=\/|$)/,
     (_all, name: string, library?: string) =>
-      `${name}-${platform}-${arch}${library === undefined ? '' : (LIBRARY_SUFFIXES[platform] ?? '')}`,
+      `${name}${platform}-${arch}${library === undefined ? '' : (LIBRARY_SUFFIXES[platform] ?? '')}`,
   );
 }
 

@@ -6,6 +6,7 @@ import { drawBytes } from '../globals/randomness.ts';
 import type { AddonUse } from '../guest/guest-options.ts';
 import type { Guest } from '../guest/guest.ts';
 import { createSqliteAddon } from '../sqlite/addon-database.ts';
+import { createLibsqlAddon } from '../sqlite/libsql-addon.ts';
 
 /** Takes the place of a function of an addon. */
 type Adapter = (original: (...args: any[]) => any, ...args: any[]) => unknown;
@@ -70,5 +71,6 @@ export const KNOWN_ADDONS: Readonly<Record<string, AddonEntry>> = {
     },
   },
   'better-sqlite3': { imitate: createSqliteAddon },
+  '@libsql': { imitate: createLibsqlAddon },
   '@img/sharp': { adapters: { metadata: withoutRealFiles, pipeline: withoutRealFiles, stats: withoutRealFiles } },
 };

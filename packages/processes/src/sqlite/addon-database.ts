@@ -7,7 +7,7 @@ import type { Guest } from '../guest/guest.ts';
 import { AddonStatement, checkUsable, fromSql, readSwitch, type DatabaseState } from './addon-statement.ts';
 import { Backup } from './backup.ts';
 import * as code from './codes.ts';
-import { Connection, libraryOf } from './connection.ts';
+import { Connection, nameOfResult } from './connection.ts';
 import { defineAggregate, defineFunction, type Aggregate, type FunctionOptions } from './user-functions.ts';
 import { toSqlValue } from './values.ts';
 
@@ -38,11 +38,8 @@ export function createSqliteAddon(guest: Guest): object {
   let SqliteError: ErrorClass;
 
   function connect(path: string, flags: number): Connection {
-    const createError = (resultCode: number, message: string): Error => {
-      const codes = Object.entries(libraryOf(guest).wasm.readConstants('resultCodes'));
-      const name = codes.find(([, value]) => value === resultCode)?.[0];
-      return new SqliteError(message, name ?? `UNKNOWN_SQLITE_ERROR_${resultCode}`);
-    };
+    const createError = (resultCode: number, message: string): Error =>
+      new SqliteError(message, nameOfResult(guest, resultCode));
     return new Connection(guest, path, { flags, createError, walSynchronous: 'NORMAL' });
   }
 

@@ -23,6 +23,12 @@ export function libraryOf({ machine }: Guest): Library {
   return libraries.get(machine)!;
 }
 
+/** Returns the name of an extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`. */
+export function nameOfResult(guest: Guest, resultCode: number): string {
+  const codes = Object.entries(libraryOf(guest).wasm.readConstants('resultCodes'));
+  return codes.find(([, value]) => value === resultCode)?.[0] ?? `UNKNOWN_SQLITE_ERROR_${resultCode}`;
+}
+
 export interface ConnectionOptions {
   /** The flags `OPEN_*`. */
   readonly flags: number;
