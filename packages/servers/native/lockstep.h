@@ -91,8 +91,8 @@ int connect_to_database(const struct sockaddr *address, socklen_t length, int fl
 /* Returns -1 if the address is not one of IP. */
 int port_of(const struct sockaddr *address);
 
-/* Returns the number in the first line of a file in /proc that has this format of `scanf`, or 0. */
-int read_proc_field(const char *path, const char *format);
+/* Returns the number after a label in a file of /proc, or 0. */
+int read_proc_field(const char *path, const char *label, int base);
 
 /* The `connect` of all threads that are not scheduled. */
 int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length);

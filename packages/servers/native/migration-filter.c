@@ -107,7 +107,7 @@ static int open_replacement(const struct seccomp_notif *call) {
   close(memory);
   if (!is_read) return -1;
   snprintf(path, sizeof path, "/proc/%d/fdinfo/%d", call->pid, (int)call->data.args[0]);
-  int flags = read_proc_field(path, "flags: %o") & O_NONBLOCK;
+  int flags = read_proc_field(path, "flags:", 8) & O_NONBLOCK;
   return port_of(address) == DNS_PORT ? connect_to_names(flags) : connect_to_database(address, length, flags);
 }
 

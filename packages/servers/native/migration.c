@@ -24,10 +24,17 @@ static int scenario_port;
 /* The process that has started the command. */
 static pid_t ancestor;
 
+/* With `strtol` or `sscanf`, a library that is built on glibc 2.38 would not load on older systems. */
+static int parse_number(const char *text, int base) {
+  int value = 0;
+  for (text += strspn(text, " \t"); *text >= '0' && *text <= '9'; text += 1) value = value * base + (*text - '0');
+  return value;
+}
+
 void confine_migration(const char *socket_path) {
   migration_socket = strdup(socket_path);
-  scenario_port = atoi(getenv("LOCKSTEP_PORT"));
-  ancestor = atoi(getenv("LOCKSTEP_ANCESTOR"));
+  scenario_port = parse_number(getenv("LOCKSTEP_PORT"), 10);
+  ancestor = parse_number(getenv("LOCKSTEP_ANCESTOR"), 10);
   filter_connections();
 }
 
@@ -59,12 +66,13 @@ int connect_to_database(const struct sockaddr *address, socklen_t length, int fl
   return is_database ? connect_to(migration_socket, flags) : -1;
 }
 
-int read_proc_field(const char *path, const char *format) {
+int read_proc_field(const char *path, const char *label, int base) {
   FILE *file = fopen(path, "re");
   if (file == NULL) return 0;
   char line[256];
   int value = 0;
-  while (fgets(line, sizeof line, file) != NULL && sscanf(line, format, &value) != 1) continue;
+  while (fgets(line, sizeof line, file) != NULL)
+    if (strncmp(line, label, strlen(label)) == 0) value = parse_number(line + strlen(label), base);
   fclose(file);
   return value;
 }
@@ -72,7 +80,7 @@ int read_proc_field(const char *path, const char *format) {
 static bool is_part_of_command(pid_t pid) {
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/status", pid);
-  return pid > 0 && (pid == ancestor || is_part_of_command(read_proc_field(path, "PPid: %d")));
+  return pid > 0 && (pid == ancestor || is_part_of_command(read_proc_field(path, "PPid:", 10)));
 }
 
 static int refuse(void) {
