@@ -1,6 +1,7 @@
 /** A mail server that delivers nothing. It keeps its mails in memory, without their attachments. */
 import http from 'node:http';
 import { buffer } from 'node:stream/consumers';
+import { callbackify } from 'node:util';
 import PostalMime from 'postal-mime';
 import { SMTPServer, type SMTPServerSession } from 'smtp-server';
 import { MAILS_PORT, type Mail, type SmtpOptions } from './contract.ts';
@@ -14,12 +15,9 @@ export function startSmtp({ port = 587, secure = port === 465 }: SmtpOptions): v
     authMethods: ['PLAIN', 'LOGIN', 'CRAM-MD5', 'XOAUTH2'],
     disableReverseLookup: true,
     onAuth: (_login, _session, done) => done(null, { user: 'anyone' }),
-    onData(stream, session, done) {
-      readMail(stream, session).then((mail) => {
-        mails.push(mail);
-        done();
-      }, done);
-    },
+    onData: callbackify(async (stream: NodeJS.ReadableStream, session: SMTPServerSession) => {
+      mails.push(await readMail(stream, session));
+    }),
   });
   // The errors of single connections arrive here.
   server.on('error', () => {});
