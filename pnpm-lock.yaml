@@ -656,6 +656,9 @@ importers:
       '@barksim/wire':
         specifier: workspace:*
         version: link:../wire
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
     devDependencies:
       aedes:
         specifier: 1.2.0

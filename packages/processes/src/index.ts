@@ -28,7 +28,7 @@ export type { AddonUse } from './guest/guest-options.ts';
 
 // Its inputs from the real machine.
 export { digestInputs } from './loader/input-digest.ts';
-export { recordInputs, type RealInput } from './paths/real-inputs.ts';
+export { noteInput, recordInputs, type RealInput } from './paths/real-inputs.ts';
 
 // Its events.
 export type * from './guest/guest-listener.ts';

@@ -15,6 +15,10 @@ export interface Workload {
   readonly steps: readonly PlannedStep[];
   /** Only with a lasting outage: the places of the long timers that fire too late for it. The run counts them. */
   readonly unreachedTimers?: readonly string[];
+  /** By step: the numbers of the recorded requests that fail even without faults. The step does not pick them. */
+  readonly unreplayed?: Readonly<Record<string, readonly number[]>>;
+  /** Whether a step of a recording may send its write twice at once. */
+  readonly overlapsRequests?: true;
   /** Only for the rehearsal: all times are delayed by as long as the start, the setup and the earlier steps have taken. */
   readonly isSelfPaced?: true;
 }
@@ -30,6 +34,8 @@ export interface PlannedStep {
   readonly atMicros: Micros;
   /** Gives the random numbers of the step. */
   readonly seed: number;
+  /** Only while a recording plays in its order: the number of the one request that the step sends. */
+  readonly request?: number;
 }
 
 /** Returns the argument `id` of a step. */
@@ -39,7 +45,7 @@ export function idOfStep({ number }: PlannedStep): string {
 
 /** The calls of one step. */
 export interface StepActivity {
-  /** `ok`, `unknown`, or `skipped` if there was nothing to pick. */
+  /** `ok`, `unknown`, `skipped` if there was nothing to pick, or `refused` if a recorded request had another outcome. */
   readonly outcomes?: Counts;
   /** The errors that have ended it as `unknown`, without their ids. */
   readonly errors?: Counts;
@@ -56,6 +62,10 @@ declare global {
     interface Counts {
       /** The steps of the workload, by name. Absent if none has run. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
+      /** Only in the run without faults: the writes of recordings, as `ok` or with the reason why they have failed. */
+      readonly recordedWrites?: { readonly behindLogin?: Readonly<Record<string, number>>; readonly others?: Readonly<Record<string, number>> };
+      /** Only in the run without faults: the routes of the option `openApi` on which no request has succeeded. */
+      readonly unexercised?: Readonly<Record<string, number>>;
     }
   }
 }

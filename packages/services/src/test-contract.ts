@@ -20,9 +20,11 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
 }
 
 /** How far the test process has come. It exposes this as `progress`. */
-export interface TestProgress {
+export interface TestProgress extends Pick<Workload, 'unreplayed'> {
   /** When the setup ended. */
   readonly readyMicros?: Micros;
+  /** When the recordings had played in their order. */
+  readonly replayedMicros?: Micros;
   /** When the final check started. */
   readonly checkingSinceMicros?: Micros;
   /** The longest time that each step has taken to succeed. */

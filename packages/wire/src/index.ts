@@ -1,6 +1,6 @@
 /** Reads the bytes of HTTP, HTTP/2, PostgreSQL and Redis as typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
-export { fileKind, httpKind } from './call-kinds.ts';
+export { fileKind, graphQlOperation, httpKind } from './call-kinds.ts';
 export type * from './call-records.ts';
 export * from './call.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
@@ -10,6 +10,7 @@ export { findJsonFrame, PayloadReader, type FindFrame, type Payload } from './pa
 export type { Protocol } from './protocol.ts';
 export { namePacket, summarizePacket } from './protocols.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';
+export { isSecretName } from './secret-names.ts';
 export { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply } from './shown.ts';
 export { withNumberedParameters } from './sql/numbered-parameters.ts';
 export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.ts';

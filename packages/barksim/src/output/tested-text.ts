@@ -30,7 +30,7 @@ interface Result {
 
 /** Returns boots and requests by node, how often each check ran, and the number of faults. */
 export function describeTested({ style, width }: Terminal, { tested, coverage }: Result): string {
-  const { nodes, checks, steps = {} } = tested;
+  const { nodes, checks, steps = {}, unexercised = {} } = tested;
   const nodeRows = Object.entries(nodes).flatMap(([group, members]) => {
     const named = Object.entries(members).sort(byName);
     if (named.length <= MAX_LISTED_NODES) return named.flatMap(([name, activity]) => rowsOf(name, activity));
@@ -48,6 +48,7 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
     // A program that catches a refusal runs without the feature that needs the call.
     ...describeNames('not simulated, and refused', REFUSED, coverage),
     ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
+    ...describeNames('routes that nothing has exercised', '', unexercised),
     ...describeAllowedErrors(coverage),
   ];
   return [

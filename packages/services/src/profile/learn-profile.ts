@@ -33,7 +33,7 @@ export interface ServiceProfile extends ActivityProfile {
 }
 
 /** How the test goes without faults. */
-export interface Pace extends Pick<Workload, 'ports'> {
+export interface Pace extends Pick<Workload, 'ports' | 'unreplayed'> {
   /** When the setup ends. */
   readonly readyMicros: Micros;
   /** The longest time that each step has taken to succeed. */
@@ -107,6 +107,8 @@ interface FinishedTest {
   /** The time of the steps in the rehearsal. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
+  /** When the drawn steps start. Other runs lack the calls of a recording in its order, so faults do not aim at them. */
+  readonly replayedMicros: Micros;
 }
 
 /** `lateMicros` is the time by which the test process has started later than in other runs. */
@@ -118,8 +120,9 @@ function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'
   if (isReady() && !isChecking()) run.runUntil(run.nowMicros + setup.untilMicros + SPARE_MICROS, isChecking);
   const { readyMicros = lateMicros, checkingSinceMicros = run.nowMicros, stepMicros = {} } = progressOf(run.view) ?? {};
   run.runUntil(checkingSinceMicros + CHECK_MICROS);
-  const pace = { ports, readyMicros: readyMicros - lateMicros, stepMicros };
-  return { pace, fromMicros: readyMicros, untilMicros: checkingSinceMicros };
+  const { unreplayed, replayedMicros = readyMicros } = progressOf(run.view) ?? {};
+  const pace = { ports, readyMicros: readyMicros - lateMicros, stepMicros, ...(unreplayed && { unreplayed }) };
+  return { pace, fromMicros: readyMicros, replayedMicros, untilMicros: checkingSinceMicros };
 }
 
 /** Calls `direct` with a new run. `conclude` returns what that has shown. */
@@ -143,7 +146,7 @@ function rehearse<Result>(
       if (test === undefined) return { ...activity, usual, traffic };
       const calls = activity.calls.map((call) => ({
         ...call,
-        times: call.times.filter((time) => time < test.untilMicros).map((time) => time - test.fromMicros),
+        times: call.times.filter((time) => time < test.untilMicros).map((time) => time - test.replayedMicros),
       }));
       const longTimers = timers.conclude(run, test.fromMicros);
       return { ...activity, calls, pace: test.pace, longTimers, usual, traffic };

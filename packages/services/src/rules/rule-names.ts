@@ -19,6 +19,7 @@ export const SERVICE_RULES = [
   'database/locks-end',
   'requests/succeed',
   'steps/succeed',
+  'writes/succeed',
 ] as const;
 
 declare global {

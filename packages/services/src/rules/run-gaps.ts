@@ -20,6 +20,8 @@ import {
 } from '@barksim/sim-core';
 import { TEST_NODE, type StepActivity } from '../planned-steps.ts';
 import type { ServiceStatus } from '../profile/service-status.ts';
+import { servedRouteOf } from '../recording/routes.ts';
+import { findMissingWrites, recordedNamesIn } from './missing-writes.ts';
 import { SERVICE_RULES } from './rule-names.ts';
 
 /** Outcomes of a request that show that the server works. */
@@ -31,17 +33,17 @@ const LONGER = 6;
 /** Further events for the second run, because the first one may have had none. */
 const SPARE_EVENTS = 10_000;
 
-/** A later rule would only repeat the consequences of an earlier one. */
-export const RUN_GAP_RULES: readonly RunGapRule[] = [
+/** A later rule would only repeat the consequences of an earlier one. `documented` returns the known routes. */
+export function runGapRules(documented: () => readonly string[]): RunGapRule[] { return [
   findExitCodes,
   findUnfinished,
   findUnstarted,
   findFailedRequests,
   findStoppedServers,
-  findFailedSteps,
+  (report) => [...findMissingWrites(report, documented), ...findFailedSteps(report)],
   findBrokenRoutes,
   findUnusedServer,
-];
+];}
 
 /** Finds the groups that have done nothing in any seed of a campaign. */
 export function findIdleGroups(tested: Tested): Gap[] {
@@ -168,12 +170,16 @@ function describeSelf(report: RunReport, group: string, hosts: string): string {
   return `${ports}\`localhost\` is ${group === TEST_NODE ? 'the test' : group} itself: use the name of a node, or the option \`localhost\`. ${hosts}`;
 }
 
-function findFailedSteps({ tested: { steps = {} }, inconclusive }: RunReport): NodeGap[] {
+/** A recorded request that fails has a warning instead. */
+function findFailedSteps(report: RunReport): NodeGap[] {
+ const { steps = {} } = report.tested;
+ const recorded = recordedNamesIn(report);
   const all = Object.values(steps).reduce<StepActivity>(addCounts, {}).responses ?? {};
   return Object.entries(steps).flatMap(([step, { outcomes = {}, errors = {}, responses = {} }]): NodeGap[] => {
+    if (recorded.has(step)) return [];
     const gap = { rule: 'steps/succeed', subject: step, nodes: [TEST_NODE] } as const;
     // The test process has then seen that no fault or crash explains the error.
-    if (outcomes['unknown'] !== undefined && inconclusive.length > 0) {
+    if (outcomes['unknown'] !== undefined && report.inconclusive.length > 0) {
       const text = `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
       return [{ ...gap, text }];
     }
@@ -239,11 +245,13 @@ function isRefusal(outcome: string): boolean {
 
 /** Runs with faults cannot report such a route: `process/recovers` judges only those that work without faults. */
 function findBrokenRoutes(report: RunReport): NodeGap[] {
+  // A recorded request may lack its data, or repeat a write that works only once.
+  const replayed = [...recordedNamesIn(report)].flatMap((step) => Object.keys(report.tested.steps?.[step]?.responses ?? {}).map(servedRouteOf));
   return nodesOf(report).flatMap(({ name, group }) =>
     Object.entries((report.processes[name] as ServiceStatus | undefined)?.brokenRoutes ?? {}).flatMap(
       ([route, { count, status }]): NodeGap[] => {
         const text = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${status ?? 'none'}).`;
-        return count < BROKEN_AFTER ? [] : [{ rule: 'process/recovers', subject: group, text, nodes: [name] }];
+        return count < BROKEN_AFTER || replayed.includes(route) ? [] : [{ rule: 'process/recovers', subject: group, text, nodes: [name] }];
       },
     ),
   );

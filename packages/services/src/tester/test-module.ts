@@ -2,7 +2,8 @@
  * Gets the functions of a scenario inside the test process, by evaluating their `*.sim.*` module again. The copies outside
  * would keep their variables between runs, and their clients would use the real network.
  *
- * barksim is inert there. Only units of time and the checkers of histories work, and `defineScenario` hands over its options.
+ * barksim is inert there. Only units of time, the checkers of histories and `recordedRequests` work, and `defineScenario`
+ * hands over its options.
  */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -10,6 +11,7 @@ import type { TestDefinition, TestFunctions } from '@barksim/authoring/internal'
 import * as checkers from '@barksim/checkers';
 import { filesAmong } from '@barksim/processes';
 import { ContractError, DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND } from '@barksim/sim-core';
+import type { RecallSteps } from '../recording/recorded-requests.ts';
 import { createInert } from './inert.ts';
 
 /** The entries of barksim, and the packages behind them. `barksim/inside` works as usual. */
@@ -36,13 +38,17 @@ export class TestModule {
   #isLoaded = false;
 
   /** `refuse` ends the run with a usage error. */
-  constructor(definition: TestDefinition, refuse: (problem: string) => never) {
+  constructor(definition: TestDefinition, recall: RecallSteps, refuse: (problem: string) => never) {
     this.#definition = definition;
     this.#refuse = refuse;
     const defineScenario = (options: TestFunctions & { readonly name: string }): object => {
       if (options.name === definition.scenario) this.#found.push(options);
       return this.#barksim;
     };
+    // A later scenario of the module may have a recording that was not loaded yet.
+    const recordedRequests = (...args: Parameters<RecallSteps>): object => {
+ onCall();
+ return recall(...args) ?? {}; };
     // A step that calls an inert function would test nothing.
     const onCall = (): void => {
       if (this.#isLoaded)
@@ -50,7 +56,7 @@ export class TestModule {
           'barksim does nothing inside `setup`, `workload` and `finalCheck`: expected functions of barksim/inside',
         );
     };
-    this.#barksim = createInert({ members: { ...TIME, ...checkers, defineScenario }, onCall });
+    this.#barksim = createInert({ members: { ...TIME, ...checkers, defineScenario, recordedRequests }, onCall });
   }
 
   readonly substitute = (specifier: string): object | undefined =>

@@ -6,7 +6,6 @@
  * - A violation: it throws anything else, or never ends.
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
-import type { StepContext } from '@barksim/authoring';
 import type { TestContext, TestFunctions } from '@barksim/authoring/internal';
 import { adviseErrorListener, createInside, partsOfError, Timeout, type Guest } from '@barksim/processes';
 import {
@@ -25,11 +24,13 @@ import {
   type ScenarioError,
 } from '@barksim/sim-core';
 import { findActivity } from '../activity/guest-activity.ts';
+import { REPLAY, type ReplayContext } from '../recording/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { isServerError } from '../rules/incoming-requests.ts';
 import { watchedOf } from '../rules/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../planned-steps.ts';
 import type { TesterOptions, TestProgress } from '../test-contract.ts';
+import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 
@@ -72,6 +73,7 @@ export class TestRun {
   readonly #unknown: UnknownOutcomes;
   readonly #refuse: (problem: string) => never;
   readonly #context: TestContext;
+  readonly #replay: Replay;
   /** All HTTP responses that the process has received. */
   readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
   /** The steps that got a server error when they last ran, or have thrown. */
@@ -86,6 +88,7 @@ export class TestRun {
     this.#options = options;
     this.#unknown = unknown;
     this.#refuse = refuse;
+    this.#replay = new Replay(guest, options, (micros) => this.#sleep(micros));
     this.#context = { settings: copyData(options.settings, 'settings'), attempt: createInside(guest).attempt };
   }
 
@@ -108,6 +111,8 @@ export class TestRun {
     this.#delayBy(this.#nowMicros);
     const clients = [...new Set(steps.map(({ client }) => client))];
     await Promise.all(clients.map((client) => this.#runClient(client, workload)));
+    if (this.#progress.replayedMicros !== undefined && this.#options.countsResponses)
+      await this.#replay.report(this.#responses.flatMap(({ route, status }) => (status < 400 ? [route] : [])));
     await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
     this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
@@ -169,10 +174,12 @@ export class TestRun {
       this.#noteDuration(name, startMicros);
     } catch (error) {
       if (error === NOTHING_TO_PICK) probe.count({ steps: { [name]: { outcomes: { skipped: 1 } } } });
+      else if (error === REFUSED) probe.count({ steps: { [name]: { outcomes: { refused: 1 } } } });
       else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
       else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
     }
     endStep?.();
+    if (planned.request !== undefined) this.#update({ replayedMicros: this.#nowMicros, unreplayed: this.#replay.unreplayed });
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
     if (!this.#options.countsResponses) return;
     for (const { route, status } of this.#responses.slice(responsesBefore))
@@ -206,13 +213,13 @@ export class TestRun {
   /** Calls a step, and notes whether it is failing. */
   async #call(planned: PlannedStep, workload: Steps): Promise<void> {
     const { name, client } = planned;
-    const context: StepContext = { ...this.#context, client, id: idOfStep(planned), random: randomOf(planned) };
+    const context: ReplayContext = { ...this.#context, client, id: idOfStep(planned), random: randomOf(planned), [REPLAY]: (step) => this.#replay.runStep(step, planned, context) };
     const responsesBefore = this.#responses.length;
     let hasThrown = false;
     try {
       await workload[name]!(context);
     } catch (error) {
-      hasThrown = error !== NOTHING_TO_PICK;
+      hasThrown = error !== NOTHING_TO_PICK && error !== REFUSED;
       throw error;
     } finally {
       const responses = this.#responses.slice(responsesBefore);
@@ -241,7 +248,7 @@ export class TestRun {
   }
 
   async #warnOfRepeat(step: string, error: unknown): Promise<void> {
-    if (error === NOTHING_TO_PICK || (await this.#isUnknown(error))) return;
+    if (error === NOTHING_TO_PICK || error === REFUSED || (await this.#isUnknown(error))) return;
     this.#guest.probe.report({
       rule: 'process/recovers',
       subject: `the step ${step} throws after the final check`,

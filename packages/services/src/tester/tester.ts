@@ -5,6 +5,7 @@ import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } f
 import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core/internal';
 import { processNarrator } from '../process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
+import { rememberRecordings, type RecallSteps } from '../recording/recorded-requests.ts';
 import type { TesterOptions } from '../test-contract.ts';
 import { findTestModule, RUNS_AGAIN, TestModule } from './test-module.ts';
 import { TestRun } from './test-run.ts';
@@ -17,31 +18,32 @@ type DescribeProcess = (
 
 export function createTester(definition: TestDefinition, describeProcess: DescribeProcess): PlacedProgram {
   const createOptions = describeProcess(findTestModule(definition), definition.env);
+  const recall = rememberRecordings();
   return {
     nodeKind: SERVICE,
     messageTypes: MESSAGE_TYPES,
     // The process exposes only the progress of the test.
     narrator: { ...processNarrator, node: () => '' },
-    createProgram: (group, cluster, rules) => createProgram(group, createOptions(group, cluster, rules), definition),
+    createProgram: (group, cluster, rules) => createProgram(group, createOptions(group, cluster, rules), definition, recall),
   };
 }
 
-function createProgram(group: string, options: ServiceOptions, definition: TestDefinition): AnyProgram {
+function createProgram(group: string, options: ServiceOptions, definition: TestDefinition, recall: RecallSteps): AnyProgram {
   return {
     ...createServiceProgram(group, options),
     start: (host: Host, plan: TesterOptions) =>
-      createServiceProgram(group, optionsOfLife(options, definition, plan)).start(host as never, null),
+      createServiceProgram(group, optionsOfLife(options, definition, recall, plan)).start(host as never, null),
   };
 }
 
 /** Returns the options with which the process loads the module of the scenario, and then starts the test. */
-function optionsOfLife(options: ServiceOptions, definition: TestDefinition, plan: TesterOptions): ServiceOptions {
+function optionsOfLife(options: ServiceOptions, definition: TestDefinition, recall: RecallSteps, plan: TesterOptions): ServiceOptions {
   // The program cannot catch this error.
   const refuse = (problem: string): never =>
     currentGuest().use(() => {
       throw new ScenarioError(problem, locateCaller(currentStack()) ?? definition.locate());
     });
-  const module = new TestModule(definition, refuse);
+  const module = new TestModule(definition, recall, refuse);
   const unknown = new UnknownOutcomes();
   let run: TestRun | undefined;
   // Once the test runs, it reports its own errors.

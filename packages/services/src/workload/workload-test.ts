@@ -27,6 +27,8 @@ import { SERVICE_FAULTS } from '../faults/kinds.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import { routesToRecover } from '../profile/usual-behavior.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.ts';
+import { afterRecordings, namesToDraw } from './recorded-steps.ts';
+import { recordedStepsIn } from '../recording/recorded-requests.ts';
 import { TEST_NODE, type Workload } from '../planned-steps.ts';
 import { progressOf, type TesterOptions } from '../test-contract.ts';
 
@@ -44,7 +46,7 @@ const MARGIN = 2;
 
 /** The ports and times of a workload, which follow from the profile. */
 interface Timing
-  extends Pick<Workload, 'ports' | 'stepLimitMicros'>, Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
+  extends Pick<Workload, 'ports' | 'stepLimitMicros' | 'unreplayed'>, Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
 
 const UNKNOWN_TIMING: Timing = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
 const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
@@ -78,9 +80,10 @@ export class WorkloadTest implements ScenarioTest {
   }
 
   get #timing(): Timing {
-    const { ports, readyMicros, stepMicros } = profileOf(this.#scenario).pace!;
+    const { ports, readyMicros, stepMicros, unreplayed } = profileOf(this.#scenario).pace!;
     return {
       ports,
+      ...(unreplayed && { unreplayed }),
       startMicros: MARGIN * readyMicros + 100 * MILLISECOND,
       stepMicros,
       stepLimitMicros: Math.max(MIN_STEP_LIMIT_MICROS, MARGIN * Math.max(0, ...Object.values(stepMicros))),
@@ -98,22 +101,32 @@ export class WorkloadTest implements ScenarioTest {
 
   #withSteps(plan: Plan, timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Plan {
     const { ports, stepLimitMicros, startMicros, stepMicros } = timing;
-    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...timing }, needs);
+    const work = this.#drawWork(timing, streams, needs);
     const { unreachedTimers = [] } = needs ?? {};
-    const last = steps.at(-1);
+    const last = work.steps.at(-1);
     const endMicros =
       last === undefined
         ? startMicros + WITHOUT_STEPS_MICROS
         : last.atMicros + (stepMicros[last.name] ?? 0) + TAIL_MICROS;
     return {
       ...plan,
-      workload: { ports, stepLimitMicros, steps, ...(unreachedTimers.length > 0 && { unreachedTimers }) },
+      workload: { ports, stepLimitMicros, ...work, ...(unreachedTimers.length > 0 && { unreachedTimers }) },
       faultsEndMicros: Math.max(
         endMicros,
         startMicros + (needs?.minMicros ?? 0),
         lastFaultEndMicros(plan.faults, Infinity),
       ),
     };
+  }
+
+  #drawWork(timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Omit<Workload, 'ports' | 'stepLimitMicros'> {
+    const recorded = recordedStepsIn(this.#scenario.test!.functions.workload);
+    const { unreplayed = {}, startMicros } = timing;
+    const names = namesToDraw(this.#shape.names, recorded, unreplayed);
+    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...timing, names }, needs);
+    if (recorded.size === 0) return { steps };
+    if (needs === undefined) return { steps: afterRecordings(recorded, steps, startMicros) };
+    return { steps, unreplayed, ...(this.#shape.maxClients > 1 && { overlapsRequests: true }) };
   }
 
   plannedEndOf({ faultsEndMicros = 0, workload = NO_WORKLOAD }: Plan): Micros {

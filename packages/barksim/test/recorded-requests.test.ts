@@ -1,0 +1,109 @@
+/** Recordings as workloads, and the rule `writes/succeed`. */
+import fs from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
+import { recordInputs } from '@barksim/processes';
+import { recordedRequests } from '@barksim/services';
+import { addCounts, callFromEventLoop, failureOf, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
+import { sized, temporaryFolder } from '../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { entry, har } from '../../services/test/support/har.ts';
+
+const as = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } });
+const ann = { body: { email: 'ann@example.com' } };
+
+/** Each visit has started with an empty database. */
+const visit = (number: number): object[] => [
+  { ...entry('POST /signup', ann), _mails: [{ to: [ann.body.email], text: `Open http://localhost:4000/verify?code=code-${number}.` }] },
+  entry('POST /signup', ann, { status: 409 }),
+  entry(`GET /verify?code=code-${number}`),
+  entry('POST /login', ann, { body: { token: `token-${number}` } }),
+  entry('POST /cart', as(`token-${number}`)),
+  entry('POST /orders', as(`token-${number}`), { body: { id: 1 } }),
+  entry('DELETE /orders/1', as(`token-${number}`)),
+  entry('POST /logout', as(`token-${number}`)),
+];
+
+const folder = temporaryFolder('recordings');
+const recordings = {
+  visits: Array.from({ length: sized(2, 63) }, (_, number) => visit(number)).flat(),
+  masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-1'))],
+  flawed: [
+    ...visit(1).slice(0, 4),
+    entry('POST /cart', as('token-1'), { body: { coupon: 'coupon-1' } }),
+    entry('POST /coupons/coupon-1', as('token-1'), { body: { gift: 'gift-1' } }),
+    entry('GET /gifts/gift-1', as('token-1')),
+    entry('POST /orders', as('token-1'), { status: 500 }),
+    entry('POST /install'),
+  ],
+};
+for (const [name, entries] of Object.entries(recordings)) fs.writeFileSync(`${folder}/${name}.har`, har(entries));
+vi.stubEnv('RECORDINGS', folder);
+const scenarios = await import('./recording/shop.sim.ts');
+vi.unstubAllEnvs();
+
+const run = (scenario: Scenario, seed: number) => callFromEventLoop(() => runSeed(scenario, String(seed)));
+
+const firstRun = (scenario: Scenario) =>
+  callFromEventLoop(() => {
+    const [report, inputs] = recordInputs(() => runSeed(scenario, NO_FAULTS));
+    const gaps = findRunGaps(scenario, report, (options) => runSeed(scenario, NO_FAULTS, options));
+    return { ...report, inputs, gaps: gaps.map(({ text }) => text), warnings: (report.remarks ?? []).map(({ seen }) => seen) };
+  });
+
+describe('a recording', () => {
+  it('replays in its order, counts for the cache, and lists the routes that it lacks', async () => {
+    const { verdict, gaps, warnings, tested, inputs } = await firstRun(scenarios.healthy);
+    expect([verdict, gaps, warnings]).toEqual(['pass', [], []]);
+    expect(Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused'])).toEqual([]);
+    expect(inputs).toContainEqual(['bytes', expect.stringMatching(/visits\.har$/)]);
+    expect(tested.unexercised).toEqual({ 'PATCH /orders/{id}': 1 });
+  });
+
+  it('writes behind the login in runs with faults, although it logs out', async () => {
+    let outcomes = { ok: 0, refused: 0 };
+    for (let seed = 0; seed < sized(4, 60); seed += 1) {
+      const { verdict, tested } = await run(scenarios.healthy, seed);
+      expect(verdict).toBe('pass');
+      outcomes = addCounts(outcomes, { ok: 0, refused: 0, ...tested.steps!['DELETE /orders/*']?.outcomes });
+    }
+    console.log(outcomes);
+    expect(outcomes.ok).toBeGreaterThan(3 * outcomes.refused);
+  });
+
+  it('names each request that does not replay, and still passes', async () => {
+    const { verdict, gaps, warnings } = await firstRun(scenarios.flawed);
+    expect([verdict, gaps]).toEqual(['pass', []]);
+    expect(warnings).toMatchInlineSnapshot();
+    for (let seed = 0; seed < sized(2, 30); seed += 1) expect((await run(scenarios.flawed, seed)).verdict).toBe('pass');
+  });
+
+  it('sends a write twice at once, and shrinks the race to one step', async () => {
+    let report = await run(scenarios.racy, 0);
+    for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, seed);
+    expect(report.violations[0]!.seen).toContain('sold twice');
+    const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 20_000 });
+    expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['POST /orders']);
+  });
+
+  it('refuses missing files and invalid options', () => {
+    const [file, baseUrl] = [`${folder}/visits.har`, 'http://shop'];
+    expect(() => recordedRequests('none.har', { baseUrl })).toThrow('cannot read the recording none.har');
+    expect(() => recordedRequests(file, { baseUrl: 'shop:80' })).toThrow('invalid `baseUrl`');
+    expect(() => recordedRequests(file, { baseUrl, openApi: 'package.json' })).toThrow('cannot read the OpenAPI');
+  });
+});
+
+describe('writes/succeed', () => {
+  it.for([
+    ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*may be masked/],
+    ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
+    ['reading', /only reads.*has POST \/orders/],
+  ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {
+    expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
+  });
+
+  it('can be disabled for a workload that only reads', async () => {
+    expect((await firstRun(scenarios.readOnly)).gaps).toEqual([]);
+  });
+});

@@ -1,0 +1,45 @@
+/** Says why a request has not replayed. */
+import { isSecretName } from '@barksim/wire';
+import type { LiveValues } from './bind.ts';
+import type { HttpReply } from './exchange.ts';
+import { isFromMail, keyOf, type LinkedExchange } from './link.ts';
+import { slotsOf } from './slots.ts';
+
+const SHOWN_LENGTH = 120;
+
+/** `mask` gets the whole body, because it would not recognize half a credential. */
+export function explain(exchange: LinkedExchange, reply: HttpReply, live: LiveValues, mask: (text: string) => string): string {
+  const start = mask(reply.headers['location'] ?? reply.body).replaceAll(/\s+/g, ' ').trim().slice(0, SHOWN_LENGTH);
+  const recorded = reply.status === exchange.reply.status ? 'with another outcome' : `instead of ${exchange.reply.status}`;
+  const cause = findMissingValue(exchange, live) ?? (isDenied(reply) ? findCredential(exchange) : undefined);
+  return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
+}
+
+export function isDenied({ status }: HttpReply): boolean {
+  return status === 401 || status === 403;
+}
+
+export function hasLogin({ request: { headers } }: LinkedExchange): boolean {
+  return 'authorization' in headers || 'cookie' in headers;
+}
+
+function findMissingValue({ links }: LinkedExchange, live: LiveValues): string | undefined {
+  const missing = [...links.values()].find(({ from, place }) => live.get(from)?.has(place) !== true);
+  if (missing === undefined) return undefined;
+  const { from, place } = missing;
+  if (!live.has(from)) return `It needs request ${from}, which has not replayed`;
+  return isFromMail(missing)
+    ? `It needs a mail of request ${from}, which was not found: check the option \`mails\``
+    : `It needs ${place}, which the reply to request ${from} lacks`;
+}
+
+function findCredential(exchange: LinkedExchange): string | undefined {
+  const { request, links } = exchange;
+  const credentials = slotsOf(request).filter(
+    ({ part, name }) => isSecretName(name) || (part === 'header' && !(name in request.headers)),
+  );
+  if (credentials.length === 0)
+    return 'It has no cookie or token. Browsers remove them, unless you export the HAR file with sensitive data';
+  const unlinked = credentials.find((slot) => !links.has(keyOf(slot)));
+  return unlinked && `Its \`${unlinked.name}\` comes from no earlier reply: it may be masked or expired, or its account may be missing`;
+}

@@ -1,0 +1,133 @@
+/** Finds the values that each request has taken from an earlier reply, mail or write. */
+import { isSuccess, type Exchange } from './exchange.ts';
+import { uniquenessOf } from './fresh-values.ts';
+import { offersOfMail, offersOfReply, type Offer } from './offers.ts';
+import { isWriteRoute, routeOf } from './routes.ts';
+import { slotsOf, type Slot } from './slots.ts';
+
+export interface Link {
+  /** The number of the earlier request. */
+  readonly from: number;
+  /** The place of an offer, or the result of `chosenPlaceOf`. */
+  readonly place: string;
+  /** Set for a small number whose names do not agree, so that it may be equal by chance. */
+  readonly isDoubtful?: true;
+}
+
+export interface LinkedExchange extends Exchange {
+  readonly route: string;
+  /** Whether it writes, and has succeeded in the recording. */
+  readonly hasWritten: boolean;
+  /** By `keyOf` its slot. */
+  readonly links: ReadonlyMap<string, Link>;
+  /** The values that this write has made up, such as the address of a new account. */
+  readonly chosen: readonly Slot[];
+}
+
+interface Source extends Link {
+  readonly route: string;
+  /** For a small number: words that say what it identifies. */
+  readonly subject: string;
+}
+
+const SMALL_NUMBER = /^\d{1,5}$/;
+const ID_NAME = /(?:^|[_.-])(?:ids?|pk)$|I[dD]s?$|(?<=[vV]ersion|[nN]umber)$/;
+const WRAPPER = /^(body|data|result|json|items|rows|node|edges|header|location|url)$/;
+/** Such a value is mostly a constant, as `pending` is. */
+const WORD = /^(?:[A-Z]?[a-z_]{0,15}|[A-Z_]{1,15}|[\d.-]{1,5})$|\s/;
+
+export function keyOf({ part, name, value }: Slot): string {
+  return `${part} ${name} ${value}`;
+}
+
+export function chosenPlaceOf(value: string): string {
+  return `chosen.${value}`;
+}
+
+export function isFromMail({ place }: Link): boolean {
+ return place.startsWith('mail.');
+}
+
+export function link(exchanges: readonly Exchange[]): LinkedExchange[] {
+  const linker = new Linker();
+  return exchanges.map((exchange) => linker.add(exchange));
+}
+
+class Linker {
+  /** By value, oldest first. */
+  readonly #sources = new Map<string, Source[]>();
+  /** The values of all requests so far. A reply that has one only repeats it. */
+  readonly #sent = new Set<string>();
+  /** The segments of paths that were no parameters, by `keyOf`. */
+  readonly #fixed = new Set<string>();
+
+  add(exchange: Exchange): LinkedExchange {
+    const { number: from, request, reply, mails } = exchange;
+    const route = routeOf(request, (slot) => this.#find(slot, '') !== undefined);
+    const hasWritten = isWriteRoute(route) && isSuccess(reply);
+    const [slots, links, chosen] = [slotsOf(request), new Map<string, Source>(), [] as Slot[]];
+    for (const slot of slots) {
+      const source = this.#find(slot, route);
+      // Tests that empty their database create the same account again.
+      const isChosenAgain = source?.route === route && source.place === chosenPlaceOf(slot.value);
+      if (hasWritten && (source === undefined || isChosenAgain) && uniquenessOf(slot) !== undefined) chosen.push(slot);
+      else if (source !== undefined) links.set(keyOf(slot), source);
+      else if (slot.part === 'path' && WORD.test(slot.value) && !/\d/.test(slot.value)) this.#fixed.add(keyOf(slot));
+      this.#sent.add(slot.value);
+    }
+    for (const { value } of chosen) this.#remember(value, { from, place: chosenPlaceOf(value), route, subject: '' });
+    const linked = { ...exchange, route, hasWritten, links, chosen };
+    for (const offer of new Map([...offersOfReply(reply), ...mails.flatMap(offersOfMail)])) this.#offer(offer, linked, slots);
+    return linked;
+  }
+
+  #find(slot: Slot, route: string): Source | undefined {
+    const { part, name, value } = slot;
+    const sources = this.#fixed.has(keyOf(slot)) ? [] : (this.#sources.get(value) ?? []);
+    if (!SMALL_NUMBER.test(value)) return sources.at(-1);
+    if (part !== 'path' && name !== 'if-match' && !ID_NAME.test(name))
+      return sources.findLast(isFromMail);
+    const words = wordsOf(name.replace(ID_NAME, '') || lastNameOf(route));
+    const named = sources.findLast(({ subject }) => subject.split(' ').some((word) => words.includes(word)));
+    return named ?? (sources.length === 0 ? undefined : { ...sources.at(-1)!, isDoubtful: true });
+  }
+
+  #offer([place, value]: Offer, { number: from, route, hasWritten }: LinkedExchange, slots: readonly Slot[]): void {
+    if (!canIdentify(place, value)) return;
+    const isNumber = SMALL_NUMBER.test(value);
+    const subject = isNumber ? subjectOf(place, route) : '';
+    const known = this.#sources.get(value)?.findLast((each) => each.subject === subject);
+    const isRepeated = (): boolean => slots.some((slot) => slot.value === value && (!isNumber || this.#find(slot, route) === known));
+    const isSource =
+      known === undefined
+        ? isNumber || !this.#sent.has(value)
+        : hasWritten && known.route === route && known.place === place && !isRepeated();
+    if (isSource) this.#remember(value, { from, place, route, subject });
+  }
+
+  #remember(value: string, source: Source): void {
+    this.#sources.set(value, [...(this.#sources.get(value) ?? []), source]);
+  }
+}
+
+function canIdentify(place: string, value: string): boolean {
+  const field = place.replace(/(\.\d+)+$/, '');
+  if (place.startsWith('mail.')) return /^[\dA-Z]{4,}$/.test(value) || !WORD.test(value);
+  if (SMALL_NUMBER.test(value)) return ID_NAME.test(field) || /^body$|(location\.url|etag)$/.test(field);
+  return value !== '' && (!WORD.test(value) || /^cookie\.|(id|slug|token|key|code|etag|csrf)$/i.test(field));
+}
+
+/** Returns `author` for `body.authorId` and `body.author.id`, and `order` for `body.id` of `POST /orders`. */
+function subjectOf(place: string, route: string): string {
+  const names = place.replaceAll(/\.\d+\b/g, '').replace(ID_NAME, '').split('.');
+  return wordsOf(names.findLast((name) => !WRAPPER.test(name)) ?? lastNameOf(route)).join(' ');
+}
+
+function lastNameOf(route: string): string {
+  return /([\w.-]+)[/*]*$/.exec(route)?.[1] ?? '';
+}
+
+/** Singular and plural give the same word. */
+function wordsOf(name: string): string[] {
+  return (name.match(/[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase().replace(/(ies|y|s*e?s?)$/, ''));
+}

@@ -1,0 +1,149 @@
+/** Sends the requests of a recording in one run, and remembers the values of their replies. */
+import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
+import { bind, latestAt, valuesOf, type Changes, type LiveValues } from './bind.ts';
+import { collectHeaders, isSameOutcome, isSuccess, parseJson, type HttpReply, type HttpRequest, type Mail } from './exchange.ts';
+import { freshValue, uniquenessOf, type Uniqueness } from './fresh-values.ts';
+import { chosenPlaceOf, type LinkedExchange } from './link.ts';
+import { offersOfMail, type Offer } from './offers.ts';
+import type { Recording } from './recording.ts';
+
+/** The means of the step that is running. */
+export interface Client {
+  readonly fetch: typeof fetch;
+  readonly sleep: (micros: Micros) => Promise<void>;
+  readonly random: RandomStream;
+}
+
+type Values = Map<number, ReadonlyMap<string, string>>;
+
+interface Variant {
+  readonly renews: readonly Uniqueness[];
+  readonly ignoresDoubtful: boolean;
+}
+
+/** A refused request is sent again in each of these forms that changes it. */
+const VARIANTS: readonly Variant[] = [false, true].flatMap((ignoresDoubtful): Variant[] => [
+  { renews: [], ignoresDoubtful },
+  { renews: ['name'], ignoresDoubtful },
+  { renews: ['name', 'code'], ignoresDoubtful },
+]);
+/** Probability that a write is sent twice at once, in parts per million. */
+const TWICE_PPM = 250_000;
+const MAIL_PAUSES: readonly Micros[] = [0, 100 * MILLISECOND, SECOND, 4 * SECOND];
+
+export class Player {
+  readonly #recording: Recording;
+  /** Steps share these, so that they work on the same rows, and seldom log in. */
+  #live: Values = new Map();
+  /** By route: the variant that has last worked. */
+  readonly #variants = new Map<string, Variant>();
+  readonly #sent = new Set<LinkedExchange>();
+
+  constructor(recording: Recording) {
+    this.#recording = recording;
+  }
+
+  get live(): LiveValues {
+    return this.#live;
+  }
+
+  /** Sends only this request. */
+  playInOrder(exchange: LinkedExchange, client: Client): Promise<HttpReply> {
+    return this.#play(exchange, this.#live, client);
+  }
+
+  /**
+   * Sends a request after its missing prerequisites, and returns whether it has succeeded. A logout, a delete or a crash may
+   * have made the known values useless. A second round therefore sends all prerequisites again.
+   */
+  async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<boolean> {
+    const { prerequisites } = this.#recording;
+    const copies = target.hasWritten && mayOverlap && client.random.chance(TWICE_PPM) ? 2 : 1;
+    const live = new Map(this.#live);
+    const playAfter = async (earlier: readonly LinkedExchange[], reuses: boolean): Promise<boolean> => {
+      for (const each of earlier) {
+        if (reuses && live.has(each.number)) continue;
+        const { status } = await this.#play(each, live, client);
+        if (status >= 500 && !live.has(each.number) && prerequisites.dependsOn(target.number, each.number)) return false;
+      }
+      this.#live = new Map(live);
+      const isKnown = live.has(target.number);
+      const reply = await this.#play(target, live, client, copies);
+      if (!isKnown) this.#live = new Map(live);
+      return isSameOutcome(target.reply, reply);
+    };
+    return (await playAfter(prerequisites.linkedTo(target), true)) || playAfter(prerequisites.relatedTo(target), false);
+  }
+
+  /** Returns the reply that has the recorded outcome, or else the first one. */
+  async #play(exchange: LinkedExchange, live: Values, client: Client, copies = 1): Promise<HttpReply> {
+    const needsMails = this.#recording.mailSources.has(exchange.number);
+    const mailsBefore = needsMails ? (await this.#readMails(client)).length : 0;
+    let first: HttpReply | undefined;
+    for (const { variant, changes, request } of this.#formsOf(exchange, live, client)) {
+      const replies = await Promise.all(Array.from({ length: copies }, () => this.#send(request, client)));
+      const reply = replies.find((each) => isSameOutcome(exchange.reply, each));
+      first ??= replies[0];
+      if (reply === undefined) continue;
+      if (isSuccess(reply)) this.#variants.set(exchange.route, variant);
+      const values = valuesOf(exchange, reply, changes);
+      for (const number of live.keys())
+        if (number === exchange.number || this.#recording.prerequisites.dependsOn(number, exchange.number)) live.delete(number);
+      live.set(exchange.number, values);
+      if (needsMails) for (const offer of await this.#awaitMails(exchange, live, client, mailsBefore)) values.set(...offer);
+      return reply;
+    }
+    return first!;
+  }
+
+  /** Returns the distinct forms of a request, in the order in which to try them. */
+  #formsOf(exchange: LinkedExchange, live: LiveValues, { random }: Client): { variant: Variant; changes: Changes; request: HttpRequest }[] {
+    const { chosen, route, reply } = exchange;
+    const isRepeated = this.#sent.has(exchange);
+    this.#sent.add(exchange);
+    const replacements = chosen.map((slot) => ({ slot, value: freshValue(slot.value, random) }));
+    const preferred = (isRepeated ? this.#variants.get(route) : undefined) ?? VARIANTS[0]!;
+    const forms = (isSuccess(reply) ? [preferred, ...VARIANTS] : [VARIANTS[0]!]).map((variant) => {
+      const kinds = isRepeated ? [...variant.renews, 'key'] : variant.renews;
+      const renewed = replacements.filter(({ slot }) => kinds.includes(uniquenessOf(slot)!));
+      const changes = { ...variant, fresh: new Map(renewed.map(({ slot, value }) => [slot.value, value])) };
+      return { variant, changes, request: bind(exchange, live, changes) };
+    });
+    const texts = forms.map(({ request }) => JSON.stringify(request));
+    return forms.filter((_, at) => texts.indexOf(texts[at]!) === at);
+  }
+
+  async #send({ method, target, headers, body, encoding }: HttpRequest, client: Client): Promise<HttpReply> {
+    const hasBody = body !== '' && method !== 'GET' && method !== 'HEAD';
+    const response = await client.fetch(this.#recording.origin + target, {
+      method,
+      headers,
+      redirect: 'manual',
+      ...(hasBody && { body: Buffer.from(body, encoding) }),
+    });
+    return { status: response.status, headers: collectHeaders(response.headers), body: await response.text() };
+  }
+
+  /** In the end, an older mail will do: a recording gives a late mail to a later request than its cause. */
+  async #awaitMails({ mails }: LinkedExchange, live: LiveValues, client: Client, countBefore: number): Promise<Offer[]> {
+    let found: (Mail | undefined)[] = [];
+    for (const pauseMicros of MAIL_PAUSES) {
+      await client.sleep(pauseMicros);
+      const arrived = (await this.#readMails(client)).slice(pauseMicros === MAIL_PAUSES.at(-1) ? 0 : countBefore);
+      found = mails.map((mail) => findMail(mail, arrived, live));
+      if (!found.includes(undefined) && new Set(found).size === mails.length) break;
+    }
+    return found.flatMap((mail, position) => (mail === undefined ? [] : offersOfMail(mail, position)));
+  }
+
+  async #readMails(client: Client): Promise<Mail[]> {
+    const mails = parseJson(await (await client.fetch(this.#recording.options.mails!)).text());
+    return Array.isArray(mails) ? mails : [];
+  }
+}
+
+function findMail({ to: [recorded = ''], subject }: Mail, arrived: readonly Mail[], live: LiveValues): Mail | undefined {
+  const address = (latestAt(chosenPlaceOf(recorded), live) ?? recorded).toLowerCase();
+  const received = arrived.filter(({ to }) => to.some((each) => each.toLowerCase() === address));
+  return received.findLast((mail) => mail.subject === subject) ?? received.at(-1);
+}

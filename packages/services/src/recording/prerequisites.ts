@@ -1,0 +1,47 @@
+/** Finds the earlier requests that a request needs, so that it can run without the rest of its recording. */
+import { isFromMail, type LinkedExchange } from './link.ts';
+
+/** A long chain keeps this many requests at each end: the login, and the latest changes. */
+const CHAIN_END = 8;
+const RELATED_END = 3;
+
+export class Prerequisites {
+  readonly #exchanges: readonly LinkedExchange[];
+  readonly #ancestors = new Map<number, ReadonlySet<number>>();
+
+  constructor(exchanges: readonly LinkedExchange[]) {
+    this.#exchanges = exchanges;
+    for (const { number, links } of exchanges)
+      this.#ancestors.set(number, new Set([...links.values()].flatMap(({ from }) => this.#lineOf(from))));
+  }
+
+  dependsOn(later: number, earlier: number): boolean {
+    return this.#ancestors.get(later)!.has(earlier);
+  }
+
+  /** Returns the requests from which values flow into this one, in their order. */
+  linkedTo({ number }: LinkedExchange): LinkedExchange[] {
+    return endsOf(this.#exchanges.filter((each) => this.dependsOn(number, each.number)), CHAIN_END);
+  }
+
+  /** Adds earlier writes with a common source. No value flows from filling a cart to the checkout. */
+  relatedTo(target: LinkedExchange): LinkedExchange[] {
+    const sources = this.#ancestors.get(target.number)!;
+    const writes = this.#exchanges.filter(
+      ({ number, hasWritten, route, links }) =>
+ // The link in a mail writes with a GET.
+        (hasWritten || [...links.values()].some(isFromMail)) && number < target.number && route !== target.route && !sources.has(number) &&
+        (sources.size === 0 || this.#lineOf(number).some((each) => sources.has(each))),
+    );
+    const all = new Set([...this.linkedTo(target), ...endsOf(writes, RELATED_END).flatMap((each) => [...this.linkedTo(each), each])]);
+    return this.#exchanges.filter((each) => all.has(each));
+  }
+
+  #lineOf(number: number): number[] {
+    return [number, ...this.#ancestors.get(number)!];
+  }
+}
+
+function endsOf<Item>(items: readonly Item[], count: number): Item[] {
+  return items.filter((_, at) => at < count || at >= items.length - count);
+}

@@ -1,0 +1,121 @@
+/** Reads the requests to one service from a file in the format HAR 1.2. */
+import { ContractError, MILLISECOND } from '@barksim/sim-core';
+import { collectHeaders, parseJson, type Exchange, type HttpRequest, type Mail } from './exchange.ts';
+
+type Pairs = readonly { readonly name: string; readonly value: string }[];
+
+interface Content {
+  readonly mimeType?: string;
+  readonly text?: string;
+  readonly params?: Pairs;
+  readonly encoding?: string;
+  /** The format has `encoding` only for replies. */
+  readonly _encoding?: string;
+}
+
+interface Entry {
+  readonly startedDateTime?: string;
+  readonly request: { readonly method: string; readonly url: string; readonly headers: Pairs; readonly postData?: Content };
+  readonly response: { readonly status: number; readonly headers: Pairs; readonly content?: Content };
+  readonly _mails?: readonly Mail[];
+}
+
+/** Headers of the connection, and those that depend on the client's cache. */
+const DROPPED_HEADER =
+  /^(:.*|host|connection|keep-alive|upgrade|expect|te|content-length|(transfer|accept|content)-encoding|if-modified-since)$/;
+const ASSET_TYPE = /^(image|font|audio|video)\/|css|javascript|wasm/;
+const ASSET_PATH = /\.(m?js|css|map|ico|png|jpe?g|gif|svg|webp|woff2?)$/;
+const LOOPBACK = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/;
+
+/** `service` is the address in the simulation. Throws ContractError if the file is invalid, or has no request. */
+export function readHar(text: string, file: string, service: URL): Exchange[] {
+  const { log } = (parseJson(text.trimStart()) ?? {}) as { log?: { entries?: Entry[]; pages?: unknown } };
+  const invalid = (problem: string): Error =>
+    new ContractError(`the recording ${file} ${problem}. To record again: barksim record -- npm test`);
+  if (!Array.isArray(log?.entries)) throw invalid('is not a HAR file: expected complete JSON with `log.entries`');
+  const broken = log.entries.findIndex((entry) => !isEntry(entry));
+  if (broken >= 0)
+    throw invalid(`has an invalid entry ${broken + 1}: expected a method, an absolute URL, headers, a status, and bodies as text`);
+  const complete = log.entries.filter(isCompleteRequest);
+  const entries = toService(log.pages === undefined ? complete : complete.filter((each) => !isAsset(each)), service);
+  if (entries.length === 0) throw invalid('has no request to replay: expected at least one with a reply');
+  const numbers = new Map(log.entries.map((entry, index) => [entry, index + 1]));
+  return entries.map((entry, index) => {
+    const { status, headers, content } = entry.response;
+    const afterMillis = Date.parse(entry.startedDateTime ?? '') - Date.parse(entries[index - 1]?.startedDateTime ?? '');
+    return {
+      number: numbers.get(entry)!,
+      request: requestOf(entry),
+      reply: { status, headers: headersOf(headers), body: textOf(content, 'utf8') },
+      mails: entry['_mails'] ?? [],
+      afterMicros: Math.max(0, afterMillis || 0) * MILLISECOND,
+    };
+  });
+}
+
+function isEntry(entry: Partial<Entry> | null): boolean {
+  const { request, response, _mails: mails = [] } = entry ?? {};
+  const isPairs = (pairs: unknown): boolean =>
+    Array.isArray(pairs) && pairs.every((pair) => typeof pair?.name === 'string' && typeof pair.value === 'string');
+  return (
+    typeof request?.method === 'string' &&
+    typeof response?.status === 'number' &&
+    URL.canParse(request.url) &&
+    [request.headers, response.headers].every(isPairs) &&
+    [request.postData, response.content].every((content) => typeof (content?.text ?? '') === 'string') &&
+    Array.isArray(mails) &&
+    mails.every((mail) => Array.isArray(mail?.to))
+  );
+}
+
+/** False for preflights, aborted requests, WebSockets and event streams. */
+function isCompleteRequest({ request, response }: Entry): boolean {
+  const isStream = response.content?.mimeType?.startsWith('text/event-stream') === true;
+  return request.url.startsWith('http') && request.method !== 'OPTIONS' && response.status >= 200 && !isStream;
+}
+
+function isAsset({ request: { method, url }, response: { content } }: Entry): boolean {
+  return method === 'GET' && (ASSET_TYPE.test(content?.mimeType ?? '') || ASSET_PATH.test(new URL(url).pathname));
+}
+
+/** Keeps the entries of one host. Tests may open another port for each request. */
+function toService(all: readonly Entry[], service: URL): readonly Entry[] {
+  const hostOf = ({ request }: Entry): string => new URL(request.url).hostname.replace(LOOPBACK, service.hostname);
+  const preferences: ((entry: Entry) => boolean)[] = [
+    (entry) => hostOf(entry) === service.hostname,
+    ({ request }) => new URL(request.url).port === service.port,
+    ({ request }) => headersOf(request.headers)['sec-fetch-site'] !== 'cross-site',
+  ];
+  const entries = preferences.reduce((left, prefers) => (left.some(prefers) ? left.filter(prefers) : left), all);
+  const counts = new Map<string, number>();
+  for (const host of entries.map(hostOf)) counts.set(host, (counts.get(host) ?? 0) + 1);
+  const [busiest] = [...counts].sort(([, left], [, right]) => right - left)[0] ?? [];
+  return entries.filter((entry) => hostOf(entry) === busiest);
+}
+
+function requestOf({ request: { method, url, headers, postData } }: Entry): HttpRequest {
+  const { pathname, search } = new URL(url);
+  const encoding = isBase64(postData) ? 'latin1' : 'utf8';
+  const kept = headersOf(headers.filter(({ name }) => !DROPPED_HEADER.test(name.toLowerCase())));
+  return {
+    method,
+    target: pathname + search,
+    headers: { ...(postData?.mimeType && { 'content-type': postData.mimeType }), ...kept },
+    body: textOf(postData, encoding),
+    encoding,
+  };
+}
+
+function headersOf(pairs: Pairs): Record<string, string> {
+  return collectHeaders(pairs.map(({ name, value }) => [name, value]));
+}
+
+function isBase64(content: Content | undefined): boolean {
+  return (content?.encoding ?? content?.['_encoding']) === 'base64';
+}
+
+function textOf(content: Content | undefined, encoding: BufferEncoding): string {
+  const fields = (content?.params ?? []).map(({ name, value }): [string, string] => [name, value]);
+  const text = content?.text || String(new URLSearchParams(fields));
+  return isBase64(content) ? Buffer.from(text, 'base64').toString(encoding) : text;
+}

@@ -1,0 +1,71 @@
+/** Turns a recording into steps. They hand their requests to the test process, which sends them. */
+import type { StepContext } from '@barksim/authoring';
+import type { Step } from '@barksim/authoring/internal';
+import { baseDirectoryOf, noteInput } from '@barksim/processes';
+import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
+import type { LinkedExchange } from './link.ts';
+import { loadRecording, type Recording, type RecordingOptions } from './recording.ts';
+
+/** The requests of one route. */
+export interface RecordedStep {
+  readonly recording: Recording;
+  readonly exchanges: readonly LinkedExchange[];
+}
+
+export const REPLAY = Symbol('replay');
+
+/** The argument that the test process gives to each step. */
+export interface ReplayContext extends StepContext {
+  readonly [REPLAY]: (step: RecordedStep) => Promise<void>;
+}
+
+const recordedSteps = new WeakMap<Step, RecordedStep>();
+/** By the arguments of `recordedRequests`. */
+const loaded = new Map<string, Recording>();
+
+/**
+ * Returns a workload with a step for each route of a HAR file, such as one of `barksim record`. Tokens, cookies and ids flow
+ * from replies into later requests. `file` is relative to the nearest directory with a `package.json`. Throws ScenarioError
+ * if the file or an option is invalid.
+ *
+ * @example
+ * import { recordedRequests } from 'barksim';
+ *
+ * const workload = recordedRequests('sim/service.har', { baseUrl: 'http://service:3000' });
+ */
+export function recordedRequests(file: string, options: RecordingOptions): Record<string, Step> {
+  const base = baseDirectoryOf(recordedRequests);
+  const recording = checkArguments(rememberCaller(recordedRequests), () => withoutGuards(() => loadRecording(file, options, base)));
+  loaded.set(JSON.stringify([file, options]), recording);
+  return stepsOf(recording);
+}
+
+/** Returns the steps that an earlier call of `recordedRequests` with these arguments has loaded, if there was one. */
+export type RecallSteps = (file: string, options: RecordingOptions) => Record<string, Step> | undefined;
+
+/** Call this when a scenario is defined. Another package may use the same relative path later. */
+export function rememberRecordings(): RecallSteps {
+  const known = new Map(loaded);
+  return (file, options) => {
+    const recording = known.get(JSON.stringify([file, options]));
+    if (recording === undefined) return undefined;
+    noteInput('bytes', recording.file);
+    return stepsOf(recording);
+  };
+}
+
+/** Returns those steps of a workload that `recordedRequests` has made, by name. */
+export function recordedStepsIn(workload: Readonly<Record<string, Step>> = {}): Map<string, RecordedStep> {
+  const entries = Object.entries(workload).filter(([, step]) => recordedSteps.has(step));
+  return new Map(entries.map(([name, step]) => [name, recordedSteps.get(step)!]));
+}
+
+function stepsOf(recording: Recording): Record<string, Step> {
+  const steps = [...new Set(recording.exchanges.map(({ route }) => route))].map((route) => {
+    const recorded = { recording, exchanges: recording.exchanges.filter((each) => each.route === route) };
+    const step: Step = (context) => (context as ReplayContext)[REPLAY](recorded);
+    recordedSteps.set(step, recorded);
+    return [route, step];
+  });
+  return Object.fromEntries(steps);
+}

@@ -1,0 +1,85 @@
+/** Loads a recording. This happens outside of the simulation, and all runs share the result. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { checkOptionNames, ContractError } from '@barksim/sim-core';
+import { isFromMail, link, type LinkedExchange } from './link.ts';
+import { readOpenApi, type ApiRoutes } from './open-api.ts';
+import { Prerequisites } from './prerequisites.ts';
+import { readHar } from './read-har.ts';
+
+/** The options of `recordedRequests`. */
+export interface RecordingOptions {
+  /** The address of the service in the simulation, such as `http://service:3000`. */
+  readonly baseUrl: string;
+  /** Where `smtpServer` lists its mails, such as `http://mail:8025/mails`. Tokens then flow from mails too. */
+  readonly mails?: string;
+  /** An OpenAPI document: a file, or a path of the service that starts with `/`. The summary lists its unused routes. */
+  readonly openApi?: string;
+}
+
+export interface Recording {
+  /** The absolute path. */
+  readonly file: string;
+  readonly options: RecordingOptions;
+  readonly origin: string;
+  readonly exchanges: readonly LinkedExchange[];
+  readonly prerequisites: Prerequisites;
+  /** The numbers of the requests whose mails a run reads. */
+  readonly mailSources: ReadonlySet<number>;
+  /** Only if `openApi` is a file. */
+  readonly api: ApiRoutes | undefined;
+}
+
+/** The names that the OpenAPI specification recommends. */
+const API_FILES = ['openapi.json', 'openapi.yaml'];
+
+/** Files are relative to `base`. Throws ContractError if an argument or a file is invalid. */
+export function loadRecording(name: string, options: RecordingOptions, base: string): Recording {
+  checkOptions(options ?? {});
+  const text = readFile(base, name);
+  if (text === undefined)
+    throw new ContractError(`cannot read the recording ${name}: expected a path relative to ${base}. To write it: barksim record -- npm test`);
+  const service = new URL(options.baseUrl);
+  const exchanges = link(readHar(text, name, service));
+  const mailLinks = exchanges.flatMap(({ links }) => [...links.values()]).filter(isFromMail);
+  return {
+    file: path.resolve(base, name),
+    options,
+    origin: service.origin,
+    exchanges,
+    prerequisites: new Prerequisites(exchanges),
+    mailSources: new Set(options.mails === undefined ? [] : mailLinks.map(({ from }) => from)),
+    api: loadApi(options, base),
+  };
+}
+
+/** Returns the routes of the OpenAPI document of a package, if it has one. */
+export function findDocumentedRoutes(directory: string): string[] {
+  return API_FILES.flatMap((name) => readOpenApi(readFile(directory, name) ?? '{}')?.routes ?? []);
+}
+
+function checkOptions(options: RecordingOptions): void {
+  checkOptionNames(options, { baseUrl: true, mails: true, openApi: true }, 'recordedRequests()');
+  const { baseUrl, mails } = options;
+  if (!URL.canParse(baseUrl) || !/^https?:\/\/[^/]+\/?$/.test(baseUrl))
+    throw new ContractError("invalid `baseUrl`: expected an address without a path, such as 'http://service:3000'");
+  if (mails !== undefined && !/^https?:\/\/./.test(mails))
+    throw new ContractError("invalid `mails`: expected an address such as 'http://mail:8025/mails'");
+}
+
+function loadApi({ openApi }: RecordingOptions, base: string): ApiRoutes | undefined {
+  if (openApi === undefined || String(openApi).startsWith('/')) return undefined;
+  const api = readOpenApi(readFile(base, openApi) ?? '');
+  if (api !== undefined) return api;
+  throw new ContractError(
+    `cannot read the OpenAPI document ${openApi}: expected JSON or YAML with \`paths\`, relative to ${base}, or a path of the service such as '/openapi.json'`,
+  );
+}
+
+function readFile(base: string, name: string): string | undefined {
+  try {
+    return fs.readFileSync(path.resolve(base, name), 'utf8');
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,109 @@
+/** Runs the steps of `recordedRequests` in the test process, and reports the requests that do not replay. */
+import type { StepContext } from '@barksim/authoring';
+import type { Guest } from '@barksim/processes';
+import type { PlannedStep } from '../planned-steps.ts';
+import { isSameOutcome, isSuccess } from '../recording/exchange.ts';
+import { explain, hasLogin, isDenied } from '../recording/explain.ts';
+import type { LinkedExchange } from '../recording/link.ts';
+import { findUnexercised, readOpenApi, type ApiRoutes } from '../recording/open-api.ts';
+import { Player, type Client } from '../recording/player.ts';
+import type { RecordedStep } from '../recording/recorded-requests.ts';
+import type { Recording } from '../recording/recording.ts';
+import { isWriteRoute, servedRouteOf } from '../recording/routes.ts';
+import type { TesterOptions } from '../test-contract.ts';
+
+/** Ends a step whose request has not had the recorded outcome. */
+export const REFUSED = new Error('the request has another outcome than in the recording');
+
+export class Replay {
+  readonly #guest: Guest;
+  readonly #options: TesterOptions;
+  readonly #sleep: Client['sleep'];
+  readonly #players = new Map<Recording, Player>();
+  /** By step, and then by reason: the numbers of the requests that have not replayed in their order. */
+  readonly #problems = new Map<string, Map<string, number[]>>();
+
+  constructor(guest: Guest, options: TesterOptions, sleep: Client['sleep']) {
+    this.#guest = guest;
+    this.#options = options;
+    this.#sleep = sleep;
+  }
+
+  /** See `Workload.unreplayed`. */
+  get unreplayed(): Record<string, readonly number[]> {
+    const found = [...this.#problems].map(([name, reasons]) => [name, [...reasons.values()].flat()]);
+    return { ...this.#options.unreplayed, ...Object.fromEntries(found) };
+  }
+
+  async runStep({ recording, exchanges }: RecordedStep, { name, request }: PlannedStep, context: StepContext): Promise<void> {
+    const { random, attempt } = context;
+    const player = this.#players.get(recording) ?? new Player(recording);
+    this.#players.set(recording, player);
+    const client = { fetch: this.#guest.globals!.fetch, sleep: this.#sleep, random };
+    if (request !== undefined)
+      return this.#playInOrder(name, random.pick(exchanges.filter(({ number }) => number === request)), player, client);
+    const unreplayed = this.unreplayed[name] ?? [];
+    const exchange = random.pick(exchanges.filter(({ number, reply }) => isSuccess(reply) && !unreplayed.includes(number)));
+    const hasSucceeded = await attempt(() => player.playAlone(exchange, client, this.#options.overlapsRequests === true)).catch((error) => {
+      if (this.#guest.probe.isUndisturbed()) return false;
+      throw error;
+    });
+    if (!hasSucceeded) throw REFUSED;
+  }
+
+  /** Call this after the steps of the run without faults. `requested` has the kinds of the calls that have succeeded. */
+  async report(requested: readonly string[]): Promise<void> {
+    for (const [name, reasons] of this.#problems) {
+      const sentences = [...reasons].map(([reason, numbers]) => describeRequests(numbers, reason));
+      if (this.#options.mustSucceed.includes(name)) this.#warn(`${name} does not replay`, sentences.join(' '));
+    }
+    for (const recording of this.#players.keys()) {
+      const api = recording.api ?? (await this.#fetchApi(recording));
+      const routes = api === undefined ? [] : findUnexercised(api, [...new Set(requested.map(servedRouteOf))]);
+      for (const route of routes) this.#guest.probe.count({ unexercised: { [route]: 1 } });
+    }
+  }
+
+  async #playInOrder(name: string, exchange: LinkedExchange, player: Player, client: Client): Promise<void> {
+    const { number, route, hasWritten } = exchange;
+    const { problem, needsLogin = hasLogin(exchange) } = await this.#try(exchange, player, client);
+    if (isWriteRoute(route)) {
+      const reason = problem ?? (hasWritten ? undefined : 'is refused, as in the recording');
+      const outcome = reason === undefined ? 'ok' : `${name}: ${describeRequests([number], reason)}`;
+      this.#guest.probe.count({ recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [outcome]: 1 } } });
+    }
+    if (problem === undefined) return;
+    const reasons = this.#problems.get(name) ?? new Map<string, number[]>();
+    this.#problems.set(name, reasons.set(problem, [...(reasons.get(problem) ?? []), number]));
+    throw REFUSED;
+  }
+
+  async #try(exchange: LinkedExchange, player: Player, client: Client): Promise<{ problem?: string; needsLogin?: boolean }> {
+    const { status } = exchange.reply;
+    if (status >= 500) return { problem: `is not sent, because it has status ${status} in the recording` };
+    const { mask } = this.#guest;
+    try {
+      const reply = await player.playInOrder(exchange, client);
+      if (isSameOutcome(exchange.reply, reply)) return {};
+      return { problem: explain(exchange, reply, player.live, mask), needsLogin: hasLogin(exchange) || isDenied(reply) };
+    } catch (error) {
+      return { problem: `fails with ${mask(String((error as Error).cause ?? error))}` };
+    }
+  }
+
+  async #fetchApi({ origin, options: { openApi } }: Recording): Promise<ApiRoutes | undefined> {
+    if (openApi === undefined) return undefined;
+    const text = this.#guest.globals!.fetch(origin + openApi).then((response) => response.text());
+    const api = readOpenApi(await text.catch(() => ''));
+    if (api === undefined) this.#warn(`${openApi} is no OpenAPI document`, 'The option `openApi` needs JSON or YAML with `paths`.');
+    return api;
+  }
+
+  #warn(subject: string, seen: string): void {
+    this.#guest.probe.report({ rule: 'steps/succeed', subject, expected: 'the recording replays', seen, isWarning: true });
+  }
+}
+
+function describeRequests([first, ...others]: readonly number[], reason: string): string {
+  return `Request ${first}${others.length === 0 ? '' : ` (also ${others.join(', ')})`} ${reason}.`;
+}

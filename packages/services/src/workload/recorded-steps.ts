@@ -1,0 +1,32 @@
+/** Plans the steps that come from recordings. */
+import { SECOND, type Micros } from '@barksim/sim-core';
+import type { PlannedStep, Workload } from '../planned-steps.ts';
+import { isSuccess } from '../recording/exchange.ts';
+import type { RecordedStep } from '../recording/recorded-requests.ts';
+
+type RecordedSteps = ReadonlyMap<string, RecordedStep>;
+
+/** A pause lets background work end. A longer one is mostly a person who thinks. */
+const MAX_PAUSE_MICROS: Micros = 2 * SECOND;
+
+/** Returns a step for each recorded request, in their order, and then the drawn steps. */
+export function afterRecordings(recorded: RecordedSteps, drawn: readonly PlannedStep[], startMicros: Micros): PlannedStep[] {
+  const names = new Map([...recorded].flatMap(([name, { exchanges }]) => exchanges.map((each) => [each, name] as const)));
+  const recordings = new Set([...recorded.values()].map(({ recording }) => recording));
+  const played = [...recordings].flatMap(({ exchanges }) => exchanges.filter((each) => names.has(each)));
+  let delayMicros = 0;
+  const first = played.map((exchange) => {
+    delayMicros += Math.min(exchange.afterMicros, MAX_PAUSE_MICROS);
+    const { number: request } = exchange;
+    return { name: names.get(exchange)!, client: 1, atMicros: startMicros + delayMicros, seed: request, request };
+  });
+  const later = drawn.map((step) => ({ ...step, atMicros: step.atMicros + delayMicros }));
+  return [...first, ...later].map((step, index) => ({ ...step, number: index + 1 }));
+}
+
+/** Leaves out the recorded steps of which no request succeeds. */
+export function namesToDraw(names: readonly string[], recorded: RecordedSteps, unreplayed: Workload['unreplayed']): string[] {
+  return names.filter(
+    (name) => recorded.get(name)?.exchanges.some(({ number, reply }) => isSuccess(reply) && !unreplayed?.[name]?.includes(number)) ?? true,
+  );
+}
