@@ -4,7 +4,14 @@ export * from '@barksim/authoring';
 // Ordinary Node.js programs, and WebAssembly modules
 export { durableFile } from '@barksim/processes';
 export { wasmNode, type WasmState } from '@barksim/processes/wasm';
-export { nodeProcess, recordedRequests, stub, type NodeProcess, type ProcessOptions, type RecordingOptions } from '@barksim/services';
+export {
+  nodeProcess,
+  recordedRequests,
+  stub,
+  type NodeProcess,
+  type ProcessOptions,
+  type RecordingOptions,
+} from '@barksim/services';
 
 // Tests and projects
 export { assertHolds } from './assert-holds.ts';

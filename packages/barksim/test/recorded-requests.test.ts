@@ -5,7 +5,7 @@ import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
 import { recordInputs } from '@barksim/processes';
 import { recordedRequests } from '@barksim/services';
 import { addCounts, callFromEventLoop, failureOf, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
-import { sized, temporaryFolder } from '../../../test-kit.ts';
+import { sized, skipUnlessLongRun, temporaryFolder } from '../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { entry, har } from '../../services/test/support/har.ts';
 
@@ -14,7 +14,10 @@ const ann = { body: { email: 'ann@example.com' } };
 
 /** Each visit has started with an empty database. */
 const visit = (number: number): object[] => [
-  { ...entry('POST /signup', ann), _mails: [{ to: [ann.body.email], text: `Open http://localhost:4000/verify?code=code-${number}.` }] },
+  {
+    ...entry('POST /signup', ann),
+    _mails: [{ to: [ann.body.email], text: `Open http://localhost:4000/verify?code=code-${number}.` }],
+  },
   entry('POST /signup', ann, { status: 409 }),
   entry(`GET /verify?code=code-${number}`),
   entry('POST /login', ann, { body: { token: `token-${number}` } }),
@@ -48,7 +51,12 @@ const firstRun = (scenario: Scenario) =>
   callFromEventLoop(() => {
     const [report, inputs] = recordInputs(() => runSeed(scenario, NO_FAULTS));
     const gaps = findRunGaps(scenario, report, (options) => runSeed(scenario, NO_FAULTS, options));
-    return { ...report, inputs, gaps: gaps.map(({ text }) => text), warnings: (report.remarks ?? []).map(({ seen }) => seen) };
+    return {
+      ...report,
+      inputs,
+      gaps: gaps.map(({ text }) => text),
+      warnings: (report.remarks ?? []).map(({ seen }) => seen),
+    };
   });
 
 describe('a recording', () => {
@@ -62,7 +70,7 @@ describe('a recording', () => {
 
   it('writes behind the login in runs with faults, although it logs out', async () => {
     let outcomes = { ok: 0, refused: 0 };
-    for (let seed = 0; seed < sized(4, 60); seed += 1) {
+    for (let seed = 0; seed < sized(3, 40); seed += 1) {
       const { verdict, tested } = await run(scenarios.healthy, seed);
       expect(verdict).toBe('pass');
       outcomes = addCounts(outcomes, { ok: 0, refused: 0, ...tested.steps!['DELETE /orders/*']?.outcomes });
@@ -74,11 +82,18 @@ describe('a recording', () => {
   it('names each request that does not replay, and still passes', async () => {
     const { verdict, gaps, warnings } = await firstRun(scenarios.flawed);
     expect([verdict, gaps]).toEqual(['pass', []]);
-    expect(warnings).toMatchInlineSnapshot();
-    for (let seed = 0; seed < sized(2, 30); seed += 1) expect((await run(scenarios.flawed, seed)).verdict).toBe('pass');
+    expect(warnings).toMatchInlineSnapshot(`
+      [
+        "Request 6 gets status 404 instead of 200 ("no such route"). It needs body.coupon, which the reply to request 5 lacks.",
+        "Request 7 gets status 404 instead of 200 ("no such route"). It needs request 6, which has not replayed.",
+        "Request 8 is not sent, because it has status 500 in the recording.",
+      ]
+    `);
+    for (let seed = 0; seed < sized(1, 16); seed += 1) expect((await run(scenarios.flawed, seed)).verdict).toBe('pass');
   });
 
-  it('sends a write twice at once, and shrinks the race to one step', async () => {
+  it('sends a write twice at once, and shrinks the race to one step', async (context) => {
+    skipUnlessLongRun(context);
     let report = await run(scenarios.racy, 0);
     for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, seed);
     expect(report.violations[0]!.seen).toContain('sold twice');

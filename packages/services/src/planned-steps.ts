@@ -63,7 +63,10 @@ declare global {
       /** The steps of the workload, by name. Absent if none has run. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
       /** Only in the run without faults: the writes of recordings, as `ok` or with the reason why they have failed. */
-      readonly recordedWrites?: { readonly behindLogin?: Readonly<Record<string, number>>; readonly others?: Readonly<Record<string, number>> };
+      readonly recordedWrites?: {
+        readonly behindLogin?: Readonly<Record<string, number>>;
+        readonly others?: Readonly<Record<string, number>>;
+      };
       /** Only in the run without faults: the routes of the option `openApi` on which no request has succeeded. */
       readonly unexercised?: Readonly<Record<string, number>>;
     }

@@ -4,7 +4,11 @@ import { nodeProcess, recordedRequests } from '@barksim/services';
 const { RECORDINGS } = process.env;
 const shop = { nodes: { shop: nodeProcess('shop.mjs') }, test: { env: { RECORDINGS } } };
 const recorded = (name: string) =>
-  recordedRequests(`${RECORDINGS}/${name}.har`, { baseUrl: 'http://shop', mails: 'http://shop/mails', openApi: '/openapi' });
+  recordedRequests(`${RECORDINGS}/${name}.har`, {
+    baseUrl: 'http://shop',
+    mails: 'http://shop/mails',
+    openApi: '/openapi',
+  });
 const read = () => fetch('http://shop/mails');
 
 export const healthy = defineScenario({ ...shop, name: 'healthy', workload: { ...recorded('visits'), read } });
@@ -17,5 +21,14 @@ export const racy = defineScenario({
   workload: recorded('visits'),
 });
 export const reading = defineScenario({ ...shop, name: 'reading', workload: { read } });
-export const readOnly = defineScenario({ ...shop, name: 'read-only', workload: { read }, rules: { disable: ['writes/succeed'] } });
-export const denied = defineScenario({ ...shop, name: 'denied', workload: { read, order: () => fetch('http://shop/orders', { method: 'POST' }) } });
+export const readOnly = defineScenario({
+  ...shop,
+  name: 'read-only',
+  workload: { read },
+  rules: { disable: ['writes/succeed'] },
+});
+export const denied = defineScenario({
+  ...shop,
+  name: 'denied',
+  workload: { read, order: () => fetch('http://shop/orders', { method: 'POST' }) },
+});

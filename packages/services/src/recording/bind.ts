@@ -22,7 +22,10 @@ export function bind({ request, links }: LinkedExchange, live: LiveValues, chang
     return link.isDoubtful && changes.ignoresDoubtful ? slot.value : (valueOf(link, live) ?? slot.value);
   });
   // Not every server decodes its cookies.
-  const cookie = bound.headers['cookie']?.replaceAll(/(?<==)[^;]+/g, (text) => latestAt(spellingPlaceOf(text), live) ?? text);
+  const cookie = bound.headers['cookie']?.replaceAll(
+    /(?<==)[^;]+/g,
+    (text) => latestAt(spellingPlaceOf(text), live) ?? text,
+  );
   return cookie === undefined ? bound : { ...bound, headers: { ...bound.headers, cookie } };
 }
 
@@ -37,7 +40,9 @@ export function valuesOf({ chosen }: LinkedExchange, reply: HttpReply, { fresh }
 
 /** Each reply may renew a cookie or an ETag, so another reply can stand in for one that was left out. */
 export function valueOf({ from, place }: Link, live: LiveValues): string | undefined {
-  return live.get(from)?.get(place) ?? (/^cookie\.|^header\.(?!location)/.test(place) ? latestAt(place, live) : undefined);
+  return (
+    live.get(from)?.get(place) ?? (/^cookie\.|^header\.(?!location)/.test(place) ? latestAt(place, live) : undefined)
+  );
 }
 
 export function latestAt(place: string, live: LiveValues): string | undefined {

@@ -8,9 +8,18 @@ import { slotsOf } from './slots.ts';
 const SHOWN_LENGTH = 120;
 
 /** `mask` gets the whole body, because it would not recognize half a credential. */
-export function explain(exchange: LinkedExchange, reply: HttpReply, live: LiveValues, mask: (text: string) => string): string {
-  const start = mask(reply.headers['location'] ?? reply.body).replaceAll(/\s+/g, ' ').trim().slice(0, SHOWN_LENGTH);
-  const recorded = reply.status === exchange.reply.status ? 'with another outcome' : `instead of ${exchange.reply.status}`;
+export function explain(
+  exchange: LinkedExchange,
+  reply: HttpReply,
+  live: LiveValues,
+  mask: (text: string) => string,
+): string {
+  const start = mask(reply.headers['location'] ?? reply.body)
+    .replaceAll(/\s+/g, ' ')
+    .trim()
+    .slice(0, SHOWN_LENGTH);
+  const recorded =
+    reply.status === exchange.reply.status ? 'with another outcome' : `instead of ${exchange.reply.status}`;
   const cause = findMissingValue(exchange, live) ?? (isDenied(reply) ? findCredential(exchange) : undefined);
   return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
 }
@@ -41,5 +50,8 @@ function findCredential(exchange: LinkedExchange): string | undefined {
   if (credentials.length === 0)
     return 'It has no cookie or token. Browsers remove them, unless you export the HAR file with sensitive data';
   const unlinked = credentials.find((slot) => !links.has(keyOf(slot)));
-  return unlinked && `Its \`${unlinked.name}\` comes from no earlier reply: it may be masked or expired, or its account may be missing`;
+  return (
+    unlinked &&
+    `Its \`${unlinked.name}\` comes from no earlier reply: it may be masked or expired, or its account may be missing`
+  );
 }

@@ -2,8 +2,8 @@
 import type { RandomStream } from '@barksim/sim-core';
 import type { Slot } from './slots.ts';
 
-/** A `key` is an idempotency key. A `code` may also refer to a row that exists. */
-export type Uniqueness = 'key' | 'name' | 'code';
+/** A `key` is an idempotency key. The later a kind is here, the more often it refers to a row that exists. */
+export type Uniqueness = 'key' | 'account' | 'name' | 'code';
 
 const ALPHABETS = ['123456789', 'abcdef', 'ABCDEF', 'ghijklmnopqrstuvwxyz', 'GHIJKLMNOPQRSTUVWXYZ'];
 const CHANGED_LENGTH = 4;
@@ -12,16 +12,21 @@ export function uniquenessOf({ part, name, value }: Slot): Uniqueness | undefine
   if (/idempoten|request.?id/i.test(name)) return 'key';
   if (part === 'path') return /^(?!v?\d+$).*\d/.test(value) ? 'code' : undefined;
   if (part !== 'body' || /^\d{1,5}$|^\d{4}-\d\d-/.test(value) || /pass|^operationName$/i.test(name)) return undefined;
-  if (/^\S+@\S+$/.test(value) || /(name|title|slug|login|user|handle|label|phone)$/i.test(name)) return 'name';
-  return /(id|code|key|sku|number|ref|reference|url|alias)$/i.test(name) || /^[\w-]*\d[\w-]*$/.test(value) ? 'code' : undefined;
+  if (/^\S+@\S+$/.test(value) || /(user_?name|nickname|login|user|handle|phone)$/i.test(name)) return 'account';
+  if (/(name|title|slug|label)$/i.test(name)) return 'name';
+  return /(id|code|key|sku|number|ref|reference|url|alias)$/i.test(name) || /^[\w-]*\d[\w-]*$/.test(value)
+    ? 'code'
+    : undefined;
 }
 
 /** Changes the last characters before a domain or an extension. Digits stay digits, and a UUID stays one. */
 export function freshValue(value: string, random: RandomStream): string {
   const end = value.search(/@|\.[a-z]+$|$/);
   const stem = value.slice(0, end).padEnd(CHANGED_LENGTH, 'x');
-  const changed = stem.slice(-CHANGED_LENGTH).replaceAll(/[a-z\d]/gi, (character) =>
-    random.pick((ALPHABETS.find((each) => each.includes(character)) ?? ALPHABETS[0]!).split('')),
-  );
+  const changed = stem
+    .slice(-CHANGED_LENGTH)
+    .replaceAll(/[a-z\d]/gi, (character) =>
+      random.pick((ALPHABETS.find((each) => each.includes(character)) ?? ALPHABETS[0]!).split('')),
+    );
   return stem.slice(0, -CHANGED_LENGTH) + changed + value.slice(end);
 }

@@ -45,7 +45,7 @@ export function chosenPlaceOf(value: string): string {
 }
 
 export function isFromMail({ place }: Link): boolean {
- return place.startsWith('mail.');
+  return place.startsWith('mail.');
 }
 
 export function link(exchanges: readonly Exchange[]): LinkedExchange[] {
@@ -77,7 +77,8 @@ class Linker {
     }
     for (const { value } of chosen) this.#remember(value, { from, place: chosenPlaceOf(value), route, subject: '' });
     const linked = { ...exchange, route, hasWritten, links, chosen };
-    for (const offer of new Map([...offersOfReply(reply), ...mails.flatMap(offersOfMail)])) this.#offer(offer, linked, slots);
+    for (const offer of new Map([...offersOfReply(reply), ...mails.flatMap(offersOfMail)]))
+      this.#offer(offer, linked, slots);
     return linked;
   }
 
@@ -85,8 +86,7 @@ class Linker {
     const { part, name, value } = slot;
     const sources = this.#fixed.has(keyOf(slot)) ? [] : (this.#sources.get(value) ?? []);
     if (!SMALL_NUMBER.test(value)) return sources.at(-1);
-    if (part !== 'path' && name !== 'if-match' && !ID_NAME.test(name))
-      return sources.findLast(isFromMail);
+    if (part !== 'path' && name !== 'if-match' && !ID_NAME.test(name)) return sources.findLast(isFromMail);
     const words = wordsOf(name.replace(ID_NAME, '') || lastNameOf(route));
     const named = sources.findLast(({ subject }) => subject.split(' ').some((word) => words.includes(word)));
     return named ?? (sources.length === 0 ? undefined : { ...sources.at(-1)!, isDoubtful: true });
@@ -97,7 +97,8 @@ class Linker {
     const isNumber = SMALL_NUMBER.test(value);
     const subject = isNumber ? subjectOf(place, route) : '';
     const known = this.#sources.get(value)?.findLast((each) => each.subject === subject);
-    const isRepeated = (): boolean => slots.some((slot) => slot.value === value && (!isNumber || this.#find(slot, route) === known));
+    const isRepeated = (): boolean =>
+      slots.some((slot) => slot.value === value && (!isNumber || this.#find(slot, route) === known));
     const isSource =
       known === undefined
         ? isNumber || !this.#sent.has(value)
@@ -119,7 +120,10 @@ function canIdentify(place: string, value: string): boolean {
 
 /** Returns `author` for `body.authorId` and `body.author.id`, and `order` for `body.id` of `POST /orders`. */
 function subjectOf(place: string, route: string): string {
-  const names = place.replaceAll(/\.\d+\b/g, '').replace(ID_NAME, '').split('.');
+  const names = place
+    .replaceAll(/\.\d+\b/g, '')
+    .replace(ID_NAME, '')
+    .split('.');
   return wordsOf(names.findLast((name) => !WRAPPER.test(name)) ?? lastNameOf(route)).join(' ');
 }
 

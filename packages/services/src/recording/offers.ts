@@ -11,13 +11,18 @@ export function offersOfReply({ headers, body }: HttpReply): Offer[] {
   return [
     ...(json === undefined ? inText(body) : inData('body', json)),
     ...cookiesOf(headers).flatMap(([name, value]) => inData(`cookie.${name}`, decodePercents(value))),
-    ...Object.entries(headers).flatMap(([name, text]) => (CONSTANT_HEADER.test(name) ? [] : inData(`header.${name}`, text))),
+    ...Object.entries(headers).flatMap(([name, text]) =>
+      CONSTANT_HEADER.test(name) ? [] : inData(`header.${name}`, text),
+    ),
   ];
 }
 
 /** Returns the cookies that a reply sets, with their escapes. */
 export function cookiesOf(headers: HttpReply['headers']): [name: string, value: string][] {
-  return [...(headers['set-cookie'] ?? '').matchAll(/^([^=\n]+)=([^;\n]*)/gm)].map(([, name, value]) => [name!, value!]);
+  return [...(headers['set-cookie'] ?? '').matchAll(/^([^=\n]+)=([^;\n]*)/gm)].map(([, name, value]) => [
+    name!,
+    value!,
+  ]);
 }
 
 /** A mail comes from a template, so a token is always the same word of it. `position` counts the mails of a request. */
@@ -29,18 +34,24 @@ export function offersOfMail({ subject, text, html }: Mail, position: number): O
 
 function inData(place: string, data: unknown): Offer[] {
   if (typeof data === 'number') return [[place, String(data)]];
-  if (typeof data !== 'string') return Object.entries(data ?? {}).flatMap(([key, each]) => inData(`${place}.${key}`, each));
+  if (typeof data !== 'string')
+    return Object.entries(data ?? {}).flatMap(([key, each]) => inData(`${place}.${key}`, each));
   const json = parseJson(data);
   if (json !== undefined) return inData(place, json);
   const isAddress = /^(<?https?:\/)?\//.test(data) || place === 'header.location';
-  return [[place, data.replace(/^(Bearer|Token|JWT) (?=\S+$)/, '')], ...(isAddress ? inWords(`${place}.url`, data) : [])];
+  return [
+    [place, data.replace(/^(Bearer|Token|JWT) (?=\S+$)/, '')],
+    ...(isAddress ? inWords(`${place}.url`, data) : []),
+  ];
 }
 
 /** A page has tokens in its forms, and ids in its links. */
 function inText(text: string): Offer[] {
   if (!text.includes('<')) return inData('body', text.trim().replace(/^"(.*)"$/, '$1'));
   const fields = (text.match(/<(?:input|meta)\b[^>]*>/g) ?? []).flatMap((tag): Offer[] => {
-    const [name, value] = [/\bname=["']([^"']+)/, /\b(?:value|content)=["']([^"']+)/].map((each) => each.exec(tag)?.[1]);
+    const [name, value] = [/\bname=["']([^"']+)/, /\b(?:value|content)=["']([^"']+)/].map(
+      (each) => each.exec(tag)?.[1],
+    );
     return name === undefined || value === undefined ? [] : [[`body.${name}`, value]];
   });
   return [...fields, ...inWords('body.links', (text.match(/(?<=\b(?:href|action)=["'])[^"']+/g) ?? []).join(' '))];

@@ -1,7 +1,15 @@
 /** Sends the requests of a recording in one run, and remembers the values of their replies. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
 import { bind, latestAt, valuesOf, type Changes, type LiveValues } from './bind.ts';
-import { collectHeaders, isSameOutcome, isSuccess, parseJson, type HttpReply, type HttpRequest, type Mail } from './exchange.ts';
+import {
+  collectHeaders,
+  isSameOutcome,
+  isSuccess,
+  parseJson,
+  type HttpReply,
+  type HttpRequest,
+  type Mail,
+} from './exchange.ts';
 import { freshValue, uniquenessOf, type Uniqueness } from './fresh-values.ts';
 import { chosenPlaceOf, type LinkedExchange } from './link.ts';
 import { offersOfMail, type Offer } from './offers.ts';
@@ -21,11 +29,23 @@ interface Variant {
   readonly ignoresDoubtful: boolean;
 }
 
+interface Form {
+  readonly variant: Variant;
+  readonly changes: Changes;
+  readonly request: HttpRequest;
+}
+
+interface Tried {
+  readonly form: Form;
+  readonly reply: HttpReply;
+}
+
 /** A refused request is sent again in each of these forms that changes it. */
 const VARIANTS: readonly Variant[] = [false, true].flatMap((ignoresDoubtful): Variant[] => [
   { renews: [], ignoresDoubtful },
-  { renews: ['name'], ignoresDoubtful },
-  { renews: ['name', 'code'], ignoresDoubtful },
+  { renews: ['account'], ignoresDoubtful },
+  { renews: ['account', 'name'], ignoresDoubtful },
+  { renews: ['account', 'name', 'code'], ignoresDoubtful },
 ]);
 /** Probability that a write is sent twice at once, in parts per million. */
 const TWICE_PPM = 250_000;
@@ -64,7 +84,8 @@ export class Player {
       for (const each of earlier) {
         if (reuses && live.has(each.number)) continue;
         const { status } = await this.#play(each, live, client);
-        if (status >= 500 && !live.has(each.number) && prerequisites.dependsOn(target.number, each.number)) return false;
+        if (status >= 500 && !live.has(each.number) && prerequisites.dependsOn(target.number, each.number))
+          return false;
       }
       this.#live = new Map(live);
       const isKnown = live.has(target.number);
@@ -75,29 +96,40 @@ export class Player {
     return (await playAfter(prerequisites.linkedTo(target), true)) || playAfter(prerequisites.relatedTo(target), false);
   }
 
-  /** Returns the reply that has the recorded outcome, or else the first one. */
+  /** If the request replays, its values replace the old ones in `live`, and those that depended on them are removed. */
   async #play(exchange: LinkedExchange, live: Values, client: Client, copies = 1): Promise<HttpReply> {
     const needsMails = this.#recording.mailSources.has(exchange.number);
     const mailsBefore = needsMails ? (await this.#readMails(client)).length : 0;
-    let first: HttpReply | undefined;
-    for (const { variant, changes, request } of this.#formsOf(exchange, live, client)) {
-      const replies = await Promise.all(Array.from({ length: copies }, () => this.#send(request, client)));
+    const { reply, form } = await this.#sendForms(exchange, this.#formsOf(exchange, live, client), client, copies);
+    if (!isSameOutcome(exchange.reply, reply)) return reply;
+    if (isSuccess(reply)) this.#variants.set(exchange.route, form.variant);
+    const values = valuesOf(exchange, reply, form.changes);
+    for (const number of live.keys())
+      if (number === exchange.number || this.#recording.prerequisites.dependsOn(number, exchange.number))
+        live.delete(number);
+    live.set(exchange.number, values);
+    if (needsMails)
+      for (const offer of await this.#awaitMails(exchange, live, client, mailsBefore)) values.set(...offer);
+    return reply;
+  }
+
+  /** Returns the form that has the recorded outcome, or else the first one. */
+  async #sendForms(exchange: LinkedExchange, forms: readonly Form[], client: Client, copies: number): Promise<Tried> {
+    const failed: Tried[] = [];
+    for (const form of forms) {
+      const replies = await Promise.all(Array.from({ length: copies }, () => this.#send(form.request, client)));
       const reply = replies.find((each) => isSameOutcome(exchange.reply, each));
-      first ??= replies[0];
-      if (reply === undefined) continue;
-      if (isSuccess(reply)) this.#variants.set(exchange.route, variant);
-      const values = valuesOf(exchange, reply, changes);
-      for (const number of live.keys())
-        if (number === exchange.number || this.#recording.prerequisites.dependsOn(number, exchange.number)) live.delete(number);
-      live.set(exchange.number, values);
-      if (needsMails) for (const offer of await this.#awaitMails(exchange, live, client, mailsBefore)) values.set(...offer);
-      return reply;
+      if (reply !== undefined) return { form, reply };
+      failed.push({ form, reply: replies[0]! });
     }
-    return first!;
+    const { form, reply } = failed[0]!;
+    // A made-up value may cause a server error. As the last reply of its route, that would violate `process/recovers`.
+    const endsWorse = reply.status < 500 && failed.at(-1)!.reply.status >= 500;
+    return { form, reply: endsWorse ? await this.#send(form.request, client) : reply };
   }
 
   /** Returns the distinct forms of a request, in the order in which to try them. */
-  #formsOf(exchange: LinkedExchange, live: LiveValues, { random }: Client): { variant: Variant; changes: Changes; request: HttpRequest }[] {
+  #formsOf(exchange: LinkedExchange, live: LiveValues, { random }: Client): Form[] {
     const { chosen, route, reply } = exchange;
     const isRepeated = this.#sent.has(exchange);
     this.#sent.add(exchange);
@@ -125,7 +157,12 @@ export class Player {
   }
 
   /** In the end, an older mail will do: a recording gives a late mail to a later request than its cause. */
-  async #awaitMails({ mails }: LinkedExchange, live: LiveValues, client: Client, countBefore: number): Promise<Offer[]> {
+  async #awaitMails(
+    { mails }: LinkedExchange,
+    live: LiveValues,
+    client: Client,
+    countBefore: number,
+  ): Promise<Offer[]> {
     let found: (Mail | undefined)[] = [];
     for (const pauseMicros of MAIL_PAUSES) {
       await client.sleep(pauseMicros);
@@ -136,13 +173,19 @@ export class Player {
     return found.flatMap((mail, position) => (mail === undefined ? [] : offersOfMail(mail, position)));
   }
 
+  /** A request must also be sent while the mail server is down. */
   async #readMails(client: Client): Promise<Mail[]> {
-    const mails = parseJson(await (await client.fetch(this.#recording.options.mails!)).text());
+    const text = client.fetch(this.#recording.options.mails!).then((response) => response.text());
+    const mails = parseJson(await text.catch(() => ''));
     return Array.isArray(mails) ? mails : [];
   }
 }
 
-function findMail({ to: [recorded = ''], subject }: Mail, arrived: readonly Mail[], live: LiveValues): Mail | undefined {
+function findMail(
+  { to: [recorded = ''], subject }: Mail,
+  arrived: readonly Mail[],
+  live: LiveValues,
+): Mail | undefined {
   const address = (latestAt(chosenPlaceOf(recorded), live) ?? recorded).toLowerCase();
   const received = arrived.filter(({ to }) => to.some((each) => each.toLowerCase() === address));
   return received.findLast((mail) => mail.subject === subject) ?? received.at(-1);

@@ -21,7 +21,10 @@ export class Prerequisites {
 
   /** Returns the requests from which values flow into this one, in their order. */
   linkedTo({ number }: LinkedExchange): LinkedExchange[] {
-    return endsOf(this.#exchanges.filter((each) => this.dependsOn(number, each.number)), CHAIN_END);
+    return endsOf(
+      this.#exchanges.filter((each) => this.dependsOn(number, each.number)),
+      CHAIN_END,
+    );
   }
 
   /** Adds earlier writes with a common source. No value flows from filling a cart to the checkout. */
@@ -29,11 +32,17 @@ export class Prerequisites {
     const sources = this.#ancestors.get(target.number)!;
     const writes = this.#exchanges.filter(
       ({ number, hasWritten, route, links }) =>
- // The link in a mail writes with a GET.
-        (hasWritten || [...links.values()].some(isFromMail)) && number < target.number && route !== target.route && !sources.has(number) &&
+        // The link in a mail writes with a GET.
+        (hasWritten || [...links.values()].some(isFromMail)) &&
+        number < target.number &&
+        route !== target.route &&
+        !sources.has(number) &&
         (sources.size === 0 || this.#lineOf(number).some((each) => sources.has(each))),
     );
-    const all = new Set([...this.linkedTo(target), ...endsOf(writes, RELATED_END).flatMap((each) => [...this.linkedTo(each), each])]);
+    const all = new Set([
+      ...this.linkedTo(target),
+      ...endsOf(writes, RELATED_END).flatMap((each) => [...this.linkedTo(each), each]),
+    ]);
     return this.#exchanges.filter((each) => all.has(each));
   }
 

@@ -15,7 +15,12 @@ interface Content {
 
 interface Entry {
   readonly startedDateTime?: string;
-  readonly request: { readonly method: string; readonly url: string; readonly headers: Pairs; readonly postData?: Content };
+  readonly request: {
+    readonly method: string;
+    readonly url: string;
+    readonly headers: Pairs;
+    readonly postData?: Content;
+  };
   readonly response: { readonly status: number; readonly headers: Pairs; readonly content?: Content };
   readonly _mails?: readonly Mail[];
 }
@@ -35,7 +40,9 @@ export function readHar(text: string, file: string, service: URL): Exchange[] {
   if (!Array.isArray(log?.entries)) throw invalid('is not a HAR file: expected complete JSON with `log.entries`');
   const broken = log.entries.findIndex((entry) => !isEntry(entry));
   if (broken >= 0)
-    throw invalid(`has an invalid entry ${broken + 1}: expected a method, an absolute URL, headers, a status, and bodies as text`);
+    throw invalid(
+      `has an invalid entry ${broken + 1}: expected a method, an absolute URL, headers, a status, and bodies as text`,
+    );
   const complete = log.entries.filter(isCompleteRequest);
   const entries = toService(log.pages === undefined ? complete : complete.filter((each) => !isAsset(each)), service);
   if (entries.length === 0) throw invalid('has no request to replay: expected at least one with a reply');

@@ -35,7 +35,9 @@ const loaded = new Map<string, Recording>();
  */
 export function recordedRequests(file: string, options: RecordingOptions): Record<string, Step> {
   const base = baseDirectoryOf(recordedRequests);
-  const recording = checkArguments(rememberCaller(recordedRequests), () => withoutGuards(() => loadRecording(file, options, base)));
+  const recording = checkArguments(rememberCaller(recordedRequests), () =>
+    withoutGuards(() => loadRecording(file, options, base)),
+  );
   loaded.set(JSON.stringify([file, options]), recording);
   return stepsOf(recording);
 }

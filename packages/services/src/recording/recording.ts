@@ -38,7 +38,9 @@ export function loadRecording(name: string, options: RecordingOptions, base: str
   checkOptions(options ?? {});
   const text = readFile(base, name);
   if (text === undefined)
-    throw new ContractError(`cannot read the recording ${name}: expected a path relative to ${base}. To write it: barksim record -- npm test`);
+    throw new ContractError(
+      `cannot read the recording ${name}: expected a path relative to ${base}. To write it: barksim record -- npm test`,
+    );
   const service = new URL(options.baseUrl);
   const exchanges = link(readHar(text, name, service));
   const mailLinks = exchanges.flatMap(({ links }) => [...links.values()]).filter(isFromMail);

@@ -18,7 +18,10 @@ const MULTIPART_FIELD = /(; name="([^"]*)"\r\n\r\n)(.*)(?=\r\n--)/g;
 
 /** Returns the request with the result of `change` in each slot. */
 export function mapSlots(request: HttpRequest, change: (slot: Slot) => string): HttpRequest {
-  const within = (part: Slot['part']): Change => (name, value) => change({ part, name, value });
+  const within =
+    (part: Slot['part']): Change =>
+    (name, value) =>
+      change({ part, name, value });
   const [path = '', query] = request.target.split(/\?(.*)/s);
   const segments = path.split('/').map((segment, at, all) => inEscaped(all[at - 1] ?? '', segment, within('path')));
   const headers = Object.entries(request.headers).map(([name, text]) => [name, inHeader(name, text, within('header'))]);

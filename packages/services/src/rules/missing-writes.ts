@@ -38,5 +38,7 @@ function hasSuccess(statuses: Counts): boolean {
 
 function gapOf(verdict: string, reasons: readonly string[]): NodeGap[] {
   const more = reasons.length > SHOWN ? [`And ${reasons.length - SHOWN} more.`] : [];
-  return reasons.length === 0 ? [] : [{ rule: 'writes/succeed', text: [verdict, ...reasons.slice(0, SHOWN), ...more].join(' ') }];
+  return reasons.length === 0
+    ? []
+    : [{ rule: 'writes/succeed', text: [verdict, ...reasons.slice(0, SHOWN), ...more].join(' ') }];
 }

@@ -34,16 +34,27 @@ const LONGER = 6;
 const SPARE_EVENTS = 10_000;
 
 /** A later rule would only repeat the consequences of an earlier one. `documented` returns the known routes. */
-export function runGapRules(documented: () => readonly string[]): RunGapRule[] { return [
-  findExitCodes,
-  findUnfinished,
-  findUnstarted,
-  findFailedRequests,
-  findStoppedServers,
-  (report) => [...findMissingWrites(report, documented), ...findFailedSteps(report)],
-  findBrokenRoutes,
-  findUnusedServer,
-];}
+export function runGapRules(documented: () => readonly string[]): RunGapRule[] {
+  const findWrites: RunGapRule = (report) => findMissingWrites(report, documented);
+  // Missing writes come first in the summary, but must not hide their cause.
+  const afterWrites =
+    (find: RunGapRule): RunGapRule =>
+    (...args) => {
+      const gaps = find(...args);
+      return gaps.length === 0 ? [] : [...findWrites(...args), ...gaps];
+    };
+  return [
+    findExitCodes,
+    findUnfinished,
+    findUnstarted,
+    afterWrites(findFailedRequests),
+    findStoppedServers,
+    afterWrites(findFailedSteps),
+    findWrites,
+    findBrokenRoutes,
+    findUnusedServer,
+  ];
+}
 
 /** Finds the groups that have done nothing in any seed of a campaign. */
 export function findIdleGroups(tested: Tested): Gap[] {
@@ -172,8 +183,8 @@ function describeSelf(report: RunReport, group: string, hosts: string): string {
 
 /** A recorded request that fails has a warning instead. */
 function findFailedSteps(report: RunReport): NodeGap[] {
- const { steps = {} } = report.tested;
- const recorded = recordedNamesIn(report);
+  const { steps = {} } = report.tested;
+  const recorded = recordedNamesIn(report);
   const all = Object.values(steps).reduce<StepActivity>(addCounts, {}).responses ?? {};
   return Object.entries(steps).flatMap(([step, { outcomes = {}, errors = {}, responses = {} }]): NodeGap[] => {
     if (recorded.has(step)) return [];
@@ -246,12 +257,16 @@ function isRefusal(outcome: string): boolean {
 /** Runs with faults cannot report such a route: `process/recovers` judges only those that work without faults. */
 function findBrokenRoutes(report: RunReport): NodeGap[] {
   // A recorded request may lack its data, or repeat a write that works only once.
-  const replayed = [...recordedNamesIn(report)].flatMap((step) => Object.keys(report.tested.steps?.[step]?.responses ?? {}).map(servedRouteOf));
+  const replayed = [...recordedNamesIn(report)].flatMap((step) =>
+    Object.keys(report.tested.steps?.[step]?.responses ?? {}).map(servedRouteOf),
+  );
   return nodesOf(report).flatMap(({ name, group }) =>
     Object.entries((report.processes[name] as ServiceStatus | undefined)?.brokenRoutes ?? {}).flatMap(
       ([route, { count, status }]): NodeGap[] => {
         const text = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${status ?? 'none'}).`;
-        return count < BROKEN_AFTER || replayed.includes(route) ? [] : [{ rule: 'process/recovers', subject: group, text, nodes: [name] }];
+        return count < BROKEN_AFTER || replayed.includes(route)
+          ? []
+          : [{ rule: 'process/recovers', subject: group, text, nodes: [name] }];
       },
     ),
   );

@@ -35,7 +35,11 @@ export class Replay {
     return { ...this.#options.unreplayed, ...Object.fromEntries(found) };
   }
 
-  async runStep({ recording, exchanges }: RecordedStep, { name, request }: PlannedStep, context: StepContext): Promise<void> {
+  async runStep(
+    { recording, exchanges }: RecordedStep,
+    { name, request }: PlannedStep,
+    context: StepContext,
+  ): Promise<void> {
     const { random, attempt } = context;
     const player = this.#players.get(recording) ?? new Player(recording);
     this.#players.set(recording, player);
@@ -43,8 +47,12 @@ export class Replay {
     if (request !== undefined)
       return this.#playInOrder(name, random.pick(exchanges.filter(({ number }) => number === request)), player, client);
     const unreplayed = this.unreplayed[name] ?? [];
-    const exchange = random.pick(exchanges.filter(({ number, reply }) => isSuccess(reply) && !unreplayed.includes(number)));
-    const hasSucceeded = await attempt(() => player.playAlone(exchange, client, this.#options.overlapsRequests === true)).catch((error) => {
+    const exchange = random.pick(
+      exchanges.filter(({ number, reply }) => isSuccess(reply) && !unreplayed.includes(number)),
+    );
+    const hasSucceeded = await attempt(() =>
+      player.playAlone(exchange, client, this.#options.overlapsRequests === true),
+    ).catch((error) => {
       if (this.#guest.probe.isUndisturbed()) return false;
       throw error;
     });
@@ -70,7 +78,9 @@ export class Replay {
     if (isWriteRoute(route)) {
       const reason = problem ?? (hasWritten ? undefined : 'is refused, as in the recording');
       const outcome = reason === undefined ? 'ok' : `${name}: ${describeRequests([number], reason)}`;
-      this.#guest.probe.count({ recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [outcome]: 1 } } });
+      this.#guest.probe.count({
+        recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [outcome]: 1 } },
+      });
     }
     if (problem === undefined) return;
     const reasons = this.#problems.get(name) ?? new Map<string, number[]>();
@@ -78,14 +88,21 @@ export class Replay {
     throw REFUSED;
   }
 
-  async #try(exchange: LinkedExchange, player: Player, client: Client): Promise<{ problem?: string; needsLogin?: boolean }> {
+  async #try(
+    exchange: LinkedExchange,
+    player: Player,
+    client: Client,
+  ): Promise<{ problem?: string; needsLogin?: boolean }> {
     const { status } = exchange.reply;
     if (status >= 500) return { problem: `is not sent, because it has status ${status} in the recording` };
     const { mask } = this.#guest;
     try {
       const reply = await player.playInOrder(exchange, client);
       if (isSameOutcome(exchange.reply, reply)) return {};
-      return { problem: explain(exchange, reply, player.live, mask), needsLogin: hasLogin(exchange) || isDenied(reply) };
+      return {
+        problem: explain(exchange, reply, player.live, mask),
+        needsLogin: hasLogin(exchange) || isDenied(reply),
+      };
     } catch (error) {
       return { problem: `fails with ${mask(String((error as Error).cause ?? error))}` };
     }
@@ -95,12 +112,19 @@ export class Replay {
     if (openApi === undefined) return undefined;
     const text = this.#guest.globals!.fetch(origin + openApi).then((response) => response.text());
     const api = readOpenApi(await text.catch(() => ''));
-    if (api === undefined) this.#warn(`${openApi} is no OpenAPI document`, 'The option `openApi` needs JSON or YAML with `paths`.');
+    if (api === undefined)
+      this.#warn(`${openApi} is no OpenAPI document`, 'The option `openApi` needs JSON or YAML with `paths`.');
     return api;
   }
 
   #warn(subject: string, seen: string): void {
-    this.#guest.probe.report({ rule: 'steps/succeed', subject, expected: 'the recording replays', seen, isWarning: true });
+    this.#guest.probe.report({
+      rule: 'steps/succeed',
+      subject,
+      expected: 'the recording replays',
+      seen,
+      isWarning: true,
+    });
   }
 }
 

@@ -47,8 +47,9 @@ export class TestModule {
     };
     // A later scenario of the module may have a recording that was not loaded yet.
     const recordedRequests = (...args: Parameters<RecallSteps>): object => {
- onCall();
- return recall(...args) ?? {}; };
+      onCall();
+      return recall(...args) ?? {};
+    };
     // A step that calls an inert function would test nothing.
     const onCall = (): void => {
       if (this.#isLoaded)

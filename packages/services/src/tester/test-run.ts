@@ -179,7 +179,8 @@ export class TestRun {
       else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
     }
     endStep?.();
-    if (planned.request !== undefined) this.#update({ replayedMicros: this.#nowMicros, unreplayed: this.#replay.unreplayed });
+    if (planned.request !== undefined)
+      this.#update({ replayedMicros: this.#nowMicros, unreplayed: this.#replay.unreplayed });
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
     if (!this.#options.countsResponses) return;
     for (const { route, status } of this.#responses.slice(responsesBefore))
@@ -213,7 +214,13 @@ export class TestRun {
   /** Calls a step, and notes whether it is failing. */
   async #call(planned: PlannedStep, workload: Steps): Promise<void> {
     const { name, client } = planned;
-    const context: ReplayContext = { ...this.#context, client, id: idOfStep(planned), random: randomOf(planned), [REPLAY]: (step) => this.#replay.runStep(step, planned, context) };
+    const context: ReplayContext = {
+      ...this.#context,
+      client,
+      id: idOfStep(planned),
+      random: randomOf(planned),
+      [REPLAY]: (step) => this.#replay.runStep(step, planned, context),
+    };
     const responsesBefore = this.#responses.length;
     let hasThrown = false;
     try {

@@ -24,11 +24,17 @@ export function createTester(definition: TestDefinition, describeProcess: Descri
     messageTypes: MESSAGE_TYPES,
     // The process exposes only the progress of the test.
     narrator: { ...processNarrator, node: () => '' },
-    createProgram: (group, cluster, rules) => createProgram(group, createOptions(group, cluster, rules), definition, recall),
+    createProgram: (group, cluster, rules) =>
+      createProgram(group, createOptions(group, cluster, rules), definition, recall),
   };
 }
 
-function createProgram(group: string, options: ServiceOptions, definition: TestDefinition, recall: RecallSteps): AnyProgram {
+function createProgram(
+  group: string,
+  options: ServiceOptions,
+  definition: TestDefinition,
+  recall: RecallSteps,
+): AnyProgram {
   return {
     ...createServiceProgram(group, options),
     start: (host: Host, plan: TesterOptions) =>
@@ -37,7 +43,12 @@ function createProgram(group: string, options: ServiceOptions, definition: TestD
 }
 
 /** Returns the options with which the process loads the module of the scenario, and then starts the test. */
-function optionsOfLife(options: ServiceOptions, definition: TestDefinition, recall: RecallSteps, plan: TesterOptions): ServiceOptions {
+function optionsOfLife(
+  options: ServiceOptions,
+  definition: TestDefinition,
+  recall: RecallSteps,
+  plan: TesterOptions,
+): ServiceOptions {
   // The program cannot catch this error.
   const refuse = (problem: string): never =>
     currentGuest().use(() => {

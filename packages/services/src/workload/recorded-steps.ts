@@ -10,8 +10,14 @@ type RecordedSteps = ReadonlyMap<string, RecordedStep>;
 const MAX_PAUSE_MICROS: Micros = 2 * SECOND;
 
 /** Returns a step for each recorded request, in their order, and then the drawn steps. */
-export function afterRecordings(recorded: RecordedSteps, drawn: readonly PlannedStep[], startMicros: Micros): PlannedStep[] {
-  const names = new Map([...recorded].flatMap(([name, { exchanges }]) => exchanges.map((each) => [each, name] as const)));
+export function afterRecordings(
+  recorded: RecordedSteps,
+  drawn: readonly PlannedStep[],
+  startMicros: Micros,
+): PlannedStep[] {
+  const names = new Map(
+    [...recorded].flatMap(([name, { exchanges }]) => exchanges.map((each) => [each, name] as const)),
+  );
   const recordings = new Set([...recorded.values()].map(({ recording }) => recording));
   const played = [...recordings].flatMap(({ exchanges }) => exchanges.filter((each) => names.has(each)));
   let delayMicros = 0;
@@ -25,8 +31,15 @@ export function afterRecordings(recorded: RecordedSteps, drawn: readonly Planned
 }
 
 /** Leaves out the recorded steps of which no request succeeds. */
-export function namesToDraw(names: readonly string[], recorded: RecordedSteps, unreplayed: Workload['unreplayed']): string[] {
+export function namesToDraw(
+  names: readonly string[],
+  recorded: RecordedSteps,
+  unreplayed: Workload['unreplayed'],
+): string[] {
   return names.filter(
-    (name) => recorded.get(name)?.exchanges.some(({ number, reply }) => isSuccess(reply) && !unreplayed?.[name]?.includes(number)) ?? true,
+    (name) =>
+      recorded
+        .get(name)
+        ?.exchanges.some(({ number, reply }) => isSuccess(reply) && !unreplayed?.[name]?.includes(number)) ?? true,
   );
 }

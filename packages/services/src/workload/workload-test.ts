@@ -46,7 +46,9 @@ const MARGIN = 2;
 
 /** The ports and times of a workload, which follow from the profile. */
 interface Timing
-  extends Pick<Workload, 'ports' | 'stepLimitMicros' | 'unreplayed'>, Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
+  extends
+    Pick<Workload, 'ports' | 'stepLimitMicros' | 'unreplayed'>,
+    Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
 
 const UNKNOWN_TIMING: Timing = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
 const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };

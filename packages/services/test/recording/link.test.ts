@@ -14,26 +14,47 @@ const headed = (headers: Record<string, string>) => entry('POST /orders', {}, { 
 
 /** Each case returns its entries with the values that a server generates from `n`. */
 const FLOWS: Record<string, (n: number) => object[]> = {
-  'a token into a header': (n) => [made({ jwt: `Bearer a.${n}` }), entry('GET /', { headers: { authorization: `Token a.${n}` } })],
+  'a token into a header': (n) => [
+    made({ jwt: `Bearer a.${n}` }),
+    entry('GET /', { headers: { authorization: `Token a.${n}` } }),
+  ],
   'cookies, with their escapes': (n) => [
     headed({ 'set-cookie': `a=s%3A${n}; Path=/\nb=x/${n}==` }),
     entry('GET /', { headers: { cookie: `a=s%3A${n}; b=x/${n}==`, 'x-xsrf': `s:${n}` } }),
   ],
-  'Location and ETag': (n) => [headed({ location: `/orders/${n}`, etag: `W/"${n}"` }), entry(`PUT /orders/${n}`, { headers: { 'if-match': `W/"${n}"` } })],
-  'an id, but not into an equal amount': (n) => [made({ id: n }), entry('POST /pay?page=1', { body: { orderIds: [n], amount: 1 } })],
+  'Location and ETag': (n) => [
+    headed({ location: `/orders/${n}`, etag: `W/"${n}"` }),
+    entry(`PUT /orders/${n}`, { headers: { 'if-match': `W/"${n}"` } }),
+  ],
+  'an id, but not into an equal amount': (n) => [
+    made({ id: n }),
+    entry('POST /pay?page=1', { body: { orderIds: [n], amount: 1 } }),
+  ],
   'equal ids of different things': (n) => [
     made({ data: { id: n } }),
     entry(`POST /orders/${n}/notes`, {}, { body: { id: n * n, orderId: n } }),
     entry(`DELETE /orders/${n}/notes/${n * n}`),
   ],
   'a slug into a query': (n) => [made({ slug: `tea-${n}` }), entry(`GET /find?q=a+b&slug=tea-${n}`)],
-  'a hidden field into a form': (n) => [made(`<input value="x+${n}" name="_csrf">`), entry('POST /pay', { headers: form, body: `_csrf=x%2B${n}` })],
+  'a hidden field into a form': (n) => [
+    made(`<input value="x+${n}" name="_csrf">`),
+    entry('POST /pay', { headers: form, body: `_csrf=x%2B${n}` }),
+  ],
   'an id into a multipart form': (n) => [
     made({ id: n }),
-    entry('POST /files', { headers: { 'content-type': 'multipart/form-data' }, body: `--b\r\nContent-Disposition: form-data; name="orderId"\r\n\r\n${n}\r\n--b--` }),
+    entry('POST /files', {
+      headers: { 'content-type': 'multipart/form-data' },
+      body: `--b\r\nContent-Disposition: form-data; name="orderId"\r\n\r\n${n}\r\n--b--`,
+    }),
   ],
-  'an id into GraphQL': (n) => [made({ id: n }), entry('POST /graphql', { body: { query: `mutation { payOrder(id: "${n}", tip: 1) }`, variables: { id: n } } })],
-  'an id into the input of tRPC': (n) => [made({ id: n }), entry(`GET /trpc/order.get?input=${encodeURIComponent(`{"id":${n}}`)}`)],
+  'an id into GraphQL': (n) => [
+    made({ id: n }),
+    entry('POST /graphql', { body: { query: `mutation { payOrder(id: "${n}", tip: 1) }`, variables: { id: n } } }),
+  ],
+  'an id into the input of tRPC': (n) => [
+    made({ id: n }),
+    entry(`GET /trpc/order.get?input=${encodeURIComponent(`{"id":${n}}`)}`),
+  ],
 };
 
 describe('links', () => {
@@ -56,10 +77,23 @@ describe('links', () => {
 
 describe('a HAR file', () => {
   it('of a browser loses its assets and other hosts, and explains its missing cookies', () => {
-    const starts = ['GET /app.js', 'POST https://ads.example/hit', 'GET http://localhost:5173/', 'OPTIONS /pay', 'POST /pay'];
-    const exchanges = read(har(starts.map((start) => entry(start)), { pages: [] }));
+    const starts = [
+      'GET /app.js',
+      'POST https://ads.example/hit',
+      'GET http://localhost:5173/',
+      'OPTIONS /pay',
+      'POST /pay',
+    ];
+    const exchanges = read(
+      har(
+        starts.map((start) => entry(start)),
+        { pages: [] },
+      ),
+    );
     expect(exchanges.map(({ number }) => number)).toEqual([5]);
-    expect(explain(exchanges[0]!, { status: 401, headers: {}, body: '' }, new Map(), String)).toContain('Browsers remove');
+    expect(explain(exchanges[0]!, { status: 401, headers: {}, body: '' }, new Map(), String)).toContain(
+      'Browsers remove',
+    );
   });
 
   it.for([

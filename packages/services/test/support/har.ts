@@ -9,7 +9,12 @@ export function entry(start: string, request: Message = {}, reply: Message & { s
   const headersOf = ({ headers = {} }: Message) => Object.entries(headers).map(([name, value]) => ({ name, value }));
   const contentOf = ({ body = '' }: Message) => ({ text: typeof body === 'string' ? body : JSON.stringify(body) });
   return {
-    request: { method, url: new URL(target!, 'http://localhost:4000'), headers: headersOf(request), postData: contentOf(request) },
+    request: {
+      method,
+      url: new URL(target!, 'http://localhost:4000'),
+      headers: headersOf(request),
+      postData: contentOf(request),
+    },
     response: { status: reply.status ?? 200, headers: headersOf(reply), content: contentOf(reply) },
   };
 }
