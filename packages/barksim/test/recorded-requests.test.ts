@@ -30,7 +30,7 @@ const visit = (number: number): object[] => [
 const folder = temporaryFolder('recordings');
 const recordings = {
   visits: Array.from({ length: sized(2, 63) }, (_, number) => visit(number)).flat(),
-  masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-1'))],
+  masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-credential-0001'))],
   flawed: [
     ...visit(1).slice(0, 4),
     entry('POST /cart', as('token-1'), { body: { coupon: 'coupon-1' } }),
@@ -75,7 +75,6 @@ describe('a recording', () => {
       expect(verdict).toBe('pass');
       outcomes = addCounts(outcomes, { ok: 0, refused: 0, ...tested.steps!['DELETE /orders/*']?.outcomes });
     }
-    console.log(outcomes);
     expect(outcomes.ok).toBeGreaterThan(3 * outcomes.refused);
   });
 
@@ -111,9 +110,9 @@ describe('a recording', () => {
 
 describe('writes/succeed', () => {
   it.for([
-    ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*may be masked/],
+    ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*was masked/],
     ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
-    ['reading', /only reads.*has POST \/orders/],
+    ['reading', /only reads.*such as POST \/orders/],
   ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
   });

@@ -73,8 +73,11 @@ declare global {
   }
 }
 
-const { anything, count, fields, listOf, text } = json;
-const step = fields({ name: text, number: count, client: count, atMicros: count, seed: count });
+const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
+const step = fields({ name: text, number: count, client: count, atMicros: count, seed: count }, { request: count });
 
 /** Checks a `Workload` that comes from a file. */
-export const checkPlannedWorkload = fields({ ports: anything, stepLimitMicros: count, steps: listOf(step) });
+export const checkPlannedWorkload = fields(
+  { ports: anything, stepLimitMicros: count, steps: listOf(step) },
+  { unreachedTimers: listOf(text), unreplayed: recordOf(listOf(count)), overlapsRequests: trueOrFalse },
+);

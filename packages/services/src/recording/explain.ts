@@ -6,6 +6,8 @@ import { isFromMail, keyOf, type LinkedExchange } from './link.ts';
 import { slotsOf } from './slots.ts';
 
 const SHOWN_LENGTH = 120;
+/** Starts the text that `barksim record` writes in place of a credential. */
+const STAND_IN = 'masked-credential-';
 
 /** `mask` gets the whole body, because it would not recognize half a credential. */
 export function explain(
@@ -20,7 +22,10 @@ export function explain(
     .slice(0, SHOWN_LENGTH);
   const recorded =
     reply.status === exchange.reply.status ? 'with another outcome' : `instead of ${exchange.reply.status}`;
-  const cause = findMissingValue(exchange, live) ?? (isDenied(reply) ? findCredential(exchange) : undefined);
+  const cause =
+    findMissingValue(exchange, live) ??
+    findMasked(exchange) ??
+    (isDenied(reply) ? findCredential(exchange) : undefined);
   return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
 }
 
@@ -42,6 +47,11 @@ function findMissingValue({ links }: LinkedExchange, live: LiveValues): string |
     : `It needs ${place}, which the reply to request ${from} lacks`;
 }
 
+function findMasked({ request, links }: LinkedExchange): string | undefined {
+  const masked = slotsOf(request).find((slot) => slot.value.includes(STAND_IN) && !links.has(keyOf(slot)));
+  return masked && `Its \`${masked.name}\` was masked: record with credentials that are meant for tests`;
+}
+
 function findCredential(exchange: LinkedExchange): string | undefined {
   const { request, links } = exchange;
   const credentials = slotsOf(request).filter(
@@ -52,6 +62,6 @@ function findCredential(exchange: LinkedExchange): string | undefined {
   const unlinked = credentials.find((slot) => !links.has(keyOf(slot)));
   return (
     unlinked &&
-    `Its \`${unlinked.name}\` comes from no earlier reply: it may be masked or expired, or its account may be missing`
+    `Its \`${unlinked.name}\` comes from no earlier reply: it may be expired or signed with another secret, or its account may be missing`
   );
 }

@@ -23,7 +23,7 @@ export function findMissingWrites(report: RunReport, documented: () => readonly 
   const unused = [...new Set([...Object.keys(unexercised), ...documented()])].filter(isWriteRoute);
   return gapOf(
     'No write succeeds, because the workload only reads. Add a step that writes, or record some with `barksim record`.',
-    unused.map((route) => `The OpenAPI document has ${route}.`),
+    unused.slice(0, 1).map((route) => `The OpenAPI document has routes that write, such as ${route}.`),
   );
 }
 
