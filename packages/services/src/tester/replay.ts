@@ -110,8 +110,11 @@ export class Replay {
 
   async #fetchApi({ origin, options: { openApi } }: Recording): Promise<ApiRoutes | undefined> {
     if (openApi === undefined) return undefined;
-    const text = this.#guest.globals!.fetch(origin + openApi).then((response) => response.text());
-    const api = readOpenApi(await text.catch(() => ''));
+    const fetched = this.#guest.globals!.fetch(origin + openApi).then((response) => response.text());
+    // Other rules report a service that is down.
+    const text = await fetched.catch(() => undefined);
+    if (text === undefined) return undefined;
+    const api = readOpenApi(text);
     if (api === undefined)
       this.#warn(`${openApi} is no OpenAPI document`, 'The option `openApi` needs JSON or YAML with `paths`.');
     return api;
