@@ -1,0 +1,93 @@
+/** Reads the packages of a repository: their manifests, and the workspaces that they belong to. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { globSync } from 'tinyglobby';
+import { parseDocument } from 'yaml';
+import { UsageError } from '../usage-error.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+interface Manifest {
+  readonly name?: string;
+  readonly type?: string;
+  readonly main?: string;
+  readonly exports?: unknown;
+  readonly dependencies?: Texts;
+  readonly devDependencies?: Texts;
+  readonly scripts?: Texts;
+  readonly workspaces?: readonly string[] | { readonly packages?: readonly string[] };
+}
+
+export interface Package extends Manifest {
+  /** Absolute. */
+  readonly directory: string;
+  readonly scripts: Texts;
+  /** Versions of all dependencies, by name. */
+  readonly packages: Texts;
+}
+
+/** Returns an empty package if the directory has no `package.json`. Throws UsageError if the file is broken. */
+export function readPackage(directory: string): Package {
+  const file = path.join(directory, 'package.json');
+  try {
+    const manifest: Manifest = isFile(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : {};
+    return { scripts: {}, ...manifest, directory, packages: { ...manifest.dependencies, ...manifest.devDependencies } };
+  } catch (error) {
+    throw new UsageError(`cannot read ${path.relative('', file)}: ${(error as Error).message}`);
+  }
+}
+
+/** Returns a directory and its parents, up to the top of its workspace or repository. */
+export function directoriesAbove(directory: string): string[] {
+  const found = [directory];
+  for (let at = directory; at !== path.dirname(at); at = path.dirname(at), found.push(at))
+    if (fs.existsSync(path.join(at, '.git')) || workspacePatterns(at).length > 0) return found;
+  return [directory];
+}
+
+/** Returns the members of the workspace around a directory. Without a workspace, returns the packages in its folders. */
+export function findMembers(directory: string): Package[] {
+  const top = directoriesAbove(directory).at(-1)!;
+  const declared = workspacePatterns(top);
+  const [cwd, folders] = declared.length > 0 ? [top, declared] : [directory, ['*', '{apps,services}/*']];
+  const patterns = folders.map((folder) => path.posix.join(folder, 'package.json'));
+  return findFiles(cwd, patterns).map((file) => readPackage(path.dirname(path.join(cwd, file))));
+}
+
+/** Returns a package, and the members of its workspace on which it depends, directly or not. */
+export function withSiblings(start: Package): Package[] {
+  const members = findMembers(start.directory).filter(({ directory }) => directory !== start.directory);
+  const found = new Set([start]);
+  for (const { packages } of found) for (const each of members) if ((each.name ?? '') in packages) found.add(each);
+  return [...found];
+}
+
+function workspacePatterns(directory: string): readonly string[] {
+  const { workspaces = [] } = readPackage(directory);
+  const ofPnpm = readYaml<{ packages: string[] }>(path.join(directory, 'pnpm-workspace.yaml')).packages;
+  return ofPnpm ?? ('length' in workspaces ? workspaces : (workspaces.packages ?? []));
+}
+
+/** Reads YAML or JSON. Returns an empty object if the file is missing or broken. */
+export function readYaml<Content>(file: string): Partial<Content> {
+  try {
+    return parseDocument(fs.readFileSync(file, 'utf8'), { merge: true, logLevel: 'silent' }).toJS() ?? {};
+  } catch {
+    return {};
+  }
+}
+
+/** Returns relative paths outside of installed packages, the shortest first. */
+export function findFiles(cwd: string, patterns: string | readonly string[]): string[] {
+  const files = globSync(patterns, { cwd, ignore: ['**/node_modules/**'], expandDirectories: false });
+  return files.sort().sort((left, right) => left.length - right.length);
+}
+
+export function isFile(file: string): boolean {
+  return fs.existsSync(file) && fs.statSync(file).isFile();
+}
+
+/** Like `path.relative`, with forward slashes on every system. */
+export function relativePath(from: string, to: string): string {
+  return path.relative(from, to).replaceAll(path.sep, '/');
+}

@@ -1,0 +1,75 @@
+/** Reads the scripts of a package as plain commands, without the programs that only start other programs. */
+import path from 'node:path';
+import { parse } from 'shell-quote';
+import { readYaml, type Package } from './packages.ts';
+
+export interface ScriptCommand {
+  /** The program and its arguments. */
+  readonly words: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  /** Whether the script loads a file such as `.env` for it. `words` does not. */
+  readonly loadsEnvFile: boolean;
+}
+
+const MANAGERS = ['npm', 'pnpm', 'yarn', 'bun'];
+const LAUNCHERS = ['cross-env', 'env', 'exec', 'npx', 'bunx'];
+const ENV_LOADERS = ['dotenv', 'dotenvx', 'dotenv-flow', 'env-cmd'];
+/** Scripts may call each other in a circle. */
+const MAX_DEPTH = 12;
+
+/** Returns the commands of a script, and of the scripts that it calls. Returns none if the script does not exist. */
+export function commandsOf(owner: Package, script: string): ScriptCommand[] {
+  const plain = { env: {}, loadsEnvFile: false };
+  return splitLine(owner.scripts[script] ?? '').flatMap((words) => unwrap(owner, { ...plain, words }, 0));
+}
+
+function splitLine(line: string): string[][] {
+  const commands: string[][] = [[]];
+  for (const token of parse(line, (name) => /:-(.*)/.exec(name)?.[1] ?? `$${name}`)) {
+    if (typeof token === 'string') commands.at(-1)!.push(token);
+    else if ('pattern' in token) commands.at(-1)!.push(token.pattern);
+    else commands.push([]);
+  }
+  return commands.filter((words) => words.length > 0);
+}
+
+function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCommand[] {
+  const [first, ...rest] = command.words;
+  if (first === undefined || depth > MAX_DEPTH) return [];
+  const next = (words: string[], more?: Partial<ScriptCommand>): ScriptCommand[] =>
+    unwrap(owner, { ...command, ...more, words }, depth + 1);
+  const nextLine = (line: string, args: string[] = []): ScriptCommand[] =>
+    splitLine(line).flatMap((words, at, all) => next(at === all.length - 1 ? [...words, ...args] : words));
+
+  const [, name, value] = /^(\w+)=(.*)/s.exec(first) ?? [];
+  if (name !== undefined) return unwrap(owner, { ...command, words: rest, env: { ...command.env, [name]: value! } }, depth);
+  const program = path.basename(first);
+  if (LAUNCHERS.includes(program)) return next(skipOptions(rest));
+  if (ENV_LOADERS.includes(program))
+    return next(rest.includes('--') ? rest.slice(rest.indexOf('--') + 1) : skipOptions(rest), { loadsEnvFile: true });
+  if (program === 'concurrently') return rest.flatMap((line) => nextLine(line.replace(/^npm:/, 'npm run ')));
+  if (program === 'nodemon') return nextLine(...readNodemon(owner, rest));
+  if (MANAGERS.includes(program)) {
+    const [script = '', ...args] = skipOptions(rest[0] === 'run' ? rest.slice(1) : rest);
+    if (rest.some((word) => /^(?:-[wrFC]$|--(?:workspace|filter|prefix|cwd)|workspace)/.test(word))) return [command];
+    if (script in owner.scripts) return nextLine(owner.scripts[script]!, args.filter((word) => word !== '--'));
+    if (program !== 'bun') return next([script, ...args]);
+  }
+  const at = rest.findIndex((word) => word.startsWith('--env-file'));
+  if (at < 0) return [command];
+  return next([first, ...rest.toSpliced(at, rest[at]!.includes('=') ? 1 : 2)], { loadsEnvFile: true });
+}
+
+function skipOptions(words: string[]): string[] {
+  if (words[0]?.startsWith('-') !== true) return words;
+  return skipOptions(words.slice(['-e', '-f', '--file', '-v'].includes(words[0]) ? 2 : 1));
+}
+
+/** Returns the line that nodemon runs, and further arguments. */
+function readNodemon({ directory }: Package, words: string[]): [string, string[]] {
+  const takesValue = (word = ''): boolean => /^(?:-[wiexd]|--(?:watch|ignore|ext|exec|delay|config))$/.test(word);
+  const valueOf = (option: string): string | undefined => words.find((_word, at) => words[at - 1] === option);
+  const { exec = 'node' } = readYaml<{ exec: string }>(path.join(directory, valueOf('--config') ?? 'nodemon.json'));
+  const args = words.filter((word, at) => !takesValue(word) && !takesValue(words[at - 1]));
+  return [valueOf('--exec') ?? valueOf('-x') ?? exec, args];
+}

@@ -1,0 +1,117 @@
+/** Reads the variables that a repository gives its service, from templates and compose files. Never reads `.env`. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { parse } from 'dotenv';
+import { expand } from 'dotenv-expand';
+import { directoriesAbove, findFiles, isFile, readYaml } from './packages.ts';
+
+export type Variables = Readonly<Record<string, string>>;
+
+export interface Settings {
+  readonly env: Variables;
+  /** Absolute paths of the files that have supplied variables. */
+  readonly files: readonly string[];
+  /** Absolute paths of the files and folders that a compose file gives PostgreSQL for its first start. */
+  readonly initialSql: readonly string[];
+}
+
+interface ComposeService {
+  readonly build?: string | { readonly context?: string; readonly dockerfile?: string };
+  readonly image?: string;
+  readonly environment?: readonly string[] | Readonly<Record<string, unknown>>;
+  readonly env_file?: string | readonly (string | { readonly path: string })[];
+  readonly volumes?: readonly unknown[];
+}
+
+const ENV_FILES = '{,config/,env/,environments/}{.env*,env[._-]*,*.env,.*.env,*.env.*}';
+const COMPOSE_FILES = '{,docker/,.docker/,infra/}{docker-,}compose*.{yml,yaml}';
+const TEMPLATE = /(?:^|[._-])(?:example|sample|template|dist|defaults?|tpl)(?:$|[._-])/i;
+/** Such files count only if git has them, because they may have the secrets of one developer. */
+const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?:$|[._-])/;
+const FOR_ANOTHER_USE = /prod|stag|test|\bci\b|docker\b(?!-compose)/;
+
+/** `directory` is that of the service's package. A template ranks above a compose file, and a near one above a far one. */
+export function readSettings(directory: string): Settings {
+  const directories = directoriesAbove(directory);
+  const templates = directories.flatMap((each) => findTemplate(each) ?? []).reverse();
+  const given: Variables = Object.assign({}, ...templates.map(readEnvFile));
+  const services = directories.flatMap((each) => rankedFiles(each, COMPOSE_FILES)).flatMap(readCompose);
+  const own = findOwnService(services, directory);
+  const composed = own === undefined ? {} : environmentOf(own, expanded(given));
+  const filled = Object.entries(given).filter(([name, value]) => value !== '' || !(name in composed));
+  return {
+    env: expanded({ ...composed, ...Object.fromEntries(filled) }),
+    files: [...templates, ...(Object.keys(composed).length > 0 ? [own!.file] : [])],
+    initialSql: services.map(initialSqlOf).find((files) => files.length > 0) ?? [],
+  };
+}
+
+function rankedFiles(directory: string, pattern: string): string[] {
+  const rank = (file: string): number => Number(FOR_ANOTHER_USE.test(path.basename(file)));
+  const files = findFiles(directory, pattern).sort((left, right) => rank(left) - rank(right));
+  return files.map((file) => path.join(directory, file));
+}
+
+function findTemplate(directory: string): string | undefined {
+  const files = rankedFiles(directory, ENV_FILES).filter((file) => !/\.(?:[cm]?[jt]s|json|ya?ml|md)$/.test(file));
+  const templates = files.filter((file) => TEMPLATE.test(path.basename(file)));
+  // A project may have one template for each database that it supports.
+  const usual = templates.filter((file) => !FOR_ANOTHER_USE.test(path.basename(file)));
+  const forPostgres = usual.find((file) => /postgres/.test(Object.values(readEnvFile(file)).join()));
+  return forPostgres ?? templates[0] ?? files.find(isShared);
+}
+
+/** Whether the values of a file are meant for every developer. */
+function isShared(file: string): boolean {
+  const [cwd, name] = [path.dirname(file), path.basename(file)];
+  if (!isFile(file)) return false;
+  if (TEMPLATE.test(name)) return true;
+  return FOR_DEVELOPMENT.test(name) && spawnSync('git', ['ls-files', '--error-unmatch', name], { cwd }).status === 0;
+}
+
+function readEnvFile(file: string): Variables {
+  return parse(fs.readFileSync(file));
+}
+
+/** Replaces references such as `${PORT:-80}`. The variables of this process take no part. */
+function expanded(variables: Variables): Variables {
+  return expand({ parsed: { ...variables }, processEnv: {} }).parsed ?? {};
+}
+
+type PlacedService = ComposeService & { readonly file: string; readonly name: string };
+
+function readCompose(file: string): PlacedService[] {
+  const { services } = readYaml<{ services: Record<string, ComposeService> }>(file);
+  return Object.entries(services ?? {}).map(([name, service]) => ({ ...service, file, name }));
+}
+
+function findOwnService(services: readonly PlacedService[], directory: string): PlacedService | undefined {
+  const built = services.filter(({ file, build }) => {
+    if (!build) return false;
+    const { context = '.', dockerfile = 'Dockerfile' } = typeof build === 'string' ? { context: build } : build;
+    return [context, path.join(context, dockerfile, '..')].some((each) => path.resolve(file, '..', each) === directory);
+  });
+  const isNamed = ({ name }: PlacedService): boolean =>
+    name === path.basename(directory) || /(?:^|[_-])(?:api|app|backend|server)$/.test(name);
+  return built.find(isNamed) ?? built[0] ?? services.find(isNamed);
+}
+
+function environmentOf({ file, environment, env_file: envFiles }: PlacedService, given: Variables): Variables {
+  const files = [envFiles ?? []].flat().map((each) => path.resolve(file, '..', typeof each === 'string' ? each : each.path));
+  const entries: unknown[][] = Array.isArray(environment)
+    ? environment.map((line) => String(line).split(/=(.*)/s))
+    : Object.entries(environment ?? {});
+  // Only compose has the form `${NAME:?message}`.
+  const resolve = (value: unknown): string => expanded({ ...given, '.': String(value ?? '').replaceAll(/:?\?[^${}]*}/g, '}') })['.']!;
+  const own = entries.map(([name, value]) => [name, resolve(value)]).filter(([, value]) => value !== '');
+  return Object.assign({}, ...files.filter(isShared).map(readEnvFile), Object.fromEntries(own));
+}
+
+function initialSqlOf({ file, image, volumes }: PlacedService): string[] {
+  if (!/postg|pgvector|timescale/.test(image ?? '')) return [];
+  return (volumes ?? [])
+    .flatMap((volume) => /^(.*):\/docker-entrypoint-initdb\.d/.exec(String(volume))?.[1] ?? [])
+    .map((source) => path.resolve(file, '..', source))
+    .filter((source) => (isFile(source) ? source.endsWith('.sql') : findFiles(source, '*.sql').length > 0));
+}
