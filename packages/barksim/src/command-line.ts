@@ -14,7 +14,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   'Find bugs': [
     {
       usage: 'init',
-      summary: 'Add a CI workflow, and a first scenario with its test if there is none',
+      summary: 'Write a scenario for your service, its test, and a CI workflow',
       load: async () => (await import('./commands/init.ts')).initCommand,
     },
     {

@@ -9,6 +9,9 @@ const TEMPLATES = {
   // The build makes it from the TypeScript file.
   'counter.sim.js': 'bundle/counter.sim.js',
   'devcontainer.json': 'templates/devcontainer.json',
+  'empty-env.cjs': 'templates/empty-env.cjs',
+  'observer.cjs': 'templates/observer.cjs',
+  'stub.mjs': 'templates/stub.mjs',
   'workflow.yml': 'templates/workflow.yml',
 };
 

@@ -1,34 +1,40 @@
-/** `barksim init`: writes a CI workflow for the scenarios of the project. Without any, also a first one and its test. */
-import { spawnSync } from 'node:child_process';
+/** `barksim init`: writes the scenario of the project's service. Once that tests something, also a test and a CI workflow. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { glob } from 'tinyglobby';
 import { printable, wrapped } from '@barksim/debugger';
-import { makeDirectory } from '@barksim/fuzzer';
 import { findProject, findUpwards } from '../config/project.ts';
-import { loadScenarioFiles } from '../config/scenario-files.ts';
+import { findScenarioFiles, loadScenarioFiles } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { debianPackagesOf, findServers } from '../init/find-servers.ts';
-import { chooseFirstScenario } from '../init/first-scenario.ts';
-import { firstTestOf, type FirstTest } from '../init/first-test.ts';
-import { commandLine, examineProject, type UserProject } from '../init/user-project.ts';
+import type { Finding } from '../init/examine-service.ts';
+import { debianPackagesOf } from '../init/find-servers.ts';
+import type { TestedScenario } from '../init/first-test.ts';
+import { placeTest } from '../init/place-test.ts';
+import { stateOf, writeFiles, type Files } from '../init/project-files.ts';
+import { findRecording, linesToAdd } from '../init/recording.ts';
+import { findServices } from '../init/start-command.ts';
+import { commandLine, examineProject, isEmpty, type UserProject } from '../init/user-project.ts';
 import { workflowOf } from '../init/workflow.ts';
-import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
+import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from '../templates.ts';
-import { UsageError } from '../usage-error.ts';
 import { defineCommand, type Command, type CommandContext } from './command.ts';
 
+/** A command to try next, and what it does. */
+type Hint = [command: string, effect: string];
+
+const OUTPUT_LINES = 8;
+const MAX_LINE_LENGTH = 1_500;
 /** GitHub reads workflows only at the top of the repository. */
 const WORKFLOW = '.github/workflows/barksim.yml';
 
 export const initCommand: Command = defineCommand({
   options: {
+    example: { type: 'boolean', describe: 'Write a small example, instead of a scenario for your service' },
     devcontainer: { type: 'boolean', describe: 'Write only a dev container file, with PostgreSQL and Redis' },
   },
   examples: [['barksim init --devcontainer', 'Prepare for real servers on macOS or Windows']],
-  execute: (context, { devcontainer }) => (devcontainer === true ? initContainer(context) : init(context)),
+  execute: (context, { devcontainer, example }) => (devcontainer === true ? initContainer(context) : init(context, example === true)),
 });
 
 async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> {
@@ -38,8 +44,8 @@ async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> 
   ) as [string, string];
   const file = fs.existsSync(other) ? other : usual;
   const text = readTemplate('devcontainer.json').replace('npm install', commandLine(project, 'install'));
-  const isNew = writeNewFile(file, text);
-  print(terminal, alignedRows([[file, isNew ? 'written' : 'exists, not changed']]));
+  const isNew = !fs.existsSync(file);
+  writeFiles(terminal, { [file]: text });
   const next = isNew
     ? 'Open the project in the container, in VS Code with "Dev Containers: Reopen in Container". Run barksim there.'
     : 'Real servers need these packages of Debian in your container: postgresql redis-server gcc libc6-dev';
@@ -47,76 +53,141 @@ async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> 
   return EXIT.pass;
 }
 
-async function init({ terminal }: CommandContext): Promise<ExitStatus> {
+async function init({ terminal }: CommandContext, wantsExample: boolean): Promise<ExitStatus> {
   const project = await examineProject();
-  const files = await loadScenarioFiles(await findProject(project.directory));
-  const names = files.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
-  if (names.length === 0) return initFirstScenario(terminal, project);
+  if (wantsExample) return initExample(terminal, project);
+  const files = await findScenarioFiles(await findProject(project.directory));
+  const earlier = files.find((file) => stateOf(file) === 'unedited' || (files.length === 1 && stateOf(file) === 'edited'));
+  if (earlier === undefined && files.length > 0) return initWorkflow(terminal, project, files);
+  if (earlier === undefined && isEmpty(project)) return initExample(terminal, project);
+  // A file in TypeScript outside of `src` would change the layout of the project's build.
+  return initService(terminal, project, earlier ?? path.join(project.directory, 'sim/service.sim.mjs'));
+}
 
-  const repository = repositoryOf(project);
-  const debianPackages = debianPackagesOf(findServers(project));
-  writeNewFiles(terminal, {
-    [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names, debianPackages }),
-  });
-  const note = `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`;
-  print(terminal, `\n${wrapped(printable(note), terminal.width)}`);
+async function initWorkflow(terminal: Terminal, project: UserProject, files: readonly string[]): Promise<ExitStatus> {
+  const loaded = await loadScenarioFiles(await findProject(project.directory));
+  const names = loaded.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
+  writeFiles(terminal, await workflowFile(project, names, debianPackagesOf(findServices(project)[0] ?? project)));
+  printParagraph(terminal, `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`);
+  adviseOnRecording(terminal, project, files);
   warnAboutInstallation(terminal, project);
   return EXIT.pass;
 }
 
-async function initFirstScenario(terminal: Terminal, project: UserProject): Promise<ExitStatus> {
-  const { directory } = project;
-  const scenario = await chooseFirstScenario(project);
-  const test = firstTestOf(project, scenario);
-  const repository = repositoryOf(project);
-  const { name, debianPackages = [] } = scenario;
-  writeNewFiles(terminal, {
-    [path.join(directory, scenario.file)]: scenario.text,
-    [path.join(directory, test.file)]: test.text,
-    [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names: [name], debianPackages }),
+function initExample(terminal: Terminal, project: UserProject): Promise<ExitStatus> {
+  const file = `sim/counter.sim.${project.extension}`;
+  const text = readTemplate(`counter.sim.${project.isTypeScript ? 'ts' : 'js'}`);
+  return addTest(terminal, project, {
+    scenario: { name: 'counter', file, claim: 'the counter is linearizable', seeds: 200 },
+    files: { [path.join(project.directory, file)]: text },
+    debianPackages: [],
+    hint: [barksimLine(project, 'fuzz counter --bug answers-before-saving'), 'plants a bug in the counter, and finds it'],
   });
-  if (scenario.note !== undefined) print(terminal, `\n${wrapped(printable(scenario.note), terminal.width)}`);
-  warnAboutInstallation(terminal, project);
+}
 
-  if (test.runnerToInstall !== undefined) {
-    const line = commandLine(project, 'add', '-D', test.runnerToInstall);
-    printError(terminal, `\nRunning \`${line}\``);
-    if (spawnSync(line, { cwd: directory, stdio: ['ignore', 2, 2], shell: true }).status !== 0) {
-      printError(terminal, `barksim: \`${line}\` failed: install ${test.runnerToInstall} before you run the test`);
-      return EXIT.harness;
-    }
+async function initService(terminal: Terminal, project: UserProject, file: string): Promise<ExitStatus> {
+  const [service, ...others] = findServices(project);
+  const isEdited = ['edited', 'foreign'].includes(stateOf(file));
+  if (service === undefined && !isEdited) {
+    printParagraph(terminal, 'Not tested: `init` finds no service. It expects a script "start" or "dev" that runs a file with Node.js.');
+    printHints(terminal, project, [[barksimLine(project, 'init --example'), 'writes a small example']]);
+    return EXIT.inconclusive;
   }
+  const tell = (text: string): void => printError(terminal, wrapped(printable(text), terminal.width));
+  const folders = others.map(({ directory }) => path.relative('', directory) || '.');
+  if (others.length > 0) tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
+  const { examineScenario, examineService } = await import('../init/examine-service.ts');
+  const finding = await (isEdited ? examineScenario : examineService)(project, service ?? project, file, tell);
+  printFinding(terminal, finding);
+  adviseOnRecording(terminal, project, isEdited ? [file] : []);
+  print(terminal, '');
+  if (finding.state !== 'tested') return stopUntested(terminal, project, finding);
+  return addTest(terminal, project, {
+    ...finding,
+    scenario: { name: finding.name, file: relativePath(project.directory, file), claim: 'the service survives faults', seeds: 20 },
+    hint: [barksimLine(project, `fuzz ${finding.name} --time 1m`), 'searches for a minute, and shows what was tested'],
+  });
+}
 
-  if (!(await isFound(path.join(directory, scenario.file)))) {
+function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
+  if (facts.length > 0) printParagraph(terminal, facts.join(' '));
+  const lines = output.slice(-OUTPUT_LINES).flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
+  if (lines.length > 0) print(terminal, `\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
+  for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
+}
+
+/** Writes neither a test nor a workflow, because they would test nothing, or fail. */
+function stopUntested(terminal: Terminal, project: UserProject, { state, files, name }: Finding): ExitStatus {
+  if (Object.keys(files).length > 0) writeFiles(terminal, files);
+  const again: Hint = [barksimLine(project, 'init'), 'tries again, and keeps your edits'];
+  if (state === 'unused') {
+    printParagraph(terminal, 'Not tested: the workload lacks successful writes. Most need a login or a valid body, so record some.');
+    printHints(terminal, project, [...recordingHints(project), again]);
+    return EXIT.inconclusive;
+  }
+  const isStopped = state === 'stopped';
+  printParagraph(terminal, isStopped ? 'Not tested: the service does not start.' : 'The service fails even without faults.');
+  printHints(terminal, project, [[barksimLine(project, `run ${name} --seed no-faults`), 'shows what happens'], again]);
+  return isStopped ? EXIT.inconclusive : EXIT.violation;
+}
+
+function recordingHints(project: UserProject): Hint[] {
+  const hint = (names: string[], effect: string): Hint[] => {
+    const script = names.find((name) => name in project.scripts && (name !== 'test' || project.testScript !== ''));
+    return script === undefined ? [] : [[barksimLine(project, `record -- ${commandLine(project, 'run', script)}`), effect]];
+  };
+  return [
+    ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests of your API tests'),
+    ...hint(['start', 'dev'], 'records while you use the service'),
+  ];
+}
+
+function adviseOnRecording(terminal: Terminal, { directory }: UserProject, files: readonly string[]): void {
+  const recording = files.length > 0 ? findRecording(directory) : undefined;
+  if (recording === undefined) return;
+  const lines = linesToAdd(files.map((file) => fs.readFileSync(file, 'utf8')).join('\n'), recording);
+  if (lines.length > 0) print(terminal, `\nTo use the recording, add this to your scenario:\n  ${lines.map((line) => printable(line)).join('\n  ')}`);
+}
+
+interface WorkingScenario extends Pick<Finding, 'files' | 'debianPackages'> {
+  readonly scenario: TestedScenario;
+  readonly hint: Hint;
+}
+
+/** Writes the files of a scenario, with its test and its workflow. */
+async function addTest(terminal: Terminal, project: UserProject, working: WorkingScenario): Promise<ExitStatus> {
+  const { directory } = project;
+  const { scenario, files, debianPackages, hint } = working;
+  const test = await placeTest(project, scenario);
+  const workflow = await workflowFile(project, [scenario.name], debianPackages);
+  writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
+  warnAboutInstallation(terminal, project);
+  if (!(await findScenarioFiles(await findProject(directory))).includes(path.join(directory, scenario.file))) {
     printError(terminal, `\nbarksim: the config file does not match ${scenario.file}: add it to \`scenarios\``);
     return EXIT.usage;
   }
-
-  const fuzz = commandLine(project, 'execute-local', 'barksim', 'fuzz', scenario.name);
-  const runsTest = !isLeftOut(project, test);
-  if (!runsTest)
-    print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
-  const next = [
-    ...(directory === process.cwd() ? [] : [[`cd ${path.relative('', directory)}`, 'goes to the project']]),
-    runsTest ? [test.command, 'runs the test'] : [`${fuzz} --seeds ${scenario.seeds}`, 'runs the seeds of the test'],
-    [`${fuzz} ${scenario.next[0]}`, scenario.next[1]],
-  ];
-  print(terminal, `\nNext:\n${alignedRows(next)}`);
+  if (!test.isMatched) print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
+  const seeds: Hint = [barksimLine(project, `fuzz ${scenario.name} --seeds ${scenario.seeds}`), 'runs the seeds of the test'];
+  printHints(terminal, project, [test.isMatched ? [test.command, 'runs the test'] : seeds, hint]);
   return EXIT.pass;
 }
 
-/** Whether commands find the scenario of a file by its name. */
-async function isFound(file: string): Promise<boolean> {
-  const { directory, scenarios } = await findProject(path.dirname(file));
-  const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
-  return files.some((each) => path.normalize(each) === file);
+async function workflowFile(project: UserProject, names: readonly string[], debianPackages: readonly string[]): Promise<Files> {
+  const repository = repositoryOf(project);
+  return { [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names, debianPackages }) };
 }
 
-/** Asks the test runner whether its configuration leaves out the test. */
-function isLeftOut({ directory }: UserProject, { file, listCommand, runnerToInstall }: FirstTest): boolean {
-  if (listCommand === undefined || runnerToInstall !== undefined) return false;
-  const { status, stdout } = spawnSync(listCommand, { cwd: directory, encoding: 'utf8', shell: true });
-  return status === 0 && !stdout.includes(path.basename(file));
+function barksimLine(project: UserProject, args: string): string {
+  return `${commandLine(project, 'execute-local', 'barksim')} ${args}`;
+}
+
+function printParagraph(terminal: Terminal, text: string): void {
+  print(terminal, ['', ...text.split('\n').map((line) => wrapped(printable(line), terminal.width))].join('\n'));
+}
+
+function printHints(terminal: Terminal, { directory }: UserProject, hints: readonly Hint[]): void {
+  const move = directory === process.cwd() ? [] : [[`cd ${path.relative('', directory)}`, 'goes to the project']];
+  print(terminal, `\nNext:\n${alignedRows([...move, ...hints])}`);
 }
 
 function repositoryOf({ directory }: UserProject): string {
@@ -136,26 +207,5 @@ function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
   if (!('barksim' in packages)) {
     const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');
     print(terminal, `\nbarksim is not a dependency of this project yet. Add it with \`${line}\`.`);
-  }
-}
-
-/** Takes the texts by absolute path, and prints what happened to each. */
-function writeNewFiles(terminal: Terminal, files: Readonly<Record<string, string>>): void {
-  const rows = Object.entries(files).map(([absolute, text]) => {
-    const file = path.relative('', absolute);
-    return [file, writeNewFile(file, text) ? 'written' : 'exists, not changed'];
-  });
-  print(terminal, alignedRows(rows));
-}
-
-/** Returns false if the file exists. */
-function writeNewFile(file: string, text: string): boolean {
-  try {
-    makeDirectory(path.dirname(file));
-    fs.writeFileSync(file, text, { flag: 'wx' });
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw new UsageError(`cannot write ${file}: ${describeFileError(error)}`);
   }
 }

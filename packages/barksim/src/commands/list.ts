@@ -53,7 +53,7 @@ function asJson(files: readonly ScenarioFile[], builtIn: readonly Scenario[]): o
 }
 
 function printOverview(terminal: Terminal, files: readonly ScenarioFile[], builtIn: readonly Scenario[]): void {
-  if (files.length === 0) print(terminal, 'This project has no scenarios. `barksim init` writes an example.');
+  if (files.length === 0) print(terminal, 'This project has no scenarios. `barksim init` writes one.');
   for (const { file, scenarios } of files) {
     for (const scenario of scenarios)
       printScenario(terminal, scenario, path.relative('', file), scenario.bugs.map(({ id }) => id).join(', '));

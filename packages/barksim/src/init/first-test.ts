@@ -1,6 +1,5 @@
 /** The test that `barksim init` writes, for each test runner. */
 import path from 'node:path';
-import type { FirstScenario } from './first-scenario.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
 export interface FirstTest {
@@ -9,14 +8,20 @@ export interface FirstTest {
   readonly text: string;
   /** Runs the test. */
   readonly command: string;
-  /** The package to install, if the project has no test runner. */
-  readonly runnerToInstall?: string;
-  /** Prints the name of the file, if the configuration of the runner matches it. */
+  /** Prints the files that the configuration of the runner matches. */
   readonly listCommand?: string;
 }
 
-type TestedScenario = Pick<FirstScenario, 'name' | 'file' | 'claim' | 'seeds'>;
-type WriteTest = (project: UserProject, scenario: TestedScenario) => FirstTest;
+export interface TestedScenario {
+  readonly name: string;
+  /** Relative to the directory of the project. */
+  readonly file: string;
+  /** The name of its test, and the number of seeds there. */
+  readonly claim: string;
+  readonly seeds: number;
+}
+
+type WriteTest = (project: UserProject, scenario: TestedScenario, file?: string) => FirstTest;
 
 /** `pattern` finds the runner in the test script. */
 const RUNNERS: readonly { name: string; pattern: RegExp; firstTest: WriteTest }[] = [
@@ -26,57 +31,54 @@ const RUNNERS: readonly { name: string; pattern: RegExp; firstTest: WriteTest }[
   { name: 'node:test', pattern: /\s--test\b/, firstTest: nodeTest },
 ];
 
-export function firstTestOf(project: UserProject, scenario: TestedScenario): FirstTest {
+/** Without `file`, the test is beside the scenario. */
+export function firstTestOf(project: UserProject, scenario: TestedScenario, file?: string): FirstTest {
   const { packages, testScript } = project;
   const runner =
     RUNNERS.find(({ pattern }) => pattern.test(testScript)) ?? RUNNERS.find(({ name }) => name in packages);
-  if (runner !== undefined) return runner.firstTest(project, scenario);
+  if (runner !== undefined) return runner.firstTest(project, scenario, file);
   // An unknown runner would fail on a test that is written for another one. It does not look for this name.
   if (testScript !== '') return nodeTest(project, scenario, `sim/check-${scenario.name}.js`);
-  // vitest 5 needs Node.js 22.
-  return {
-    ...vitestTest(project, scenario),
-    runnerToInstall: process.versions.node.startsWith('20.') ? 'vitest@4' : 'vitest',
-  };
+  return nodeTest(project, scenario);
 }
 
-function vitestTest(project: UserProject, { name, file: scenarioFile, claim, seeds }: TestedScenario): FirstTest {
+function vitestTest(project: UserProject, scenario: TestedScenario, file = scenario.file.replace('.sim.', '.test.')): FirstTest {
   const { packages } = project;
-  const file = scenarioFile.replace('.sim.', '.test.');
+  const { name, claim, seeds } = scenario;
+  const relative = path.posix.relative(path.posix.dirname(file), scenario.file).replace(/ts$/, 'js');
   const hasBrowserGlobals = 'jsdom' in packages || 'happy-dom' in packages;
   const text = [
     ...(hasBrowserGlobals ? ['// @vitest-environment node'] : []),
     "import { simTest } from 'barksim/vitest';",
-    `import ${name} from './${path.basename(scenarioFile).replace(/ts$/, 'js')}';`,
+    `import ${name} from '${relative.startsWith('.') ? '' : './'}${relative}';`,
     '',
     `simTest('${claim}', ${name}, { seeds: ${seeds} });\n`,
   ].join('\n');
-  const vitest = commandLine(project, 'execute-local', 'vitest');
-  return { file, text, command: `${vitest} run ${file}`, listCommand: `${vitest} list --filesOnly ${file}` };
+  const vitest = commandLine(project, 'execute-local', 'vitest', ...configOf(project));
+  return { file, text, command: `${vitest} run ${file}`, listCommand: `${vitest} list --filesOnly` };
 }
 
 /** jest loads ES modules only with a flag, and TypeScript only with a transformer. CommonJS always works. */
-function jestTest(project: UserProject, scenario: TestedScenario): FirstTest {
+function jestTest(project: UserProject, scenario: TestedScenario, given?: string): FirstTest {
   const { packages, isModule, testScript } = project;
   const hasFlag = isModule && testScript.includes('--experimental-vm-modules');
   const hasTransformer = ['ts-jest', '@swc/jest', '@babel/preset-typescript'].some((name) => name in packages);
   const isTypeScript = hasTransformer && '@types/jest' in packages && (hasFlag || !isModule);
-  const file = `sim/${scenario.name}.test.${isTypeScript ? 'ts' : isModule && !hasFlag ? 'cjs' : 'js'}`;
+  const file = given ?? `sim/${scenario.name}.test.${isTypeScript ? 'ts' : isModule && !hasFlag ? 'cjs' : 'js'}`;
   const text = [
-    importLine('assertHolds', 'barksim/jest', hasFlag || isTypeScript),
+    importLine('assertHolds', 'barksim/jest', hasFlag || usesImport(file, isModule)),
     '',
     `test(${argumentsOfTest(scenario)});\n`,
   ].join('\n');
   const command = hasFlag
     ? commandLine(project, 'run', 'test', file)
-    : commandLine(project, 'execute-local', 'jest', file);
-  const listCommand = commandLine(project, 'execute-local', 'jest', '--listTests', file);
+    : commandLine(project, 'execute-local', 'jest', ...configOf(project), file);
+  const listCommand = commandLine(project, 'execute-local', 'jest', ...configOf(project), '--listTests');
   return { file, text, command, listCommand };
 }
 
-function mochaTest(project: UserProject, scenario: TestedScenario): FirstTest {
-  const file = `sim/${scenario.name}.test.js`;
-  const text = `${importLine('assertHolds', 'barksim', project.isModule)}\n\nit(${argumentsOfTest(scenario)}).timeout(0);\n`;
+function mochaTest(project: UserProject, scenario: TestedScenario, file = `sim/${scenario.name}.test.js`): FirstTest {
+  const text = `${importLine('assertHolds', 'barksim', usesImport(file, project.isModule))}\n\nit(${argumentsOfTest(scenario)}).timeout(0);\n`;
   return { file, text, command: commandLine(project, 'execute-local', 'mocha', file) };
 }
 
@@ -87,8 +89,8 @@ function nodeTest(
   file = `sim/${scenario.name}.test.js`,
 ): FirstTest {
   const text = [
-    importLine('test', 'node:test', isModule),
-    importLine('assertHolds', 'barksim', isModule),
+    importLine('test', 'node:test', usesImport(file, isModule)),
+    importLine('assertHolds', 'barksim', usesImport(file, isModule)),
     '',
     `test(${argumentsOfTest(scenario)});\n`,
   ].join('\n');
@@ -98,6 +100,15 @@ function nodeTest(
 /** barksim finds the scenario by its name, and compiles it. The test runner need not know its language. */
 function argumentsOfTest({ name, claim, seeds }: TestedScenario): string {
   return `'${claim}', () => assertHolds('${name}', { seeds: ${seeds} })`;
+}
+
+/** Returns the option with which the test script names its configuration. */
+function configOf({ testScript }: UserProject): string[] {
+  return /\s(?:--config|-c)[ =](\S+\.(?:json|[cm]?[jt]s))\b/.exec(testScript)?.with(0, '--config') ?? [];
+}
+
+function usesImport(file: string, isModule: boolean): boolean {
+  return /(?:ts|mjs)$/.test(file) || (isModule && file.endsWith('.js'));
 }
 
 function importLine(name: string, from: string, isModule: boolean): string {

@@ -1,103 +1,189 @@
-/** The scenario that `barksim init` writes for a service. */
+/** The text of the scenario that `barksim init` writes for a service. Trials run the same text. */
+import path from 'node:path';
 import { inspect } from 'node:util';
-import { connectionOptions } from './find-servers.ts';
-import type { Service } from './try-service.ts';
+import { printable, wrapped } from '@barksim/debugger';
+import { relativePath } from '../repository/packages.ts';
+import { readTemplate } from '../templates.ts';
+import type { Draft } from './draft.ts';
+import { isLocal, needsRealRedis, POSTGRES, REDIS, SMTP, type Address, type Server } from './find-servers.ts';
+import type { Files } from './project-files.ts';
+import { RECORDED_REQUESTS, RECORDED_ROWS, type Recording } from './recording.ts';
+import { findUnbuiltSiblings } from './start-command.ts';
 
-const MAX_STEPS = 12;
-
-/** Returns the routes that have worked, or that have crashed the service. */
-export function workingRoutes({ statuses }: Service): string[] {
-  return [...statuses].flatMap(([route, status]) => (status < 400 ? [route] : [])).slice(0, MAX_STEPS);
+export interface Workload {
+  readonly port: number;
+  /** Whether the service creates tables while it already listens. */
+  readonly startsLate: boolean;
+  readonly recording: Recording | undefined;
+  /** The file or the path of an OpenAPI document. */
+  readonly openApi: string | undefined;
+  /** The routes that need no data, such as `GET /orders`. A recording takes their place. */
+  readonly routes: readonly string[];
+  /** A write that does not succeed yet. Its step keeps the scenario from passing. */
+  readonly openWrite: string | undefined;
 }
 
-export function serviceScenario(service: Service, isTypeScript: boolean): string {
-  const { port, postgres, redis, statuses, unmetRules } = service;
-  const servers = [
-    ...(postgres === undefined ? [] : ['postgresServer']),
-    ...(redis === undefined ? [] : ['redisServer']),
-  ];
-  const working = workingRoutes(service);
-  const routes = working.length > 0 ? working : ['GET /'];
-  const failing = [...statuses].filter(([, status]) => status >= 400).slice(0, MAX_STEPS);
-  const last = routes.find((route) => /^GET [^:]*$/.test(route)) ?? routes[0]!;
-  const parameters = isTypeScript ? 'method: string, path: string, data?: object' : 'method, path, data';
+const EMPTY_ENV = 'sim/empty-env.cjs';
+const COMMENT_WIDTH = 116;
+
+/** Without a workload, the scenario only starts the service, for a trial. */
+export function scenarioText(draft: Draft, workload?: Workload, openPoints: readonly string[] = []): string {
+  const { env, givenEnv, servers } = draft;
+  const names = ['defineScenario', 'nodeProcess', ...only(workload?.recording, 'recordedRequests'), ...only(draft.stubs[0], 'stub')];
+  const creators = [...new Set(servers.map(({ kind }) => kind.create))].sort();
   return [
-    "import assert from 'node:assert/strict';",
-    "import { defineScenario, nodeProcess } from 'barksim';",
-    ...(servers.length === 0 ? [] : [`import { ${servers.join(', ')} } from 'barksim/servers';`]),
+    ...openPoints.map((point) => wrapped(`TODO: ${printable(point)}`, COMMENT_WIDTH).replaceAll(/^/gm, '// ')),
+    `import { ${names.join(', ')} } from 'barksim';`,
+    ...only(servers[0], `import { ${creators.join(', ')} } from 'barksim/servers';`),
     '',
-    '// The functions of this file run inside the simulation. They can share variables, and import your own clients.',
-    `async function request(${parameters}) {`,
-    "  const options = { method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(data) };",
-    `  const response = await fetch(\`http://service:${port}\${path}\`, options);`,
-    '  return { status: response.status, text: await response.text() };',
-    '}',
+    '// The service sees only these variables. barksim hides your .env file from it.',
+    'const env = {',
+    ...Object.entries(env).map(([name, value]) => `  ${key(name)}: ${literal(value)},${value === givenEnv[name] ? '' : ' // made up'}`),
+    '};',
     '',
     'export default defineScenario({',
-    "  name: 'service',",
-    ...nodesLines(service),
-    ...(unmetRules.length === 0
-      ? []
-      : [
-          '  // The service calls servers that are not in `nodes` yet.',
-          `  rules: { disable: ${literal(unmetRules)} },`,
-        ]),
-    '',
-    '  // Several clients run these steps, while the service crashes and its network fails. A step fails the test if it',
-    '  // throws, except for a network error of fetch. Expect status 5xx while faults happen, and assert on the other responses.',
-    '  workload: {',
-    ...routes.map((route) => `    ${literal(route)}: ${stepText(route)},`),
-    ...failing.map(([route, status]) => `    // Has status ${status} without the right data: ${route}`),
-    '  },',
-    '',
-    '  // Runs when the faults are over. Assert here what your service promises, such as that it keeps what it has accepted.',
-    '  async finalCheck() {',
-    `    const { status } = await ${callText(last, '1', "{ id: 'last' }")};`,
-    '    assert.ok(status < 500, `the service still answers with status ${status}`);',
-    '  },',
+    ...indented([
+      "name: 'service',",
+      'nodes: {',
+      ...indented([...servers.flatMap((server) => serverLines(draft, server, workload)), ...stubLines(draft), ...serviceLines(draft, workload)]),
+      '},',
+      ...localhostLines(draft, workload),
+      ...(workload === undefined ? ["faults: [], duration: '40s',"] : [...idleLines(draft), ...workloadLines(draft, workload)]),
+    ]),
     '});\n',
   ].join('\n');
 }
 
-function nodesLines(service: Service): string[] {
-  const { file, args, nodeOptions, postgres, redis } = service;
-  const { env, waitFor } = connectionOptions(service);
-  const given = Object.entries({ env, args, nodeOptions, waitFor }).filter(
-    ([, value]) => Object.keys(value).length > 0,
-  );
-  const options = [
-    ...given.map(([name, value]) => `${name}: ${literal(value)}`),
-    ...(redis === 'model' ? ['sidecars: [redisServer()]'] : []),
-  ];
-  if (waitFor.length === 0)
-    return [
-      `  nodes: { service: nodeProcess(${literal(file)}${options.length === 0 ? '' : `, { ${options.join(', ')} }`}) },`,
-    ];
-  const schema = Object.keys(postgres ?? {}).length === 0 ? '' : literal(postgres);
+/** Returns the other files that the scenario names. */
+export function supportFiles(draft: Draft): Files {
+  return Object.fromEntries([
+    ...draft.stubs.map((stub) => [path.join(draft.base, stubFileOf(stub)), readTemplate('stub.mjs')]),
+    ...only(draft.needsEnvFile, [path.join(draft.service.directory, EMPTY_ENV), readTemplate('empty-env.cjs')]),
+  ]);
+}
+
+export function stubFileOf(stub: Address): string {
+  return `sim/stubs/${stubNameOf(stub)}.mjs`;
+}
+
+function stubNameOf({ host, port }: Address): string {
+  return isLocal(host) ? `port-${port}` : host;
+}
+
+function nodeNameOf({ servers }: Draft, server: Server): string {
+  const { kind, host, port } = server;
+  if (!isLocal(host)) return host;
+  return servers.some((other) => other !== server && other.kind === kind) ? `${kind.node}-${port}` : kind.node;
+}
+
+function serverLines(draft: Draft, server: Server, workload: Workload | undefined): string[] {
+  const { kind, port, user, database } = server;
+  const { migrate, sql = [] } = draft.schema;
+  const options = optionLines({
+    port: port === kind.ports[0] && kind !== SMTP ? undefined : port,
+    user,
+    database,
+    real: (kind === REDIS && needsRealRedis(draft.service)) || undefined,
+    sql: kind === POSTGRES ? [...sql, ...only(workload?.recording?.hasRows, RECORDED_ROWS)] : undefined,
+  });
+  const start = `${key(nodeNameOf(draft, server))}: ${kind.create}(`;
+  if (kind !== POSTGRES || migrate === undefined) return [`${start}${options.length === 0 ? '' : `{ ${options.join(' ').slice(0, -1)} }`}),`];
+  return [`${start}{`, ...indented([...options, 'migrate: {', ...indented([...optionLines(migrate), 'env,']), '},']), '}),'];
+}
+
+function stubLines({ stubs }: Draft): string[] {
+  const lines = stubs.map((stub) => {
+    const args = stubs.filter((each) => stubNameOf(each) === stubNameOf(stub)).map(({ port }) => String(port));
+    return `${key(stubNameOf(stub))}: stub(${literal(stubFileOf(stub))}, ${literal({ args })}),`;
+  });
+  return [...new Set(lines)];
+}
+
+function serviceLines(draft: Draft, workload: Workload | undefined): string[] {
+  const { base, service, start } = draft;
+  const options = optionLines({
+    args: start.args,
+    nodeOptions: [...only(draft.needsEnvFile, '--require', `./${EMPTY_ENV}`), ...start.nodeOptions],
+    substitutes: findUnbuiltSiblings(service, base),
+    waitFor: addressesOf(draft).map(({ node, port }) => `${node}:${port}`),
+    ready: workload?.port,
+  });
+  const file = `./${relativePath(base, path.join(service.directory, start.file))}`;
+  const env = workload === undefined ? "env: { ...env, BARKSIM_TRIES_ROUTES: 'true' }," : 'env,';
+  return [`service: nodeProcess(${literal(file)}, {`, ...indented([env, ...options]), '}),'];
+}
+
+function addressesOf(draft: Draft): (Address & { node: string })[] {
   return [
-    '  nodes: {',
-    ...(postgres === undefined ? [] : [`    db: postgresServer(${schema}),`]),
-    ...(redis === 'real' ? ['    redis: redisServer({ real: true }),'] : []),
-    `    service: nodeProcess(${literal(file)}, {`,
-    ...options.map((option) => `      ${option},`),
-    '    }),',
-    '  },',
+    ...draft.servers.map((server) => ({ ...server, node: nodeNameOf(draft, server) })),
+    ...draft.stubs.map((stub) => ({ ...stub, node: stubNameOf(stub) })),
   ];
 }
 
-function stepText(route: string): string {
-  const names = [...(route.startsWith('GET') ? [] : ['id']), ...(route.includes(':') ? ['random'] : [])];
-  const parameter = names.length === 0 ? '' : `{ ${names.join(', ')} }`;
-  return `(${parameter}) => ${callText(route, '${random.int(1, 3)}', '{ id }')}`;
+/** The entry for the service lets clients reach it, even if it listens only on `localhost`. */
+function localhostLines(draft: Draft, workload: Workload | undefined): string[] {
+  const local = [...addressesOf(draft).filter(({ host }) => isLocal(host)), ...only(workload, { port: workload?.port, node: 'service' })];
+  return only(local[0], `localhost: { ${local.map(({ port, node }) => `${port}: ${literal(node)}`).join(', ')} },`);
 }
 
-/** `key` takes the place of each parameter in the path. */
-function callText(route: string, key: string, data: string): string {
-  const [method, pattern] = route.split(' ') as [string, string];
-  const path = pattern.replaceAll(/:\w+/g, () => key);
-  return `request('${method}', ${path.includes('$') ? `\`${path}\`` : `'${path}'`}${method === 'GET' ? '' : `, ${data}`})`;
+function idleLines(draft: Draft): string[] {
+  const idle = draft.servers.filter(({ isCalled, kind }) => isCalled !== true && kind !== POSTGRES);
+  const disable = idle.map((server) => `process/takes-part:${nodeNameOf(draft, server)}`);
+  return only(idle[0], '// No request has made the service use these servers yet.', `rules: ${literal({ disable })},`);
+}
+
+function workloadLines(draft: Draft, workload: Workload): string[] {
+  const { port, recording, routes, openWrite, openApi, startsLate } = workload;
+  const baseUrl = `http://service:${port}`;
+  const mail = draft.servers.find(({ kind }) => kind === SMTP);
+  const mails = mail && recording?.hasMails ? `http://${nodeNameOf(draft, mail)}:8025/mails` : undefined;
+  const steps = recording
+    ? [`...recordedRequests(${literal(RECORDED_REQUESTS)}, {`, ...indented(optionLines({ baseUrl, openApi, mails })), '}),']
+    : [
+        ...routes.flatMap((route) => stepLines(baseUrl, route)),
+        ...(openWrite === undefined ? [] : ['// TODO: Make this write succeed, with a real path, body and login.', ...stepLines(baseUrl, openWrite)]),
+      ];
+  return [
+    ...optionLines({ startDate: recording?.startDate }),
+    ...only(startsLate, '// The service creates its tables after it has opened its port.', 'setup: () => new Promise((resolve) => setTimeout(resolve, 5000)),'),
+    '',
+    '// Several clients run these steps, while the service crashes and its network fails. A step fails the test if it',
+    '// throws, except for a network error of fetch. Expect status 5xx while faults happen.',
+    'workload: {',
+    ...indented(steps),
+    '},',
+  ];
+}
+
+function stepLines(baseUrl: string, route: string): string[] {
+  const [method, target] = route.split(' ');
+  const request = optionLines({ method, headers: { 'content-type': 'application/json' }, body: '{}' });
+  const start = `const response = await fetch(${literal(baseUrl + target)}`;
+  const call = method === 'GET' ? [`${start});`] : [`${start}, {`, ...indented(request), '});'];
+  return [`async ${literal(route)}() {`, ...indented([...call, 'await response.text();']), '},'];
+}
+
+/** Leaves out options that are undefined or empty. */
+function optionLines(options: object): string[] {
+  return Object.entries(options)
+    .filter(([, value]) => (typeof value === 'object' ? Object.keys(value).length > 0 : value !== undefined))
+    .map(([name, value]) => `${name}: ${literal(value)},`);
+}
+
+function only<Item>(condition: unknown, ...items: Item[]): Item[] {
+  return condition ? items : [];
+}
+
+function indented(lines: readonly string[]): string[] {
+  return lines.map((line) => (line === '' ? '' : `  ${line}`));
+}
+
+function key(name: string): string {
+  return /^[A-Za-z_]\w*$/.test(name) ? name : literal(name);
 }
 
 function literal(value: unknown): string {
-  return inspect(value, { breakLength: Infinity, compact: true }).replaceAll(/\[ (.*?) \]/g, '[$1]');
+  if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
+  if (typeof value !== 'object') return inspect(value, { breakLength: Infinity, maxStringLength: null });
+  return `{ ${Object.entries(value!).map(([name, each]) => `${key(name)}: ${literal(each)}`).join(', ')} }`;
 }

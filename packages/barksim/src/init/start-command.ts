@@ -1,63 +1,114 @@
-/** Finds out how a project starts its service: from its start script, its main file, or the usual names of files. */
-import fs from 'node:fs';
+/** Finds the services of a project, and how each starts: from its scripts, its main file, or the usual names of files. */
 import path from 'node:path';
-import type { UserProject } from './user-project.ts';
+import { findMembers, isFile, readYaml, relativePath, withSiblings, type Package } from '../repository/packages.ts';
+import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
+import type { Variables } from '../repository/settings.ts';
+import { serverKindsOf } from './find-servers.ts';
 
 export interface StartCommand {
-  /** Relative to the project, such as `./src/server.ts`. */
+  /** Relative to the package, such as `src/server.ts`. */
   readonly file: string;
-  readonly env: Readonly<Record<string, string>>;
+  readonly env: Variables;
   readonly args: readonly string[];
   readonly nodeOptions: readonly string[];
 }
 
+/** The scripts for development come first, because they fit the templates of settings and need no build. */
+const START_SCRIPTS = ['start:dev', 'dev', 'start', 'serve', 'server', 'dev:server', 'start:server', 'start:prod'];
 const PROGRAM_FILE = /\.[cm]?[jt]s$/;
-const RUNS_PROGRAMS = /^(?:node|nodemon|tsx|ts-node|ts-node-dev)$/;
-const VARIABLE = /^([A-Z_][A-Z\d_]*)=(.*)/;
-/** The options that load a file first. barksim compiles TypeScript itself. */
-const PRELOAD = /(?<= |^)(--import|--require|-r)[ =](?!tsx|ts-node)(\S+)/g;
-const USUAL_FILES = ['server', 'index', 'main', 'app'].flatMap((name) => [`src/${name}`, name]);
+const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|babel-node|vite-node|esno|bun)$/;
+const PRELOADS = ['--import', '--require', '-r'];
+const WITH_VALUE = [...PRELOADS, '--loader', '--ignore', '--exclude', '--include', '--watch-path'];
+/** barksim compiles TypeScript itself, and the scenario has the variables. */
+const NEEDLESS_PRELOAD = /^(?:tsx|ts-node|tsconfig-paths|dotenv|@swc|@babel|esbuild|source-map-support)/;
+const USUAL_FILES = ['server', 'main', 'index', 'app'].flatMap((name) => [`src/${name}`, name, `bin/${name}`]);
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.cjs'];
+const BUILD_FOLDER = /^(?:dist|build|lib|out)\/(?:(?:src|esm|cjs)\/)?/;
+const FRAMEWORKS = /^(?:express|fastify|koa|hono|restify|@hapi\/hapi|@(?:nestjs|adonisjs)\/core|@apollo\/server)$/;
 
-/** Returns undefined if the project has no program file. */
-export function findStartCommand({ directory, startScripts, mainFile }: UserProject): StartCommand | undefined {
-  const plain = [...(mainFile === undefined ? [] : [mainFile]), ...USUAL_FILES];
-  const commands = [
-    ...startScripts.flatMap((script) => script.split('&&').flatMap(readCommand)),
-    ...plain.map((file) => ({ file, env: {}, args: [], nodeOptions: [] })),
-  ];
-  return commands.flatMap((command) => {
-    const file = findSource(directory, command.file);
-    return file === undefined ? [] : [{ ...command, file }];
-  })[0];
+/** Returns the packages at or below the project that can start, the likeliest backend first. */
+export function findServices(project: Package): Package[] {
+  const members = findMembers(project.directory).filter((each) => each.directory.startsWith(project.directory + path.sep));
+  const hasFramework = ({ packages }: Package): boolean => Object.keys(packages).some((name) => FRAMEWORKS.test(name));
+  const score = (each: Package): number =>
+    2 * Number(hasFramework(each)) +
+    2 * Number(commandsInScripts(each).length > 0) +
+    Number(serverKindsOf(each).length > 0) +
+    Number(each === project || /api|server|backend/.test(path.basename(each.directory)));
+  const candidates = [project, ...members.filter((each) => hasFramework(each) || commandsInScripts(each).length > 0)];
+  return candidates.filter((each) => findStartCommands(each).length > 0).sort((left, right) => score(right) - score(left));
 }
 
-function readCommand(line: string): StartCommand[] {
-  const words = line.replaceAll(/["']/g, '').trim().split(/\s+/);
-  const start = words.findIndex((word) => RUNS_PROGRAMS.test(word));
-  if (start < 0) return [];
-  const options = words.slice(start + 1).join(' ');
-  const rest = options.replaceAll(/(?<= |^)(?:--import|--require|-r|--loader)[ =]\S+/g, '').split(' ');
-  const at = rest.findIndex((word) => !word.startsWith('-') && (PROGRAM_FILE.test(word) || word.includes('/')));
-  if (at < 0) return [];
-  const variables = words
-    .slice(0, start)
-    .flatMap((word) => (VARIABLE.test(word) ? [VARIABLE.exec(word)!.slice(1)] : []));
-  const nodeOptions = [...options.matchAll(PRELOAD)].flatMap(([, option, file]) => [
-    option === '-r' ? '--require' : option!,
-    file!,
-  ]);
-  return [{ file: rest[at]!, env: Object.fromEntries(variables), args: rest.slice(at + 1), nodeOptions }];
+/** Returns the ways to start a package, with one for each file. A source comes before its build, which may be stale. */
+export function findStartCommands(owner: Package): StartCommand[] {
+  const withFiles = (command: StartCommand): StartCommand[] =>
+    [findSource(owner.directory, command.file), findProgram(owner.directory, command.file)].flatMap((file) =>
+      file === undefined ? [] : [{ ...command, file }],
+    );
+  const scripted = commandsInScripts(owner).flatMap(withFiles);
+  const plain = [owner.main ?? [], USUAL_FILES].flat().map((file) => ({ file, env: {}, args: [], nodeOptions: [] }));
+  const all = scripted.length > 0 ? scripted : plain.flatMap(withFiles);
+  return all.filter(({ file }, at) => all.findIndex((each) => each.file === file) === at);
 }
 
-/** Prefers the source to the result of a build, which may be missing or stale. */
-function findSource(directory: string, file: string): string | undefined {
-  const given = path.posix.normalize(file);
-  const base = given.replace(PROGRAM_FILE, '');
-  const built = /^(?:dist|build|lib|out)\/(?:src\/)?/;
-  const sources = built.test(base) ? [`${base.replace(built, 'src/')}.ts`] : [];
-  const found = [...sources, given, ...EXTENSIONS.map((extension) => base + extension)].find(
-    (each) => fs.statSync(path.join(directory, each), { throwIfNoEntry: false })?.isFile() === true,
-  );
-  return found === undefined ? undefined : `./${found}`;
+function commandsInScripts(owner: Package): StartCommand[] {
+  // The earlier commands of a script prepare the start.
+  return START_SCRIPTS.flatMap((name) => commandsOf(owner, name).flatMap((each) => readCommand(owner, each) ?? []).slice(-1));
+}
+
+function readCommand(owner: Package, { words, env: { NODE_OPTIONS: _, ...env } }: ScriptCommand): StartCommand | undefined {
+  const [program, ...rest] = [path.basename(words[0]!), ...words.slice(1)];
+  const command = { env, args: [], nodeOptions: [] };
+  if (program === 'nest' && rest[0] === 'start') {
+    const { sourceRoot = 'src', entryFile = 'main' } = readYaml<Variables>(path.join(owner.directory, 'nest-cli.json'));
+    return { ...command, file: `${sourceRoot}/${entryFile}` };
+  }
+  if (program === 'fastify' && rest[0] === 'start') {
+    const plugins = rest.flatMap((word) => findSource(owner.directory, word) ?? findProgram(owner.directory, word) ?? []);
+    return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
+  }
+  // `ace` is the command line of AdonisJS.
+  if (!RUNS_PROGRAMS.test(program) || rest[0] === 'ace') return undefined;
+  const parts = rest.flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
+  const isProgram = (word: string): boolean => (findSource(owner.directory, word) ?? findProgram(owner.directory, word)) !== undefined;
+  const at = parts.findIndex((word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && word !== '.' && isProgram(word));
+  if (at < 0) return undefined;
+  const nodeOptions = parts
+    .slice(0, at)
+    .flatMap((word, index) => (PRELOADS.includes(word) && !NEEDLESS_PRELOAD.test(parts[index + 1]!) ? [word, parts[index + 1]!] : []));
+  return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions };
+}
+
+/** Resolves a path as `node` does, also to TypeScript. */
+function findProgram(directory: string, name: string): string | undefined {
+  const exact = PROGRAM_FILE.test(name) || path.extname(name) === '' ? [name] : [];
+  const bases = [name.replace(PROGRAM_FILE, ''), `${name}/index`];
+  const files = [...exact, ...bases.flatMap((base) => EXTENSIONS.map((extension) => base + extension))];
+  return files.map((file) => path.posix.normalize(file)).find((file) => isFile(path.join(directory, file)));
+}
+
+/** Returns the source of a file that a build makes. */
+function findSource(directory: string, built: string): string | undefined {
+  const file = path.posix.normalize(built);
+  if (!BUILD_FOLDER.test(file)) return undefined;
+  return findProgram(directory, file.replace(BUILD_FOLDER, 'src/')) ?? findProgram(directory, file.replace(BUILD_FOLDER, ''));
+}
+
+/** Returns the sources of the entries of sibling packages that are not built, by module name. They are relative to `base`. */
+export function findUnbuiltSiblings(service: Package, base: string): Variables {
+  const entries = withSiblings(service).slice(1).flatMap(({ name, directory, main, exports = main }) => {
+    const hasSubpaths = Object.keys(Object(exports))[0]?.startsWith('.') === true;
+    return Object.entries(hasSubpaths ? (exports as object) : { '.': exports }).flatMap(([subpath, target]) => {
+      const file = exportedFile(target);
+      const source = file === undefined || isFile(path.join(directory, file)) ? undefined : findSource(directory, file);
+      return source === undefined ? [] : [[name + subpath.slice(1), relativePath(base, path.join(directory, source))]];
+    });
+  });
+  return Object.fromEntries(entries);
+}
+
+function exportedFile(target: unknown): string | undefined {
+  if (typeof target === 'string') return target;
+  const conditions = Object.entries(target ?? {}).filter(([name]) => ['node', 'import', 'require', 'default'].includes(name));
+  return conditions.map(([, each]) => exportedFile(each))[0];
 }

@@ -1,110 +1,66 @@
-/** Runs the program of a project in a simulation, to see on which port it listens and which routes work. */
+/** Starts a service in simulations, and completes its draft until it runs, or until nothing more can be learned. */
 import path from 'node:path';
-import { defineScenario } from '@barksim/authoring';
-import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
-import { nodeProcess, type NodeProcess } from '@barksim/services';
-import { redisServer } from '@barksim/servers';
-import { postgresServerIn } from '@barksim/servers/internal';
-import { callFromEventLoop, NO_FAULTS, runSeed, ScenarioError, type RunReport, type Scenario } from '@barksim/sim-core';
-import { PACKAGE } from '../templates.ts';
-import { guessRoutes } from './find-routes.ts';
-import { connectionOptions, findServers, type Servers } from './find-servers.ts';
-import type { StartCommand } from './start-command.ts';
-import type { UserProject } from './user-project.ts';
+import { readTemplate } from '../templates.ts';
+import { amend, differs, type Draft } from './draft.ts';
+import type { Schema } from './find-schema.ts';
+import { POSTGRES } from './find-servers.ts';
+import { scenarioText, supportFiles, type Workload } from './service-scenario.ts';
+import { tryText, type Trial } from './trial.ts';
 
-export interface Service extends StartCommand, Servers {
-  readonly port: number;
-  /** The status of each route that exists, such as `POST /orders`. */
-  readonly statuses: ReadonlyMap<string, number>;
-  /** The rules that fail because it calls servers which the scenario lacks. */
-  readonly unmetRules: readonly string[];
+export interface Attempt {
+  readonly draft: Draft;
+  readonly trial: Trial;
+  /** The error of the first schema that could not be created. */
+  readonly schemaError?: string | undefined;
 }
 
-const REDIS_PORT = 6379;
-/** For a program that has no default port, or whose default is `localhost`. */
-const ADDRESS = { HOST: '0.0.0.0', PORT: '3000' };
-const FIRST_EPHEMERAL_PORT = 32_768;
-const RUN_LIMIT_MILLIS = 60_000;
+/** A service may name only one missing variable at each start. */
+const MAX_TRIALS = 20;
+const OBSERVER = 'barksim-trial-observer.cjs';
 
-/** Returns a sentence that says why, if the program does not serve HTTP. Rejects if its real servers cannot start. */
-export async function tryService(project: UserProject, start: StartCommand): Promise<Service | string> {
-  const servers = findServers(project);
-  try {
-    const tried = await tryCommands(project.directory, { ...start, ...servers });
-    if (typeof tried !== 'string' || Object.keys(servers.postgres ?? {}).length === 0) return tried;
-    // A service that runs its migrations at its start fails if their tables exist.
-    const withoutSchema = await tryCommands(project.directory, { ...start, ...servers, postgres: {} });
-    return typeof withoutSchema === 'string' ? tried : withoutSchema;
-  } catch (error) {
-    // An example would not help with a missing server or a failing migration.
-    if (error instanceof ScenarioError && (servers.postgres !== undefined || servers.redis === 'real')) throw error;
-    return describeError(error);
+/** Returns the first of the drafts that boots, or else how far the first one gets. */
+export async function tryService(drafts: readonly Draft[], schemas: readonly Schema[], tell: (text: string) => void): Promise<Attempt> {
+  const attempts: Attempt[] = [];
+  for (const draft of drafts) {
+    tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
+    // A migration needs the variables and the login that these trials find.
+    const bare = await complete(draft);
+    const attempt = bare.draft.servers.some(({ kind }) => kind === POSTGRES) ? await addSchema(bare, schemas) : bare;
+    if (attempt.trial.hasBooted) return attempt;
+    attempts.push(attempt);
+  }
+  return attempts[0]!;
+}
+
+async function addSchema(bare: Attempt, schemas: readonly Schema[]): Promise<Attempt> {
+  if (bare.trial.report === undefined) return { ...bare, draft: { ...bare.draft, schema: schemas[0] ?? {} } };
+  let schemaError: string | undefined;
+  for (const schema of schemas) {
+    const attempt = await complete({ ...bare.draft, schema });
+    if (attempt.trial.report === undefined) schemaError ??= attempt.trial.output.at(-1);
+    // A service that creates its tables at its start may fail if they exist.
+    else return bare.trial.hasBooted && !attempt.trial.hasBooted ? bare : { ...attempt, schemaError };
+  }
+  return { ...bare, schemaError };
+}
+
+/** Repeats a trial while it shows something that the draft lacks. Without a workload, the trial requests the routes. */
+export async function complete(first: Draft, workload?: Workload): Promise<Attempt> {
+  let draft = first;
+  let booted: Attempt | undefined;
+  for (let count = 1; ; count += 1) {
+    const trial = await observe(draft, workload);
+    if (booted !== undefined && !trial.hasBooted) return booted;
+    const amended = amend(draft, trial);
+    if (!differs(draft, amended)) return { draft: amended, trial };
+    if (count === MAX_TRIALS || trial.report === undefined) return { draft, trial };
+    if (trial.hasBooted) booted = { draft, trial };
+    draft = amended;
   }
 }
 
-async function tryCommands(directory: string, start: StartCommand & Servers): Promise<Service | string> {
-  let problem = '';
-  for (const command of [start, { ...start, env: { ...ADDRESS, ...start.env } }]) {
-    const nodes = nodesOf(directory, command);
-    const report = await run(defineScenario({ name: 'init', nodes, faults: [] }));
-    const ports = (report.processes['service']?.ports ?? []).filter((each) => Number(each) !== REDIS_PORT);
-    const port = ports.map(Number).find((each) => each < FIRST_EPHEMERAL_PORT);
-    problem = report.violations[0]?.seen ?? describePorts(ports);
-    if (port === undefined || report.verdict === 'violation') continue;
-    const tried = await tryRoutes(nodes, port, await guessRoutes(path.join(directory, start.file)));
-    return tried === undefined ? `it does not answer HTTP requests on port ${port}` : { ...command, port, ...tried };
-  }
-  return problem;
-}
-
-function nodesOf(directory: string, command: StartCommand & Servers): Record<string, NodeProcess> {
-  const { file, args, nodeOptions, postgres, redis } = command;
-  const sidecars = redis === 'model' ? [redisServer()] : [];
-  return {
-    ...(postgres && { db: postgresServerIn(directory, postgres) }),
-    ...(redis === 'real' && { redis: redisServer({ real: true }) }),
-    service: nodeProcess(path.join(directory, file), { ...connectionOptions(command), args, nodeOptions, sidecars }),
-  };
-}
-
-function describePorts(ports: readonly string[]): string {
-  const local = ports.find((port) => port.startsWith('localhost:'));
-  return local === undefined ? 'it listens on no port' : `it listens on ${local}, which other hosts cannot reach`;
-}
-
-/** Returns undefined if no request gets a response. */
-async function tryRoutes(
-  nodes: Record<string, NodeProcess>,
-  port: number,
-  routes: readonly string[],
-): Promise<Pick<Service, 'statuses' | 'unmetRules'> | undefined> {
-  const options = { args: [`http://service:${port}`, ...routes], waitFor: [`service:${port}`] };
-  const client = nodeProcess(new URL('templates/try-routes.mjs', PACKAGE), options);
-  const scenario = defineScenario({ name: 'init', nodes: { ...nodes, client }, faults: [], duration: '2m' });
-  const report = await run(scenario);
-  const statusOf = (route: string): number | undefined => {
-    const name = Object.keys(report.coverage).find((each) => each.replace(/\d+ /, '') === `route ${route}`);
-    return name === undefined ? undefined : Number(name.split(' ')[1]);
-  };
-  const answered = routes.flatMap((route) => (statusOf(route) ? [[route, statusOf(route)!] as const] : []));
-  // The test then finds the same crash.
-  const crashing = report.verdict === 'violation' ? routes.find((route) => statusOf(route) === undefined) : undefined;
-  if (answered.length === 0 && crashing === undefined) return undefined;
-  const gaps = await callFromEventLoop(() =>
-    findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)),
-  );
-  const existing = answered.filter(([, status]) => status !== 404 && status !== 405);
-  return {
-    statuses: new Map(crashing === undefined ? existing : [...existing, [crashing, 0]]),
-    unmetRules: gaps.flatMap(({ rule, subject }) =>
-      rule === 'requests/succeed' && subject?.startsWith('service ') === true ? [`${rule}:${subject}`] : [],
-    ),
-  };
-}
-
-async function run(scenario: Scenario): Promise<RunReport> {
-  const first = { scenario, seed: NO_FAULTS, options: {} };
-  const ended = await callFromEventLoop(() => runPrepared(first, () => runSeed(scenario, NO_FAULTS), RUN_LIMIT_MILLIS));
-  if (ended.end === 'done') return ended.result;
-  throw new Error('its run does not end');
+function observe(draft: Draft, workload: Workload | undefined): Promise<Trial> {
+  const start = { ...draft.start, nodeOptions: ['--require', `./${OBSERVER}`, ...draft.start.nodeOptions] };
+  const files = { ...supportFiles(draft), [path.join(draft.service.directory, OBSERVER)]: readTemplate('observer.cjs') };
+  return tryText(draft.base, scenarioText({ ...draft, start }, workload), files);
 }

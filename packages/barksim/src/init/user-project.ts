@@ -4,18 +4,12 @@ import path from 'node:path';
 import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manager-detector';
 import { glob } from 'tinyglobby';
 import { findUpwards } from '../config/project.ts';
-import { UsageError } from '../usage-error.ts';
+import { findFiles, readPackage, type Package } from '../repository/packages.ts';
 
-export interface UserProject {
-  /** Absolute path of the directory with the `package.json`. Without one, the working directory. */
-  readonly directory: string;
-  /** Versions of the dependencies, by name. */
-  readonly packages: Readonly<Record<string, string>>;
+/** The nearest package. Without a `package.json`, the working directory. */
+export interface UserProject extends Package {
   /** The command of `npm test`. Empty if the project has no tests. */
   readonly testScript: string;
-  /** The commands of `npm start` and `npm run dev`, if it has them. */
-  readonly startScripts: readonly string[];
-  readonly mainFile: string | undefined;
   /** Whether `.js` files are ES modules. */
   readonly isModule: boolean;
   readonly isTypeScript: boolean;
@@ -26,21 +20,13 @@ export interface UserProject {
   readonly agentVersion: string | undefined;
 }
 
-interface Manifest {
-  readonly type?: string;
-  readonly main?: string;
-  readonly dependencies?: Readonly<Record<string, string>>;
-  readonly devDependencies?: Readonly<Record<string, string>>;
-  readonly scripts?: Readonly<Record<string, string>>;
-}
-
 /** Examines the project of the working directory. Throws UsageError if its `package.json` is broken. */
 export async function examineProject(): Promise<UserProject> {
   const file = findUpwards('', ['package.json']);
   const directory = file === undefined ? process.cwd() : path.dirname(file);
-  const { type, main, dependencies, devDependencies, scripts } = file === undefined ? {} : readManifest(file);
-  const packages = { ...dependencies, ...devDependencies };
-  const script = scripts?.['test'] ?? '';
+  const manifest = readPackage(directory);
+  const { type, packages, scripts } = manifest;
+  const script = scripts['test'] ?? '';
   const isModule = type === 'module';
   const hasCompiler = 'typescript' in packages || fs.existsSync(path.join(directory, 'tsconfig.json'));
   // An empty project gets TypeScript, as in the documentation.
@@ -51,11 +37,8 @@ export async function examineProject(): Promise<UserProject> {
   const agent = detected?.agent ?? getUserAgent() ?? 'npm';
   const [, running, version] = /^(\w+)\/(\d+)/.exec(process.env['npm_config_user_agent'] ?? '') ?? [];
   return {
-    directory,
-    packages,
+    ...manifest,
     testScript: script.includes('no test specified') ? '' : script,
-    startScripts: ['start', 'dev'].flatMap((name) => scripts?.[name] ?? []),
-    mainFile: main,
     isModule,
     isTypeScript,
     extension,
@@ -64,12 +47,9 @@ export async function examineProject(): Promise<UserProject> {
   };
 }
 
-function readManifest(file: string): Manifest {
-  try {
-    return JSON.parse(fs.readFileSync(file, 'utf8')) as Manifest;
-  } catch (error) {
-    throw new UsageError(`cannot read ${path.relative('', file)}: ${(error as Error).message}`);
-  }
+/** Whether the project has no program files, apart from tests and configuration. */
+export function isEmpty({ directory }: UserProject): boolean {
+  return findFiles(directory, ['**/*.{js,cjs,mjs,ts,cts,mts}', '!sim/**', '!**/*.{config,test,spec}.*']).length === 0;
 }
 
 async function hasJavaScript(cwd: string): Promise<boolean> {

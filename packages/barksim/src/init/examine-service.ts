@@ -1,0 +1,132 @@
+/** Works out the scenario of a service, and says how far it gets. */
+import path from 'node:path';
+import { findFiles, relativePath, type Package } from '../repository/packages.ts';
+import { readSettings } from '../repository/settings.ts';
+import { firstDraft, lackingFor } from './draft.ts';
+import { findSchemas } from './find-schema.ts';
+import { debianPackagesOf, describeLacking, POSTGRES } from './find-servers.ts';
+import { signed, type Files } from './project-files.ts';
+import { findRecording } from './recording.ts';
+import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
+import { findStartCommands } from './start-command.ts';
+import { hasWritten, isWrite, tryFile, type Trial } from './trial.ts';
+import { complete, tryService, type Attempt } from './try-service.ts';
+
+export interface Finding {
+  /** The name of the scenario. */
+  readonly name: string;
+  /** `stopped`: it does not start. `unused`: no write succeeds. `failing`: it violates a rule without any fault. */
+  readonly state: 'stopped' | 'unused' | 'failing' | 'tested';
+  readonly files: Files;
+  /** Sentences about what was found. */
+  readonly facts: readonly string[];
+  /** Sentences about what the user has to do. */
+  readonly openPoints: readonly string[];
+  /** The lines that the service has printed, if they explain the state. */
+  readonly output: readonly string[];
+  readonly debianPackages: readonly string[];
+}
+
+const MAX_START_COMMANDS = 3;
+const MAX_STEPS = 12;
+const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
+
+/** `file` is the absolute path of the scenario. `tell` gets the progress. */
+export async function examineService(project: Package, service: Package, file: string, tell: (text: string) => void): Promise<Finding> {
+  for (const sentence of describeLacking(service)) tell(sentence);
+  const settings = readSettings(service.directory);
+  const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
+  const drafts = starts.map((start) => firstDraft(project.directory, service, start, settings.env));
+  const boot = await tryService(drafts, findSchemas(service, project, settings.initialSql), tell);
+  const workload = workloadOf(boot);
+  const mayWrite = boot.trial.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
+  const attempt = mayWrite ? { ...boot, ...(await complete(boot.draft, workload)) } : boot;
+  const { draft, trial } = attempt;
+  const state = stateOf(trial);
+  const openPoints = listOpenPoints(attempt);
+  const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
+  const hasServerErrors = trial.responses.some(({ status }) => status >= 500) || trial.gaps.length > 0;
+  return {
+    name: trial.report?.scenario ?? 'service',
+    state,
+    files: { [file]: signed(scenarioText(draft, workload, openPoints)), ...supportFiles(draft) },
+    facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
+    // A migration can read `.env`, so its output stays out of the scenario.
+    openPoints: [...openPoints, ...(attempt.schemaError === undefined ? [] : [attempt.schemaError])],
+    output: state === 'stopped' || state === 'failing' || hasServerErrors ? trial.output : [],
+    debianPackages: debianPackagesOf(service, draft.servers.map(({ kind }) => kind)),
+  };
+}
+
+/** Tries a scenario that the user has edited. */
+export async function examineScenario(project: Package, service: Package, file: string): Promise<Finding> {
+  const trial = await tryFile(project.directory, file);
+  const state = stateOf(trial);
+  return {
+    name: trial.report?.scenario ?? 'service',
+    state,
+    files: {},
+    facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
+    openPoints: trial.gaps,
+    output: state === 'tested' ? [] : trial.output,
+    debianPackages: debianPackagesOf(service),
+  };
+}
+
+function stateOf(trial: Trial): Finding['state'] {
+  if (!trial.hasBooted) return 'stopped';
+  if (trial.report?.verdict === 'violation') return 'failing';
+  return hasWritten(trial) ? 'tested' : 'unused';
+}
+
+function workloadOf({ draft, trial }: Attempt): Workload {
+  const { base, service, env } = draft;
+  const accepted = trial.responses.filter(({ status }) => status > 0 && status < 400);
+  const ports = [...accepted.map((each) => each.port), ...trial.ports];
+  const port = ports.find((each) => each === Number(env['PORT'])) ?? ports[0] ?? (Number(env['PORT']) || 3000);
+  const working = accepted.filter((each) => each.port === port).map(({ route }) => route);
+  // The scenario then finds the same crash.
+  const crashing = trial.requests.filter((route) => !trial.responses.some((each) => each.route === route));
+  const routes = [...crashing, ...working.filter(isWrite), ...working.filter((route) => !isWrite(route))];
+  const documents = findFiles(service.directory, '{,*/,*/*/}{openapi,swagger}.{json,yml,yaml}');
+  const files = documents.map((each) => relativePath(base, path.join(service.directory, each)));
+  // A write that needs no data, such as a logout, says little about the others.
+  const refused = trial.routes.find((route) => isWrite(route) && !routes.includes(route));
+  return {
+    port,
+    startsLate: trial.lateTables.length > 0,
+    recording: findRecording(base),
+    openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
+    routes: routes.slice(0, MAX_STEPS),
+    openWrite: trial.routes.length === 0 ? 'POST /your-route' : refused,
+  };
+}
+
+function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workload): string[] {
+  const { env, givenEnv, schema } = draft;
+  const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
+  const source = schema.migrate === undefined ? schema.sql?.join(', ') : `\`${schema.migrate.command}\``;
+  const steps = recording === undefined ? routes.join(', ') : 'the recorded requests';
+  return [
+    madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
+    source !== undefined && `The tables come from ${source}.`,
+    trial.hasBooted && `The service listens on port ${port}.`,
+    trial.hasBooted && steps !== '' && `The workload has ${steps}.`,
+  ].filter((fact) => fact !== false);
+}
+
+function listOpenPoints({ draft, trial }: Attempt): string[] {
+  const lacking = trial.connections.flatMap((connection) => lackingFor(connection) ?? []);
+  const lacksSchema = draft.servers.some(({ kind }) => kind === POSTGRES) && Object.keys(draft.schema).length === 0;
+  const lacksModule = /Cannot find (?:module|package)|prisma generate/.test(trial.output.join());
+  const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
+  const points = [
+    ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
+    !trial.hasBooted && 'The service does not start yet. Check its file and its variables in the scenario.',
+    !trial.hasBooted && lacksModule && `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
+    lacksSchema && 'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer.',
+    ...draft.stubs.map((stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`),
+    ...trial.gaps,
+  ];
+  return [...new Set(points.filter((point) => point !== false))];
+}

@@ -1,0 +1,103 @@
+/** Finds the ways in which a project may create its tables. `postgresServer` keeps each command away from real databases. */
+import path from 'node:path';
+import { quote } from 'shell-quote';
+import type { Migration } from '@barksim/servers';
+import { findFiles, relativePath, withSiblings, type Package } from '../repository/packages.ts';
+import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
+
+/** Options of `postgresServer`. */
+export interface Schema {
+  readonly migrate?: Migration;
+  readonly sql?: readonly string[];
+}
+
+/** Names of scripts, the likeliest first. */
+const MIGRATES = [/migrat.*\b(?:run|up|latest|deploy|apply)\b|run.*migrat/i, /migrat/i, /(?:db|database|schema|prisma|drizzle).(?:deploy|push|sync|setup|init)|(?:setup|init).?(?:db|database)/i];
+const SEEDS = [/seed/i];
+/** Scripts that undo migrations, write files, or never end. */
+const OTHER_PURPOSE = /\b(?:gen|generate|create|make|new|add|revert|undo|down|rollback|redo|drop|reset|status|show|list|check|studio|start|watch|docker)\b/;
+const FOR_ANOTHER_USE = /prod|stag|test|e2e|mongo|document/;
+/** `init` runs no script with such a command, because it changes the repository or the machine. */
+const HAS_SIDE_EFFECTS = /^(?:docker|podman|sudo|git\b)|^(?:install|ci|i)\b|migrate dev|drizzle-kit generate|migration:(?:generate|create)/;
+/** For a project that has the tool, but no script. */
+const TOOL_COMMANDS = {
+  knex: 'knex migrate:latest',
+  'node-pg-migrate': 'node-pg-migrate up',
+  'sequelize-cli': 'sequelize-cli db:migrate',
+  'drizzle-kit': 'drizzle-kit push --force',
+  'db-migrate': 'db-migrate up',
+  '@mikro-orm/cli': 'mikro-orm migration:up',
+  '@adonisjs/lucid': 'node ace migration:run --force',
+};
+const SCHEMA_FILES = ['**/{migration,migrations,seeds,seeders,drizzle,schema}/**', '**/{migrat,seed,schema,knexfile}*.*'];
+const NO_SOURCES = '!**/{dist,build,coverage,generated,sim,test,tests,docs}/**';
+const MAX_SCRIPTS = 2;
+
+/** Returns the schemas to try, in order. Their paths are relative to `base`, and those of `initialSql` are absolute. */
+export function findSchemas(service: Package, base: Package, initialSql: readonly string[]): Schema[] {
+  const owners = [...withSiblings(service), ...(base.directory === service.directory ? [] : [base])];
+  const ofFiles = (files: readonly string[]): Schema[] =>
+    files.length === 0 ? [] : [{ sql: files.map((file) => relativePath(base.directory, file)) }];
+  const ofCommands = (list: (owner: Package) => string[]): Schema[] =>
+    owners.flatMap((owner) => list(owner).map((command) => migrationOf(owner, command, base.directory)));
+  return [
+    ...ofCommands(scriptLines),
+    ...ofFiles(owners.flatMap(findSql).slice(0, 1)),
+    ...ofCommands(toolLines),
+    ...ofFiles(initialSql),
+  ];
+}
+
+function scriptLines(owner: Package): string[] {
+  const [seed] = findScripts(owner, SEEDS).filter((name) => !/migrat/.test(name));
+  const lines = findScripts(owner, MIGRATES).slice(0, MAX_SCRIPTS).map((name) => lineOf(owner, name));
+  return lines.flatMap((line) => (seed === undefined ? [line] : [`${line} && ${lineOf(owner, seed)}`, line]));
+}
+
+function toolLines({ packages }: Package): string[] {
+  return Object.entries(TOOL_COMMANDS).flatMap(([name, line]) => (name in packages ? [line] : []));
+}
+
+function findScripts(owner: Package, patterns: readonly RegExp[]): string[] {
+  const names = Object.keys(owner.scripts)
+    .filter((name) => !OTHER_PURPOSE.test(name) && !/^(?:pre|post(?!gres))/.test(name))
+    .filter((name) => !withHooks(owner, name).some(({ words }) => HAS_SIDE_EFFECTS.test(words.join(' '))))
+    .sort((left, right) => left.length - right.length);
+  const found = [...new Set(patterns.flatMap((pattern) => names.filter((name) => pattern.test(name))))];
+  return found.sort((left, right) => Number(FOR_ANOTHER_USE.test(left)) - Number(FOR_ANOTHER_USE.test(right)));
+}
+
+function withHooks(owner: Package, script: string): ScriptCommand[] {
+  return [`pre${script}`, script, `post${script}`].flatMap((name) => commandsOf(owner, name));
+}
+
+/** Spells out a script that loads `.env`, which may be missing, or that calls a package manager, which may need the network. */
+function lineOf(owner: Package, script: string): string {
+  const commands = withHooks(owner, script);
+  const isPlain = !commands.some(({ loadsEnvFile }) => loadsEnvFile) && !/\b(?:pnpm|yarn)\b/.test(owner.scripts[script]!);
+  if (isPlain) return `npm run ${quoted(script)}`;
+  const lines = commands.map(({ env, words }) => [...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`), ...words.map(quoted)]);
+  return lines.map((words) => words.join(' ')).join(' && ');
+}
+
+function quoted(word: string): string {
+  return /^[\w@:=./$-]+$/.test(word) ? word : quote([word]);
+}
+
+function migrationOf({ directory }: Package, line: string, base: string): Schema {
+  const folder = relativePath(base, directory);
+  const places = findFiles(directory, [...SCHEMA_FILES, NO_SOURCES]).map(schemaFolderOf);
+  const inputs = [...new Set(['package.json', ...places])].map((place) => path.posix.join(folder, place));
+  return { migrate: { command: line, ...(folder !== '' && { cwd: folder }), inputs } };
+}
+
+/** Returns the file itself if it is in no such folder. */
+function schemaFolderOf(file: string): string {
+  return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds|seeders|drizzle|schema))\/.*/, '');
+}
+
+function findSql({ directory }: Package): string[] {
+  const patterns = ['**/{migration,migrations,drizzle,schema}/**/*.sql', '**/{schema,init,database,db,tables}.sql'];
+  const files = patterns.flatMap((pattern) => findFiles(directory, [pattern, NO_SOURCES]));
+  return files.map((file) => path.join(directory, schemaFolderOf(file)));
+}

@@ -1,0 +1,47 @@
+/** What `barksim record` has left in a project. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { isFile } from '../repository/packages.ts';
+import { UsageError } from '../usage-error.ts';
+
+export const RECORDED_REQUESTS = 'sim/service.har';
+export const RECORDED_ROWS = 'sim/service.sql';
+
+export interface Recording {
+  /** Tokens and rows that the tests have made are valid at this date. */
+  readonly startDate: string | undefined;
+  readonly hasMails: boolean;
+  readonly hasRows: boolean;
+}
+
+/** Throws UsageError if the recording is broken. */
+export function findRecording(base: string): Recording | undefined {
+  const file = path.join(base, RECORDED_REQUESTS);
+  if (!isFile(file)) return undefined;
+  try {
+    const entries: { startedDateTime?: string; _mails?: unknown[] }[] = JSON.parse(fs.readFileSync(file, 'utf8')).log.entries;
+    return {
+      startDate: entries[0]?.startedDateTime,
+      hasMails: entries.some(({ _mails: mails = [] }) => mails.length > 0),
+      hasRows: isFile(path.join(base, RECORDED_ROWS)),
+    };
+  } catch {
+    throw new UsageError(`cannot read ${RECORDED_REQUESTS}: expected a HAR file, as \`barksim record\` writes it`);
+  }
+}
+
+/** Returns the lines that a scenario with this text lacks in order to use the recording. */
+export function linesToAdd(text: string, { startDate, hasMails, hasRows }: Recording): string[] {
+  const baseUrl = /http:\/\/service:\d+/.exec(text)?.[0] ?? 'http://service:3000';
+  const mail = /([\w.-]+)\W*: smtpServer/.exec(text)?.[1] ?? 'mail';
+  const mails = hasMails ? `, mails: 'http://${mail}:8025/mails'` : '';
+  const forRequests = [
+    "import { recordedRequests } from 'barksim';",
+    ...(startDate === undefined ? [] : [`startDate: '${startDate}', // in defineScenario`]),
+    `...recordedRequests('${RECORDED_REQUESTS}', { baseUrl: '${baseUrl}'${mails} }), // in workload`,
+  ];
+  return [
+    ...(text.includes(RECORDED_REQUESTS) ? [] : forRequests),
+    ...(hasRows && !text.includes(RECORDED_ROWS) ? [`sql: '${RECORDED_ROWS}', // in postgresServer, after other files`] : []),
+  ];
+}

@@ -1,0 +1,68 @@
+/** Makes up values for variables that a template leaves open. The user reads them in the scenario. */
+import type { Variables } from '../repository/settings.ts';
+import { expectServer, POSTGRES, SERVER_KINDS } from './find-servers.ts';
+
+/** It has 32 characters, which many libraries demand. */
+const SECRET = '0123456789abcdef'.repeat(2);
+const PLACEHOLDER = /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|^your[\w -]*$|^x{3,}$|^\.\.\.$|^\*+$/i;
+
+/** By the name of a variable. The first match counts. */
+const SAMPLES: readonly (readonly [RegExp, string])[] = [
+  [/^NODE_ENV$/, 'development'],
+  [/^LOG_LEVEL$/, 'info'],
+  [/SALT$|ROUNDS?$/, '4'],
+  [/SSL|TLS|SECURE$|ENABLED?|DISABLED?|DEBUG/, 'false'],
+  [/EXPIR.*(?:IN|ES|Y)$/, '1h'],
+  [/EXPIR|TTL|TIME(?:OUT)?$|LIMIT|MAX|SIZE$|_MS$|SECONDS|MINUTES|DAYS/, '3600'],
+  [/(?:UR[LI]|ORIGINS?|ENDPOINT)$/, 'http://localhost:3000'],
+  [/SECRET|(?:KEY|TOKEN|PASS|PASSWORD)$/, SECRET],
+  [/PORT$/, '3000'],
+  [/(?:HOST|HOSTNAME|DOMAIN)$/, 'localhost'],
+  [/(?:EMAIL|FROM)$/, 'barksim@example.com'],
+  [/REGION$/, 'us-east-1'],
+];
+
+/** Returns the value of a variable that says how to reach a server. Returns undefined for other variables. */
+function serverValue(name: string, env: Variables): string | undefined {
+  const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
+  if (kind === undefined) return undefined;
+  const { host, port, user = 'postgres', database = 'postgres' } = expectServer(kind, env);
+  if (/HOST(?:NAME)?$/.test(name)) return host;
+  if (/(?:_|PG)PORT$/.test(name)) return String(port);
+  const isUrl = /(?:UR[LI]|CONNECTION_?STRING|DSN)$/.test(name);
+  if (kind !== POSTGRES) return isUrl ? `${kind.create.replace('Server', '')}://${host}:${port}` : undefined;
+  if (isUrl) return `postgres://${user}:postgres@${host}:${port}/${database}`;
+  if (/USER(?:_?NAME)?$/.test(name)) return user;
+  if (/(?:NAME|DATABASE|_DB)$/.test(name)) return database;
+  return /(?:DIALECT|TYPE|CLIENT|PASS|PASSWORD)$/.test(name) ? 'postgres' : undefined;
+}
+
+export function sampleValue(name: string, env: Variables): string {
+  const others = { ...env, [name]: '' };
+  return serverValue(name, others) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim';
+}
+
+/** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
+export function isEssential(name: string, usesPostgres: boolean): boolean {
+  if (/^(?:NODE_ENV|PORT)$|^SECRET|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name)) return true;
+  const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
+  return usesPostgres && kind === POSTGRES && !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}) !== undefined;
+}
+
+/** Replaces placeholders such as `<password>`, and addresses that cannot work in a simulation. */
+export function withoutPlaceholders(given: Variables): Variables {
+  const isOpen = ([name, value]: [string, string]): boolean =>
+    PLACEHOLDER.test(value) ||
+    (/^(?:postgres|redis)\w*:\/\//.test(value) && !URL.canParse(value)) ||
+    (/(?:^|_)PORT$/.test(name) && !/^\d*$/.test(value));
+  const entries = Object.entries(given).map(([name, value]): [string, string] => [name, simulatedAddress(value)]);
+  const known = Object.fromEntries(entries.filter((entry) => !isOpen(entry)));
+  const fill = (name: string, value: string): string => sampleValue(/^postgres\w*:/.test(value) ? 'POSTGRES_DSN' : name, known);
+  return Object.fromEntries(entries.map(([name, value]) => [name, known[name] ?? fill(name, value)]));
+}
+
+function simulatedAddress(value: string): string {
+  return value
+    .replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost')
+    .replace(/sslmode=[\w-]+/, 'sslmode=disable');
+}

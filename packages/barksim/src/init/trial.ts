@@ -1,0 +1,103 @@
+/** Runs the text of a scenario once without faults, and returns what its service has done. */
+import path from 'node:path';
+import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
+import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario, type TraceLine } from '@barksim/sim-core';
+import { loadScenarioFile } from '../config/scenario-files.ts';
+import type { Address } from './find-servers.ts';
+import { withTemporaryFiles } from './project-files.ts';
+
+export interface Connection extends Address {
+  /** The packages on the stack of the call, the nearest first. */
+  readonly packages: readonly string[];
+}
+
+/** The reports of `templates/observer.cjs`. */
+interface Observations {
+  /** The variables that the service has read, and that are missing or empty. */
+  readonly unset: string[];
+  readonly connections: Connection[];
+  /** At PostgreSQL. */
+  readonly logins: { readonly user?: string; readonly database?: string }[];
+  /** Has an entry if the service creates tables while it already listens. */
+  readonly lateTables: true[];
+  readonly ports: number[];
+  /** The routes that Express or Fastify has registered, such as `GET /orders/:id`. */
+  readonly routes: string[];
+  /** The routes that the observer has requested. */
+  readonly requests: string[];
+  readonly responses: { readonly route: string; readonly port: number; readonly status: number }[];
+}
+
+export interface Trial extends Observations {
+  readonly hasBooted: boolean;
+  /** The lines that the service has printed, and at last the reason why the run has failed. */
+  readonly output: readonly string[];
+  /** Undefined if the scenario cannot run, for example because its migration fails. */
+  readonly report: RunReport | undefined;
+  /** Says what a workload has left untested. */
+  readonly gaps: readonly string[];
+}
+
+const OBSERVED = 'observed ';
+const RUN_LIMIT_MILLIS = 300_000;
+/** Node.js loads each path only once. */
+let trialCount = 0;
+
+/** `files` exist during the run. They are texts by absolute path. */
+export function tryText(base: string, text: string, files: Readonly<Record<string, string>>): Promise<Trial> {
+  trialCount += 1;
+  const file = path.join(base, `barksim-trial-${process.pid}-${trialCount}.mjs`);
+  return withTemporaryFiles({ ...files, [file]: text }, () => tryFile(base, file));
+}
+
+export async function tryFile(base: string, file: string): Promise<Trial> {
+  const output: string[] = [];
+  try {
+    const scenario = (await loadScenarioFile(file, base)).scenarios[0]!;
+    const report = await run(scenario, ({ kind, type, node, data }) => {
+      if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
+    });
+    const observed = observationsIn(report.coverage);
+    const hasWorkload = report.plan.workload !== undefined;
+    const ports = (report.processes['service']?.ports ?? []).map((port) => Number(port.split(':').at(-1)));
+    const hasBooted = hasWorkload || observed.ports.length > 0;
+    const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
+    output.push(...report.violations.map(({ seen }) => seen));
+    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps };
+  } catch (error) {
+    return { ...observationsIn({}), hasBooted: false, output: [...output, describeError(error)], report: undefined, gaps: [] };
+  }
+}
+
+async function run(scenario: Scenario, trace: (line: TraceLine) => void): Promise<RunReport> {
+  const first = { scenario, seed: NO_FAULTS, options: {} };
+  const work = (): RunReport => runSeed(scenario, NO_FAULTS, { trace });
+  const ended = await callFromEventLoop(() => runPrepared(first, work, RUN_LIMIT_MILLIS));
+  if (ended.end === 'done') return ended.result;
+  throw new Error('its run does not end');
+}
+
+async function findGaps(scenario: Scenario, report: RunReport): Promise<string[]> {
+  const gaps = await callFromEventLoop(() => findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)));
+  return gaps.map(({ text }) => text);
+}
+
+function observationsIn(coverage: object): Observations {
+  const found: Observations = { unset: [], connections: [], logins: [], lateTables: [], ports: [], routes: [], requests: [], responses: [] };
+  for (const name of Object.keys(coverage).filter((each) => each.startsWith(OBSERVED))) {
+    const [kind, value] = JSON.parse(name.slice(OBSERVED.length)) as [keyof Observations, never];
+    found[kind].push(value);
+  }
+  return found;
+}
+
+export function isWrite(route: string): boolean {
+  return /^(?:POST|PUT|PATCH|DELETE) /.test(route);
+}
+
+/** Whether a step of the workload has made a write that the service has accepted. */
+export function hasWritten({ report }: Trial): boolean {
+  return Object.values(report?.tested.steps ?? {})
+    .flatMap(({ responses = {} }) => Object.entries(responses))
+    .some(([route, statuses]) => isWrite(route) && Object.keys(statuses).some((status) => Number(status) < 400));
+}

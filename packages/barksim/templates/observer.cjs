@@ -1,0 +1,134 @@
+/**
+ * `barksim init` preloads this module into a simulated service. It reports what the service reads, calls and serves, as
+ * coverage. `src/init/trial.ts` has the types of the reports.
+ */
+const channels = require('node:diagnostics_channel');
+const http = require('node:http');
+const net = require('node:net');
+const { sometimes } = require('barksim/inside');
+
+/** The time between `listen` and the first request. */
+const SETTLE_MILLIS = 5_000;
+const REPLY_MILLIS = 500;
+const MAX_ROUTES = 30;
+const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
+/** Packages that read variables in the name of the program. */
+const SETTINGS_PACKAGES = ['@nestjs/config', 'config', 'convict', 'env-var', 'envalid', 'valibot', 'zod'];
+
+const routes = new Set();
+const mountPaths = new WeakMap();
+let isListening = false;
+
+function report(kind, value) {
+  sometimes(`observed ${JSON.stringify([kind, value])}`);
+}
+
+/** Returns the package of each caller, the nearest first. The program itself is `''`. */
+function callers() {
+  const frames = String(new Error().stack).split('\n').slice(1);
+  return frames
+    .filter((frame) => frame.includes('/') && !frame.includes(__filename) && !frame.includes('node:'))
+    .map((frame) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(frame)?.[1] ?? '');
+}
+
+/** Calls `watch` before each call of a method. */
+function before(owner, method, watch) {
+  const original = owner[method];
+  owner[method] = function (...args) {
+    watch(this, ...args);
+    return original.apply(this, args);
+  };
+}
+
+function watchVariables() {
+  process.env = new Proxy(process.env, {
+    set: (env, name, value) => Reflect.set(env, name, value),
+    get(env, name) {
+      if (typeof name === 'string' && !env[name]) {
+        const packages = callers();
+        if (packages[0] === '' || packages.slice(0, 4).some((each) => SETTINGS_PACKAGES.includes(each))) report('unset', name);
+      }
+      return env[name];
+    },
+  });
+}
+
+function watchConnection(socket, ...args) {
+  const [first, second] = args.flat();
+  const { host, port } = typeof first === 'object' ? first : { port: first, host: typeof second === 'string' && second };
+  if (!(Number(port) > 0)) return;
+  const address = { host: host || 'localhost', port: Number(port) };
+  report('connections', { ...address, packages: [...new Set(callers())] });
+  before(socket, 'write', (_socket, data) => watchPostgres(Buffer.from(data).toString('latin1')));
+}
+
+function watchPostgres(text) {
+  if (isListening && /create table/i.test(text)) report('lateTables', true);
+  if (text.slice(4, 7) !== '\0\x03\0') return;
+  const words = text.slice(8).split('\0');
+  const valueOf = (name) => words.find((_word, at) => at % 2 === 1 && words[at - 1] === name);
+  report('logins', { user: valueOf('user'), database: valueOf('database') ?? valueOf('user') });
+}
+
+/** Express 5 does not keep the path at which a router is mounted. */
+function watchExpress() {
+  try {
+    const { Router } = require('express');
+    before(Router.use ? Router : Router.prototype, 'use', (_router, path, ...handlers) => {
+      if (typeof path === 'string') for (const each of handlers.flat()) mountPaths.set(Object(each), path);
+    });
+  } catch {
+    // The project does not depend on Express.
+  }
+}
+
+function addRoute(methods, path) {
+  const plain = path.replaceAll(/\/+/g, '/').replace(/(?<=.)\/$/, '');
+  for (const method of METHODS) if (methods.some((each) => each.toUpperCase() === method)) routes.add(`${method} ${plain}`);
+}
+
+function addExpressRoutes(router, prefix) {
+  for (const { route, handle } of router?.stack ?? []) {
+    // A route for all methods is a middleware.
+    const methods = Object.keys(route?.methods ?? {});
+    if (route === undefined) addExpressRoutes(handle, prefix + (mountPaths.get(handle) ?? ''));
+    else if (typeof route.path === 'string' && !methods.includes('trace')) addRoute(methods, `${prefix}/${route.path}`);
+  }
+}
+
+/** Resolves with 0 if there is no complete response. */
+function statusOf(port, route) {
+  const [method, path] = route.split(' ');
+  const headers = method === 'GET' ? {} : { 'content-type': 'application/json', 'content-length': 2 };
+  return new Promise((resolve) => {
+    const request = http.request({ port, method, path, headers, agent: false, signal: AbortSignal.timeout(REPLY_MILLIS) });
+    request.on('response', (response) => response.resume().on('close', () => resolve(response.complete ? response.statusCode : 0)));
+    request.on('error', () => resolve(0)).end(method === 'GET' ? undefined : '{}');
+  });
+}
+
+async function tryRoutes(server) {
+  const port = server.address()?.port;
+  if (port === undefined) return;
+  for (const app of server.listeners('request')) addExpressRoutes(app.lazyrouter ? app._router : app.router, '');
+  for (const route of routes) report('routes', route);
+  report('ports', port);
+  const plain = [...routes].filter((route) => /^\w+ [\w/.-]+$/.test(route)).slice(0, MAX_ROUTES);
+  for (const route of plain.length > 0 ? plain : ['GET /', 'GET /health']) {
+    report('requests', route);
+    report('responses', { route, port, status: await statusOf(port, route) });
+  }
+}
+
+watchVariables();
+before(net.Socket.prototype, 'connect', watchConnection);
+if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
+  watchExpress();
+  channels.subscribe('fastify.initialization', ({ fastify }) =>
+    fastify.addHook('onRoute', ({ method, url }) => addRoute([method].flat(), url)),
+  );
+  before(net.Server.prototype, 'listen', (server) => {
+    isListening = true;
+    setTimeout(tryRoutes, SETTLE_MILLIS, server).unref();
+  });
+}
