@@ -4,7 +4,7 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
-pnpmfileChecksum: sha256-6r+j3ajUTc2zOXboH/qO3JEDcSJeVv4Wdi/0GL9lh7Y=
+pnpmfileChecksum: sha256-pbnSrHTxdHupf0oGA97imuo4y5p6CwQnq3tZO54Tz4c=
 
 importers:
 
@@ -154,6 +154,9 @@ importers:
       '@types/pg':
         specifier: 8.15.5
         version: 8.15.5
+      '@types/shell-quote':
+        specifier: 1.7.5
+        version: 1.7.5
       '@types/yargs':
         specifier: 17.0.35
         version: 17.0.35
@@ -163,6 +166,12 @@ importers:
       cli-table3:
         specifier: 0.6.5
         version: 0.6.5
+      dotenv:
+        specifier: 16.6.1
+        version: 16.6.1
+      dotenv-expand:
+        specifier: 12.0.3
+        version: 12.0.3
       drizzle-orm:
         specifier: 0.45.1
         version: 0.45.1(@opentelemetry/api@1.10.0)(@types/pg@8.15.5)(better-sqlite3@13.2.0)(pg@8.23.1)
@@ -193,6 +202,9 @@ importers:
       rollup-plugin-license:
         specifier: 3.7.2
         version: 3.7.2(picomatch@4.0.7)(rollup@4.71.1)
+      shell-quote:
+        specifier: 1.12.0
+        version: 1.12.0
       sucrase:
         specifier: 3.35.1
         version: 3.35.1
@@ -211,19 +223,13 @@ importers:
       wabt:
         specifier: 1.0.39
         version: 1.0.39
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
       yargs:
         specifier: 18.2.0
         version: 18.2.0
     devDependencies:
-      '@types/shell-quote':
-        specifier: 1.7.5
-        version: 1.7.5
-      dotenv:
-        specifier: 16.6.1
-        version: 16.6.1
-      dotenv-expand:
-        specifier: 12.0.3
-        version: 12.0.3
       express:
         specifier: 5.2.1
         version: 5.2.1
@@ -236,12 +242,6 @@ importers:
       playwright-core:
         specifier: 1.66.0
         version: 1.66.0
-      shell-quote:
-        specifier: 1.12.0
-        version: 1.12.0
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
 
   packages/benchmarks:
     dependencies:
