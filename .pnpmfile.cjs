@@ -4,7 +4,7 @@
 const BUILD_TOOLS = ['turbo', 'typescript', 'vitest'];
 
 /** The bundle of barksim is made from all of its other development dependencies. */
-const FOR_TESTS_OF_BARKSIM = ['express', 'fast-xml-parser', 'kubernetes-models', 'playwright-core', 'yaml'];
+const FOR_TESTS_OF_BARKSIM = ['express', 'fast-xml-parser', 'kubernetes-models', 'playwright-core'];
 
 function isForBuild(owner, name) {
   if (owner === 'barksim') return !FOR_TESTS_OF_BARKSIM.includes(name);

@@ -127,7 +127,7 @@ if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
   channels.subscribe('fastify.initialization', ({ fastify }) =>
     fastify.addHook('onRoute', ({ method, url }) => addRoute([method].flat(), url)),
   );
-  before(net.Server.prototype, 'listen', (server) => {
+  before(http.Server.prototype, 'listen', (server) => {
     isListening = true;
     setTimeout(tryRoutes, SETTLE_MILLIS, server).unref();
   });

@@ -4,11 +4,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { skipUnlessLongRun } from '../../../test-kit.ts';
-// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
-import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
-import { findServers } from '../src/init/find-servers.ts';
 import { firstTestOf } from '../src/init/first-test.ts';
-import { findStartCommand } from '../src/init/start-command.ts';
+import { placeTest } from '../src/init/place-test.ts';
 import type { UserProject } from '../src/init/user-project.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, filesIn, inShell, parsed, workingDirectory } from './support/spawn-barksim.ts';
@@ -51,7 +48,7 @@ describe('init', () => {
 
   it('writes JavaScript into a JavaScript project, with the same runs as in TypeScript', async () => {
     const fingerprint = async (): Promise<string> => {
-      await barksim(['init']);
+      await barksim(['init', '--example']);
       return parsed(await barksim(['run', 'counter', '--seed', '1', '--strict', '--json'])).fingerprint;
     };
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
@@ -63,13 +60,14 @@ describe('init', () => {
     expect(filesIn('sim')).toEqual(['counter.sim.mjs', 'counter.test.js']);
   });
 
-  it('prints a command that works if the test runner would not find the test', async () => {
+  it('puts the test where the configuration of the test runner matches it', async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     fs.writeFileSync(at('vitest.config.mjs'), "export default { test: { include: ['src/*.spec.ts'] } };");
     installPackages();
     const { stdout } = await barksim(['init']);
-    expect(stdout).toContain('does not match sim/counter.test.mjs');
-    expect(stdout).toMatch(/Next:\n +npx barksim fuzz counter --seeds 200 /);
+    expect(stdout).toContain('npx vitest run src/barksim-counter.spec.ts');
+    expect(filesIn('src')).toEqual(['barksim-counter.spec.ts']);
+    expect(read('src/barksim-counter.spec.ts')).toContain("from '../sim/counter.sim.mjs'");
   });
 
   it('says that the workflow cannot install a tarball from outside of the repository', async () => {
@@ -140,124 +138,18 @@ describe('init', () => {
   });
 });
 
-const SERVICE = `
-require('node:http').createServer(({ method, url }, response) => {
-  if (method === 'POST' && url === '/items') response.writeHead(201).end();
-  else if (url === '/secret') response.writeHead(401).end();
-  else response.writeHead(url === '/items' ? 200 : 404).end();
-}).listen(process.env.PORT, HOST);`;
-
-describe('init in a project with a service', () => {
-  function writeProject(host: string): void {
-    const scripts = { start: 'node server.js', test: 'node --test' };
-    fs.writeFileSync(at('package.json'), JSON.stringify({ devDependencies: { barksim: '*' }, scripts }));
-    fs.writeFileSync(at('server.js'), SERVICE.replace('HOST', host));
-    installPackages();
-  }
-
-  it('writes a workload of the routes that work, which passes', async (context) => {
-    skipUnlessLongRun(context);
-    writeProject('undefined');
-    expect((await barksim(['init'])).stdout).toContain('port 3000. The workload calls POST /items, GET /items.');
-    expect(filesIn('sim')).toEqual(['service.sim.mjs', 'service.test.js']);
-    expect(read('sim/service.sim.mjs')).toContain('status 401 without the right data: GET /secret');
-    expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
-    expect(await barksim(['fuzz', 'service', '--seeds', '10', '--workers', '1'])).toMatchObject({ status: 0 });
-  });
-
-  it('says why it writes the example, if other hosts cannot reach the service', async () => {
-    writeProject("'localhost'");
-    expect((await barksim(['init'])).stdout).toMatch(/it listens on\s+localhost:3000/);
-    expect(filesIn('sim')).toContain('counter.sim.mjs');
-  });
-
-  it.each([
-    ['tsc && PORT=80 node dist/api.js --quiet', { file: './src/api.ts', env: { PORT: '80' }, args: ['--quiet'] }],
-    ['node --import tsx -r ./trace.js src/api.ts', { file: './src/api.ts', nodeOptions: ['--require', './trace.js'] }],
-    ['tsx watch src/api.ts', { file: './src/api.ts', args: [] }],
-    ['nest start', { file: './src/main.ts' }],
-  ])('reads the start script %s', (script, command) => {
-    fs.mkdirSync(at('src'));
-    for (const file of ['src/api.ts', 'src/main.ts']) fs.writeFileSync(at(file), '');
-    const project = { directory: workingDirectory(), startScripts: [script] } as Partial<UserProject>;
-    expect(findStartCommand(project as UserProject)).toMatchObject(command);
-  });
-});
-
-const SERVICE_WITH_DATABASE = `
-const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });
-const redis = new URL(process.env.REDIS_URL);
-require('node:net').connect(redis.port, redis.hostname).end('PING\\r\\n').resume();
-require('node:http').createServer(async ({ url }, response) => {
-  if (url === '/items') response.end(JSON.stringify((await pool.query('select * from item')).rows));
-  else response.writeHead(404).end();
-}).listen(3000);`;
-
-describe('init in a project with a database', () => {
-  function writeFiles(files: Record<string, string>): void {
-    for (const [file, text] of Object.entries(files)) {
-      fs.mkdirSync(path.dirname(at(file)), { recursive: true });
-      fs.writeFileSync(at(file), text);
-    }
-  }
-
-  it('writes a scenario with the real servers and the schema, and a workflow that installs them', async (context) => {
-    skipUnlessLongRun(context);
-    needPostgres(context);
-    needRedis(context);
-    const scripts = { start: 'node server.js', test: 'node --test' };
-    writeFiles({
-      'package.json': JSON.stringify({ dependencies: { barksim: '*', pg: '*', bullmq: '*' }, scripts }),
-      'server.js': SERVICE_WITH_DATABASE,
-      'db/schema.sql': 'create table item (id int);',
-    });
-    installPackages();
-    fs.symlinkSync(fs.realpathSync(new URL('../../servers/node_modules/pg', import.meta.url)), at('node_modules/pg'));
-    expect((await barksim(['init'])).stdout).toMatch(/The\s+workload\s+calls\s+GET\s+\/items/);
-    expect(read('sim/service.sim.mjs')).toContain("db: postgresServer({ sql: 'db/schema.sql' }),");
-    expect(read('sim/service.sim.mjs')).toContain('redis: redisServer({ real: true }),');
-    expect(read('.github/workflows/barksim.yml')).toContain(
-      'install --yes postgresql redis-server\n      - run: npm ci',
-    );
-    expect(await barksim(['run', 'service', '--seed', 'no-faults'])).toMatchObject({ status: 0 });
-  });
-
-  it('runs the migration once, and the scenario uses its result', async (context) => {
-    skipUnlessLongRun(context);
-    needPostgres(context);
-    writeFiles({
-      'package.json': JSON.stringify({
-        dependencies: { barksim: '*', pg: '*', knex: '*' },
-        scripts: { start: 'node server.js' },
-      }),
-      'server.js': SERVICE.replace('HOST', 'undefined'),
-      'migrations/1.cjs': `const client = new (require('pg').Client)();
-        client.connect().then(() => client.query('create table item (id int)')).then(() => client.end());`,
-    });
-    installPackages();
-    fs.symlinkSync(fs.realpathSync(new URL('../../servers/node_modules/pg', import.meta.url)), at('node_modules/pg'));
-    fs.mkdirSync(at('node_modules/.bin'), { recursive: true });
-    fs.writeFileSync(at('node_modules/.bin/knex'), '#!/bin/sh\nnode migrations/1.cjs', { mode: 0o755 });
-    const env = { BARKSIM_CACHE: at('cache') };
-    expect((await barksim(['init'], { env })).stderr).toContain('Running `knex migrate:latest`');
-    expect(await barksim(['run', 'service', '--seed', 'no-faults'], { env })).toMatchObject({ status: 0, stderr: '' });
-  });
-
-  it.each([
-    ['express', 'schema.sql', undefined],
-    ['pg', 'migrations/1.js', {}],
-    ['postgres', 'migrations/1.sql', { sql: 'migrations' }],
-    ['@prisma/adapter-pg', 'prisma/migrations/1/migration.sql', { sql: 'prisma/migrations' }],
-    ['pg node-pg-migrate', 'migrations/1.sql', { migrate: { command: 'node-pg-migrate up', inputs: ['migrations'] } }],
-  ])('finds the schema for the packages %s and the file %s', (names, file, schema) => {
-    writeFiles({ [file]: '' });
-    const packages = Object.fromEntries(names.split(' ').map((name) => [name, '*']));
-    const project = { directory: workingDirectory(), packages } as Partial<UserProject>;
-    expect(findServers(project as UserProject).postgres).toEqual(schema);
-  });
-});
-
 describe('the first test', () => {
+  it.each([
+    ['mocha', 'test/barksim-counter.test.js', true],
+    ['tsx --test "src/**/*.spec.ts"', 'src/barksim-counter.spec.ts', true],
+    ['node --test checks/all.js', 'sim/counter.test.js', false],
+  ])('has a place for the test script %s', async (test, file, isMatched) => {
+    const project: Partial<UserProject> = { directory: workingDirectory(), testScript: test, scripts: { test }, packages: {}, agent: 'npm' };
+    const scenario = { name: 'counter', file: 'sim/counter.sim.ts', claim: 'it counts', seeds: 200 };
+    expect(await placeTest(project as UserProject, scenario)).toMatchObject({ file, isMatched });
+    expect(filesIn('.')).toEqual([]);
+  });
+
   it.each([
     ['jest', { jest: '30' }, false, 'sim/counter.test.js', "require('barksim/jest')"],
     ['jest', { jest: '30', vitest: '4' }, true, 'sim/counter.test.cjs', "require('barksim/jest')"],
@@ -265,6 +157,7 @@ describe('the first test', () => {
     ['jest', { 'ts-jest': '29', '@types/jest': '30' }, false, 'sim/counter.test.ts', "from 'barksim/jest'"],
     ['vitest', { jsdom: '27' }, true, 'sim/counter.test.ts', '@vitest-environment node'],
     ['mocha', {}, true, 'sim/counter.test.js', '.timeout(0)'],
+    ['', {}, true, 'sim/counter.test.js', "from 'node:test'"],
     ['ava', { ava: '6' }, true, 'sim/check-counter.js', "from 'node:test'"],
   ])('fits the test script %s with %j', (testScript, packages, isModule, file, text) => {
     const project = { testScript, packages, isModule, agent: 'npm' };

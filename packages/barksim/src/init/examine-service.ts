@@ -122,7 +122,7 @@ function listOpenPoints({ draft, trial }: Attempt): string[] {
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
-    !trial.hasBooted && 'The service does not start yet. Check its file and its variables in the scenario.',
+    !trial.hasBooted && 'The service does not get as far as listening on a port. Check its file and its variables in the scenario.',
     !trial.hasBooted && lacksModule && `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksSchema && 'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer.',
     ...draft.stubs.map((stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`),

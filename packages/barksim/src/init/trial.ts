@@ -60,7 +60,7 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
     const observed = observationsIn(report.coverage);
     const hasWorkload = report.plan.workload !== undefined;
     const ports = (report.processes['service']?.ports ?? []).map((port) => Number(port.split(':').at(-1)));
-    const hasBooted = hasWorkload || observed.ports.length > 0;
+    const hasBooted = observed.ports.length > 0 || (ports.length > 0 && report.verdict !== 'violation') || hasWorkload;
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen));
     return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps };

@@ -50,6 +50,7 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
   let booted: Attempt | undefined;
   for (let count = 1; ; count += 1) {
     const trial = await observe(draft, workload);
+    // A made-up value has done harm.
     if (booted !== undefined && !trial.hasBooted) return booted;
     const amended = amend(draft, trial);
     if (!differs(draft, amended)) return { draft: amended, trial };

@@ -1,0 +1,113 @@
+/** `barksim init` in projects that have a service. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { skipUnlessLongRun } from '../../../test-kit.ts';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
+import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { linkPackages } from './support/install-packages.ts';
+import { barksim, filesIn, workingDirectory } from './support/spawn-barksim.ts';
+import { writeProject } from './support/write-project.ts';
+
+const SCENARIO = 'sim/service.sim.mjs';
+const LISTEN = "require('node:http').createServer((_, response) => response.end()).listen(4000, 'localhost');";
+const read = (file: string): string => fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
+
+function writeService(code: string, packages: string[] = [], scripts: object = {}): void {
+  const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
+  writeProject({ 'package.json': { dependencies, scripts: { start: 'node server.js', ...scripts } }, 'server.js': code });
+  linkPackages(packages);
+}
+
+/** Returns the output in one line. */
+async function init(expectedStatus: number): Promise<string> {
+  const { status, stdout, stderr } = await barksim(['init']);
+  expect(status, stderr + stdout).toBe(expectedStatus);
+  return stdout.replaceAll(/\s+/g, ' ');
+}
+
+it('shows the error of a service that does not start, and writes only its scenario', async () => {
+  writeService("console.error('no license'); try { process.exit(1); } catch (error) { console.error(error); }");
+  const output = await init(4);
+  expect(output).toContain('no license');
+  expect(output).not.toContain('ProcessEnded');
+  expect(read(SCENARIO)).toContain('// TODO: The service does not get as far');
+  expect([...filesIn('.'), ...filesIn('sim')]).toEqual(['package.json', 'server.js', 'sim', 'service.sim.mjs']);
+});
+
+it('writes no example into a project that has code, but no service', async () => {
+  writeProject({ 'package.json': {}, 'lib/sum.js': '' });
+  expect(await init(4)).toContain('init --example');
+  expect(filesIn('.')).not.toContain('sim');
+});
+
+it('supplies the variables and the hosts that a service asks for, without its secrets', async () => {
+  writeService(`process.loadEnvFile();
+    if (process.env.NODE_ENV === 'production') process.exit(1);
+    if (!{ ...process.env }.BANK_KEY) throw new Error('BANK_KEY is required');
+    fetch('https://api.bank.example/rates').then(() => { ${LISTEN} });`);
+  writeProject({ '.env': 'BANK_KEY=real-secret' });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).not.toContain('real-secret');
+  expect(filesIn('sim/stubs')).toEqual(['api.bank.example.mjs']);
+});
+
+it('names a server that barksim lacks', async () => {
+  writeService("require('node:net').connect(27017).on('error', () => {});");
+  expect(await init(4)).toContain('needs MongoDB, which barksim cannot run');
+});
+
+it('finds the service of a workspace, and the source of a sibling that is not built', async () => {
+  writeProject({
+    'package.json': { workspaces: ['apps/*', 'packages/*'], scripts: { start: 'npm start -w apps/api' } },
+    'apps/api/package.json': { dependencies: { shared: '*' }, scripts: { start: 'node server.js' } },
+    'apps/api/server.js': `require('shared'); ${LISTEN}`,
+    'packages/shared/package.json': { name: 'shared', main: 'dist/index.js' },
+    'packages/shared/src/index.ts': 'export const answer: number = 42;',
+  });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).toContain("nodeProcess('./apps/api/server.js'");
+});
+
+it('takes the routes from the running service, and adds a test once a write succeeds', async (context) => {
+  skipUnlessLongRun(context);
+  writeService(
+    `const express = require('express');
+    const router = express.Router();
+    for (const method of ['get', 'post']) router[method]('/counts', (_, response) => response.json({}));
+    express().use('/api', router).listen(4000, 'localhost');`,
+    ['express'],
+  );
+  expect(await init(0)).toContain('POST /api/counts, GET /api/counts');
+  expect(filesIn('sim')).toEqual(['service.sim.mjs', 'service.test.js']);
+  expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
+});
+
+it('does not pass until a recording has a write, and keeps edits', async (context) => {
+  skipUnlessLongRun(context);
+  writeService("require('express')().post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end()).listen(4000);", ['express']);
+  expect(await init(4)).toContain('barksim record -- npm run start');
+  expect(await barksim(['fuzz', '--seeds', '1', '--workers', '1'])).toMatchObject({ status: 4 });
+  const first = read(SCENARIO);
+  const request = { method: 'POST', url: 'http://localhost:4000/orders', headers: [{ name: 'x-user', value: 'ann' }] };
+  const entries = [{ startedDateTime: '2026-01-01T00:00:00Z', request, response: { status: 201, headers: [], content: {} } }];
+  writeProject({ 'sim/service.har': { log: { entries } }, [SCENARIO]: `${first}// mine` });
+  expect(await init(4)).toContain("...recordedRequests('sim/service.har', { baseUrl: 'http://service:4000' })");
+  expect(read(SCENARIO)).toBe(`${first}// mine`);
+  writeProject({ [SCENARIO]: first });
+  await init(0);
+  expect(read(SCENARIO)).toContain("startDate: '2026-01-01T00:00:00Z'");
+});
+
+it.for([
+  ['a template', '{ host: process.env.DB_HOST, user: process.env.DB_USER }', 'DB_HOST=pg\nDB_USER=shop'],
+  ['the code', "{ port: 6543, user: 'shop', database: 'orders' }", ''],
+  ['no file', '{ connectionString: process.env.DATABASE_URL }', ''],
+] as const)('migrates a database whose address is in %s', async ([, options, template], context) => {
+  skipUnlessLongRun(context);
+  needPostgres(context);
+  const pool = `const pool = new (require('pg').Pool)(${options});`;
+  writeService(`${pool} pool.query('table notes').then(() => { ${LISTEN} });`, ['pg'], { migrate: 'node migrate.js' });
+  writeProject({ '.env.example': template, 'migrate.js': `${pool} pool.query('create table notes ()').then(() => pool.end());` });
+  expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+});

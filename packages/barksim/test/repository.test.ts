@@ -1,0 +1,73 @@
+/** What `barksim init` reads from the files of a repository, before any trial. */
+import { describe, expect, it } from 'vitest';
+import { findSchemas } from '../src/init/find-schema.ts';
+import { describeLacking, expectServer, POSTGRES } from '../src/init/find-servers.ts';
+import { withoutPlaceholders } from '../src/init/sample-values.ts';
+import { findStartCommands } from '../src/init/start-command.ts';
+import { readPackage, type Package } from '../src/repository/packages.ts';
+import { readSettings } from '../src/repository/settings.ts';
+import { workingDirectory } from './support/spawn-barksim.ts';
+import { writeProject } from './support/write-project.ts';
+
+function packageWith(manifest: object, ...files: string[]): Package {
+  writeProject({ 'package.json': manifest, ...Object.fromEntries(files.map((file) => [file, ''])) });
+  return readPackage(workingDirectory());
+}
+
+describe('the settings', () => {
+  it.each(['.env.example', '.env.local.sample', 'env-example', 'example.env', '.example.env'])('come from %s', (file) => {
+    writeProject({ [file]: 'A=1 # one\nB="${A}:${HOME:-2}"' });
+    expect(readSettings(workingDirectory()).env).toEqual({ A: '1', B: '1:2' });
+  });
+
+  it('come from a compose file, which ranks below the template', () => {
+    const api = { build: '.', environment: ['A=compose', 'B=${A:?needed}', 'C=3'] };
+    writeProject({ '.env.example': 'A=1\nC=', 'compose.yaml': { services: { api } } });
+    expect(readSettings(workingDirectory()).env).toEqual({ A: '1', B: '1', C: '3' });
+  });
+
+  it('never come from the files of one developer', () => {
+    const api = { build: '.', env_file: ['.env', '.env.development'] };
+    writeProject({ '.env': 'A=secret', '.env.development': 'B=secret', 'compose.yaml': { services: { api } } });
+    expect(readSettings(workingDirectory()).env).toEqual({});
+  });
+
+  it.each([
+    [{ DATABASE_URL: 'postgresql://shop:x@pg:6543/orders?schema=public' }, 'pg', 6543, 'shop', 'orders'],
+    [{ DB_HOST: 'pg', DB_USERNAME: 'shop', DB_NAME: 'orders', REDIS_PORT: '1' }, 'pg', 5432, 'shop', 'orders'],
+    [{ DATABASE_URL: 'postgres://<user>:<password>@<host>/<name>' }, 'localhost', 5432, 'postgres', 'postgres'],
+    [{ DATABASE_URL: 'postgres://USER:PASSWORD@HOST:PORT/NAME' }, 'localhost', 5432, 'postgres', 'postgres'],
+  ])('%j say where the database is', (env, host, port, user, database) => {
+    expect(expectServer(POSTGRES, withoutPlaceholders(env))).toMatchObject({ host, port, user, database });
+  });
+});
+
+it.each([
+  ['tsc && PORT=80 node dist/api.js --quiet', { file: 'src/api.ts', env: { PORT: '80' }, args: ['--quiet'] }],
+  ['node --import tsx -r ./trace.js --env-file=.env src/api.ts', { file: 'src/api.ts', nodeOptions: ['-r', './trace.js'] }],
+  ['dotenv -e .env -- cross-env A="1 2" tsx watch src/api.ts', { file: 'src/api.ts', env: { A: '1 2' }, args: [] }],
+  ['nodemon --watch src --exec "ts-node -r tsconfig-paths/register" src/api.ts', { file: 'src/api.ts', nodeOptions: [] }],
+  ['node trace.js && pnpm run api', { file: 'src/api.ts' }],
+  ['node ./bin/www', { file: 'bin/www' }],
+  ['nest start --watch', { file: 'src/main.ts' }],
+])('finds the program of the script %s', (start, command) => {
+  const scripts = { start, api: 'env-cmd node dist/src/api' };
+  const service = packageWith({ scripts }, 'src/api.ts', 'src/main.ts', 'trace.js', 'bin/www');
+  expect(findStartCommands(service)[0]).toMatchObject(command);
+});
+
+it.each([
+  [{ 'migration:revert': 'a', 'migration:run': 'b', seed: 'c' }, 'npm run migration:run && npm run seed'],
+  [{ orm: 'env-cmd ts-node cli.js', 'db:migrate': 'npm run orm -- up' }, 'ts-node cli.js up'],
+  [{ migrate: 'prisma migrate dev', 'db:setup': 'docker compose up' }, 'prisma/migrations'],
+])('finds the schema among the scripts %j', (scripts, source) => {
+  const service = packageWith({ scripts }, 'prisma/migrations/1/migration.sql');
+  const [schema] = findSchemas(service, service, []);
+  expect(schema?.migrate?.command ?? schema?.sql?.[0]).toBe(source);
+});
+
+it('names the engine of Prisma, unless an adapter replaces it', () => {
+  const dependencies = { '@prisma/client': '*' };
+  expect(describeLacking(packageWith({ dependencies }))).toEqual([expect.stringContaining('engine of Prisma')]);
+  expect(describeLacking(packageWith({ dependencies, devDependencies: { '@prisma/adapter-pg': '*' } }))).toEqual([]);
+});
