@@ -58,6 +58,7 @@ const downloads = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-'));
 async function tryEmptyFolder(folder, [barksim, barkfs]) {
   await folder.run('npm init --yes');
   await folder.run(`npm install --save-dev ${barksim}`);
+  await tryUntestedService(folder);
   await followInit(folder, 'npx');
 
   await folder.run(`npm install ${TYPESCRIPT} ${barkfs}`);
@@ -83,6 +84,17 @@ async function tryEmptyFolder(folder, [barksim, barkfs]) {
 }
 
 /**
+ * Lets `init` start a service that has no writes, and removes that service again.
+ *
+ * @param {UserFolder} folder
+ */
+async function tryUntestedService(folder) {
+  folder.write({ 'server.cjs': "require('node:http').createServer((_, response) => response.end()).listen(4000);" });
+  matches(await folder.run('npx barksim init', 4), /(listens\s+on\s+port\s+4000)/g);
+  for (const name of ['server.cjs', 'sim']) fs.rmSync(path.join(folder.path, name), { recursive: true });
+}
+
+/**
  * Runs the real Redis with the library of the package and no compiler, and then the other way round.
  *
  * @param {UserFolder} folder
@@ -97,14 +109,14 @@ async function tryRealServer(folder) {
 }
 
 /**
- * Runs `barksim init`, and the commands that barksim prints.
+ * Runs `barksim init --example`, and the commands that barksim prints.
  *
  * @param {UserFolder} folder
  * @param {string} exec runs a program of the project
  * @returns {Promise<string[]>} the files that were written
  */
 async function followInit(folder, exec) {
-  const output = await folder.run(`${exec} barksim init`);
+  const output = await folder.run(`${exec} barksim init --example`);
   const [test, campaign] = matches(output.slice(output.indexOf('Next:')), /^ +(\S.*?) {2}/gm);
   await folder.run(test);
   const [replay] = matches(await folder.run(`${campaign} --bail --no-shrink`, 1), /^Replay: (.*)$/gm);

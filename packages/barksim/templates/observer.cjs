@@ -44,7 +44,8 @@ function watchVariables() {
   process.env = new Proxy(process.env, {
     set: (env, name, value) => Reflect.set(env, name, value),
     get(env, name) {
-      if (typeof name === 'string' && !env[name]) {
+      // barksim reads TZ from outside of the process.
+      if (typeof name === 'string' && name !== 'TZ' && !env[name]) {
         const packages = callers();
         if (packages[0] === '' || packages.slice(0, 4).some((each) => SETTINGS_PACKAGES.includes(each))) report('unset', name);
       }
@@ -53,16 +54,16 @@ function watchVariables() {
   });
 }
 
-function watchConnection(socket, ...args) {
+function watchConnection(_socket, ...args) {
   const [first, second] = args.flat();
   const { host, port } = typeof first === 'object' ? first : { port: first, host: typeof second === 'string' && second };
   if (!(Number(port) > 0)) return;
   const address = { host: host || 'localhost', port: Number(port) };
   report('connections', { ...address, packages: [...new Set(callers())] });
-  before(socket, 'write', (_socket, data) => watchPostgres(Buffer.from(data).toString('latin1')));
 }
 
-function watchPostgres(text) {
+function watchPostgres(_socket, data) {
+  const text = Buffer.from(data).toString('latin1');
   if (isListening && /create table/i.test(text)) report('lateTables', true);
   if (text.slice(4, 7) !== '\0\x03\0') return;
   const words = text.slice(8).split('\0');
@@ -122,6 +123,7 @@ async function tryRoutes(server) {
 
 watchVariables();
 before(net.Socket.prototype, 'connect', watchConnection);
+before(net.Socket.prototype, 'write', watchPostgres);
 if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
   watchExpress();
   channels.subscribe('fastify.initialization', ({ fastify }) =>

@@ -1,5 +1,6 @@
 /** The scenario of a service as data: what the repository says at first, and what each trial adds. */
 import { isIP } from 'node:net';
+import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import type { Schema } from './find-schema.ts';
@@ -39,9 +40,12 @@ export function amend(draft: Draft, trial: Trial): Draft {
   const connected = withLogin(trial.connections.reduce((each, connection) => withConnection(each, connection, trial), draft), trial);
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
   const lacksLogin = draft.servers.some(({ kind }) => kind === POSTGRES) && !trial.logins.some(({ user }) => user);
-  const amended = withSamples(connected, trial.unset.filter((name) => isEssential(name, lacksLogin)));
+  const hasRandomPort = trial.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
+  const isNeeded = (name: string): boolean => isEssential(name, lacksLogin) || (hasRandomPort && name.endsWith('PORT'));
+  const amended = withSamples(connected, trial.unset.filter(isNeeded));
   // A missing server or table explains a failure without any variable.
-  if (trial.hasBooted || differs(draft, amended) || /relation \S+ does not exist/.test(trial.output.join())) return amended;
+  const isExplained = trial.connections.some(lackingFor) || /relation \S+ does not exist/.test(trial.output.join());
+  if (trial.hasBooted || isExplained || differs(draft, amended)) return amended;
   return listRemedies(amended, trial).find((each) => differs(amended, each)) ?? amended;
 }
 
@@ -66,7 +70,8 @@ function listRemedies(draft: Draft, { output, unset }: Trial): Draft[] {
     withSamples(draft, named.filter((name) => !env[name])),
     withSamples(draft, named.filter((name) => /SECRET|(?:KEY|URL|EMAIL)$/.test(name))),
     withSamples(draft, /SSL/.test(text) ? Object.keys(env).filter((name) => name.includes('SSL') && env[name] === 'true') : []),
-    withSamples(draft, env['NODE_ENV'] === 'production' ? ['NODE_ENV'] : []),
+    withSamples(draft, env['NODE_ENV'] === 'production' || unset.includes('NODE_ENV') ? ['NODE_ENV'] : []),
+    withSamples(draft, /\bport\b/i.test(text) ? unset.filter((name) => name.endsWith('PORT')) : []),
     withSamples(draft, [...[...unset, ...empty].filter(isCredential), ...Object.keys(env).filter(isShortSecret)]),
     withSamples(draft, unset.filter((name) => empty.includes(name))),
   ];

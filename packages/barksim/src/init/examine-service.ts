@@ -9,7 +9,7 @@ import { signed, type Files } from './project-files.ts';
 import { findRecording } from './recording.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands } from './start-command.ts';
-import { hasWritten, isWrite, tryFile, type Trial } from './trial.ts';
+import { hasWritten, isWrite, removeTrialFiles, tryFile, type Trial } from './trial.ts';
 import { complete, tryService, type Attempt } from './try-service.ts';
 
 export interface Finding {
@@ -34,6 +34,7 @@ const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|doc
 /** `file` is the absolute path of the scenario. `tell` gets the progress. */
 export async function examineService(project: Package, service: Package, file: string, tell: (text: string) => void): Promise<Finding> {
   for (const sentence of describeLacking(service)) tell(sentence);
+  for (const { directory } of [project, service]) removeTrialFiles(directory);
   const settings = readSettings(service.directory);
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
   const drafts = starts.map((start) => firstDraft(project.directory, service, start, settings.env));

@@ -12,8 +12,9 @@ const SAMPLES: readonly (readonly [RegExp, string])[] = [
   [/^LOG_LEVEL$/, 'info'],
   [/SALT$|ROUNDS?$/, '4'],
   [/SSL|TLS|SECURE$|ENABLED?|DISABLED?|DEBUG/, 'false'],
-  [/EXPIR.*(?:IN|ES|Y)$/, '1h'],
-  [/EXPIR|TTL|TIME(?:OUT)?$|LIMIT|MAX|SIZE$|_MS$|SECONDS|MINUTES|DAYS/, '3600'],
+  // Long enough in any unit.
+  [/EXPIR/, '3600000'],
+  [/TTL|TIME(?:OUT)?$|LIMIT|MAX|SIZE$|_MS$|SECONDS|MINUTES|DAYS/, '3600'],
   [/(?:UR[LI]|ORIGINS?|ENDPOINT)$/, 'http://localhost:3000'],
   [/SECRET|(?:KEY|TOKEN|PASS|PASSWORD)$/, SECRET],
   [/PORT$/, '3000'],
@@ -44,7 +45,7 @@ export function sampleValue(name: string, env: Variables): string {
 
 /** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
 export function isEssential(name: string, usesPostgres: boolean): boolean {
-  if (/^(?:NODE_ENV|PORT)$|^SECRET|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name)) return true;
+  if (/^SECRET|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name)) return true;
   const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
   return usesPostgres && kind === POSTGRES && !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}) !== undefined;
 }

@@ -1,7 +1,8 @@
 /** Runs the text of a scenario once without faults, and returns what its service has done. */
+import fs from 'node:fs';
 import path from 'node:path';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
-import { callFromEventLoop, NO_FAULTS, runSeed, type RunReport, type Scenario, type TraceLine } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, runSeed, ScenarioError, type RunReport, type Scenario, type TraceLine } from '@barksim/sim-core';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import type { Address } from './find-servers.ts';
 import { withTemporaryFiles } from './project-files.ts';
@@ -43,6 +44,11 @@ const RUN_LIMIT_MILLIS = 300_000;
 /** Node.js loads each path only once. */
 let trialCount = 0;
 
+/** Removes the files of a trial that was interrupted. */
+export function removeTrialFiles(directory: string): void {
+  for (const name of fs.readdirSync(directory)) if (/^barksim-trial-[\w-]+\.[cm]js$/.test(name)) fs.rmSync(path.join(directory, name));
+}
+
 /** `files` exist during the run. They are texts by absolute path. */
 export function tryText(base: string, text: string, files: Readonly<Record<string, string>>): Promise<Trial> {
   trialCount += 1;
@@ -62,10 +68,10 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
     const ports = (report.processes['service']?.ports ?? []).map((port) => Number(port.split(':').at(-1)));
     const hasBooted = observed.ports.length > 0 || (ports.length > 0 && report.verdict !== 'violation') || hasWorkload;
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
-    output.push(...report.violations.map(({ seen }) => seen));
+    output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps };
   } catch (error) {
-    return { ...observationsIn({}), hasBooted: false, output: [...output, describeError(error)], report: undefined, gaps: [] };
+    return { ...observationsIn({}), hasBooted: false, output: [...output, error instanceof ScenarioError ? error.message : describeError(error)], report: undefined, gaps: [] };
   }
 }
 
