@@ -47,19 +47,23 @@ function watchVariables() {
       // barksim reads TZ from outside of the process.
       if (typeof name === 'string' && name !== 'TZ' && !env[name]) {
         const packages = callers();
-        if (packages[0] === '' || packages.slice(0, 4).some((each) => SETTINGS_PACKAGES.includes(each))) report('unset', name);
+        if (packages[0] === '' || packages.slice(0, 4).some((each) => SETTINGS_PACKAGES.includes(each)))
+          report('unset', name);
       }
       return env[name];
     },
   });
 }
 
-function watchConnection(_socket, ...args) {
+function watchConnection(socket, ...args) {
   const [first, second] = args.flat();
-  const { host, port } = typeof first === 'object' ? first : { port: first, host: typeof second === 'string' && second };
+  const { host, port } =
+    typeof first === 'object' ? first : { port: first, host: typeof second === 'string' && second };
   if (!(Number(port) > 0)) return;
   const address = { host: host || 'localhost', port: Number(port) };
   report('connections', { ...address, packages: [...new Set(callers())] });
+  // `connect` resets the method `write`.
+  socket.prependOnceListener('connect', () => before(socket, 'write', watchPostgres));
 }
 
 function watchPostgres(_socket, data) {
@@ -85,7 +89,8 @@ function watchExpress() {
 
 function addRoute(methods, path) {
   const plain = path.replaceAll(/\/+/g, '/').replace(/(?<=.)\/$/, '');
-  for (const method of METHODS) if (methods.some((each) => each.toUpperCase() === method)) routes.add(`${method} ${plain}`);
+  for (const method of METHODS)
+    if (methods.some((each) => each.toUpperCase() === method)) routes.add(`${method} ${plain}`);
 }
 
 function addExpressRoutes(router, prefix) {
@@ -102,8 +107,17 @@ function statusOf(port, route) {
   const [method, path] = route.split(' ');
   const headers = method === 'GET' ? {} : { 'content-type': 'application/json', 'content-length': 2 };
   return new Promise((resolve) => {
-    const request = http.request({ port, method, path, headers, agent: false, signal: AbortSignal.timeout(REPLY_MILLIS) });
-    request.on('response', (response) => response.resume().on('close', () => resolve(response.complete ? response.statusCode : 0)));
+    const request = http.request({
+      port,
+      method,
+      path,
+      headers,
+      agent: false,
+      signal: AbortSignal.timeout(REPLY_MILLIS),
+    });
+    request.on('response', (response) =>
+      response.resume().on('close', () => resolve(response.complete ? response.statusCode : 0)),
+    );
     request.on('error', () => resolve(0)).end(method === 'GET' ? undefined : '{}');
   });
 }
@@ -123,7 +137,6 @@ async function tryRoutes(server) {
 
 watchVariables();
 before(net.Socket.prototype, 'connect', watchConnection);
-before(net.Socket.prototype, 'write', watchPostgres);
 if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
   watchExpress();
   channels.subscribe('fastify.initialization', ({ fastify }) =>

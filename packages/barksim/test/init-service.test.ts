@@ -15,7 +15,10 @@ const read = (file: string): string => fs.readFileSync(path.join(workingDirector
 
 function writeService(code: string, packages: string[] = [], scripts: object = {}): void {
   const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
-  writeProject({ 'package.json': { dependencies, scripts: { start: 'node server.js', ...scripts } }, 'server.js': code });
+  writeProject({
+    'package.json': { dependencies, scripts: { start: 'node server.js', ...scripts } },
+    'server.js': code,
+  });
   linkPackages(packages);
 }
 
@@ -85,12 +88,17 @@ it('takes the routes from the running service, and adds a test once a write succ
 
 it('does not pass until a recording has a write, and keeps edits', async (context) => {
   skipUnlessLongRun(context);
-  writeService("require('express')().post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end()).listen(4000);", ['express']);
+  writeService(
+    "require('express')().post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end()).listen(4000);",
+    ['express'],
+  );
   expect(await init(4)).toContain('barksim record -- npm run start');
-  expect(await barksim(['fuzz', '--seeds', '1', '--workers', '1'])).toMatchObject({ status: 4 });
+  expect(await barksim(['fuzz', 'service', '--seeds', '1', '--workers', '1'])).toMatchObject({ status: 4 });
   const first = read(SCENARIO);
   const request = { method: 'POST', url: 'http://localhost:4000/orders', headers: [{ name: 'x-user', value: 'ann' }] };
-  const entries = [{ startedDateTime: '2026-01-01T00:00:00Z', request, response: { status: 201, headers: [], content: {} } }];
+  const entries = [
+    { startedDateTime: '2026-01-01T00:00:00Z', request, response: { status: 201, headers: [], content: {} } },
+  ];
   writeProject({ 'sim/service.har': { log: { entries } }, [SCENARIO]: `${first}// mine` });
   expect(await init(4)).toContain("...recordedRequests('sim/service.har', { baseUrl: 'http://service:4000' })");
   expect(read(SCENARIO)).toBe(`${first}// mine`);
@@ -108,6 +116,9 @@ it.for([
   needPostgres(context);
   const pool = `const pool = new (require('pg').Pool)(${options});`;
   writeService(`${pool} pool.query('table notes').then(() => { ${LISTEN} });`, ['pg'], { migrate: 'node migrate.js' });
-  writeProject({ '.env.example': template, 'migrate.js': `${pool} pool.query('create table notes ()').then(() => pool.end());` });
+  writeProject({
+    '.env.example': template,
+    'migrate.js': `${pool} pool.query('create table notes ()').then(() => pool.end());`,
+  });
   expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
 });

@@ -144,7 +144,13 @@ describe('the first test', () => {
     ['tsx --test "src/**/*.spec.ts"', 'src/barksim-counter.spec.ts', true],
     ['node --test checks/all.js', 'sim/counter.test.js', false],
   ])('has a place for the test script %s', async (test, file, isMatched) => {
-    const project: Partial<UserProject> = { directory: workingDirectory(), testScript: test, scripts: { test }, packages: {}, agent: 'npm' };
+    const project: Partial<UserProject> = {
+      directory: workingDirectory(),
+      testScript: test,
+      scripts: { test },
+      packages: {},
+      agent: 'npm',
+    };
     const scenario = { name: 'counter', file: 'sim/counter.sim.ts', claim: 'it counts', seeds: 200 };
     expect(await placeTest(project as UserProject, scenario)).toMatchObject({ file, isMatched });
     expect(filesIn('.')).toEqual([]);

@@ -15,10 +15,13 @@ function packageWith(manifest: object, ...files: string[]): Package {
 }
 
 describe('the settings', () => {
-  it.each(['.env.example', '.env.local.sample', 'env-example', 'example.env', '.example.env'])('come from %s', (file) => {
-    writeProject({ [file]: 'A=1 # one\nB="${A}:${HOME:-2}"' });
-    expect(readSettings(workingDirectory()).env).toEqual({ A: '1', B: '1:2' });
-  });
+  it.each(['.env.example', '.env.local.sample', 'env-example', 'example.env', '.example.env'])(
+    'come from %s',
+    (file) => {
+      writeProject({ [file]: 'A=1 # one\nB="${A}:${HOME:-2}"' });
+      expect(readSettings(workingDirectory()).env).toEqual({ A: '1', B: '1:2' });
+    },
+  );
 
   it('come from a compose file, which ranks below the template', () => {
     const api = { build: '.', environment: ['A=compose', 'B=${A:?needed}', 'C=3'] };
@@ -44,9 +47,15 @@ describe('the settings', () => {
 
 it.each([
   ['tsc && PORT=80 node dist/api.js --quiet', { file: 'src/api.ts', env: { PORT: '80' }, args: ['--quiet'] }],
-  ['node --import tsx -r ./trace.js --env-file=.env src/api.ts', { file: 'src/api.ts', nodeOptions: ['-r', './trace.js'] }],
+  [
+    'node --import tsx -r ./trace.js --env-file=.env src/api.ts',
+    { file: 'src/api.ts', nodeOptions: ['-r', './trace.js'] },
+  ],
   ['dotenv -e .env -- cross-env A="1 2" tsx watch src/api.ts', { file: 'src/api.ts', env: { A: '1 2' }, args: [] }],
-  ['nodemon --watch src --exec "ts-node -r tsconfig-paths/register" src/api.ts', { file: 'src/api.ts', nodeOptions: [] }],
+  [
+    'nodemon --watch src --exec "ts-node -r tsconfig-paths/register" src/api.ts',
+    { file: 'src/api.ts', nodeOptions: [] },
+  ],
   ['node trace.js && pnpm run api', { file: 'src/api.ts' }],
   ['node ./bin/www', { file: 'bin/www' }],
   ['nest start --watch', { file: 'src/main.ts' }],

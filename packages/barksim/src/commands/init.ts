@@ -34,7 +34,8 @@ export const initCommand: Command = defineCommand({
     devcontainer: { type: 'boolean', describe: 'Write only a dev container file, with PostgreSQL and Redis' },
   },
   examples: [['barksim init --devcontainer', 'Prepare for real servers on macOS or Windows']],
-  execute: (context, { devcontainer, example }) => (devcontainer === true ? initContainer(context) : init(context, example === true)),
+  execute: (context, { devcontainer, example }) =>
+    devcontainer === true ? initContainer(context) : init(context, example === true),
 });
 
 async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> {
@@ -57,7 +58,9 @@ async function init({ terminal }: CommandContext, wantsExample: boolean): Promis
   const project = await examineProject();
   if (wantsExample) return initExample(terminal, project);
   const files = await findScenarioFiles(await findProject(project.directory));
-  const earlier = files.find((file) => stateOf(file) === 'unedited' || (files.length === 1 && stateOf(file) === 'edited'));
+  const earlier = files.find(
+    (file) => stateOf(file) === 'unedited' || (files.length === 1 && stateOf(file) === 'edited'),
+  );
   if (earlier === undefined && files.length > 0) return initWorkflow(terminal, project, files);
   if (earlier === undefined && isEmpty(project)) return initExample(terminal, project);
   // A file in TypeScript outside of `src` would change the layout of the project's build.
@@ -68,7 +71,10 @@ async function initWorkflow(terminal: Terminal, project: UserProject, files: rea
   const loaded = await loadScenarioFiles(await findProject(project.directory));
   const names = loaded.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
   writeFiles(terminal, await workflowFile(project, names, debianPackagesOf(findServices(project)[0] ?? project)));
-  printParagraph(terminal, `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`);
+  printParagraph(
+    terminal,
+    `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`,
+  );
   adviseOnRecording(terminal, project, files);
   warnAboutInstallation(terminal, project);
   return EXIT.pass;
@@ -81,7 +87,10 @@ function initExample(terminal: Terminal, project: UserProject): Promise<ExitStat
     scenario: { name: 'counter', file, claim: 'the counter is linearizable', seeds: 200 },
     files: { [path.join(project.directory, file)]: text },
     debianPackages: [],
-    hint: [barksimLine(project, 'fuzz counter --bug answers-before-saving'), 'plants a bug in the counter, and finds it'],
+    hint: [
+      barksimLine(project, 'fuzz counter --bug answers-before-saving'),
+      'plants a bug in the counter, and finds it',
+    ],
   });
 }
 
@@ -89,13 +98,17 @@ async function initService(terminal: Terminal, project: UserProject, file: strin
   const [service, ...others] = findServices(project);
   const isEdited = ['edited', 'foreign'].includes(stateOf(file));
   if (service === undefined && !isEdited) {
-    printParagraph(terminal, 'Not tested: `init` finds no service. It expects a script "start" or "dev" that runs a file with Node.js.');
+    printParagraph(
+      terminal,
+      'Not tested: `init` finds no service. It expects a script "start" or "dev" that runs a file with Node.js.',
+    );
     printHints(terminal, project, [[barksimLine(project, 'init --example'), 'writes a small example']]);
     return EXIT.inconclusive;
   }
   const tell = (text: string): void => printError(terminal, wrapped(printable(text), terminal.width));
   const folders = others.map(({ directory }) => path.relative('', directory) || '.');
-  if (others.length > 0) tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
+  if (others.length > 0)
+    tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
   const { examineScenario, examineService } = await import('../init/examine-service.ts');
   const finding = await (isEdited ? examineScenario : examineService)(project, service ?? project, file, tell);
   printFinding(terminal, finding);
@@ -104,7 +117,12 @@ async function initService(terminal: Terminal, project: UserProject, file: strin
   if (finding.state !== 'tested') return stopUntested(terminal, project, finding);
   return addTest(terminal, project, {
     ...finding,
-    scenario: { name: finding.name, file: relativePath(project.directory, file), claim: 'the service survives faults', seeds: 20 },
+    scenario: {
+      name: finding.name,
+      file: relativePath(project.directory, file),
+      claim: 'the service survives faults',
+      seeds: 20,
+    },
     hint: [barksimLine(project, `fuzz ${finding.name} --time 1m`), 'searches for a minute, and shows what was tested'],
   });
 }
@@ -112,7 +130,8 @@ async function initService(terminal: Terminal, project: UserProject, file: strin
 function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
   if (facts.length > 0) printParagraph(terminal, facts.join(' '));
   const lines = output.slice(-OUTPUT_LINES).flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
-  if (lines.length > 0) print(terminal, `\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
+  if (lines.length > 0)
+    print(terminal, `\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
   for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
 }
 
@@ -121,12 +140,18 @@ function stopUntested(terminal: Terminal, project: UserProject, { state, files, 
   if (Object.keys(files).length > 0) writeFiles(terminal, files);
   const again: Hint = [barksimLine(project, 'init'), 'tries again, and keeps your edits'];
   if (state === 'unused') {
-    printParagraph(terminal, 'Not tested: the workload lacks successful writes. Most need a login or a valid body, so record some.');
+    printParagraph(
+      terminal,
+      'Not tested: the workload lacks successful writes. Most need a login or a valid body, so record some.',
+    );
     printHints(terminal, project, [...recordingHints(project), again]);
     return EXIT.inconclusive;
   }
   const isStopped = state === 'stopped';
-  printParagraph(terminal, isStopped ? 'Not tested: the service does not start.' : 'The service fails even without faults.');
+  printParagraph(
+    terminal,
+    isStopped ? 'Not tested: the service does not start.' : 'The service fails even without faults.',
+  );
   printHints(terminal, project, [[barksimLine(project, `run ${name} --seed no-faults`), 'shows what happens'], again]);
   return isStopped ? EXIT.inconclusive : EXIT.violation;
 }
@@ -134,7 +159,9 @@ function stopUntested(terminal: Terminal, project: UserProject, { state, files, 
 function recordingHints(project: UserProject): Hint[] {
   const hint = (names: string[], effect: string): Hint[] => {
     const script = names.find((name) => name in project.scripts && (name !== 'test' || project.testScript !== ''));
-    return script === undefined ? [] : [[barksimLine(project, `record -- ${commandLine(project, 'run', script)}`), effect]];
+    return script === undefined
+      ? []
+      : [[barksimLine(project, `record -- ${commandLine(project, 'run', script)}`), effect]];
   };
   return [
     ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests of your API tests'),
@@ -146,7 +173,11 @@ function adviseOnRecording(terminal: Terminal, { directory }: UserProject, files
   const recording = files.length > 0 ? findRecording(directory) : undefined;
   if (recording === undefined) return;
   const lines = linesToAdd(files.map((file) => fs.readFileSync(file, 'utf8')).join('\n'), recording);
-  if (lines.length > 0) print(terminal, `\nTo use the recording, add this to your scenario:\n  ${lines.map((line) => printable(line)).join('\n  ')}`);
+  if (lines.length > 0)
+    print(
+      terminal,
+      `\nTo use the recording, add this to your scenario:\n  ${lines.map((line) => printable(line)).join('\n  ')}`,
+    );
 }
 
 interface WorkingScenario extends Pick<Finding, 'files' | 'debianPackages'> {
@@ -166,13 +197,21 @@ async function addTest(terminal: Terminal, project: UserProject, working: Workin
     printError(terminal, `\nbarksim: the config file does not match ${scenario.file}: add it to \`scenarios\``);
     return EXIT.usage;
   }
-  if (!test.isMatched) print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
-  const seeds: Hint = [barksimLine(project, `fuzz ${scenario.name} --seeds ${scenario.seeds}`), 'runs the seeds of the test'];
+  if (!test.isMatched)
+    print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
+  const seeds: Hint = [
+    barksimLine(project, `fuzz ${scenario.name} --seeds ${scenario.seeds}`),
+    'runs the seeds of the test',
+  ];
   printHints(terminal, project, [test.isMatched ? [test.command, 'runs the test'] : seeds, hint]);
   return EXIT.pass;
 }
 
-async function workflowFile(project: UserProject, names: readonly string[], debianPackages: readonly string[]): Promise<Files> {
+async function workflowFile(
+  project: UserProject,
+  names: readonly string[],
+  debianPackages: readonly string[],
+): Promise<Files> {
   const repository = repositoryOf(project);
   return { [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names, debianPackages }) };
 }

@@ -4,7 +4,16 @@ import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import type { Schema } from './find-schema.ts';
-import { expectServer, isLocal, LACKING, POSTGRES, SERVER_KINDS, serverKindsOf, type Address, type Server } from './find-servers.ts';
+import {
+  expectServer,
+  isLocal,
+  LACKING,
+  POSTGRES,
+  SERVER_KINDS,
+  serverKindsOf,
+  type Address,
+  type Server,
+} from './find-servers.ts';
 import { isEssential, sampleValue, withoutPlaceholders } from './sample-values.ts';
 import type { StartCommand } from './start-command.ts';
 import type { Connection, Trial } from './trial.ts';
@@ -37,7 +46,10 @@ export function firstDraft(base: string, service: Package, start: StartCommand, 
 
 /** Returns the draft with what the trial has shown to be missing. Returns an equal one if it has shown nothing. */
 export function amend(draft: Draft, trial: Trial): Draft {
-  const connected = withLogin(trial.connections.reduce((each, connection) => withConnection(each, connection, trial), draft), trial);
+  const connected = withLogin(
+    trial.connections.reduce((each, connection) => withConnection(each, connection, trial), draft),
+    trial,
+  );
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
   const lacksLogin = draft.servers.some(({ kind }) => kind === POSTGRES) && !trial.logins.some(({ user }) => user);
   const hasRandomPort = trial.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
@@ -51,7 +63,8 @@ export function amend(draft: Draft, trial: Trial): Draft {
 
 /** Whether the runs of two drafts may differ. */
 export function differs(left: Draft, right: Draft): boolean {
-  const textOf = (draft: Draft): string => JSON.stringify(draft, (key, value) => (key === 'isCalled' ? undefined : value));
+  const textOf = (draft: Draft): string =>
+    JSON.stringify(draft, (key, value) => (key === 'isCalled' ? undefined : value));
   return textOf(left) !== textOf(right);
 }
 
@@ -60,20 +73,37 @@ function listRemedies(draft: Draft, { output, unset }: Trial): Draft[] {
   const { env } = draft;
   const text = output.join('\n');
   const named = (text.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(
-    (name) => name in env || unset.includes(name) || /^(?!ERR_|MODULE_|BARKSIM_|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST)$/.test(name),
+    (name) =>
+      name in env || unset.includes(name) || /^(?!ERR_|MODULE_|BARKSIM_|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST)$/.test(name),
   );
   const empty = Object.keys(env).filter((name) => env[name] === '');
   const isCredential = (name: string): boolean => /SECRET|(?:KEY|TOKEN|_ID|_SID|REGION)$/.test(name);
   const isShortSecret = (name: string): boolean => name.includes('SECRET') && env[name]!.length < 32;
   return [
-    { ...draft, needsEnvFile: draft.needsEnvFile || /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i.test(text) },
-    withSamples(draft, named.filter((name) => !env[name])),
-    withSamples(draft, named.filter((name) => /SECRET|(?:KEY|URL|EMAIL)$/.test(name))),
-    withSamples(draft, /SSL/.test(text) ? Object.keys(env).filter((name) => name.includes('SSL') && env[name] === 'true') : []),
+    {
+      ...draft,
+      needsEnvFile:
+        draft.needsEnvFile || /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i.test(text),
+    },
+    withSamples(
+      draft,
+      named.filter((name) => !env[name]),
+    ),
+    withSamples(
+      draft,
+      named.filter((name) => /SECRET|(?:KEY|URL|EMAIL)$/.test(name)),
+    ),
+    withSamples(
+      draft,
+      /SSL/.test(text) ? Object.keys(env).filter((name) => name.includes('SSL') && env[name] === 'true') : [],
+    ),
     withSamples(draft, env['NODE_ENV'] === 'production' || unset.includes('NODE_ENV') ? ['NODE_ENV'] : []),
     withSamples(draft, /\bport\b/i.test(text) ? unset.filter((name) => name.endsWith('PORT')) : []),
     withSamples(draft, [...[...unset, ...empty].filter(isCredential), ...Object.keys(env).filter(isShortSecret)]),
-    withSamples(draft, unset.filter((name) => empty.includes(name))),
+    withSamples(
+      draft,
+      unset.filter((name) => empty.includes(name)),
+    ),
   ];
 }
 
@@ -84,21 +114,27 @@ function withSamples(draft: Draft, names: readonly string[]): Draft {
 
 /** Returns the entry for a server that barksim cannot run, if the connection is for one. */
 export function lackingFor({ port, packages }: Connection): (typeof LACKING)[number] | undefined {
-  return LACKING.find((each) => each.port !== undefined && (each.port === port || each.clients.includes(packages[0] ?? '')));
+  return LACKING.find(
+    (each) => each.port !== undefined && (each.port === port || each.clients.includes(packages[0] ?? '')),
+  );
 }
 
 function withConnection(draft: Draft, connection: Connection, trial: Trial): Draft {
   const { host, port, packages } = connection;
-  const isSame = (other: Address): boolean => other.port === port && (other.host === host || (isLocal(host) && isLocal(other.host)));
+  const isSame = (other: Address): boolean =>
+    other.port === port && (other.host === host || (isLocal(host) && isLocal(other.host)));
   const known = draft.servers.find(isSame);
   if (known !== undefined) return withServer(draft, known, { ...known, isCalled: true });
   // A node has a name, and no address of its choice.
   const isOutOfReach = isLocal(host) ? trial.ports.includes(port) : isIP(host) !== 0 || !/^[\w.-]+$/.test(host);
   if (isOutOfReach || draft.stubs.some(isSame)) return draft;
   const kind =
-    SERVER_KINDS.find(({ clients }) => clients.includes(packages[0] ?? '')) ?? SERVER_KINDS.find(({ ports }) => ports.includes(port));
+    SERVER_KINDS.find(({ clients }) => clients.includes(packages[0] ?? '')) ??
+    SERVER_KINDS.find(({ ports }) => ports.includes(port));
   if (kind === undefined) return lackingFor(connection) ? draft : { ...draft, stubs: [...draft.stubs, { host, port }] };
-  const isInUse = (server: Server): boolean => server.isCalled === true && trial.connections.some((each) => each.host === server.host && each.port === server.port);
+  const isInUse = (server: Server): boolean =>
+    server.isCalled === true &&
+    trial.connections.some((each) => each.host === server.host && each.port === server.port);
   const expected = draft.servers.find((server) => server.kind === kind && !isInUse(server));
   return withServer(draft, expected, { ...expected, kind, host, port, isCalled: true });
 }
@@ -110,10 +146,15 @@ function withLogin(draft: Draft, { logins, unset }: Trial): Draft {
   // Without a user, the client takes that of the operating system, which a simulated process does not have.
   if (!login.user) return unset.some((name) => POSTGRES.pattern.test(name)) ? draft : withSamples(draft, ['PGUSER']);
   const { user = 'postgres', database = 'postgres' } = server;
-  return login.user === user && login.database === database ? draft : withServer(draft, server, { ...server, ...login });
+  return login.user === user && login.database === database
+    ? draft
+    : withServer(draft, server, { ...server, ...login });
 }
 
 function withServer(draft: Draft, replaced: Server | undefined, server: Server): Draft {
   const { servers } = draft;
-  return { ...draft, servers: replaced === undefined ? [...servers, server] : servers.with(servers.indexOf(replaced), server) };
+  return {
+    ...draft,
+    servers: replaced === undefined ? [...servers, server] : servers.with(servers.indexOf(replaced), server),
+  };
 }

@@ -32,7 +32,12 @@ const MAX_STEPS = 12;
 const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
 
 /** `file` is the absolute path of the scenario. `tell` gets the progress. */
-export async function examineService(project: Package, service: Package, file: string, tell: (text: string) => void): Promise<Finding> {
+export async function examineService(
+  project: Package,
+  service: Package,
+  file: string,
+  tell: (text: string) => void,
+): Promise<Finding> {
   for (const sentence of describeLacking(service)) tell(sentence);
   for (const { directory } of [project, service]) removeTrialFiles(directory);
   const settings = readSettings(service.directory);
@@ -55,7 +60,10 @@ export async function examineService(project: Package, service: Package, file: s
     // A migration can read `.env`, so its output stays out of the scenario.
     openPoints: [...openPoints, ...(attempt.schemaError === undefined ? [] : [attempt.schemaError])],
     output: state === 'stopped' || state === 'failing' || hasServerErrors ? trial.output : [],
-    debianPackages: debianPackagesOf(service, draft.servers.map(({ kind }) => kind)),
+    debianPackages: debianPackagesOf(
+      service,
+      draft.servers.map(({ kind }) => kind),
+    ),
   };
 }
 
@@ -123,10 +131,18 @@ function listOpenPoints({ draft, trial }: Attempt): string[] {
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
-    !trial.hasBooted && 'The service does not get as far as listening on a port. Check its file and its variables in the scenario.',
-    !trial.hasBooted && lacksModule && `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
-    lacksSchema && 'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer.',
-    ...draft.stubs.map((stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`),
+    trial.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
+    trial.report !== undefined &&
+      !trial.hasBooted &&
+      'The service does not get as far as listening on a port. Check its file and its variables in the scenario.',
+    !trial.hasBooted &&
+      lacksModule &&
+      `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
+    lacksSchema &&
+      'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer.',
+    ...draft.stubs.map(
+      (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
+    ),
     ...trial.gaps,
   ];
   return [...new Set(points.filter((point) => point !== false))];

@@ -12,13 +12,19 @@ export interface Schema {
 }
 
 /** Names of scripts, the likeliest first. */
-const MIGRATES = [/migrat.*\b(?:run|up|latest|deploy|apply)\b|run.*migrat/i, /migrat/i, /(?:db|database|schema|prisma|drizzle).(?:deploy|push|sync|setup|init)|(?:setup|init).?(?:db|database)/i];
+const MIGRATES = [
+  /migrat.*\b(?:run|up|latest|deploy|apply)\b|run.*migrat/i,
+  /migrat/i,
+  /(?:db|database|schema|prisma|drizzle).(?:deploy|push|sync|setup|init)|(?:setup|init).?(?:db|database)/i,
+];
 const SEEDS = [/seed/i];
 /** Scripts that undo migrations, write files, or never end. */
-const OTHER_PURPOSE = /\b(?:gen|generate|create|make|new|add|revert|undo|down|rollback|redo|drop|reset|status|show|list|check|studio|start|watch|docker)\b/;
+const OTHER_PURPOSE =
+  /\b(?:gen|generate|create|make|new|add|revert|undo|down|rollback|redo|drop|reset|status|show|list|check|studio|start|watch|docker)\b/;
 const FOR_ANOTHER_USE = /prod|stag|test|e2e|mongo|document/;
 /** `init` runs no script with such a command, because it changes the repository or the machine. */
-const HAS_SIDE_EFFECTS = /^(?:docker|podman|sudo|git\b)|^(?:install|ci|i)\b|migrate dev|drizzle-kit generate|migration:(?:generate|create)/;
+const HAS_SIDE_EFFECTS =
+  /^(?:docker|podman|sudo|git\b)|^(?:install|ci|i)\b|migrate dev|drizzle-kit generate|migration:(?:generate|create)/;
 /** For a project that has the tool, but no script. */
 const TOOL_COMMANDS = {
   knex: 'knex migrate:latest',
@@ -29,7 +35,10 @@ const TOOL_COMMANDS = {
   '@mikro-orm/cli': 'mikro-orm migration:up',
   '@adonisjs/lucid': 'node ace migration:run --force',
 };
-const SCHEMA_FILES = ['**/{migration,migrations,seeds,seeders,drizzle,schema}/**', '**/{migrat,seed,schema,knexfile}*.*'];
+const SCHEMA_FILES = [
+  '**/{migration,migrations,seeds,seeders,drizzle,schema}/**',
+  '**/{migrat,seed,schema,knexfile}*.*',
+];
 const NO_SOURCES = '!**/{dist,build,coverage,generated,sim,test,tests,docs}/**';
 const MAX_SCRIPTS = 2;
 
@@ -50,7 +59,9 @@ export function findSchemas(service: Package, base: Package, initialSql: readonl
 
 function scriptLines(owner: Package): string[] {
   const [seed] = findScripts(owner, SEEDS).filter((name) => !/migrat/.test(name));
-  const lines = findScripts(owner, MIGRATES).slice(0, MAX_SCRIPTS).map((name) => lineOf(owner, name));
+  const lines = findScripts(owner, MIGRATES)
+    .slice(0, MAX_SCRIPTS)
+    .map((name) => lineOf(owner, name));
   return lines.flatMap((line) => (seed === undefined ? [line] : [`${line} && ${lineOf(owner, seed)}`, line]));
 }
 
@@ -74,9 +85,13 @@ function withHooks(owner: Package, script: string): ScriptCommand[] {
 /** Spells out a script that loads `.env`, which may be missing, or that calls a package manager, which may need the network. */
 function lineOf(owner: Package, script: string): string {
   const commands = withHooks(owner, script);
-  const isPlain = !commands.some(({ loadsEnvFile }) => loadsEnvFile) && !/\b(?:pnpm|yarn)\b/.test(owner.scripts[script]!);
+  const isPlain =
+    !commands.some(({ loadsEnvFile }) => loadsEnvFile) && !/\b(?:pnpm|yarn)\b/.test(owner.scripts[script]!);
   if (isPlain) return `npm run ${quoted(script)}`;
-  const lines = commands.map(({ env, words }) => [...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`), ...words.map(quoted)]);
+  const lines = commands.map(({ env, words }) => [
+    ...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`),
+    ...words.map(quoted),
+  ]);
   return lines.map((words) => words.join(' ')).join(' && ');
 }
 

@@ -33,7 +33,16 @@ const REAL_REDIS_CLIENTS = ['bull', 'bullmq', '@nestjs/bullmq'];
 export const POSTGRES: ServerKind = {
   node: 'db',
   create: 'postgresServer',
-  clients: ['pg', 'postgres', 'pg-promise', 'slonik', '@prisma/adapter-pg', '@mikro-orm/postgresql', 'pg-boss', 'graphile-worker'],
+  clients: [
+    'pg',
+    'postgres',
+    'pg-promise',
+    'slonik',
+    '@prisma/adapter-pg',
+    '@mikro-orm/postgresql',
+    'pg-boss',
+    'graphile-worker',
+  ],
   ports: [5432],
   pattern: /postgres|^pg|database|(?:^|_)db_|typeorm/i,
 };
@@ -101,7 +110,9 @@ export function describeLacking(service: Package): string[] {
   const names = all.filter((name) => !(hasAdapter && name === '@prisma/client'));
   return LACKING.flatMap(({ name, clients, remedy }) => {
     const client = clients.find((each) => names.includes(each));
-    return client === undefined ? [] : [`The service depends on ${client}, but barksim cannot run ${name}. ${remedy}.`];
+    return client === undefined
+      ? []
+      : [`The service may need ${name}, which barksim cannot run: it depends on ${client}. ${remedy}.`];
   });
 }
 
@@ -112,7 +123,9 @@ export function isLocal(host: string): boolean {
 /** Guesses the address of a server from the names of variables. A trial corrects it, once the service connects. */
 export function expectServer(kind: ServerKind, env: Variables): Server {
   const entries = Object.entries(env).filter(([name, value]) => value !== '' && !/TEST|SHADOW|PGADMIN/.test(name));
-  const url = entries.map(([, value]) => URL.parse(value)).find((each) => each?.host && kind.pattern.test(each.protocol));
+  const url = entries
+    .map(([, value]) => URL.parse(value))
+    .find((each) => each?.host && kind.pattern.test(each.protocol));
   const valueOf = (end: RegExp): string | undefined =>
     entries.find(([name]) => SERVER_KINDS.find(({ pattern }) => pattern.test(name)) === kind && end.test(name))?.[1];
   const host = url?.hostname ?? valueOf(/HOST(?:NAME)?$/)?.match(/^[\w.-]+$/)?.[0] ?? 'localhost';

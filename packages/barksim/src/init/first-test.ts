@@ -42,7 +42,11 @@ export function firstTestOf(project: UserProject, scenario: TestedScenario, file
   return nodeTest(project, scenario);
 }
 
-function vitestTest(project: UserProject, scenario: TestedScenario, file = scenario.file.replace('.sim.', '.test.')): FirstTest {
+function vitestTest(
+  project: UserProject,
+  scenario: TestedScenario,
+  file = scenario.file.replace('.sim.', '.test.'),
+): FirstTest {
   const { packages } = project;
   const { name, claim, seeds } = scenario;
   const relative = path.posix.relative(path.posix.dirname(file), scenario.file).replace(/ts$/, 'js');

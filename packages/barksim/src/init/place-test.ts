@@ -8,12 +8,21 @@ import { firstTestOf, type FirstTest, type TestedScenario } from './first-test.t
 import { withTemporaryFiles } from './project-files.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
-const TEST_FILES = ['**/*{.,-}{test,spec}.{js,cjs,mjs,ts,mts}', '{test,tests,__tests__}/**/*.{js,cjs,mjs,ts,mts}', '!{dist,build}/**'];
-const USUAL_TESTS = ['test/', 'tests/', 'src/'].flatMap((folder) => ['test.js', 'spec.js', 'test.ts', 'spec.ts'].map((end) => `${folder}any.${end}`));
+const TEST_FILES = [
+  '**/*{.,-}{test,spec}.{js,cjs,mjs,ts,mts}',
+  '{test,tests,__tests__}/**/*.{js,cjs,mjs,ts,mts}',
+  '!{dist,build}/**',
+];
+const USUAL_TESTS = ['test/', 'tests/', 'src/'].flatMap((folder) =>
+  ['test.js', 'spec.js', 'test.ts', 'spec.ts'].map((end) => `${folder}any.${end}`),
+);
 const MAX_PLACES = 30;
 
 /** Tries the folder of the scenario, then the places of the project's own tests, and then the usual ones. */
-export async function placeTest(project: UserProject, scenario: TestedScenario): Promise<FirstTest & { readonly isMatched: boolean }> {
+export async function placeTest(
+  project: UserProject,
+  scenario: TestedScenario,
+): Promise<FirstTest & { readonly isMatched: boolean }> {
   const { directory } = project;
   const usual = firstTestOf(project, scenario);
   const beside = (file: string): string => {
@@ -28,7 +37,11 @@ export async function placeTest(project: UserProject, scenario: TestedScenario):
   if (file === undefined || file === usual.file) return { ...usual, isMatched: file !== undefined };
   const test = firstTestOf(project, scenario, file);
   // The script has the options that such a file needs.
-  return { ...test, command: test.listCommand === undefined ? commandLine(project, 'run', 'test') : test.command, isMatched: true };
+  return {
+    ...test,
+    command: test.listCommand === undefined ? commandLine(project, 'run', 'test') : test.command,
+    isMatched: true,
+  };
 }
 
 /** Returns the relative paths of the files that the runner matches, or undefined if they are unknown. */
@@ -49,8 +62,14 @@ function listTests(project: UserProject, { listCommand }: FirstTest): string[] |
 function patternsInScript(project: UserProject): string[] {
   const runs = (word: string): boolean => word === 'mocha' || word === '--test';
   const words = commandsOf(project, 'test').find((command) => command.words.some(runs))?.words ?? [];
-  const given = words.filter((word, at) => /^(?!-).*[*/]|^tests?$/.test(word) && !/^(?:-r|--(?:require|import|loader|config|file))$/.test(words[at - 1] ?? ''));
+  const given = words.filter(
+    (word, at) =>
+      /^(?!-).*[*/]|^tests?$/.test(word) &&
+      !/^(?:-r|--(?:require|import|loader|config|file))$/.test(words[at - 1] ?? ''),
+  );
   if (given.length > 0 || !words.includes('mocha')) return given;
   const [config = ''] = findFiles(project.directory, '.mocharc.{json,yml,yaml}');
-  return [readYaml<{ spec: string | string[] }>(path.join(project.directory, config)).spec ?? 'test/*.{js,cjs,mjs}'].flat();
+  return [
+    readYaml<{ spec: string | string[] }>(path.join(project.directory, config)).spec ?? 'test/*.{js,cjs,mjs}',
+  ].flat();
 }

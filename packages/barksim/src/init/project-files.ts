@@ -45,7 +45,8 @@ export async function withTemporaryFiles<Result>(files: Files, work: () => Resul
     return await work();
   } finally {
     for (const file of added) fs.rmSync(file, { force: true });
-    for (const folder of folders) if (fs.existsSync(folder) && fs.readdirSync(folder).length === 0) fs.rmdirSync(folder);
+    for (const folder of folders)
+      if (fs.existsSync(folder) && fs.readdirSync(folder).length === 0) fs.rmdirSync(folder);
   }
 }
 

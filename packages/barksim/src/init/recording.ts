@@ -19,7 +19,8 @@ export function findRecording(base: string): Recording | undefined {
   const file = path.join(base, RECORDED_REQUESTS);
   if (!isFile(file)) return undefined;
   try {
-    const entries: { startedDateTime?: string; _mails?: unknown[] }[] = JSON.parse(fs.readFileSync(file, 'utf8')).log.entries;
+    const entries: { startedDateTime?: string; _mails?: unknown[] }[] = JSON.parse(fs.readFileSync(file, 'utf8')).log
+      .entries;
     return {
       startDate: entries[0]?.startedDateTime,
       hasMails: entries.some(({ _mails: mails = [] }) => mails.length > 0),
@@ -42,6 +43,8 @@ export function linesToAdd(text: string, { startDate, hasMails, hasRows }: Recor
   ];
   return [
     ...(text.includes(RECORDED_REQUESTS) ? [] : forRequests),
-    ...(hasRows && !text.includes(RECORDED_ROWS) ? [`sql: '${RECORDED_ROWS}', // in postgresServer, after other files`] : []),
+    ...(hasRows && !text.includes(RECORDED_ROWS)
+      ? [`sql: '${RECORDED_ROWS}', // in postgresServer, after other files`]
+      : []),
   ];
 }

@@ -45,7 +45,7 @@ export function sampleValue(name: string, env: Variables): string {
 
 /** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
 export function isEssential(name: string, usesPostgres: boolean): boolean {
-  if (/^SECRET|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name)) return true;
+  if (/^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name)) return true;
   const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
   return usesPostgres && kind === POSTGRES && !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}) !== undefined;
 }
@@ -58,7 +58,8 @@ export function withoutPlaceholders(given: Variables): Variables {
     (/(?:^|_)PORT$/.test(name) && !/^\d*$/.test(value));
   const entries = Object.entries(given).map(([name, value]): [string, string] => [name, simulatedAddress(value)]);
   const known = Object.fromEntries(entries.filter((entry) => !isOpen(entry)));
-  const fill = (name: string, value: string): string => sampleValue(/^postgres\w*:/.test(value) ? 'POSTGRES_DSN' : name, known);
+  const fill = (name: string, value: string): string =>
+    sampleValue(/^postgres\w*:/.test(value) ? 'POSTGRES_DSN' : name, known);
   return Object.fromEntries(entries.map(([name, value]) => [name, known[name] ?? fill(name, value)]));
 }
 

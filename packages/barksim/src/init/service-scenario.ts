@@ -29,7 +29,12 @@ const COMMENT_WIDTH = 116;
 /** Without a workload, the scenario only starts the service, for a trial. */
 export function scenarioText(draft: Draft, workload?: Workload, openPoints: readonly string[] = []): string {
   const { env, givenEnv, servers } = draft;
-  const names = ['defineScenario', 'nodeProcess', ...only(workload?.recording, 'recordedRequests'), ...only(draft.stubs[0], 'stub')];
+  const names = [
+    'defineScenario',
+    'nodeProcess',
+    ...only(workload?.recording, 'recordedRequests'),
+    ...only(draft.stubs[0], 'stub'),
+  ];
   const creators = [...new Set(servers.map(({ kind }) => kind.create))].sort();
   return [
     ...openPoints.map((point) => wrapped(`TODO: ${printable(point)}`, COMMENT_WIDTH).replaceAll(/^/gm, '// ')),
@@ -38,17 +43,25 @@ export function scenarioText(draft: Draft, workload?: Workload, openPoints: read
     '',
     '// The service sees only these variables. barksim hides your .env file from it.',
     'const env = {',
-    ...Object.entries(env).map(([name, value]) => `  ${key(name)}: ${literal(value)},${value === givenEnv[name] ? '' : ' // made up'}`),
+    ...Object.entries(env).map(
+      ([name, value]) => `  ${key(name)}: ${literal(value)},${value === givenEnv[name] ? '' : ' // made up'}`,
+    ),
     '};',
     '',
     'export default defineScenario({',
     ...indented([
       "name: 'service',",
       'nodes: {',
-      ...indented([...servers.flatMap((server) => serverLines(draft, server, workload)), ...stubLines(draft), ...serviceLines(draft, workload)]),
+      ...indented([
+        ...servers.flatMap((server) => serverLines(draft, server, workload)),
+        ...stubLines(draft),
+        ...serviceLines(draft, workload),
+      ]),
       '},',
       ...localhostLines(draft, workload),
-      ...(workload === undefined ? ["faults: [], duration: '40s',"] : [...idleLines(draft), ...workloadLines(draft, workload)]),
+      ...(workload === undefined
+        ? ["faults: [], duration: '40s',"]
+        : [...idleLines(draft), ...workloadLines(draft, workload)]),
     ]),
     '});\n',
   ].join('\n');
@@ -87,8 +100,13 @@ function serverLines(draft: Draft, server: Server, workload: Workload | undefine
     sql: kind === POSTGRES ? [...sql, ...only(workload?.recording?.hasRows, RECORDED_ROWS)] : undefined,
   });
   const start = `${key(nodeNameOf(draft, server))}: ${kind.create}(`;
-  if (kind !== POSTGRES || migrate === undefined) return [`${start}${options.length === 0 ? '' : `{ ${options.join(' ').slice(0, -1)} }`}),`];
-  return [`${start}{`, ...indented([...options, 'migrate: {', ...indented([...optionLines(migrate), 'env,']), '},']), '}),'];
+  if (kind !== POSTGRES || migrate === undefined)
+    return [`${start}${options.length === 0 ? '' : `{ ${options.join(' ').slice(0, -1)} }`}),`];
+  return [
+    `${start}{`,
+    ...indented([...options, 'migrate: {', ...indented([...optionLines(migrate), 'env,']), '},']),
+    '}),',
+  ];
 }
 
 function stubLines({ stubs }: Draft): string[] {
@@ -122,7 +140,10 @@ function addressesOf(draft: Draft): (Address & { node: string })[] {
 
 /** The entry for the service lets clients reach it, even if it listens only on `localhost`. */
 function localhostLines(draft: Draft, workload: Workload | undefined): string[] {
-  const local = [...addressesOf(draft).filter(({ host }) => isLocal(host)), ...only(workload, { port: workload?.port, node: 'service' })];
+  const local = [
+    ...addressesOf(draft).filter(({ host }) => isLocal(host)),
+    ...only(workload, { port: workload?.port, node: 'service' }),
+  ];
   return only(local[0], `localhost: { ${local.map(({ port, node }) => `${port}: ${literal(node)}`).join(', ')} },`);
 }
 
@@ -138,14 +159,24 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
   const mail = draft.servers.find(({ kind }) => kind === SMTP);
   const mails = mail && recording?.hasMails ? `http://${nodeNameOf(draft, mail)}:8025/mails` : undefined;
   const steps = recording
-    ? [`...recordedRequests(${literal(RECORDED_REQUESTS)}, {`, ...indented(optionLines({ baseUrl, openApi, mails })), '}),']
+    ? [
+        `...recordedRequests(${literal(RECORDED_REQUESTS)}, {`,
+        ...indented(optionLines({ baseUrl, openApi, mails })),
+        '}),',
+      ]
     : [
         ...routes.flatMap((route) => stepLines(baseUrl, route)),
-        ...(openWrite === undefined ? [] : ['// TODO: Make this write succeed, with a real path, body and login.', ...stepLines(baseUrl, openWrite)]),
+        ...(openWrite === undefined
+          ? []
+          : ['// TODO: Make this write succeed, with a real path, body and login.', ...stepLines(baseUrl, openWrite)]),
       ];
   return [
     ...optionLines({ startDate: recording?.startDate }),
-    ...only(startsLate, '// The service creates its tables after it has opened its port.', 'setup: () => new Promise((resolve) => setTimeout(resolve, 5000)),'),
+    ...only(
+      startsLate,
+      '// The service creates its tables after it has opened its port.',
+      'setup: () => new Promise((resolve) => setTimeout(resolve, 5000)),',
+    ),
     '',
     '// Several clients run these steps, while the service crashes and its network fails. A step fails the test if it',
     '// throws, except for a network error of fetch. Expect status 5xx while faults happen.',
@@ -185,5 +216,7 @@ function key(name: string): string {
 function literal(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
   if (typeof value !== 'object') return inspect(value, { breakLength: Infinity, maxStringLength: null });
-  return `{ ${Object.entries(value!).map(([name, each]) => `${key(name)}: ${literal(each)}`).join(', ')} }`;
+  return `{ ${Object.entries(value!)
+    .map(([name, each]) => `${key(name)}: ${literal(each)}`)
+    .join(', ')} }`;
 }

@@ -28,7 +28,9 @@ const FRAMEWORKS = /^(?:express|fastify|koa|hono|restify|@hapi\/hapi|@(?:nestjs|
 
 /** Returns the packages at or below the project that can start, the likeliest backend first. */
 export function findServices(project: Package): Package[] {
-  const members = findMembers(project.directory).filter((each) => each.directory.startsWith(project.directory + path.sep));
+  const members = findMembers(project.directory).filter((each) =>
+    each.directory.startsWith(project.directory + path.sep),
+  );
   const hasFramework = ({ packages }: Package): boolean => Object.keys(packages).some((name) => FRAMEWORKS.test(name));
   const score = (each: Package): number =>
     2 * Number(hasFramework(each)) +
@@ -36,7 +38,9 @@ export function findServices(project: Package): Package[] {
     Number(serverKindsOf(each).length > 0) +
     Number(each === project || /api|server|backend/.test(path.basename(each.directory)));
   const candidates = [project, ...members.filter((each) => hasFramework(each) || commandsInScripts(each).length > 0)];
-  return candidates.filter((each) => findStartCommands(each).length > 0).sort((left, right) => score(right) - score(left));
+  return candidates
+    .filter((each) => findStartCommands(each).length > 0)
+    .sort((left, right) => score(right) - score(left));
 }
 
 /** Returns the ways to start a package, with one for each file. A source comes before its build, which may be stale. */
@@ -53,10 +57,17 @@ export function findStartCommands(owner: Package): StartCommand[] {
 
 function commandsInScripts(owner: Package): StartCommand[] {
   // The earlier commands of a script prepare the start.
-  return START_SCRIPTS.flatMap((name) => commandsOf(owner, name).flatMap((each) => readCommand(owner, each) ?? []).slice(-1));
+  return START_SCRIPTS.flatMap((name) =>
+    commandsOf(owner, name)
+      .flatMap((each) => readCommand(owner, each) ?? [])
+      .slice(-1),
+  );
 }
 
-function readCommand(owner: Package, { words, env: { NODE_OPTIONS: _, ...env } }: ScriptCommand): StartCommand | undefined {
+function readCommand(
+  owner: Package,
+  { words, env: { NODE_OPTIONS: _, ...env } }: ScriptCommand,
+): StartCommand | undefined {
   const [program, ...rest] = [path.basename(words[0]!), ...words.slice(1)];
   const command = { env, args: [], nodeOptions: [] };
   if (program === 'nest' && rest[0] === 'start') {
@@ -64,18 +75,25 @@ function readCommand(owner: Package, { words, env: { NODE_OPTIONS: _, ...env } }
     return { ...command, file: `${sourceRoot}/${entryFile}` };
   }
   if (program === 'fastify' && rest[0] === 'start') {
-    const plugins = rest.flatMap((word) => findSource(owner.directory, word) ?? findProgram(owner.directory, word) ?? []);
+    const plugins = rest.flatMap(
+      (word) => findSource(owner.directory, word) ?? findProgram(owner.directory, word) ?? [],
+    );
     return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
   }
   // `ace` is the command line of AdonisJS.
   if (!RUNS_PROGRAMS.test(program) || rest[0] === 'ace') return undefined;
   const parts = rest.flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
-  const isProgram = (word: string): boolean => (findSource(owner.directory, word) ?? findProgram(owner.directory, word)) !== undefined;
-  const at = parts.findIndex((word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && word !== '.' && isProgram(word));
+  const isProgram = (word: string): boolean =>
+    (findSource(owner.directory, word) ?? findProgram(owner.directory, word)) !== undefined;
+  const at = parts.findIndex(
+    (word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && word !== '.' && isProgram(word),
+  );
   if (at < 0) return undefined;
   const nodeOptions = parts
     .slice(0, at)
-    .flatMap((word, index) => (PRELOADS.includes(word) && !NEEDLESS_PRELOAD.test(parts[index + 1]!) ? [word, parts[index + 1]!] : []));
+    .flatMap((word, index) =>
+      PRELOADS.includes(word) && !NEEDLESS_PRELOAD.test(parts[index + 1]!) ? [word, parts[index + 1]!] : [],
+    );
   return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions };
 }
 
@@ -91,24 +109,33 @@ function findProgram(directory: string, name: string): string | undefined {
 function findSource(directory: string, built: string): string | undefined {
   const file = path.posix.normalize(built);
   if (!BUILD_FOLDER.test(file)) return undefined;
-  return findProgram(directory, file.replace(BUILD_FOLDER, 'src/')) ?? findProgram(directory, file.replace(BUILD_FOLDER, ''));
+  return (
+    findProgram(directory, file.replace(BUILD_FOLDER, 'src/')) ?? findProgram(directory, file.replace(BUILD_FOLDER, ''))
+  );
 }
 
 /** Returns the sources of the entries of sibling packages that are not built, by module name. They are relative to `base`. */
 export function findUnbuiltSiblings(service: Package, base: string): Variables {
-  const entries = withSiblings(service).slice(1).flatMap(({ name, directory, main, exports = main }) => {
-    const hasSubpaths = Object.keys(Object(exports))[0]?.startsWith('.') === true;
-    return Object.entries(hasSubpaths ? (exports as object) : { '.': exports }).flatMap(([subpath, target]) => {
-      const file = exportedFile(target);
-      const source = file === undefined || isFile(path.join(directory, file)) ? undefined : findSource(directory, file);
-      return source === undefined ? [] : [[name + subpath.slice(1), relativePath(base, path.join(directory, source))]];
+  const entries = withSiblings(service)
+    .slice(1)
+    .flatMap(({ name, directory, main, exports = main }) => {
+      const hasSubpaths = Object.keys(Object(exports))[0]?.startsWith('.') === true;
+      return Object.entries(hasSubpaths ? (exports as object) : { '.': exports }).flatMap(([subpath, target]) => {
+        const file = exportedFile(target);
+        const source =
+          file === undefined || isFile(path.join(directory, file)) ? undefined : findSource(directory, file);
+        return source === undefined
+          ? []
+          : [[name + subpath.slice(1), relativePath(base, path.join(directory, source))]];
+      });
     });
-  });
   return Object.fromEntries(entries);
 }
 
 function exportedFile(target: unknown): string | undefined {
   if (typeof target === 'string') return target;
-  const conditions = Object.entries(target ?? {}).filter(([name]) => ['node', 'import', 'require', 'default'].includes(name));
+  const conditions = Object.entries(target ?? {}).filter(([name]) =>
+    ['node', 'import', 'require', 'default'].includes(name),
+  );
   return conditions.map(([, each]) => exportedFile(each))[0];
 }

@@ -2,7 +2,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
-import { callFromEventLoop, NO_FAULTS, runSeed, ScenarioError, type RunReport, type Scenario, type TraceLine } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  NO_FAULTS,
+  runSeed,
+  ScenarioError,
+  type RunReport,
+  type Scenario,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import type { Address } from './find-servers.ts';
 import { withTemporaryFiles } from './project-files.ts';
@@ -46,13 +54,14 @@ let trialCount = 0;
 
 /** Removes the files of a trial that was interrupted. */
 export function removeTrialFiles(directory: string): void {
-  for (const name of fs.readdirSync(directory)) if (/^barksim-trial-[\w-]+\.[cm]js$/.test(name)) fs.rmSync(path.join(directory, name));
+  for (const name of fs.readdirSync(directory))
+    if (name.startsWith('.barksim-trial-')) fs.rmSync(path.join(directory, name));
 }
 
 /** `files` exist during the run. They are texts by absolute path. */
 export function tryText(base: string, text: string, files: Readonly<Record<string, string>>): Promise<Trial> {
   trialCount += 1;
-  const file = path.join(base, `barksim-trial-${process.pid}-${trialCount}.mjs`);
+  const file = path.join(base, `.barksim-trial-${trialCount}.sim.mjs`);
   return withTemporaryFiles({ ...files, [file]: text }, () => tryFile(base, file));
 }
 
@@ -71,7 +80,13 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps };
   } catch (error) {
-    return { ...observationsIn({}), hasBooted: false, output: [...output, error instanceof ScenarioError ? error.message : describeError(error)], report: undefined, gaps: [] };
+    return {
+      ...observationsIn({}),
+      hasBooted: false,
+      output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
+      report: undefined,
+      gaps: [],
+    };
   }
 }
 
@@ -84,12 +99,23 @@ async function run(scenario: Scenario, trace: (line: TraceLine) => void): Promis
 }
 
 async function findGaps(scenario: Scenario, report: RunReport): Promise<string[]> {
-  const gaps = await callFromEventLoop(() => findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)));
+  const gaps = await callFromEventLoop(() =>
+    findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)),
+  );
   return gaps.map(({ text }) => text);
 }
 
 function observationsIn(coverage: object): Observations {
-  const found: Observations = { unset: [], connections: [], logins: [], lateTables: [], ports: [], routes: [], requests: [], responses: [] };
+  const found: Observations = {
+    unset: [],
+    connections: [],
+    logins: [],
+    lateTables: [],
+    ports: [],
+    routes: [],
+    requests: [],
+    responses: [],
+  };
   for (const name of Object.keys(coverage).filter((each) => each.startsWith(OBSERVED))) {
     const [kind, value] = JSON.parse(name.slice(OBSERVED.length)) as [keyof Observations, never];
     found[kind].push(value);

@@ -16,10 +16,14 @@ export interface Attempt {
 
 /** A service may name only one missing variable at each start. */
 const MAX_TRIALS = 20;
-const OBSERVER = 'barksim-trial-observer.cjs';
+const OBSERVER = '.barksim-trial-observer.cjs';
 
 /** Returns the first of the drafts that boots, or else how far the first one gets. */
-export async function tryService(drafts: readonly Draft[], schemas: readonly Schema[], tell: (text: string) => void): Promise<Attempt> {
+export async function tryService(
+  drafts: readonly Draft[],
+  schemas: readonly Schema[],
+  tell: (text: string) => void,
+): Promise<Attempt> {
   const attempts: Attempt[] = [];
   for (const draft of drafts) {
     tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
@@ -62,6 +66,9 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
 
 function observe(draft: Draft, workload: Workload | undefined): Promise<Trial> {
   const start = { ...draft.start, nodeOptions: ['--require', `./${OBSERVER}`, ...draft.start.nodeOptions] };
-  const files = { ...supportFiles(draft), [path.join(draft.service.directory, OBSERVER)]: readTemplate('observer.cjs') };
+  const files = {
+    ...supportFiles(draft),
+    [path.join(draft.service.directory, OBSERVER)]: readTemplate('observer.cjs'),
+  };
   return tryText(draft.base, scenarioText({ ...draft, start }, workload), files);
 }

@@ -42,7 +42,8 @@ function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCo
     splitLine(line).flatMap((words, at, all) => next(at === all.length - 1 ? [...words, ...args] : words));
 
   const [, name, value] = /^(\w+)=(.*)/s.exec(first) ?? [];
-  if (name !== undefined) return unwrap(owner, { ...command, words: rest, env: { ...command.env, [name]: value! } }, depth);
+  if (name !== undefined)
+    return unwrap(owner, { ...command, words: rest, env: { ...command.env, [name]: value! } }, depth);
   const program = path.basename(first);
   if (LAUNCHERS.includes(program)) return next(skipOptions(rest));
   if (ENV_LOADERS.includes(program))
@@ -52,7 +53,11 @@ function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCo
   if (MANAGERS.includes(program)) {
     const [script = '', ...args] = skipOptions(rest[0] === 'run' ? rest.slice(1) : rest);
     if (rest.some((word) => /^(?:-[wrFC]$|--(?:workspace|filter|prefix|cwd)|workspace)/.test(word))) return [command];
-    if (script in owner.scripts) return nextLine(owner.scripts[script]!, args.filter((word) => word !== '--'));
+    if (script in owner.scripts)
+      return nextLine(
+        owner.scripts[script]!,
+        args.filter((word) => word !== '--'),
+      );
     if (program !== 'bun') return next([script, ...args]);
   }
   const at = rest.findIndex((word) => word.startsWith('--env-file'));

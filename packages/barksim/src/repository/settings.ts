@@ -98,12 +98,15 @@ function findOwnService(services: readonly PlacedService[], directory: string): 
 }
 
 function environmentOf({ file, environment, env_file: envFiles }: PlacedService, given: Variables): Variables {
-  const files = [envFiles ?? []].flat().map((each) => path.resolve(file, '..', typeof each === 'string' ? each : each.path));
+  const files = [envFiles ?? []]
+    .flat()
+    .map((each) => path.resolve(file, '..', typeof each === 'string' ? each : each.path));
   const entries: unknown[][] = Array.isArray(environment)
     ? environment.map((line) => String(line).split(/=(.*)/s))
     : Object.entries(environment ?? {});
   // Only compose has the form `${NAME:?message}`.
-  const resolve = (value: unknown): string => expanded({ ...given, '.': String(value ?? '').replaceAll(/:?\?[^${}]*}/g, '}') })['.']!;
+  const resolve = (value: unknown): string =>
+    expanded({ ...given, '.': String(value ?? '').replaceAll(/:?\?[^${}]*}/g, '}') })['.']!;
   const own = entries.map(([name, value]) => [name, resolve(value)]).filter(([, value]) => value !== '');
   return Object.assign({}, ...files.filter(isShared).map(readEnvFile), Object.fromEntries(own));
 }
