@@ -24,8 +24,8 @@ function writeService(code: string, packages: string[] = [], scripts: object = {
 
 /** Returns the output in one line. */
 async function init(expectedStatus: number): Promise<string> {
-  const { status, stdout, stderr } = await barksim(['init']);
-  expect(status, stderr + stdout).toBe(expectedStatus);
+  const { status, stdout } = await barksim(['init']);
+  expect({ status, stdout }).toEqual({ status: expectedStatus, stdout });
   return stdout.replaceAll(/\s+/g, ' ');
 }
 

@@ -6,7 +6,7 @@ import { firstDraft, lackingFor } from './draft.ts';
 import { findSchemas } from './find-schema.ts';
 import { debianPackagesOf, describeLacking, POSTGRES } from './find-servers.ts';
 import { signed, type Files } from './project-files.ts';
-import { findRecording } from './recording.ts';
+import { findRecording, RECORDED_ROWS } from './recording.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands } from './start-command.ts';
 import { hasWritten, isWrite, removeTrialFiles, tryFile, type Trial } from './trial.ts';
@@ -143,6 +143,9 @@ function listOpenPoints({ draft, trial }: Attempt): string[] {
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
     ),
+    lacksSchema &&
+      findRecording(draft.base)?.hasRows === true &&
+      `The rows of ${RECORDED_ROWS} are left out, because they need the tables of \`migrate\` or \`sql\`.`,
     ...trial.gaps,
   ];
   return [...new Set(points.filter((point) => point !== false))];

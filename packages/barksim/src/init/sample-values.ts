@@ -45,7 +45,8 @@ export function sampleValue(name: string, env: Variables): string {
 
 /** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
 export function isEssential(name: string, usesPostgres: boolean): boolean {
-  if (/^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name)) return true;
+  if (/^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name))
+    return true;
   const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
   return usesPostgres && kind === POSTGRES && !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}) !== undefined;
 }

@@ -92,12 +92,13 @@ function nodeNameOf({ servers }: Draft, server: Server): string {
 function serverLines(draft: Draft, server: Server, workload: Workload | undefined): string[] {
   const { kind, port, user, database } = server;
   const { migrate, sql = [] } = draft.schema;
+  const hasTables = migrate !== undefined || sql.length > 0;
   const options = optionLines({
     port: port === kind.ports[0] && kind !== SMTP ? undefined : port,
     user,
     database,
     real: (kind === REDIS && needsRealRedis(draft.service)) || undefined,
-    sql: kind === POSTGRES ? [...sql, ...only(workload?.recording?.hasRows, RECORDED_ROWS)] : undefined,
+    sql: kind === POSTGRES ? [...sql, ...only(hasTables && workload?.recording?.hasRows, RECORDED_ROWS)] : undefined,
   });
   const start = `${key(nodeNameOf(draft, server))}: ${kind.create}(`;
   if (kind !== POSTGRES || migrate === undefined)

@@ -64,10 +64,7 @@ function commandsInScripts(owner: Package): StartCommand[] {
   );
 }
 
-function readCommand(
-  owner: Package,
-  { words, env: { NODE_OPTIONS: _, ...env } }: ScriptCommand,
-): StartCommand | undefined {
+function readCommand(owner: Package, { words, env }: ScriptCommand): StartCommand | undefined {
   const [program, ...rest] = [path.basename(words[0]!), ...words.slice(1)];
   const command = { env, args: [], nodeOptions: [] };
   if (program === 'nest' && rest[0] === 'start') {
