@@ -89,6 +89,18 @@ export function defineScenario<const G extends Groups, Settings = any>(
   return checkArguments(locate, () => new Definition(options as unknown as Options, locate).scenario);
 }
 
+/** The nodes of a scenario, for tools that work outside of its runs. */
+export interface ScenarioOutline extends Pick<RunRules, 'localhost'> {
+  readonly cluster: Cluster;
+}
+
+const outlines = new WeakMap<Scenario, () => ScenarioOutline>();
+
+/** Returns undefined unless `defineScenario` has made the scenario. */
+export function outlineOf(scenario: Scenario): ScenarioOutline | undefined {
+  return outlines.get(scenario)?.();
+}
+
 function sampleStreams(): RandomStreams {
   return new SeededStreams('');
 }
@@ -140,6 +152,7 @@ class Definition {
     if (this.#fixedCluster !== undefined) checkGroupNames(options, kit, this.#faults.on, this.#fixedCluster);
     if (!isLazy) this.#sample();
     this.scenario = this.#describe();
+    outlines.set(this.scenario, () => ({ cluster: this.#sample().cluster, localhost: options.localhost }));
   }
 
   /** Undefined if no program of the sample brings one. */

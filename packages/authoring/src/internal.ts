@@ -2,6 +2,7 @@
 export type { EndRule, RuleFacts } from './checks/end-rules.ts';
 export { checkOf } from './checks/property-checks.ts';
 export type { RunRules } from './checks/property.ts';
+export { outlineOf } from './define-scenario.ts';
 export type { Cluster, Ready } from './groups.ts';
 export type { Attempt, Step, TestContext, TestDefinition, TestFunctions } from './test-options.ts';
 export type { ExtendedScenario, ExtendingProgram, ScenarioExtension, ScenarioTest } from './extension.ts';

@@ -25,6 +25,7 @@ export { durableFile } from './files/durable-file.ts';
 export type { Device } from './guest/device.ts';
 export type { GuestOptions } from './guest/guest-options.ts';
 export type { AddonUse } from './guest/guest-options.ts';
+export { parseNodeOptions } from './guest/node-options.ts';
 
 // Its inputs from the real machine.
 export { digestInputs } from './loader/input-digest.ts';

@@ -2,7 +2,7 @@
 export * from './index.ts';
 export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
 export type { DeviceHost } from './process/device-host.ts';
-export { deviceProcess } from './node-process.ts';
+export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/databases.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';

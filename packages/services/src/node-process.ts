@@ -13,6 +13,7 @@ import {
   PROGRAM_OPTION_NAMES,
   type Device,
   type Environment,
+  type GuestOptions,
   type OptionTypes,
   type ProcessCluster,
   type ProcessState,
@@ -172,9 +173,17 @@ function describeFile(callee: Function, file: string | URL, options: ProcessOpti
   const locate = rememberCaller(callee);
   const base = baseDirectoryOf(callee);
   const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
-  const described = Object.assign(createNodeProcess(createOptions, locate), { ready: readReady(options.ready) });
+  const described = Object.assign(createNodeProcess(createOptions, locate), {
+    ready: readReady(options.ready),
+    sidecars: options.sidecars,
+  });
   optionsByProcess.set(described, createOptions);
   return described;
+}
+
+/** Returns the settings of the first node of a group, or undefined unless `nodeProcess` has made the program. */
+export function guestOptionsOf(program: NodeProcess, group: string, cluster: ProcessCluster): GuestOptions | undefined {
+  return optionsByProcess.get(program)?.(group, cluster, { isOn: () => false, hasDrawnFaults: false }).guest;
 }
 
 function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {

@@ -42,18 +42,27 @@ export function maskVariable(name: string, value: string): string {
   return withStars(value, findInVariable(name, value));
 }
 
-/** Returns the credentials among the variables in all their spellings. Each line of a value counts by itself. */
-function spellingsIn(variables: Variables, minLength: number): string[] {
+/** Returns the credentials among the variables. Each line of a value counts by itself. */
+function secretsIn(variables: Variables, minLength: number): string[] {
   return Object.entries(variables)
     .flatMap(([name, value = '']) => findInVariable(name, String(value)).map((span) => String(value).slice(...span)))
     .flatMap((value) => value.split(/\r?\n/))
-    .filter((value) => value.length >= minLength)
+    .filter((value) => value.length >= minLength);
+}
+
+/** Returns the credentials among variables of the real machine, without short and common values. */
+export function realSecretsIn(variables: Variables): string[] {
+  return secretsIn(variables, MIN_REAL_VALUE_LENGTH).filter((value) => !PLACEHOLDER.test(value));
+}
+
+function spellingsIn(variables: Variables, minLength: number): string[] {
+  return secretsIn(variables, minLength)
     .flatMap(spellingsOf)
     .filter((spelling) => spelling.length >= minLength);
 }
 
 /** Spells a value as text, in JSON, in a URL, as UTF-8 bytes, and in base64 at each of its three alignments. */
-function spellingsOf(value: string): string[] {
+export function spellingsOf(value: string): string[] {
   const bytes = encodeUtf8(value);
   const base64 = [0, 1, 2].map((offset) =>
     // The characters at both ends also depend on the neighboring bytes.
