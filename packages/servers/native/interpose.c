@@ -105,12 +105,13 @@ static void join(int number, pid_t real_parent) {
   await_turn(&number, sizeof number);
 }
 
-/* LOCKSTEP_MODE is `serve` for a server, `migrate` for a migration command, and `probe` to see if the library loads. */
+/* LOCKSTEP_MODE is `serve` for a server, `migrate` or `record` for a command, and `probe` to see if the library loads. */
 __attribute__((constructor)) static void start(void) {
   const char *mode = getenv("LOCKSTEP_MODE");
   if (mode == NULL) return;
   if (strcmp(mode, "probe") == 0) dprintf(STDOUT_FILENO, "lockstep\n");
   if (strcmp(mode, "migrate") == 0) confine_migration(getenv("LOCKSTEP_SOCKET"));
+  if (strcmp(mode, "record") == 0) confine_recording(getenv("LOCKSTEP_SOCKET"));
   if (strcmp(mode, "serve") != 0) return;
   run_scheduler(getenv("LOCKSTEP_SOCKET"));
   is_scheduled = true;

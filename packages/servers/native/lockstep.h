@@ -4,7 +4,8 @@
  *
  * One process of the server runs at a time, until it would sleep. That is a turn. scheduler.c gives the turns, and
  * interpose.c replaces the functions of libc that sleep or that depend on the real machine. migration.c and
- * migration-filter.c are for the commands that create a schema. disk-space.c notices a full disk.
+ * migration-filter.c are for the commands that create a schema. recording.c is for the command of `barksim record`.
+ * disk-space.c notices a full disk.
  */
 #ifndef LOCKSTEP_H
 #define LOCKSTEP_H
@@ -79,8 +80,21 @@ void run_scheduler(const char *server_socket);
 /* From now on, this process and all that it starts can reach no other PostgreSQL than this one, and no TCP port. */
 void confine_migration(const char *socket_path);
 
-/* Makes the kernel stop each `connect` without the mark. May return in a new child, whose parent then handles them. */
-void filter_connections(void);
+/* From now on, this process and all that it starts can reach only each other, and the servers in this folder. */
+void confine_recording(const char *folder);
+
+/* Set in a recorded command. */
+extern const char *recording_folder;
+
+/* The `connect` of a recorded command. */
+int connect_recorded(int fd, const struct sockaddr *address, socklen_t length);
+
+/* Makes the kernel stop each `connect` without the mark. With a supervisor, may return in a new child of it. */
+void filter_connections(bool has_supervisor);
+
+enum { POSTGRES_PORT = 5432 };
+
+bool is_socket_of_postgres(const struct sockaddr *address, socklen_t length);
 
 /* The `connect` that passes the filter. */
 int connect_with_mark(int fd, const void *address, socklen_t length);

@@ -152,9 +152,9 @@ static bool supervise(void) {
 static bool supervise(void) { return false; }
 #endif
 
-void filter_connections(void) {
+void filter_connections(bool has_supervisor) {
   /* Only under an inherited filter does this succeed for an invalid socket. */
   if (setsockopt(-1, IPPROTO_TCP, 0, NULL, 0) == 0) return;
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) give_up();
-  if (!supervise() && install_filter(SECCOMP_RET_ERRNO | EACCES, 0) != 0) give_up();
+  if (!(has_supervisor && supervise()) && install_filter(SECCOMP_RET_ERRNO | EACCES, 0) != 0) give_up();
 }

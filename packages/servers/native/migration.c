@@ -14,8 +14,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-/* The command is told to use the first one, on which nothing listens. */
-enum { MIGRATION_PORT = 1, POSTGRES_PORT = 5432 };
+/* The command is told to use this port, on which nothing listens. */
+enum { MIGRATION_PORT = 1 };
 
 /* Set in a migration command. */
 static const char *migration_socket;
@@ -35,7 +35,7 @@ void confine_migration(const char *socket_path) {
   migration_socket = strdup(socket_path);
   scenario_port = parse_number(getenv("LOCKSTEP_PORT"), 10);
   ancestor = parse_number(getenv("LOCKSTEP_ANCESTOR"), 10);
-  filter_connections();
+  filter_connections(true);
 }
 
 struct sockaddr_un address_of(const char *path) {
@@ -58,10 +58,14 @@ int port_of(const struct sockaddr *address) {
   return ntohs(((const struct sockaddr_in *)address)->sin_port);
 }
 
+bool is_socket_of_postgres(const struct sockaddr *address, socklen_t length) {
+  return memmem(address, length, ".s.PGSQL.", strlen(".s.PGSQL.")) != NULL;
+}
+
 int connect_to_database(const struct sockaddr *address, socklen_t length, int flags) {
   int port = port_of(address);
   bool is_database = address->sa_family == AF_UNIX
-    ? memmem(address, length, ".s.PGSQL.", strlen(".s.PGSQL.")) != NULL
+    ? is_socket_of_postgres(address, length)
     : port == MIGRATION_PORT || port == POSTGRES_PORT || port == scenario_port;
   return is_database ? connect_to(migration_socket, flags) : -1;
 }
@@ -99,6 +103,7 @@ static int connect_within_command(int fd, const struct sockaddr *address, sockle
 }
 
 int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length) {
+  if (recording_folder != NULL) return connect_recorded(fd, address, length);
   /* Without the mark: a task runner may pass on LD_PRELOAD, and drop the other variables. */
   if (migration_socket == NULL) return syscall(SYS_connect, (long)fd, address, (long)length, 0L, 0L, 0L);
   int redirected = connect_to_database(address, length, fcntl(fd, F_GETFL) & O_NONBLOCK ? SOCK_NONBLOCK : 0);
@@ -107,9 +112,10 @@ int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length
   return close(redirected);
 }
 
-/* In a migration command, every name has a loopback address. */
+/* In a migration command and in a recorded one, every name has a loopback address. */
 int getaddrinfo(const char *name, const char *service, const struct addrinfo *hints, struct addrinfo **result) {
-  if (migration_socket == NULL || name == NULL) return REAL(getaddrinfo)(name, service, hints, result);
+  bool is_confined = migration_socket != NULL || recording_folder != NULL;
+  if (!is_confined || name == NULL) return REAL(getaddrinfo)(name, service, hints, result);
   struct addrinfo numeric = hints == NULL ? (struct addrinfo){0} : *hints;
   bool allows_names = !(numeric.ai_flags & AI_NUMERICHOST);
   numeric.ai_flags = (numeric.ai_flags | AI_NUMERICHOST) & ~AI_ADDRCONFIG;

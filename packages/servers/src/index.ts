@@ -21,7 +21,8 @@ import type { InstallationOptions } from './real/installation.ts';
 import { realRedis } from './redis/real-redis.ts';
 import type { RedisSettings } from './redis/server.ts';
 import { SETTINGS_VARIABLE } from './settings.ts';
-import { MAILS_PORT, type SmtpOptions } from './smtp/contract.ts';
+import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './smtp/contract.ts';
+import type { TemporarySetup } from './temporary/temporary-server.ts';
 
 export type { KafkaFailures } from './kafka/server.ts';
 export type { Migration, PostgresOptions, SqlChecks } from './postgres/options.ts';
@@ -55,9 +56,9 @@ function checkOptions(server: Function, options: RedisOptions, names: object): v
 }
 
 // The programs are compiled, also for the tests of this package.
-function serverProcess(program: URL, settings: object): NodeProcess {
+function serverProcess(program: URL, settings: object, temporary?: TemporarySetup): NodeProcess {
   const server = nodeProcess(program, { env: { [SETTINGS_VARIABLE]: JSON.stringify(settings) }, onError: 'report' });
-  return Object.assign(server, { isReadyMade: true });
+  return Object.assign(server, { isReadyMade: true, temporary });
 }
 
 /**
@@ -73,7 +74,11 @@ export function redisServer(options: RedisOptions = {}): NodeProcess {
   checkOptions(redisServer, options, REDIS);
   const { real = false, ...given } = options;
   const settings: RedisSettings = { port: 6379, persistence: 'always', ...given };
-  if (real === false) return serverProcess(new URL('../dist/redis/main.js', import.meta.url), settings);
+  if (real === false)
+    return serverProcess(new URL('../dist/redis/main.js', import.meta.url), settings, {
+      port: settings.port,
+      start: async () => (await import('./redis/server.ts')).temporaryRedis(),
+    });
   const base = baseDirectoryOf(redisServer);
   return checkArguments(rememberCaller(redisServer), () => {
     if (real !== true) checkOptionNames(real, { version: true, binary: true }, '`real`');
@@ -125,7 +130,11 @@ export function smtpServer(options: SmtpOptions = {}): NodeProcess {
     if (options.port === MAILS_PORT)
       throw new ContractError(`smtpServer() lists its mails at port ${MAILS_PORT}: expected another port for SMTP`);
   });
-  return stub(serverProcess(new URL('../dist/smtp/main.js', import.meta.url), options));
+  const temporary: TemporarySetup = {
+    port: options.port ?? DEFAULT_SMTP_PORT,
+    start: async ({ onMail }) => (await import('./smtp/server.ts')).temporarySmtp(options, onMail),
+  };
+  return stub(serverProcess(new URL('../dist/smtp/main.js', import.meta.url), options, temporary));
 }
 
 /**

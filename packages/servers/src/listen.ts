@@ -82,15 +82,19 @@ export function listen(
     }
     socket.setNoDelay(true);
     if (keepAliveMillis !== undefined) socket.setKeepAlive(true, keepAliveMillis);
-    const input = new InputBuffer();
-    const session = createSession(new Connection(socket, failures));
-    socket.on('data', (bytes) => {
-      input.append(bytes);
-      session.onInput(input);
-    });
-    // A client that resets its connection is gone like one that closes it.
-    socket.on('error', () => {});
-    socket.on('close', () => session.onClose?.());
+    feedSession(socket, createSession(new Connection(socket, failures)));
   });
   return server.listen(port);
+}
+
+/** Passes the bytes and the end of a connection to its session. */
+export function feedSession(socket: net.Socket, session: Session): void {
+  const input = new InputBuffer();
+  socket.on('data', (bytes) => {
+    input.append(bytes);
+    session.onInput(input);
+  });
+  // A client that resets its connection is gone like one that closes it.
+  socket.on('error', () => {});
+  socket.on('close', () => session.onClose?.());
 }

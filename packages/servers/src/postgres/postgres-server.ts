@@ -4,12 +4,14 @@ import type { NodeProcess } from '@barksim/services/internal';
 import { looksLikeSql } from '@barksim/wire';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
+import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
 import { checkPostgresOptions, type PostgresOptions } from './options.ts';
 import { PostgresProtocol } from './postgres-protocol.ts';
 import { CHECKS_SEE_CLIENTS, DATABASE_RULES, checkOfQuery } from './properties.ts';
 import { describePostgres } from './setup.ts';
 import type { CheckedServer } from './sql-checks.ts';
+import { TemporaryPostgres } from './temporary-postgres.ts';
 
 /**
  * The real PostgreSQL 15 to 18, on virtual time. Port 5432. The user `postgres` connects without a password. It must be
@@ -53,6 +55,7 @@ export function postgresServerIn(
   );
   const ofQueries = Object.entries(eventually).map(([name, sql]) => checkOfQuery(name, sql));
   if (Object.keys({ ...always, ...eventually }).length > 0) ofQueries.unshift(CHECKS_SEE_CLIENTS);
+  const temporary: TemporarySetup = { port, start: ({ rowsFile }) => TemporaryPostgres.start(options, base, rowsFile) };
   // An open transaction is the cause if requests wait for it, so these rules come first.
-  return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], checks: ofQueries });
+  return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], checks: ofQueries, temporary });
 }

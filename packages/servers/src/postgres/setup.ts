@@ -57,7 +57,7 @@ export function describePostgres(options: PostgresOptions, base: string): Server
 }
 
 /** Returns the path of a program that is installed together with the server. */
-function toolOf({ binary }: Installation, name: string): string {
+export function toolOf({ binary }: Installation, name: string): string {
   return path.join(path.dirname(fs.realpathSync(binary)), name);
 }
 
@@ -95,6 +95,10 @@ function initialize(installation: Installation): Buffer {
   return packImage(image);
 }
 
+export function quoteName(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
+}
+
 function listSteps(
   installation: Installation,
   options: PostgresOptions,
@@ -107,10 +111,11 @@ function listSteps(
     name: sql,
     args: [...psql, '-U', 'postgres', '-d', 'postgres', '-c', sql],
   });
-  const quote = (name: string): string => `"${name.replaceAll('"', '""')}"`;
   return [
-    ...(user === 'postgres' ? [] : [asAdministrator(`create user ${quote(user)} superuser`)]),
-    ...(database === 'postgres' ? [] : [asAdministrator(`create database ${quote(database)} owner ${quote(user)}`)]),
+    ...(user === 'postgres' ? [] : [asAdministrator(`create user ${quoteName(user)} superuser`)]),
+    ...(database === 'postgres'
+      ? []
+      : [asAdministrator(`create database ${quoteName(database)} owner ${quoteName(user)}`)]),
     ...(migrate === undefined
       ? []
       : [

@@ -9,7 +9,15 @@ import { cached } from './cache.ts';
 import { installCommand } from './installation.ts';
 import { withServerDirectory } from './server-directory.ts';
 
-const SOURCES = ['lockstep.h', 'scheduler.c', 'interpose.c', 'disk-space.c', 'migration.c', 'migration-filter.c'];
+const SOURCES = [
+  'lockstep.h',
+  'scheduler.c',
+  'interpose.c',
+  'disk-space.c',
+  'migration.c',
+  'migration-filter.c',
+  'recording.c',
+];
 
 let library: Buffer | undefined;
 

@@ -17,6 +17,7 @@ import type { Protocol } from '../real/relay.ts';
 import { runSelfTest } from '../real/self-test.ts';
 import type { ServerLink } from '../real/server-link.ts';
 import type { ServerSetup } from '../real/server-tape.ts';
+import { startServerProcess, type TemporarySetup } from '../temporary/temporary-server.ts';
 import type { RedisSettings } from './server.ts';
 
 export const REDIS: Product = {
@@ -88,9 +89,14 @@ export function realRedis(
       return { launch, image: EMPTY };
     },
   };
-  return realServer(isCommand, { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, {
+  const server = realServer(isCommand, { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, {
     create: createProtocol,
   });
+  const temporary: TemporarySetup = {
+    port: listening.port,
+    start: () => startServerProcess(setup.prepare(), { adaptInput: withDefaultUser }),
+  };
+  return Object.assign(server, { temporary });
 }
 
 function createProtocol(link: ServerLink): Protocol {

@@ -1,7 +1,8 @@
 /** A Redis server: the commands of version 7.2 on strings, lists, hashes, sets and sorted sets, without a cluster. */
 import type { Server } from 'node:net';
 import { Journal, type Persistence } from '../journal.ts';
-import { listen, type Connection, type PortOptions } from '../listen.ts';
+import { Connection, feedSession, listen, type PortOptions } from '../listen.ts';
+import type { TemporaryServer } from '../temporary/temporary-server.ts';
 import { parseFloatArgument, parseInteger } from './arguments.ts';
 import { Client } from './client.ts';
 import type { Call, Command } from './command.ts';
@@ -244,4 +245,9 @@ function findProblem(words: readonly string[]): Reply | undefined {
 export function startRedis({ persistence, ...options }: RedisSettings): Server {
   const server = new RedisServer(persistence);
   return listen(options, (connection) => server.connect(connection));
+}
+
+export function temporaryRedis(): TemporaryServer {
+  const server = new RedisServer('never');
+  return { serve: (client) => feedSession(client, server.connect(new Connection(client, {}))) };
 }

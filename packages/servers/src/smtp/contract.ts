@@ -3,6 +3,8 @@
 /** The port of `GET /mails`. */
 export const MAILS_PORT = 8025;
 
+export const DEFAULT_SMTP_PORT = 587;
+
 export interface SmtpOptions {
   /** Default: 587. */
   readonly port?: number;

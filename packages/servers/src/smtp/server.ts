@@ -4,25 +4,37 @@ import { buffer } from 'node:stream/consumers';
 import { callbackify } from 'node:util';
 import PostalMime from 'postal-mime';
 import { SMTPServer, type SMTPServerSession } from 'smtp-server';
-import { MAILS_PORT, type Mail, type SmtpOptions } from './contract.ts';
+import type { TemporaryServer } from '../temporary/temporary-server.ts';
+import { DEFAULT_SMTP_PORT, MAILS_PORT, type Mail, type SmtpOptions } from './contract.ts';
 
-export function startSmtp({ port = 587, secure = port === 465 }: SmtpOptions): void {
+export function startSmtp(options: SmtpOptions): void {
   const mails: Mail[] = [];
+  createServer(options, (mail) => mails.push(mail)).listen(options.port ?? DEFAULT_SMTP_PORT);
+  serveMails(mails);
+}
+
+export function temporarySmtp(options: SmtpOptions, onMail: (mail: Mail) => void): TemporaryServer {
+  const { server } = createServer(options, onMail);
+  return { serve: (client) => server.emit('connection', client) };
+}
+
+function createServer({ port, secure = port === 465 }: SmtpOptions, onMail: (mail: Mail) => void): SMTPServer {
   const server = new SMTPServer({
     secure,
     authOptional: true,
     allowInsecureAuth: true,
     authMethods: ['PLAIN', 'LOGIN', 'CRAM-MD5', 'XOAUTH2'],
     disableReverseLookup: true,
+    // Turns off the warning about the built-in certificate.
+    logger: false,
     onAuth: (_login, _session, done) => done(null, { user: 'anyone' }),
     onData: callbackify(async (stream: NodeJS.ReadableStream, session: SMTPServerSession) => {
-      mails.push(await readMail(stream, session));
+      onMail(await readMail(stream, session));
     }),
   });
   // The errors of single connections arrive here.
   server.on('error', () => {});
-  server.listen(port);
-  serveMails(mails);
+  return server;
 }
 
 async function readMail(stream: NodeJS.ReadableStream, { envelope }: SMTPServerSession): Promise<Mail> {

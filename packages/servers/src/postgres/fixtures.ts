@@ -1,0 +1,174 @@
+/**
+ * Turns the rows that tests write into SQL that runs after the migrations. Triggers write each row to the log of the
+ * server, where it outlasts a rollback, a truncation and the end of its database.
+ */
+import fs from 'node:fs';
+import readline from 'node:readline';
+
+export interface RowWrite {
+  /** The process of the client. */
+  readonly pid: number;
+  /** Wall-clock time. */
+  readonly atMillis: number;
+  /** With its schema, and quoted. */
+  readonly table: string;
+  /** The row in JSON. It stays a string, because JavaScript would round large numbers. Null for an insert. */
+  readonly before: string | null;
+  readonly after: string;
+}
+
+/** Why a write is not among the fixtures. */
+export type Omission = 'no-table' | 'conflict' | 'invalid' | 'dangling' | 'update';
+
+export interface Fixtures {
+  /** Empty without rows. */
+  readonly sql: string;
+  readonly rowCount: number;
+  readonly omitted: readonly { readonly table: string; readonly omission: Omission }[];
+}
+
+type Row = Pick<RowWrite, 'table' | 'after'>;
+
+export const PID_SETTING = 'barksim.pid';
+const MARK = 'barksim-write ';
+
+/** The functions are in `pg_catalog`, because tests may drop any other schema. */
+export const LOG_WRITES: string = `
+create function pg_catalog.barksim_log_write() returns trigger language plpgsql set timezone = 'UTC' as $$ begin
+  raise log '${MARK}%', json_build_object(
+    'pid', current_setting('${PID_SETTING}', true)::int,
+    'atMillis', extract(epoch from clock_timestamp()) * 1000,
+    'table', format('%I.%I', tg_table_schema, tg_table_name),
+    'before', to_jsonb(old)::text,
+    'after', to_jsonb(new)::text);
+  return null;
+end $$;
+
+create function pg_catalog.barksim_watch(target regclass) returns void language plpgsql as $$ begin
+  if exists (select from pg_class where oid = target and relkind = 'r' and relpersistence <> 't') then
+    -- Triggers fire in the order of their names. This one must see a row before another one updates it.
+    execute format('create or replace trigger "!barksim" after insert or update on %s
+      for each row execute function barksim_log_write()', target);
+    execute format('alter table %s enable always trigger "!barksim"', target);
+  end if;
+end $$;
+
+create function pg_catalog.barksim_watch_created() returns event_trigger language plpgsql as $$ begin
+  perform barksim_watch(objid) from pg_event_trigger_ddl_commands() where object_type = 'table' and not in_extension;
+end $$;
+
+create event trigger barksim on ddl_command_end when tag in ('CREATE TABLE', 'CREATE TABLE AS')
+  execute function barksim_watch_created();
+select barksim_watch(relid) from pg_stat_user_tables;`;
+
+/** The rows already have the effects of the schema's triggers, and may refer to each other in any order. */
+const WITHOUT_TRIGGERS = 'set session_replication_role = replica;';
+
+/** Inserts each row of the table `fixture`, and notes its statement and its place, or else its omission. */
+const INSERT_ROWS = `
+do $$ declare item record; names text; command text; inserted tid; begin
+  update fixture set omission = 'no-table' where to_regclass("table") is null;
+  for item in select * from fixture where omission is null order by id loop
+    select string_agg(quote_ident(attname), ', ' order by attnum) into names from pg_attribute
+      where attrelid = item."table"::regclass and attgenerated = '' and item.after::jsonb ? attname;
+    command := format(
+      E'insert into %1$s (%2$s) overriding system value\\n  select %2$s from jsonb_populate_record(null::%1$s,\\n  %3$s)',
+      item."table", names, '''' || replace(item.after, '''', '''''') || '''');
+    begin
+      execute command || ' returning ctid' into inserted;
+      update fixture set statement = command || ';', place = inserted where id = item.id;
+    exception
+      when unique_violation or exclusion_violation then update fixture set omission = 'conflict' where id = item.id;
+      when others then update fixture set omission = 'invalid' where id = item.id;
+    end;
+  end loop;
+end $$;`;
+
+/** Deletes the rows whose foreign keys lead nowhere, until none is left. */
+const DELETE_DANGLING_ROWS = `
+do $$ declare link record; deleted int; is_done boolean := false; begin
+  while not is_done loop
+    is_done := true;
+    for link in
+      select conrelid::regclass as child, confrelid::regclass as parent,
+        string_agg(format('child.%I', own.attname), ', ') as own_columns,
+        string_agg(format('parent.%I = child.%I', other.attname, own.attname), ' and ') as condition
+      from pg_constraint cross join unnest(conkey, confkey) as pair (own_number, other_number)
+        join pg_attribute own on (own.attrelid, own.attnum) = (conrelid, own_number)
+        join pg_attribute other on (other.attrelid, other.attnum) = (confrelid, other_number)
+      where contype = 'f' and conparentid = 0 group by pg_constraint.oid, conrelid, confrelid
+    loop
+      execute format('with gone as (
+          delete from %s child where row(%s) is not null and not exists (select from %s parent where %s)
+          returning tableoid as owner, ctid as place)
+        update fixture set omission = ''dangling'' from gone
+        where to_regclass("table") = gone.owner and fixture.place = gone.place',
+        link.child, link.own_columns, link.parent, link.condition);
+      get diagnostics deleted = row_count;
+      is_done := is_done and deleted = 0;
+    end loop;
+  end loop;
+end $$;`;
+
+/** Selects the statements that move the sequences past the ids of the rows. */
+const ADVANCE_SEQUENCES = `
+select format('select setval(%L, greatest(max(%I), (select last_value from %1$s))) from %3$s;', name, attname, "table")
+from (select distinct "table" from fixture where omission is null) filled
+  join pg_attribute on attrelid = to_regclass("table") and not attisdropped
+    and atttypid = any ('{int2, int4, int8}'::regtype[])
+  left join pg_attrdef on (adrelid, adnum) = (attrelid, attnum)
+  cross join coalesce(
+    pg_get_serial_sequence("table", attname),
+    substring(pg_get_expr(adbin, adrelid) from '^nextval\\(''(.*)''::regclass\\)$')) as name
+where name is not null order by 1`;
+
+export function quoteText(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`;
+}
+
+export async function readWrites(logFile: string): Promise<RowWrite[]> {
+  const start = `LOG:  ${MARK}`;
+  const writes: RowWrite[] = [];
+  for await (const line of readline.createInterface(fs.createReadStream(logFile, 'latin1')))
+    if (line.startsWith(start)) writes.push(JSON.parse(Buffer.from(line.slice(start.length), 'latin1').toString()));
+  return writes;
+}
+
+/** `run` executes SQL in a migrated database. The result has only the rows that this database accepts. */
+export function exportFixtures(writes: readonly RowWrite[], run: (sql: string) => string): Fixtures {
+  const { rows, otherUpdates } = applyUpdates(writes);
+  const { inserts, sequences, omitted } = JSON.parse(
+    run(`
+      ${WITHOUT_TRIGGERS}
+      create temporary table fixture (id serial primary key, "table" text, after text, statement text, place tid, omission text);
+      insert into fixture ("table", after)
+        select * from json_to_recordset(${quoteText(JSON.stringify(rows))}) as given ("table" text, after text);
+      ${INSERT_ROWS}
+      ${DELETE_DANGLING_ROWS}
+      select json_build_object(
+        'inserts', array(select statement from fixture where omission is null order by id),
+        'sequences', array(${ADVANCE_SEQUENCES}),
+        'omitted', array(select json_build_object('table', "table", 'omission', omission) from fixture where omission is not null));`),
+  ) as { inserts: string[]; sequences: string[]; omitted: Fixtures['omitted'] };
+  return {
+    sql: inserts.length === 0 ? '' : [WITHOUT_TRIGGERS, ...inserts, ...sequences, ''].join('\n'),
+    rowCount: inserts.length,
+    omitted: [...omitted, ...otherUpdates.map(({ table }) => ({ table, omission: 'update' as const }))],
+  };
+}
+
+/** Returns each inserted row once, with its last values, and the updates of rows that these writes have not inserted. */
+function applyUpdates(writes: readonly RowWrite[]): { rows: Row[]; otherUpdates: Row[] } {
+  const [rows, otherUpdates]: [Row[], Row[]] = [[], []];
+  const positions = new Map<string, number>();
+  for (const { table, before, after } of writes) {
+    const position = before === null ? rows.length : positions.get(table + before);
+    if (position === undefined) {
+      otherUpdates.push({ table, after });
+      continue;
+    }
+    rows[position] = { table, after };
+    positions.set(table + after, position);
+  }
+  return { rows: [...new Map(rows.map((row) => [row.table + row.after, row])).values()], otherUpdates };
+}
