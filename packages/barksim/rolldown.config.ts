@@ -305,8 +305,11 @@ const declarations: BuildOptions = {
   },
 };
 
-/** The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it. */
-const COMMON_JS_ENTRIES = ['entries/jest', 'jest-refusal', 'entries/inside'];
+/**
+ * The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it.
+ * Node.js preloads the recorder with `--require`.
+ */
+const COMMON_JS_ENTRIES = ['entries/jest', 'jest-refusal', 'entries/inside', 'record/recorder'];
 
 /** Build these after `code`, which empties the directory. */
 export const commonJs: readonly BuildOptions[] = COMMON_JS_ENTRIES.map((name) => ({

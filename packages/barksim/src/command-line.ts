@@ -18,6 +18,11 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
       load: async () => (await import('./commands/init.ts')).initCommand,
     },
     {
+      usage: 'record',
+      summary: 'Save the requests that your service gets while a command runs',
+      load: async () => (await import('./commands/record.ts')).recordCommand,
+    },
+    {
       usage: 'list',
       summary: 'List scenarios, known bugs and kinds of faults',
       load: async () => (await import('./commands/list.ts')).listCommand,

@@ -25,9 +25,9 @@ async function refusal(
 
 describe('a usage error prints one line', () => {
   const cases: [string[], RegExp][] = [
-    [[], /^missing command: expected one of init, list, .*, gallery; see /],
+    [[], /^missing command: expected one of init, record, list, .*, gallery; see /],
     [['fuz'], /^unknown command "fuz"; did you mean fuzz\?$/],
-    [['frobnicate'], /^unknown command "frobnicate": expected one of init, list, /],
+    [['frobnicate'], /^unknown command "frobnicate": expected one of init, record, list, /],
     [['run'], /^missing scenario; usage: `barksim run <scenario\.\.>`$/],
     [['replay'], /^missing file; usage: `barksim replay <file>`$/],
     [['run', 'raft/swarm', 'extra'], /^unexpected argument "extra": expected one scenario, or only program files$/],

@@ -1,4 +1,4 @@
-/** Reads the variables that a repository gives its service, from templates and compose files. Never reads `.env`. */
+/** Reads the variables that a repository gives its service, from templates and compose files. None comes from `.env`. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -45,6 +45,12 @@ export function readSettings(directory: string): Settings {
     files: [...templates, ...(Object.keys(composed).length > 0 ? [own!.file] : [])],
     initialSql: services.map(initialSqlOf).find((files) => files.length > 0) ?? [],
   };
+}
+
+/** Returns the variables of each file that is not meant for every developer, such as `.env`. They are only for masks. */
+export function readPrivateVariables(directory: string): Variables[] {
+  const files = directoriesAbove(directory).flatMap((each) => rankedFiles(each, ENV_FILES));
+  return files.filter((file) => !isShared(file)).map(readEnvFile);
 }
 
 function rankedFiles(directory: string, pattern: string): string[] {

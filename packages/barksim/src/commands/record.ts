@@ -1,0 +1,138 @@
+/** `barksim record`: saves the requests that a service gets while a command runs, and the rows that its tests insert. */
+import fs from 'node:fs';
+import path from 'node:path';
+import type { Scenario } from '@barksim/sim-core';
+import { findProject } from '../config/project.ts';
+import { loadScenarioFiles } from '../config/scenario-files.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { InterruptedError } from '../harness-error.ts';
+import { counted } from '../output/numbers.ts';
+import { checkWritable } from '../output/out-directory.ts';
+import { print, printError, type Terminal } from '../output/terminal.ts';
+import { CredentialMask } from '../record/credentials.ts';
+import { formatHar } from '../record/har.ts';
+import { describeGaps, NO_REQUESTS } from '../record/session-text.ts';
+import { recordSession, type Session } from '../record/session.ts';
+import { refuseDatabaseFiles, surroundingsOf, type Surroundings } from '../record/surroundings.ts';
+import { readPrivateVariables } from '../repository/settings.ts';
+import { unknownName, UsageError } from '../usage-error.ts';
+import { defineCommand, type Command } from './command.ts';
+
+/** Absolute paths. */
+interface Files {
+  readonly har: string;
+  readonly sql: string;
+}
+
+const SQL_HEADER = '-- Written by `barksim record`: the rows that were inserted outside of any request.';
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+
+export const recordCommand: Command = defineCommand({
+  options: {
+    scenario: {
+      type: 'string',
+      describe: 'Name of the scenario whose settings and servers the command gets',
+      defaultDescription: 'service',
+    },
+  },
+  examples: [
+    ['$0 record -- npm test', 'Record the requests of your API tests'],
+    ['$0 record -- npm start', 'Record while you or Postman use the service, until Ctrl-C'],
+  ],
+  async execute({ catalog, terminal }, args) {
+    // yargs appends the words after `--` to the name of this command.
+    const command = (args as unknown as { _: string[] })._.slice(1);
+    if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
+    if (process.platform !== 'linux')
+      throw new UsageError(
+        'only on Linux can barksim keep a command away from your databases. Use a dev container: `npx barksim init --devcontainer` writes its file',
+      );
+    const { scenario, files } = await findTarget(catalog.directory, args.scenario ?? 'service');
+    const surroundings = surroundingsOf(scenario);
+    refuseDatabaseFiles(surroundings);
+    checkFiles(files);
+    printError(terminal, 'Recording until the command ends, or until you press Ctrl-C.');
+    return withSignals(async (interruption) => {
+      const session = await recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption);
+      return report(terminal, session, surroundings, files);
+    });
+  },
+});
+
+async function findTarget(directory: string, name: string): Promise<{ scenario: Scenario; files: Files }> {
+  const loaded = await loadScenarioFiles(await findProject(directory), name);
+  for (const { file, scenarios } of loaded) {
+    const scenario = scenarios.find((each) => each.name === name);
+    const stem = path.join(path.dirname(file), path.basename(name));
+    if (scenario !== undefined) return { scenario, files: { har: `${stem}.har`, sql: `${stem}.sql` } };
+  }
+  const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
+  throw unknownName('scenario', name, names, 'run `barksim init` first, or name another one with --scenario');
+}
+
+function checkFiles({ har, sql }: Files): void {
+  checkWritable('the recording', har);
+  if (fs.existsSync(sql) && !fs.readFileSync(sql, 'utf8').startsWith(SQL_HEADER))
+    throw new UsageError(`the recording would replace your own file ${path.relative('', sql)}: rename it`);
+}
+
+/** Unlike `untilInterrupted`, this outlasts any number of signals. Ctrl-C is a normal end here, and npx repeats it. */
+async function withSignals<Result>(work: (interruption: AbortSignal) => Promise<Result>): Promise<Result> {
+  const interruption = new AbortController();
+  const abort = (): void => interruption.abort(new InterruptedError());
+  for (const signal of SIGNALS) process.on(signal, abort);
+  try {
+    return await work(interruption.signal);
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, abort);
+  }
+}
+
+function report(terminal: Terminal, session: Session, { directory, settings }: Surroundings, files: Files): ExitStatus {
+  const { exchanges, fixtures, mails } = session;
+  const mask = new CredentialMask({
+    settings,
+    real: [process.env, ...readPrivateVariables(directory)],
+    exchanges,
+    issued: JSON.stringify([fixtures?.sql, mails]),
+  });
+  const gaps = describeGaps(session).map((line) => mask.apply(line));
+  if (exchanges.length === 0) {
+    print(terminal, ['', NO_REQUESTS, ...gaps].join('\n'));
+    return EXIT.inconclusive;
+  }
+  const next = `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.`;
+  print(terminal, ['', ...save(session, mask, files), ...gaps, next].join('\n'));
+  return EXIT.pass;
+}
+
+/** Returns the lines that say what the files have. */
+function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, files: Files): string[] {
+  const { sql = '', rowCount = 0 } = fixtures ?? {};
+  const writes = exchanges.filter(
+    ({ method, response }) => !/^(GET|HEAD|OPTIONS)$/.test(method) && response.status < 400,
+  );
+  const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
+  const lines = [`Wrote ${path.relative('', files.har)}: ${requests}.`];
+  replaceFile(
+    files.har,
+    formatHar(exchanges, mails, (text) => mask.apply(text)),
+  );
+  // The scenario may name an earlier file, so that one is emptied and not removed.
+  if (rowCount > 0 || fs.existsSync(files.sql)) {
+    replaceFile(files.sql, `${SQL_HEADER}\n${mask.apply(sql)}`);
+    lines.push(`Wrote ${path.relative('', files.sql)}: ${counted(rowCount, 'row')} inserted outside of any request.`);
+  }
+  return mask.count === 0 ? lines : [...lines, `Masked ${counted(mask.count, 'credential')} from outside the test.`];
+}
+
+/** Keeps the earlier content if the disk is full. */
+function replaceFile(file: string, text: string): void {
+  const unfinished = `${file}.${process.pid}`;
+  try {
+    fs.writeFileSync(unfinished, text);
+    fs.renameSync(unfinished, file);
+  } finally {
+    fs.rmSync(unfinished, { force: true });
+  }
+}

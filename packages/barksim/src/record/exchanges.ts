@@ -1,0 +1,76 @@
+/** Joins the events of all recorders into requests with their responses. */
+import fs from 'node:fs';
+import type { Header, RecorderEvent, RequestStart, Timed } from './events.ts';
+
+export interface Exchange extends Timed<RequestStart> {
+  /** Whether a Node.js process of the command has sent the request. */
+  readonly isFromCommand: boolean;
+  readonly bodies: Readonly<Record<'request-body' | 'response-body', Buffer[]>>;
+  readonly response: Timed<{ readonly status: number; readonly headers: readonly Header[] }>;
+}
+
+export interface Traffic {
+  /** The answered requests of the service, in the order of their start. */
+  readonly exchanges: readonly Exchange[];
+  /** The requests of other servers, such as mocks. */
+  readonly others: readonly RequestStart[];
+  readonly unanswered: readonly RequestStart[];
+}
+
+type OpenExchange = Omit<Exchange, 'response'> & { response?: Exchange['response'] };
+
+/**
+ * The service is the handler at `servicePort`, if that has got requests. Otherwise, it is every handler that no other
+ * handler has called.
+ */
+export function readTraffic(eventsFile: string, servicePort: number | undefined): Traffic {
+  const { all, callers } = joinEvents(readEvents(eventsFile));
+  const handlersOf = (isWanted: (each: OpenExchange) => boolean): Set<string> =>
+    new Set(all.filter(isWanted).map(({ handler }) => handler));
+  const atPort = handlersOf(({ port }) => port !== undefined && port === servicePort);
+  const called = handlersOf(({ id, handler }) => (callers.get(id) ?? handler) !== handler);
+  const isOfService = ({ handler }: OpenExchange): boolean =>
+    atPort.size > 0 ? atPort.has(handler) : !called.has(handler);
+  const own = all.filter(isOfService);
+  return {
+    exchanges: own.filter((each): each is Exchange => each.response !== undefined),
+    others: all.filter((each) => !isOfService(each)),
+    unanswered: own.filter(({ response }) => response === undefined),
+  };
+}
+
+function readEvents(file: string): Timed<RecorderEvent>[] {
+  const lines = fs.readFileSync(file, 'utf8').split('\n').slice(0, -1);
+  return lines.map((line) => JSON.parse(line));
+}
+
+/** `callers` has the handler that has sent a request, by the id of the request. */
+function joinEvents(events: readonly Timed<RecorderEvent>[]): {
+  all: OpenExchange[];
+  callers: Map<string, string | undefined>;
+} {
+  const exchanges = new Map<string, OpenExchange>();
+  const connections = new Map<string, string | undefined>();
+  const callers = new Map<string, string | undefined>();
+  for (const event of events) {
+    if (event.kind === 'connect') {
+      connections.set(`${event.clientPort} ${event.port}`, event.caller);
+    } else if (event.kind === 'request') {
+      const connection = `${event.clientPort} ${event.port}`;
+      const isFromCommand = event.port === undefined || connections.has(connection);
+      callers.set(event.id, connections.get(connection));
+      exchanges.set(event.id, { ...event, isFromCommand, bodies: { 'request-body': [], 'response-body': [] } });
+    } else if (event.kind === 'response') {
+      exchanges.get(event.id)!.response = event;
+    } else {
+      exchanges.get(event.id)!.bodies[event.kind].push(Buffer.from(event.base64, 'base64'));
+    }
+  }
+  return { all: [...exchanges.values()].sort((left, right) => left.atMillis - right.atMillis), callers };
+}
+
+/** Whether a process has written a row while it was handling no request, and early enough for a request to see it. */
+export function isDirectWrite(exchanges: readonly Exchange[], { pid, atMillis }: Timed<{ pid: number }>): boolean {
+  if (atMillis > exchanges.at(-1)!.atMillis) return false;
+  return !exchanges.some((each) => each.pid === pid && each.atMillis <= atMillis && atMillis <= each.response.atMillis);
+}

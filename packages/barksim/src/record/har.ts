@@ -1,0 +1,97 @@
+/** Writes exchanges as HAR 1.2 (http://www.softwareishard.com/blog/har-12-spec/). */
+import { isUtf8 } from 'node:buffer';
+import { STATUS_CODES } from 'node:http';
+import zlib from 'node:zlib';
+import type { Header, Timed } from './events.ts';
+import type { Exchange } from './exchanges.ts';
+
+export type SentMail = Timed<{ readonly mail: object }>;
+type MaskText = (text: string) => string;
+
+/** A request or a response, without compression. */
+export interface Message {
+  readonly headers: readonly Header[];
+  readonly body: Buffer;
+}
+
+const DECODERS: Readonly<Record<string, ((bytes: Buffer) => Buffer) | undefined>> = {
+  gzip: zlib.gunzipSync,
+  deflate: zlib.inflateSync,
+  br: zlib.brotliDecompressSync,
+  // Since Node.js 22.15.
+  zstd: (zlib as { zstdDecompressSync?: (bytes: Buffer) => Buffer }).zstdDecompressSync,
+};
+/** These headers describe the bytes on the wire, which decoding and masks change. */
+const FRAMING = ['content-length', 'transfer-encoding'];
+
+export function headerOf({ headers }: Pick<Message, 'headers'>, wanted: string): string {
+  return headers.find(({ name }) => name === wanted)?.value ?? '';
+}
+
+export function responseOf({ response, bodies }: Exchange): Message {
+  return decode(response.headers, bodies['response-body']);
+}
+
+function decode(sent: readonly Header[], chunks: readonly Buffer[]): Message {
+  const message = { headers: sent.filter(({ name }) => !FRAMING.includes(name)), body: Buffer.concat(chunks) };
+  const decoder = DECODERS[headerOf(message, 'content-encoding')];
+  if (decoder === undefined) return message;
+  try {
+    return { headers: message.headers.filter(({ name }) => name !== 'content-encoding'), body: decoder(message.body) };
+  } catch {
+    // A test may send a damaged body on purpose.
+    return message;
+  }
+}
+
+/** A mail belongs to the last request that has begun before it. */
+export function formatHar(exchanges: readonly Exchange[], mails: readonly SentMail[], mask: MaskText): string {
+  const entries = exchanges.map((exchange, at) => {
+    const nextMillis = exchanges[at + 1]?.atMillis ?? Infinity;
+    const own = mails.filter(({ atMillis }) => exchange.atMillis <= atMillis && atMillis < nextMillis);
+    return { ...entryOf(exchange, mask), ...(own.length > 0 && { _mails: own.map(({ mail }) => mail) }) };
+  });
+  const log = { version: '1.2', creator: { name: 'barksim record', version: '1' }, entries };
+  return `${JSON.stringify({ log }, (_name, value) => (typeof value === 'string' ? mask(value) : value), 2)}\n`;
+}
+
+function entryOf(exchange: Exchange, mask: MaskText): object {
+  const { method, url, atMillis, response: end } = exchange;
+  const [request, response] = [decode(exchange.headers, exchange.bodies['request-body']), responseOf(exchange)];
+  const query = new URLSearchParams(/\?.*/.exec(url)?.[0]);
+  const time = Math.round(end.atMillis - atMillis);
+  return {
+    startedDateTime: new Date(atMillis).toISOString(),
+    time,
+    request: {
+      method,
+      url,
+      ...headOf(request),
+      queryString: Array.from(query, ([name, value]) => ({ name, value })),
+      ...(request.body.length > 0 && { postData: contentOf(request, mask) }),
+    },
+    response: {
+      status: end.status,
+      statusText: STATUS_CODES[end.status] ?? '',
+      ...headOf(response),
+      content: { size: response.body.length, ...contentOf(response, mask) },
+      redirectURL: headerOf(response, 'location'),
+    },
+    cache: {},
+    timings: { send: 0, wait: time, receive: 0 },
+  };
+}
+
+function headOf({ headers }: Message): object {
+  return { httpVersion: 'HTTP/1.1', headers, cookies: [], headersSize: -1, bodySize: -1 };
+}
+
+function contentOf(message: Message, mask: MaskText): object {
+  const [mimeType, { body }] = [headerOf(message, 'content-type'), message];
+  if (isUtf8(body)) return { mimeType, text: body.toString() };
+  return {
+    mimeType,
+    text: Buffer.from(mask(body.toString('latin1')), 'latin1').toString('base64'),
+    encoding: 'base64',
+  };
+}

@@ -1,0 +1,150 @@
+/**
+ * Each Node.js process and thread of the recorded command preloads this module. It runs outside of the sandbox of a test
+ * runner, and writes each event at once, so that a killed process loses nothing.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { subscribe } from 'node:diagnostics_channel';
+import type { EventEmitter } from 'node:events';
+import fs from 'node:fs';
+import http, { type IncomingMessage, type ServerResponse } from 'node:http';
+import https from 'node:https';
+import net from 'node:net';
+import { threadId } from 'node:worker_threads';
+import { EVENTS_VARIABLE, NODE_ENV_VARIABLE, type Header, type RecorderEvent } from './events.ts';
+
+/** These runners set `NODE_ENV=test` unless it has a value, and services rely on that. */
+const SETS_NODE_ENV = /\/(jest|vitest|ava)(\.[cm]?js)?$/;
+
+// Tests may replace these functions later.
+const { writeSync } = fs;
+const { timeOrigin } = performance;
+const elapsedMillis = performance.now.bind(performance);
+
+const descriptor = fs.openSync(process.env[EVENTS_VARIABLE] ?? '/dev/null', 'a');
+const handling = new AsyncLocalStorage<{ readonly handler: string; readonly response: ServerResponse }>();
+const ids = new WeakMap<object, string>();
+let idCount = 0;
+
+function idOf(thing: object): string {
+  if (!ids.has(thing)) ids.set(thing, `${process.pid}.${threadId}.${idCount++}`);
+  return ids.get(thing)!;
+}
+
+function tell(event: RecorderEvent): void {
+  writeSync(descriptor, `${JSON.stringify({ ...event, atMillis: timeOrigin + elapsedMillis() })}\n`);
+}
+
+/** Replaces a method. `around` gets a function that calls the original. */
+function wrap<Owner extends object>(
+  owner: Owner,
+  name: keyof Owner,
+  around: (proceed: () => unknown, args: any[], self: Owner) => unknown,
+): void {
+  const original = owner[name] as (...args: unknown[]) => unknown;
+  function wrapped(this: Owner, ...args: unknown[]): unknown {
+    return around(() => original.apply(this, args), args, this);
+  }
+  Object.assign(owner, { [name]: wrapped });
+}
+
+function tellBody(kind: 'request-body' | 'response-body', id: string, [chunk, encoding]: any[]): void {
+  if (typeof chunk !== 'string' && !ArrayBuffer.isView(chunk)) return;
+  const bytes = Buffer.from(chunk as string, Buffer.isEncoding(encoding) ? encoding : 'utf8');
+  tell({ kind, id, base64: bytes.toString('base64') });
+}
+
+/** `getHeaders` lacks the headers that were passed to `writeHead`, so this reads the private text that Node.js sends. */
+function sentHeaders(response: ServerResponse & { _header?: string }): Header[] {
+  const lines = (response._header ?? '').matchAll(/\n([^:]+): ([^\r]*)/g);
+  return Array.from(lines, ([, name, value]) => ({ name: name!.toLowerCase(), value: value! }));
+}
+
+function watchRequest(request: IncomingMessage, response: ServerResponse, handler: string): void {
+  if (ids.has(request)) return;
+  const id = idOf(request);
+  const { method = 'GET', socket } = request;
+  const url = `${'encrypted' in socket ? 'https' : 'http'}://${request.headers.host ?? 'localhost'}${request.url}`;
+  const headers = Object.entries(request.headers).map(([name, value]) => ({ name, value: String(value) }));
+  const ports = { port: socket.localPort, clientPort: socket.remotePort };
+  tell({ kind: 'request', id, pid: process.pid, handler, ...ports, method, url, headers });
+  wrap(request, 'push', (proceed, args) => {
+    tellBody('request-body', id, args);
+    return proceed();
+  });
+  wrap(request, 'emit', (proceed) => handling.run({ handler, response }, proceed));
+  watchResponse(response, id);
+}
+
+function watchResponse(response: ServerResponse, id: string): void {
+  let hasEnded = false;
+  wrap(response, 'write', (proceed, args) => {
+    if (!hasEnded) tellBody('response-body', id, args);
+    return proceed();
+  });
+  wrap(response, 'end', (proceed, args) => {
+    if (hasEnded) return proceed();
+    hasEnded = true;
+    tellBody('response-body', id, args);
+    // A client may kill the service as soon as it has the response, so the event comes first.
+    const { socket } = response;
+    const release = socket === null ? undefined : holdOutput(socket);
+    try {
+      return proceed();
+    } finally {
+      tell({ kind: 'response', id, status: response.statusCode, headers: sentHeaders(response) });
+      release?.();
+    }
+  });
+}
+
+/** `end` of a response corks its socket, writes, and uncorks it. The returned function makes up for those last calls. */
+function holdOutput(socket: net.Socket): () => void {
+  const { uncork } = socket;
+  let callCount = 0;
+  socket.uncork = () => void (callCount += 1);
+  return () => {
+    socket.uncork = uncork;
+    for (; callCount > 0; callCount -= 1) socket.uncork();
+  };
+}
+
+function watchServers(prototype: EventEmitter): void {
+  wrap(prototype, 'emit', (proceed, [name, request, response], server) => {
+    if (name !== 'request' || !request?.socket) return proceed();
+    const handler = idOf(server.listeners('request')[0] ?? server);
+    watchRequest(request, response, handler);
+    return handling.run({ handler, response }, proceed);
+  });
+}
+
+function watchConnections(): void {
+  wrap(net.Socket.prototype, 'connect', (proceed, _args, socket) => {
+    // After the response, callbacks of a shared pool or of the server carry this context into the code of the test.
+    const current = handling.getStore();
+    const caller = current?.response.writableEnded === false ? current.handler : undefined;
+    socket.prependOnceListener('connect', () => {
+      const { remotePort: port, localPort: clientPort } = socket;
+      if (port !== undefined && clientPort !== undefined) tell({ kind: 'connect', port, clientPort, caller });
+    });
+    return proceed();
+  });
+}
+
+/** Fastify's `inject` passes no server, but it runs the hooks. */
+function watchFastify({ fastify }: any): void {
+  fastify.addHook(
+    'onRequest',
+    (request: { raw: IncomingMessage }, reply: { raw: ServerResponse }, done: () => void) => {
+      if (ids.has(request.raw) || !(reply.raw instanceof http.ServerResponse)) return done();
+      watchRequest(request.raw, reply.raw, idOf(fastify));
+      handling.run({ handler: idOf(fastify), response: reply.raw }, done);
+    },
+  );
+}
+
+if (SETS_NODE_ENV.test(process.argv[1] ?? '') && process.env['NODE_ENV'] === process.env[NODE_ENV_VARIABLE])
+  process.env['NODE_ENV'] = 'test';
+watchServers(http.Server.prototype);
+watchServers(https.Server.prototype);
+watchConnections();
+subscribe('fastify.initialization', watchFastify);

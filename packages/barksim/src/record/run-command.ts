@@ -1,0 +1,48 @@
+/** Runs the recorded command, and ends the processes that it leaves behind. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { EVENTS_VARIABLE } from './events.ts';
+
+/** A terminal sends Ctrl-C to the command too, which gets this time before another signal. */
+const OWN_END_MILLIS = 1_000;
+const GRACE_MILLIS = 5_000;
+const POLL_MILLIS = 50;
+
+/** Returns the exit status or the signal of the command, or undefined if the user has ended it. */
+export async function runCommand(
+  [program, ...args]: readonly string[],
+  env: NodeJS.ProcessEnv,
+  interruption: AbortSignal,
+): Promise<number | string | undefined> {
+  const child = spawn(program!, args, { env, stdio: 'inherit' });
+  const mark = `${EVENTS_VARIABLE}=${env[EVENTS_VARIABLE]}\0`;
+  await Promise.race([once(child, 'exit'), once(interruption, 'abort')]);
+  if (interruption.aborted) await endProcesses(mark, 0, OWN_END_MILLIS);
+  await endProcesses(mark, 'SIGTERM', GRACE_MILLIS);
+  await endProcesses(mark, 'SIGKILL', GRACE_MILLIS);
+  child.kill('SIGKILL');
+  return interruption.aborted ? undefined : (child.exitCode ?? child.signalCode!);
+}
+
+/** Sends a signal to the processes with `mark` in their environment, and waits for their end. Signal 0 has no effect. */
+async function endProcesses(mark: string, signal: NodeJS.Signals | 0, maxMillis: number): Promise<void> {
+  for (let millis = 0; millis < maxMillis; millis += POLL_MILLIS) {
+    if (signalProcesses(mark, millis === 0 ? signal : 0) === 0) return;
+    await sleep(POLL_MILLIS);
+  }
+}
+
+/** Returns the number of processes. A process group would lose the terminal, and miss those that have left it. */
+function signalProcesses(mark: string, signal: NodeJS.Signals | 0): number {
+  let count = 0;
+  for (const pid of fs.readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+    try {
+      if (fs.readFileSync(`/proc/${pid}/environ`).includes(mark) && process.kill(Number(pid), signal)) count += 1;
+    } catch {
+      // The process has ended, or belongs to another user.
+    }
+  }
+  return count;
+}

@@ -1,0 +1,41 @@
+/** Tells what a recording lacks, and why. */
+import type { Omission } from '@barksim/servers/internal';
+import { counted } from '../output/numbers.ts';
+import type { RequestStart } from './events.ts';
+import type { Session } from './session.ts';
+
+const OMISSIONS: Readonly<Record<Omission, string>> = {
+  'no-table': "the scenario's database doesn't have the table. Create it with `migrate` in postgresServer()",
+  conflict: 'an earlier row has the same key',
+  invalid: "the table in the scenario's database doesn't accept the values",
+  dangling: 'a foreign key points to a row that a request created, or that was left out',
+  update: "the tests changed a row that they didn't insert, or that a request had changed",
+};
+
+export const NO_REQUESTS = `Nothing was recorded, because no Node.js HTTP server in the command answered a request. No file was changed.
+The command has to start the service itself. Hono's app.request() and testClient() call a function and no server, so barksim can't see them.
+For such tests, record your start script instead, send it some requests, and press Ctrl-C.`;
+
+export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {
+  const lines: string[] = [];
+  if (end !== undefined && end !== 0)
+    lines.push(`The command failed with ${typeof end === 'number' ? `status ${end}` : end}.`);
+  if (refusedPorts.length > 0)
+    lines.push(
+      `barksim refused connections to port ${refusedPorts.join(', ')}. The command can only reach its own processes and the scenario's PostgreSQL, Redis and SMTP servers. ` +
+        'If it expects one of those there, add the port to `localhost` in the scenario.',
+    );
+  if (others.length > 0) lines.push(describeRequests(others, 'to other servers than the service'));
+  if (unanswered.length > 0) lines.push(describeRequests(unanswered, 'without a complete response'));
+  for (const [wanted, reason] of Object.entries(OMISSIONS)) {
+    const tables = (fixtures?.omitted ?? []).flatMap(({ table, omission }) => (omission === wanted ? [table] : []));
+    if (tables.length > 0)
+      lines.push(`Left out ${counted(tables.length, 'write')} to ${[...new Set(tables)].join(', ')}: ${reason}.`);
+  }
+  return lines;
+}
+
+function describeRequests(requests: readonly RequestStart[], kind: string): string {
+  const { method, url } = requests[0]!;
+  return `Left out ${counted(requests.length, 'request')} ${kind}, such as ${method} ${url.replaceAll(/^\w+:\/\/[^/]*|\?.*/g, '')}.`;
+}

@@ -1,0 +1,91 @@
+/** Runs a command among temporary servers, and returns what its service has got. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { TemporaryNetwork, TemporaryPostgres, type Fixtures } from '@barksim/servers/internal';
+import { PACKAGE } from '../templates.ts';
+import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
+import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
+import type { SentMail } from './har.ts';
+import { runCommand } from './run-command.ts';
+import type { Surroundings } from './surroundings.ts';
+
+export interface SessionOptions extends Surroundings {
+  readonly command: readonly string[];
+  /** The absolute path of the rows of an earlier recording. */
+  readonly rowsFile: string;
+}
+
+export interface Session extends Traffic {
+  /** The exit status or the signal of the command. Undefined if the user has ended it. */
+  readonly end: number | string | undefined;
+  readonly mails: readonly SentMail[];
+  /** Undefined without PostgreSQL, or without requests. */
+  readonly fixtures: Fixtures | undefined;
+  readonly refusedPorts: readonly number[];
+}
+
+const ENV_FILE = 'barksim-record.env';
+
+export async function recordSession(options: SessionOptions, interruption: AbortSignal): Promise<Session> {
+  const network = new TemporaryNetwork();
+  const mails: SentMail[] = [];
+  const onMail = (mail: object): void =>
+    void mails.push({ mail, atMillis: performance.timeOrigin + performance.now() });
+  try {
+    let database: TemporaryPostgres | undefined;
+    for (const { setup, ports } of options.servers) {
+      const server = await setup.start({ rowsFile: options.rowsFile, onMail });
+      await network.add(server, ports);
+      if (server instanceof TemporaryPostgres) database ??= server;
+    }
+    interruption.throwIfAborted();
+    const eventsFile = path.join(network.directory, 'events');
+    fs.writeFileSync(eventsFile, '');
+    const { words, env } = describeCommand(options, network, eventsFile);
+    const end = await withEnvFile(options, network.directory, () => runCommand(words, env, interruption));
+    const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
+    const { exchanges } = traffic;
+    const fixtures =
+      exchanges.length === 0 ? undefined : await database?.fixtures((write) => isDirectWrite(exchanges, write));
+    return { ...traffic, end, mails, fixtures, refusedPorts: network.refusedPorts };
+  } finally {
+    await network.close();
+  }
+}
+
+function describeCommand(
+  { command, settings }: SessionOptions,
+  network: TemporaryNetwork,
+  eventsFile: string,
+): { words: string[]; env: NodeJS.ProcessEnv } {
+  const recorder = fileURLToPath(new URL('bundle/recorder.cjs', PACKAGE));
+  const { words, env } = network.confine(command, `--require ${JSON.stringify(recorder)}`);
+  // Variables such as PGSSLMODE and PGOPTIONS belong to the user's own databases.
+  const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name)));
+  const own = {
+    [EVENTS_VARIABLE]: eventsFile,
+    [NODE_ENV_VARIABLE]: settings['NODE_ENV'],
+    // The mail server has no valid certificate, and no real host is in reach.
+    NODE_TLS_REJECT_UNAUTHORIZED: '0',
+  };
+  return { words, env: { ...inherited, ...settings, ...env, ...own } };
+}
+
+/** `node --env-file=.env` fails without that file. If it is missing, it is a link into `folder` while `work` runs. */
+async function withEnvFile<Result>(
+  { directory }: Surroundings,
+  folder: string,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  const [link, target] = [path.join(directory, '.env'), path.join(folder, ENV_FILE)];
+  const removeLink = (): void => {
+    const isLink = fs.lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+    if (isLink && path.basename(fs.readlinkSync(link)) === ENV_FILE) fs.unlinkSync(link);
+  };
+  // A recording that was killed has left its link.
+  removeLink();
+  fs.writeFileSync(target, '');
+  if (fs.lstatSync(link, { throwIfNoEntry: false }) === undefined) fs.symlinkSync(target, link);
+  return work().finally(removeLink);
+}

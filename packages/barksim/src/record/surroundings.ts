@@ -1,0 +1,73 @@
+/** Reads from a scenario what the recorded command gets: the variables of the service, and its servers. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { parseEnv } from 'node:util';
+import { outlineOf } from '@barksim/authoring/internal';
+import { parseNodeOptions, type GuestOptions } from '@barksim/processes';
+import type { TemporarySetup } from '@barksim/servers/internal';
+import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
+import type { Scenario } from '@barksim/sim-core';
+import { isFile } from '../repository/packages.ts';
+import type { Variables } from '../repository/settings.ts';
+import { UsageError } from '../usage-error.ts';
+
+export interface Surroundings {
+  /** That of the service's package. */
+  readonly directory: string;
+  readonly settings: Variables;
+  readonly servers: readonly { readonly setup: TemporarySetup; readonly ports: readonly number[] }[];
+}
+
+type Node = NodeProcess & { readonly temporary?: TemporarySetup; readonly sidecars?: readonly Node[] };
+
+const SQLITE_HEADER = 'SQLite format 3\0';
+
+/** The service is the first process that is neither a server nor a stub. Throws UsageError if there is none. */
+export function surroundingsOf(scenario: Scenario): Surroundings {
+  const { cluster, localhost = {} } = outlineOf(scenario) ?? {};
+  const nodes = Object.entries(cluster?.programs ?? {}) as [string, Node][];
+  const [service] = nodes.flatMap(([name, node]) =>
+    node.isReadyMade || node.isStub ? [] : (guestOptionsOf(node, name, cluster!.roster) ?? []),
+  );
+  if (service === undefined)
+    throw new UsageError(`the scenario ${scenario.name} has no service: expected a nodeProcess() in \`nodes\``);
+  const servers = nodes.flatMap(([name, node]) => {
+    const ports = Object.entries(localhost).flatMap(([port, target]) => (target === name ? [Number(port)] : []));
+    const own = node.temporary === undefined ? [] : [{ setup: node.temporary, ports: [node.temporary.port, ...ports] }];
+    const beside = (node.sidecars ?? []).flatMap(({ temporary }) => temporary ?? []);
+    return [...own, ...beside.map((setup) => ({ setup, ports: [setup.port] }))];
+  });
+  return { directory: service.packageDirectory!, settings: settingsOf(service), servers };
+}
+
+function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions): Variables {
+  const files = parseNodeOptions(nodeOptions).envFiles.map(({ file }) => path.resolve(packageDirectory!, file));
+  const ofFiles = files.filter(isFile).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
+  // These describe the simulated host.
+  const { HOME: _home, PATH: _path, NODE_OPTIONS: _options, ...settings } = Object.assign({}, ...ofFiles, env);
+  return settings;
+}
+
+/** Throws UsageError if a setting names an existing SQLite database. The tests would use it in place of their own. */
+export function refuseDatabaseFiles({ directory, settings }: Surroundings): void {
+  for (const [name, value] of Object.entries(settings)) {
+    const named = String(value)
+      .replace(/^\w+:(?:\/\/)?/, '')
+      .replace(/\?.*/, '');
+    // Prisma resolves the path from the folder of its schema.
+    const files = ['.', directory, path.join(directory, 'prisma')].map((base) => path.resolve(base, named));
+    const file = files.find(isSqliteFile);
+    if (file !== undefined)
+      throw new UsageError(
+        `${name} in the scenario names your database ${path.relative('', file)}, which the command might reset: move that file away, or name another one`,
+      );
+  }
+}
+
+function isSqliteFile(file: string): boolean {
+  if (!fs.existsSync(file) || !isFile(file)) return false;
+  const [descriptor, start] = [fs.openSync(file, 'r'), Buffer.alloc(SQLITE_HEADER.length)];
+  fs.readSync(descriptor, start);
+  fs.closeSync(descriptor);
+  return start.toString() === SQLITE_HEADER;
+}
