@@ -13,7 +13,7 @@
  *
  * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
  *
- * `.ci/run` leaves out the three slowest pages, and `npm run test:long -- guides` follows all.
+ * `.ci/run` leaves out the slowest pages, and `npm run test:long -- guides` follows all.
  *
  * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
@@ -176,10 +176,18 @@ function copyRaft(): void {
 /** The reader of this page has copied the shop on PostgreSQL. */
 const DATABASES_PAGE = 'docs/guides/databases.md';
 
-function copyOrders(): void {
+function copyExample(name: string, packages: readonly string[]): void {
   const isSource = (file: string): boolean => !/node_modules|failures/.test(path.relative(ROOT, file));
-  fs.cpSync(path.join(ROOT, 'examples/orders'), workingDirectory(), { recursive: true, filter: isSource });
-  linkPackages(['drizzle-orm', 'pg', '@types/pg']);
+  fs.cpSync(path.join(ROOT, 'examples', name), workingDirectory(), { recursive: true, filter: isSource });
+  linkPackages(packages);
+}
+
+/** The reader of this page has copied the monorepo. Its reports depend on the date of the recording. */
+const SERVICE_PAGE = 'docs/guides/your-service.md';
+
+function copyTeams(): void {
+  copyExample('teams', ['pg']);
+  fs.symlinkSync('../packages', path.join(workingDirectory(), 'node_modules/@teams'));
 }
 
 /** The front page has its commands in sentences and in a table. */
@@ -195,7 +203,7 @@ function tryFrontPage(text: string): void {
 
 describe('each block works as written', () => {
   it.for(PAGES)('%s', async (name, context) => {
-    if (name === DATABASES_PAGE) needPostgres(context);
+    if (name === DATABASES_PAGE || name === SERVICE_PAGE) needPostgres(context);
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;
@@ -203,7 +211,8 @@ describe('each block works as written', () => {
     if (name === DEBUGGING_PAGE) run('npx barksim fuzz shop --bail');
     if (name === EXAMPLES_PAGE) copyProtocols();
     if (name === RAFT_PAGE) copyRaft();
-    if (name === DATABASES_PAGE) copyOrders();
+    if (name === DATABASES_PAGE) copyExample('orders', ['drizzle-orm', 'pg', '@types/pg']);
+    if (name === SERVICE_PAGE) copyTeams();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
     const followed = text.replace(BLOCK, (block) => withLastSeed(block).replace(BLOCK, followBlock));
@@ -212,6 +221,8 @@ describe('each block works as written', () => {
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
     ).toMatchFileSnapshot(page);
     if (name === 'README.md') tryFrontPage(text);
+    if (name === SERVICE_PAGE)
+      expect(run('npx barksim fuzz service --bail --no-shrink').output).toContain('Violation every team has a member');
     // The declarations of Drizzle import the drivers of other databases.
     if (name === DATABASES_PAGE) expect(typeErrors({ skipLibCheck: true })).toBe('');
     // Express is installed without its types.
