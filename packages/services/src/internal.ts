@@ -6,3 +6,4 @@ export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/databases.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';
+export { isWriteRoute } from './recording/routes.ts';

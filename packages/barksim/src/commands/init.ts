@@ -58,13 +58,12 @@ async function init({ terminal }: CommandContext, wantsExample: boolean): Promis
   const project = await examineProject();
   if (wantsExample) return initExample(terminal, project);
   const files = await findScenarioFiles(await findProject(project.directory));
-  const earlier = files.find(
-    (file) => stateOf(file) === 'unedited' || (files.length === 1 && stateOf(file) === 'edited'),
-  );
+  // A file in TypeScript outside of `src` would change the layout of the project's build.
+  const usual = path.join(project.directory, 'sim/service.sim.mjs');
+  const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
   if (earlier === undefined && files.length > 0) return initWorkflow(terminal, project, files);
   if (earlier === undefined && isEmpty(project)) return initExample(terminal, project);
-  // A file in TypeScript outside of `src` would change the layout of the project's build.
-  return initService(terminal, project, earlier ?? path.join(project.directory, 'sim/service.sim.mjs'));
+  return initService(terminal, project, earlier ?? usual);
 }
 
 async function initWorkflow(terminal: Terminal, project: UserProject, files: readonly string[]): Promise<ExitStatus> {
@@ -142,7 +141,7 @@ function stopUntested(terminal: Terminal, project: UserProject, { state, files, 
   if (state === 'unused') {
     printParagraph(
       terminal,
-      'Not tested: the workload lacks successful writes. Most need a login or a valid body, so record some.',
+      'Not tested: the workload is incomplete. Most writes need a login or a valid body, so record some.',
     );
     printHints(terminal, project, [...recordingHints(project), again]);
     return EXIT.inconclusive;

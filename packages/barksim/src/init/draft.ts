@@ -1,5 +1,6 @@
 /** The scenario of a service as data: what the repository says at first, and what each trial adds. */
 import { isIP } from 'node:net';
+import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
@@ -14,7 +15,7 @@ import {
   type Address,
   type Server,
 } from './find-servers.ts';
-import { isEssential, sampleValue, withoutPlaceholders } from './sample-values.ts';
+import { isEssential, nextValue, sampleValue, selectsOtherDatabase, withoutPlaceholders } from './sample-values.ts';
 import type { StartCommand } from './start-command.ts';
 import type { Connection, Trial } from './trial.ts';
 
@@ -33,14 +34,20 @@ export interface Draft {
   readonly needsEnvFile: boolean;
 }
 
+const VARIABLE_NAME = /^(?!ERR_|FST_|E_|SQLITE_|MODULE_|BARKSIM_|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
+const CREDENTIAL = /SECRET(?!.*_FILE$)|(?:KEY|TOKEN|_ID|_SID|REGION)$/;
+const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
+
 export function firstDraft(base: string, service: Package, start: StartCommand, settings: Variables): Draft {
   const ofScript = Object.entries(start.env).filter(([, value]) => !value.includes('$'));
   const { NODE_OPTIONS: _, ...givenEnv } = { ...settings, ...Object.fromEntries(ofScript) };
   const kinds = serverKindsOf(service);
   const env = withoutPlaceholders(givenEnv);
   const draft = { base, service, start, env, givenEnv, servers: [], schema: {}, stubs: [], needsEnvFile: false };
-  const empty = Object.keys(env).filter((name) => env[name] === '' && isEssential(name, kinds.includes(POSTGRES)));
-  const filled = withSamples(draft, empty);
+  const hasPostgres = kinds.includes(POSTGRES);
+  const isOpen = (name: string): boolean =>
+    env[name] === '' ? isEssential(name, hasPostgres) : hasPostgres && selectsOtherDatabase(name, env[name]!);
+  const filled = withSamples(draft, Object.keys(env).filter(isOpen));
   return { ...filled, servers: kinds.map((kind) => expectServer(kind, filled.env)) };
 }
 
@@ -71,40 +78,37 @@ export function differs(left: Draft, right: Draft): boolean {
 /** Returns changes that may help a service which has not started, the most specific first. */
 function listRemedies(draft: Draft, { output, unset }: Trial): Draft[] {
   const { env } = draft;
-  const text = output.join('\n');
-  const named = (text.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(
-    (name) =>
-      name in env || unset.includes(name) || /^(?!ERR_|MODULE_|BARKSIM_|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST)$/.test(name),
-  );
-  const empty = Object.keys(env).filter((name) => env[name] === '');
-  const isCredential = (name: string): boolean => /SECRET|(?:KEY|TOKEN|_ID|_SID|REGION)$/.test(name);
+  const text = stripVTControlCharacters(output.join('\n'));
+  const all = Object.keys(env);
+  const isVariable = (word: string): boolean => word in env || unset.includes(word) || VARIABLE_NAME.test(word);
+  const named = (text.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(isVariable);
+  const empty = all.filter((name) => env[name] === '');
   const isShortSecret = (name: string): boolean => name.includes('SECRET') && env[name]!.length < 32;
-  return [
-    {
-      ...draft,
-      needsEnvFile:
-        draft.needsEnvFile || /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i.test(text),
-    },
-    withSamples(
-      draft,
-      named.filter((name) => !env[name]),
-    ),
-    withSamples(
-      draft,
-      named.filter((name) => /SECRET|(?:KEY|URL|EMAIL)$/.test(name)),
-    ),
-    withSamples(
-      draft,
-      /SSL/.test(text) ? Object.keys(env).filter((name) => name.includes('SSL') && env[name] === 'true') : [],
-    ),
-    withSamples(draft, env['NODE_ENV'] === 'production' || unset.includes('NODE_ENV') ? ['NODE_ENV'] : []),
-    withSamples(draft, /\bport\b/i.test(text) ? unset.filter((name) => name.endsWith('PORT')) : []),
-    withSamples(draft, [...[...unset, ...empty].filter(isCredential), ...Object.keys(env).filter(isShortSecret)]),
-    withSamples(
-      draft,
-      unset.filter((name) => empty.includes(name)),
-    ),
+  const suspects = [
+    named.filter((name) => !env[name]),
+    named.filter((name) => /SECRET|(?:KEY|URL|EMAIL)$/.test(name)),
+    all.filter((name) => text.includes('SSL') && name.includes('SSL') && env[name] === 'true'),
+    env['NODE_ENV'] === 'production' || unset.includes('NODE_ENV') ? ['NODE_ENV'] : [],
+    unset.filter((name) => /\bport\b/i.test(text) && name.endsWith('PORT')),
+    [...[...unset, ...empty].filter((name) => CREDENTIAL.test(name)), ...all.filter(isShortSecret)],
+    unset.filter((name) => empty.includes(name)),
   ];
+  const isMadeUp = (name: string): boolean => env[name] !== draft.givenEnv[name];
+  const sampled = suspects.map((names) => withSamples(draft, names.filter((name) => !isMadeUp(name))));
+  return [
+    { ...draft, needsEnvFile: draft.needsEnvFile || MISSING_ENV_FILE.test(text) },
+    ...sampled,
+    withNextValues(draft, named.filter(isMadeUp), text),
+  ];
+}
+
+/** Replaces made-up values about which the service still complains. */
+function withNextValues(draft: Draft, names: readonly string[], output: string): Draft {
+  const values = names.map((name) => {
+    const [complaint] = output.slice(output.lastIndexOf(name) + name.length).split(/[A-Z]_[A-Z]/);
+    return [name, nextValue(draft.env[name]!, complaint!) ?? draft.env[name]];
+  });
+  return { ...draft, env: { ...draft.env, ...Object.fromEntries(values) } };
 }
 
 function withSamples(draft: Draft, names: readonly string[]): Draft {

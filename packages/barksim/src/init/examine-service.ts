@@ -1,5 +1,6 @@
 /** Works out the scenario of a service, and says how far it gets. */
 import path from 'node:path';
+import { isWriteRoute } from '@barksim/services/internal';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
 import { firstDraft, lackingFor } from './draft.ts';
@@ -9,13 +10,13 @@ import { signed, type Files } from './project-files.ts';
 import { findRecording, RECORDED_ROWS } from './recording.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands } from './start-command.ts';
-import { hasWritten, isWrite, removeTrialFiles, tryFile, type Trial } from './trial.ts';
+import { removeTrialFiles, tryFile, type Trial } from './trial.ts';
 import { complete, tryService, type Attempt } from './try-service.ts';
 
 export interface Finding {
   /** The name of the scenario. */
   readonly name: string;
-  /** `stopped`: it does not start. `unused`: no write succeeds. `failing`: it violates a rule without any fault. */
+  /** `stopped`: it does not start. `unused`: the workload has gaps. `failing`: it violates a rule without any fault. */
   readonly state: 'stopped' | 'unused' | 'failing' | 'tested';
   readonly files: Files;
   /** Sentences about what was found. */
@@ -85,7 +86,7 @@ export async function examineScenario(project: Package, service: Package, file: 
 function stateOf(trial: Trial): Finding['state'] {
   if (!trial.hasBooted) return 'stopped';
   if (trial.report?.verdict === 'violation') return 'failing';
-  return hasWritten(trial) ? 'tested' : 'unused';
+  return trial.lacksWrites || trial.gaps.length > 0 ? 'unused' : 'tested';
 }
 
 function workloadOf({ draft, trial }: Attempt): Workload {
@@ -96,18 +97,19 @@ function workloadOf({ draft, trial }: Attempt): Workload {
   const working = accepted.filter((each) => each.port === port).map(({ route }) => route);
   // The scenario then finds the same crash.
   const crashing = trial.requests.filter((route) => !trial.responses.some((each) => each.route === route));
-  const routes = [...crashing, ...working.filter(isWrite), ...working.filter((route) => !isWrite(route))];
+  const routes = [...crashing, ...working.filter(isWriteRoute), ...working.filter((route) => !isWriteRoute(route))];
   const documents = findFiles(service.directory, '{,*/,*/*/}{openapi,swagger}.{json,yml,yaml}');
   const files = documents.map((each) => relativePath(base, path.join(service.directory, each)));
   // A write that needs no data, such as a logout, says little about the others.
-  const refused = trial.routes.find((route) => isWrite(route) && !routes.includes(route));
+  const refused = trial.routes.find((route) => isWriteRoute(route) && !routes.includes(route));
   return {
     port,
     startsLate: trial.lateTables.length > 0,
     recording: findRecording(base),
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
     routes: routes.slice(0, MAX_STEPS),
-    openWrite: trial.routes.length === 0 ? 'POST /your-route' : refused,
+    // A middleware, as for GraphQL, may write without any route.
+    openWrite: refused ?? (routes.some(isWriteRoute) ? undefined : 'POST /your-route'),
   };
 }
 
@@ -127,6 +129,7 @@ function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workl
 function listOpenPoints({ draft, trial }: Attempt): string[] {
   const lacking = trial.connections.flatMap((connection) => lackingFor(connection) ?? []);
   const lacksSchema = draft.servers.some(({ kind }) => kind === POSTGRES) && Object.keys(draft.schema).length === 0;
+  const lacksSqliteTables = trial.output.some((line) => line.includes('no such table'));
   const lacksModule = /Cannot find (?:module|package)|prisma generate/.test(trial.output.join());
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
   const points = [
@@ -140,6 +143,8 @@ function listOpenPoints({ draft, trial }: Attempt): string[] {
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksSchema &&
       'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer.',
+    lacksSqliteTables &&
+      'SQLite has no tables. Create them in a module that you preload with `--import` in `nodeOptions`.',
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
     ),

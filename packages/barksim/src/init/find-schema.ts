@@ -32,6 +32,7 @@ const TOOL_COMMANDS = {
   'sequelize-cli': 'sequelize-cli db:migrate',
   'drizzle-kit': 'drizzle-kit push --force',
   'db-migrate': 'db-migrate up',
+  'kysely-ctl': 'kysely migrate:latest',
   '@mikro-orm/cli': 'mikro-orm migration:up',
   '@adonisjs/lucid': 'node ace migration:run --force',
 };
@@ -65,13 +66,25 @@ function scriptLines(owner: Package): string[] {
   return lines.flatMap((line) => (seed === undefined ? [line] : [`${line} && ${lineOf(owner, seed)}`, line]));
 }
 
-function toolLines({ packages }: Package): string[] {
-  return Object.entries(TOOL_COMMANDS).flatMap(([name, line]) => (name in packages ? [line] : []));
+function toolLines(owner: Package): string[] {
+  const lines = Object.entries(TOOL_COMMANDS).flatMap(([name, line]) => (name in owner.packages ? [line] : []));
+  return [...lines, ...('typeorm' in owner.packages ? typeOrmLines(owner) : [])];
+}
+
+/** TypeORM needs the file of its data source. Before 0.3, it takes its settings from `ormconfig` or from variables. */
+function typeOrmLines({ directory, packages }: Package): string[] {
+  const [migration] = findFiles(directory, ['**/migration{,s}/*.{js,ts}', NO_SOURCES]);
+  if (migration === undefined) return [];
+  const { dir, ext } = path.posix.parse(migration);
+  const line = `${ext === '.ts' ? 'ts-node -T' : 'node'} node_modules/typeorm/cli.js migration:run`;
+  if (/^\D*0\.2\./.test(packages['typeorm']!)) return [`TYPEORM_MIGRATIONS=${quoted(`${dir}/*${ext}`)} ${line}`];
+  const sources = findFiles(directory, ['**/*{data-source,data[sS]ource,ormconfig,orm.config}.{js,ts}', NO_SOURCES]);
+  return sources.slice(0, 1).map((source) => `${line} -d ${quoted(source)}`);
 }
 
 function findScripts(owner: Package, patterns: readonly RegExp[]): string[] {
   const names = Object.keys(owner.scripts)
-    .filter((name) => !OTHER_PURPOSE.test(name) && !/^(?:pre|post(?!gres))/.test(name))
+    .filter((name) => !OTHER_PURPOSE.test(name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()) && !/^(?:pre|post(?!gres))/.test(name))
     .filter((name) => !withHooks(owner, name).some(({ words }) => HAS_SIDE_EFFECTS.test(words.join(' '))))
     .sort((left, right) => left.length - right.length);
   const found = [...new Set(patterns.flatMap((pattern) => names.filter((name) => pattern.test(name))))];
@@ -112,7 +125,11 @@ function schemaFolderOf(file: string): string {
 }
 
 function findSql({ directory }: Package): string[] {
-  const patterns = ['**/{migration,migrations,drizzle,schema}/**/*.sql', '**/{schema,init,database,db,tables}.sql'];
-  const files = patterns.flatMap((pattern) => findFiles(directory, [pattern, NO_SOURCES]));
-  return files.map((file) => path.join(directory, schemaFolderOf(file)));
+  const find = (pattern: string): string[] => findFiles(directory, [pattern, NO_SOURCES]);
+  return [
+    ...find('**/{migration,migrations,drizzle,schema}/**/*.sql').map(schemaFolderOf),
+    // Numbered files, also those of Flyway.
+    ...find('*/**/{,V}[0-9]*.sql').map((file) => path.dirname(file)),
+    ...find('**/{*schema,init*,database,db,*tables,structure,setup,ddl}.sql'),
+  ].map((place) => path.join(directory, place));
 }

@@ -40,6 +40,7 @@ export const POSTGRES: ServerKind = {
     'slonik',
     '@prisma/adapter-pg',
     '@mikro-orm/postgresql',
+    '@fastify/postgres',
     'pg-boss',
     'graphile-worker',
   ],
@@ -93,6 +94,10 @@ function dependenciesOf(service: Package): string[] {
 export function serverKindsOf(service: Package): ServerKind[] {
   const names = dependenciesOf(service);
   return SERVER_KINDS.filter(({ clients }) => clients.some((name) => names.includes(name)));
+}
+
+export function hasSqliteClient(service: Package): boolean {
+  return dependenciesOf(service).some((name) => /sqlite|libsql/.test(name));
 }
 
 export function needsRealRedis(service: Package): boolean {

@@ -1,4 +1,5 @@
 /** Makes up values for variables that a template leaves open. The user reads them in the scenario. */
+import { generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
 import type { Variables } from '../repository/settings.ts';
 import { expectServer, POSTGRES, SERVER_KINDS } from './find-servers.ts';
 
@@ -6,20 +7,32 @@ import { expectServer, POSTGRES, SERVER_KINDS } from './find-servers.ts';
 const SECRET = '0123456789abcdef'.repeat(2);
 const PLACEHOLDER = /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|^your[\w -]*$|^x{3,}$|^\.\.\.$|^\*+$/i;
 
+/** Values of each usual type, for a variable whose name has misled. */
+const OF_EACH_TYPE = ['10', 'false', 'http://localhost:3000', 'barksim@example.com', '1h', SECRET.repeat(2)];
+const DIALECT = /(?:DIALECT|TYPE|CLIENT|CONNECTION|DRIVER)$/;
+
+let keyPair: KeyPairKeyObjectResult | undefined;
+
 /** By the name of a variable. The first match counts. */
 const SAMPLES: readonly (readonly [RegExp, string])[] = [
-  [/^NODE_ENV$/, 'development'],
-  [/^LOG_LEVEL$/, 'info'],
+  [/(?:^|_)(?:ENV|ENVIRONMENT|STAGE)(?:_NAME)?$/, 'development'],
+  [/LOG.*LEVEL$/, 'info'],
   [/SALT$|ROUNDS?$/, '4'],
-  [/SSL|TLS|SECURE$|ENABLED?|DISABLED?|DEBUG/, 'false'],
+  [/SSL|TLS|SECURE$|ENABLE|DISABLE|DEBUG|LOGGING$/, 'false'],
+  [/SYNC(?:HRONIZE)?$/, 'true'],
+  [/^REDIS_(?:DB|DATABASE)$|_MIN$/, '0'],
+  [/^TZ$|TIME_?ZONE$/, 'UTC'],
+  [/EXPIR.*(?:MINUTES|HOURS|DAYS)$/, '30'],
   // Long enough in any unit.
-  [/EXPIR/, '3600000'],
+  [/EXPIR|_EXP(?:_|$)/, '3600000'],
   [/TTL|TIME(?:OUT)?$|LIMIT|MAX|SIZE$|_MS$|SECONDS|MINUTES|DAYS/, '3600'],
   [/(?:UR[LI]|ORIGINS?|ENDPOINT)$/, 'http://localhost:3000'],
   [/SECRET|(?:KEY|TOKEN|PASS|PASSWORD)$/, SECRET],
   [/PORT$/, '3000'],
   [/(?:HOST|HOSTNAME|DOMAIN)$/, 'localhost'],
   [/(?:EMAIL|FROM)$/, 'barksim@example.com'],
+  // Twilio checks the prefix.
+  [/ACCOUNT_SID$/, `AC${SECRET}`],
   [/REGION$/, 'us-east-1'],
 ];
 
@@ -35,17 +48,44 @@ function serverValue(name: string, env: Variables): string | undefined {
   if (isUrl) return `postgres://${user}:postgres@${host}:${port}/${database}`;
   if (/USER(?:_?NAME)?$/.test(name)) return user;
   if (/(?:NAME|DATABASE|_DB)$/.test(name)) return database;
-  return /(?:DIALECT|TYPE|CLIENT|PASS|PASSWORD)$/.test(name) ? 'postgres' : undefined;
+  if (name.endsWith('CLIENT')) return 'pg';
+  if (name.endsWith('SCHEMA')) return 'public';
+  return DIALECT.test(name) || /PASS(?:WORD)?$/.test(name) ? 'postgres' : undefined;
+}
+
+/** Returns one half of a pair of RSA keys, if the name asks for one. */
+function keyValue(name: string): string | undefined {
+  const [, half, encoding] = /(PRIVATE|PUBLIC)_KEY(_B(?:ASE)?64)?$/.exec(name) ?? [];
+  if (half === undefined) return undefined;
+  keyPair ??= generateKeyPairSync('rsa', { modulusLength: 2048 });
+  const text =
+    half === 'PRIVATE'
+      ? keyPair.privateKey.export({ type: 'pkcs8', format: 'pem' })
+      : keyPair.publicKey.export({ type: 'spki', format: 'pem' });
+  return Buffer.from(text).toString(encoding === undefined ? 'utf8' : 'base64');
+}
+
+/** Returns the value to try after a service has refused one with this complaint, or undefined if none is left. */
+export function nextValue(refused: string, complaint: string): string | undefined {
+  const [, choice] = /(?:one of(?: the following values)?|in choices|enum value\. Expected)\W+([\w-]+)/.exec(complaint) ?? [];
+  return choice ?? OF_EACH_TYPE[OF_EACH_TYPE.indexOf(refused) + 1];
+}
+
+/** Whether a variable selects another database, in a service that also has a client for PostgreSQL. */
+export function selectsOtherDatabase(name: string, value: string): boolean {
+  return POSTGRES.pattern.test(name) && DIALECT.test(name) && /sqlite|mysql|maria|mssql/.test(value);
 }
 
 export function sampleValue(name: string, env: Variables): string {
   const others = { ...env, [name]: '' };
-  return serverValue(name, others) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim';
+  return serverValue(name, others) ?? keyValue(name) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim';
 }
 
 /** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
 export function isEssential(name: string, usesPostgres: boolean): boolean {
-  if (/^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR)|^(?:JWT|APP)_KEY$/.test(name))
+  // The service would read the file that such a variable names.
+  if (/_(?:FILE|PATH)$/.test(name)) return false;
+  if (/^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR|(?:PRIVATE|PUBLIC)_KEY)|^(?:JWT|APP)_KEY$/.test(name))
     return true;
   const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
   return usesPostgres && kind === POSTGRES && !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}) !== undefined;

@@ -169,7 +169,7 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
         ...routes.flatMap((route) => stepLines(baseUrl, route)),
         ...(openWrite === undefined
           ? []
-          : ['// TODO: Make this write succeed, with a real path, body and login.', ...stepLines(baseUrl, openWrite)]),
+          : ['// TODO: Make this write succeed, with a real path, body and login.', "// If the service only reads, delete this step, and add 'writes/succeed' to `rules: { disable: [] }`.", ...stepLines(baseUrl, openWrite)]),
       ];
   return [
     ...optionLines({ startDate: recording?.startDate }),

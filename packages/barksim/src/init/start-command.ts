@@ -18,10 +18,11 @@ const START_SCRIPTS = ['start:dev', 'dev', 'start', 'serve', 'server', 'dev:serv
 const PROGRAM_FILE = /\.[cm]?[jt]s$/;
 const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|babel-node|vite-node|esno|bun)$/;
 const PRELOADS = ['--import', '--require', '-r'];
-const WITH_VALUE = [...PRELOADS, '--loader', '--ignore', '--exclude', '--include', '--watch-path'];
+const WITH_VALUE = [...PRELOADS, '--loader', '--project', '-P', '--tsconfig', '--ignore', '--exclude', '--include', '--watch-path'];
 /** barksim compiles TypeScript itself, and the scenario has the variables. */
 const NEEDLESS_PRELOAD = /^(?:tsx|ts-node|tsconfig-paths|dotenv|@swc|@babel|esbuild|source-map-support)/;
-const USUAL_FILES = ['server', 'main', 'index', 'app'].flatMap((name) => [`src/${name}`, name, `bin/${name}`]);
+const USUAL_FILES = ['server', 'main', 'www', 'index', 'app'].flatMap((name) =>
+  ['src/', '', 'bin/', 'src/bin/', 'server/', 'app/'].map((folder) => folder + name));
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.cjs'];
 const BUILD_FOLDER = /^(?:dist|build|lib|out)\/(?:(?:src|esm|cjs)\/)?/;
 const FRAMEWORKS = /^(?:express|fastify|koa|hono|restify|@hapi\/hapi|@(?:nestjs|adonisjs)\/core|@apollo\/server)$/;
@@ -79,11 +80,13 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
   }
   // `ace` is the command line of AdonisJS.
   if (!RUNS_PROGRAMS.test(program) || rest[0] === 'ace') return undefined;
-  const parts = rest.flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
+  const parts = rest
+.map((word) => (word === '.' ? (owner.main ?? 'index') : word))
+.flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
   const isProgram = (word: string): boolean =>
     (findSource(owner.directory, word) ?? findProgram(owner.directory, word)) !== undefined;
   const at = parts.findIndex(
-    (word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && word !== '.' && isProgram(word),
+    (word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && isProgram(word),
   );
   if (at < 0) return undefined;
   const nodeOptions = parts

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
+import { isWriteRoute } from '@barksim/services/internal';
 import {
   callFromEventLoop,
   NO_FAULTS,
@@ -45,6 +46,8 @@ export interface Trial extends Observations {
   readonly report: RunReport | undefined;
   /** Says what a workload has left untested. */
   readonly gaps: readonly string[];
+  /** Whether no write has succeeded, in a scenario that has not disabled the rule `writes/succeed`. */
+  readonly lacksWrites: boolean;
 }
 
 const OBSERVED = 'observed ';
@@ -75,10 +78,12 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
     const observed = observationsIn(report.coverage);
     const hasWorkload = report.plan.workload !== undefined;
     const ports = (report.processes['service']?.ports ?? []).map((port) => Number(port.split(':').at(-1)));
-    const hasBooted = observed.ports.length > 0 || (ports.length > 0 && report.verdict !== 'violation') || hasWorkload;
+    const hasRunSteps = Object.keys(report.tested.steps ?? {}).length > 0;
+    const hasBooted = observed.ports.length > 0 || (ports.length > 0 && report.verdict !== 'violation') || hasRunSteps;
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
-    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps };
+    const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
+    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
   } catch (error) {
     return {
       ...observationsIn({}),
@@ -86,6 +91,7 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
       output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
       report: undefined,
       gaps: [],
+      lacksWrites: true,
     };
   }
 }
@@ -123,13 +129,9 @@ function observationsIn(coverage: object): Observations {
   return found;
 }
 
-export function isWrite(route: string): boolean {
-  return /^(?:POST|PUT|PATCH|DELETE) /.test(route);
-}
-
 /** Whether a step of the workload has made a write that the service has accepted. */
-export function hasWritten({ report }: Trial): boolean {
-  return Object.values(report?.tested.steps ?? {})
+function hasWritten(report: RunReport): boolean {
+  return Object.values(report.tested.steps ?? {})
     .flatMap(({ responses = {} }) => Object.entries(responses))
-    .some(([route, statuses]) => isWrite(route) && Object.keys(statuses).some((status) => Number(status) < 400));
+    .some(([route, statuses]) => isWriteRoute(route) && Object.keys(statuses).some((status) => Number(status) < 400));
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { readTemplate } from '../templates.ts';
 import { amend, differs, type Draft } from './draft.ts';
 import type { Schema } from './find-schema.ts';
-import { POSTGRES } from './find-servers.ts';
+import { hasSqliteClient, POSTGRES } from './find-servers.ts';
 import { scenarioText, supportFiles, type Workload } from './service-scenario.ts';
 import { tryText, type Trial } from './trial.ts';
 
@@ -29,11 +29,16 @@ export async function tryService(
     tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
     // A migration needs the variables and the login that these trials find.
     const bare = await complete(draft);
-    const attempt = bare.draft.servers.some(({ kind }) => kind === POSTGRES) ? await addSchema(bare, schemas) : bare;
+    const attempt = usesPostgres(bare.draft) ? await addSchema(bare, schemas) : bare;
     if (attempt.trial.hasBooted) return attempt;
     attempts.push(attempt);
   }
   return attempts[0]!;
+}
+
+/** The migration of a service that prefers SQLite would change the user's own database file. */
+function usesPostgres({ servers, service }: Draft): boolean {
+  return servers.some(({ kind, isCalled }) => kind === POSTGRES && (isCalled === true || !hasSqliteClient(service)));
 }
 
 async function addSchema(bare: Attempt, schemas: readonly Schema[]): Promise<Attempt> {

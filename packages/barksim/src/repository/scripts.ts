@@ -13,6 +13,7 @@ export interface ScriptCommand {
 
 const MANAGERS = ['npm', 'pnpm', 'yarn', 'bun'];
 const LAUNCHERS = ['cross-env', 'env', 'exec', 'npx', 'bunx'];
+const SCRIPT_RUNNERS = ['npm-run-all', 'run-s', 'run-p'];
 const ENV_LOADERS = ['dotenv', 'dotenvx', 'dotenv-flow', 'env-cmd'];
 /** Scripts may call each other in a circle. */
 const MAX_DEPTH = 12;
@@ -49,6 +50,9 @@ function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCo
   if (ENV_LOADERS.includes(program))
     return next(rest.includes('--') ? rest.slice(rest.indexOf('--') + 1) : skipOptions(rest), { loadsEnvFile: true });
   if (program === 'concurrently') return rest.flatMap((line) => nextLine(line.replace(/^npm:/, 'npm run ')));
+  if (SCRIPT_RUNNERS.includes(program))
+    return rest.flatMap((script) => nextLine(owner.scripts[script] ?? ''));
+  if (/^(?:ba)?sh$/.test(program) && rest[0] === '-c') return nextLine(rest[1] ?? '');
   if (program === 'nodemon') return nextLine(...readNodemon(owner, rest));
   if (MANAGERS.includes(program)) {
     const [script = '', ...args] = skipOptions(rest[0] === 'run' ? rest.slice(1) : rest);

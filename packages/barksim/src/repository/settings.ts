@@ -24,9 +24,9 @@ interface ComposeService {
   readonly volumes?: readonly unknown[];
 }
 
-const ENV_FILES = '{,config/,env/,environments/}{.env*,env[._-]*,*.env,.*.env,*.env.*}';
-const COMPOSE_FILES = '{,docker/,.docker/,infra/}{docker-,}compose*.{yml,yaml}';
-const TEMPLATE = /(?:^|[._-])(?:example|sample|template|dist|defaults?|tpl)(?:$|[._-])/i;
+const ENV_FILES = '{,config/,configs/,env/,envs/,environment/,environments/,src/,src/config/,docker/}{.env*,env[._-]*,*.env,.*.env,*.env.*}';
+const COMPOSE_FILES = '{,docker/,.docker/,infra/,infra/docker/,deploy/,.devcontainer/}{docker-,}compose*.{yml,yaml}';
+const TEMPLATE = /(?:^|[._-])(?:examples?|sample|template|dist|defaults?|tm?pl)(?:$|[._-])/i;
 /** Such files count only if git has them, because they may have the secrets of one developer. */
 const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?:$|[._-])/;
 const FOR_ANOTHER_USE = /prod|stag|test|\bci\b|docker\b(?!-compose)/;
@@ -61,7 +61,7 @@ function rankedFiles(directory: string, pattern: string): string[] {
 
 function findTemplate(directory: string): string | undefined {
   const files = rankedFiles(directory, ENV_FILES).filter((file) => !/\.(?:[cm]?[jt]s|json|ya?ml|md)$/.test(file));
-  const templates = files.filter((file) => TEMPLATE.test(path.basename(file)));
+  const templates = files.filter((file) => TEMPLATE.test(path.basename(file)) && isShared(file));
   // A project may have one template for each database that it supports.
   const usual = templates.filter((file) => !FOR_ANOTHER_USE.test(path.basename(file)));
   const forPostgres = usual.find((file) => /postgres/.test(Object.values(readEnvFile(file)).join()));
@@ -70,8 +70,9 @@ function findTemplate(directory: string): string | undefined {
 
 /** Whether the values of a file are meant for every developer. */
 function isShared(file: string): boolean {
-  const [cwd, name] = [path.dirname(file), path.basename(file)];
   if (!isFile(file)) return false;
+  // It may be a link to `.env`.
+  const { dir: cwd, base: name } = path.parse(fs.realpathSync(file));
   if (TEMPLATE.test(name)) return true;
   return FOR_DEVELOPMENT.test(name) && spawnSync('git', ['ls-files', '--error-unmatch', name], { cwd }).status === 0;
 }
