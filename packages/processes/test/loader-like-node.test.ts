@@ -42,6 +42,12 @@ async function expectLikeNode(files: Files, nodeOptions: string[] = [], env: Fil
 
 /* oxlint-disable vitest/expect-expect -- `expectLikeNode` has the assertion */
 describe('like Node.js', () => {
+  it('loads a module that declares its own `Object`', () =>
+    expectLikeNode({ 'main.mjs': 'export var Object = 1; console.log(Object);' }));
+
+  it('finds required modules in NODE_PATH', () =>
+    expectLikeNode({ 'main.cjs': "require('greet');", 'src/greet.js': 'console.log(1);' }, [], { NODE_PATH: 'lib:src' }));
+
   it('links ES modules with CommonJS and with each other', () =>
     expectLikeNode({
       'main.mjs': `
@@ -175,6 +181,14 @@ describe('TypeScript', () => {
     });
     fs.symlinkSync(path.resolve('node_modules'), path.join(program, '../node_modules'), 'junction');
     expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['get42']);
+  });
+
+  it('runs JavaScript with imports as CommonJS under a loader', async () => {
+    const program = writeProject({
+      'main.js': "import one from './lib'; console.log(one, require('./lib').default, typeof __dirname);",
+      'lib/index.js': 'export default 1;',
+    });
+    expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['1 1 string']);
   });
 
   it('says what standard decorators need', async () => {

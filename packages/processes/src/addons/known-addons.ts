@@ -7,6 +7,7 @@ import type { AddonUse } from '../guest/guest-options.ts';
 import type { Guest } from '../guest/guest.ts';
 import { createSqliteAddon } from '../sqlite/addon-database.ts';
 import { createLibsqlAddon } from '../sqlite/libsql-addon.ts';
+import { createSqlite3Addon } from '../sqlite/sqlite3-addon.ts';
 
 /** Takes the place of a function of an addon. */
 type Adapter = (original: (...args: any[]) => any, ...args: any[]) => unknown;
@@ -71,6 +72,7 @@ export const KNOWN_ADDONS: Readonly<Record<string, AddonEntry>> = {
     },
   },
   'better-sqlite3': { imitate: createSqliteAddon },
+  sqlite3: { imitate: createSqlite3Addon },
   '@libsql': { imitate: createLibsqlAddon },
   '@img/sharp': { adapters: { metadata: withoutRealFiles, pipeline: withoutRealFiles, stats: withoutRealFiles } },
 };

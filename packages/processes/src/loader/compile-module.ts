@@ -54,9 +54,14 @@ export interface CompiledModule {
 
 export interface CompileOptions {
   readonly isRequired?: boolean;
+  /** Whether JavaScript may have `import` and `export` in CommonJS, as TypeScript may. */
+  readonly isTranspiled?: boolean;
   /** Texts to replace in the file. */
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
+
+/** A module may declare its own `Object`. This name is as long as `Object.defineProperty`, for the source map. */
+const DEFINE_PROPERTY = '__barksim_defineOwn__';
 
 const compiled = new SourceCache<CompiledModule>();
 
@@ -75,20 +80,20 @@ export function compileModule(
   file: string,
   source: string,
   format: ModuleFormat,
-  { isRequired = false, replace }: CompileOptions = {},
+  { isRequired = false, isTranspiled = false, replace }: CompileOptions = {},
 ): CompiledModule {
   const isDebugged = areSourceMapsKept || inspector.url() !== undefined;
   const isCounted = isCounting() && !file.includes('/node_modules/');
-  const key = `${file} ${format} ${isRequired} ${JSON.stringify(replace)} ${isDebugged} ${isCounted}`;
+  const key = `${file} ${format} ${isRequired} ${isTranspiled} ${JSON.stringify(replace)} ${isDebugged} ${isCounted}`;
   return compiled.get(key, source, () => {
     let text = source.replace(/^#!.*/, '');
     for (const [old, replacement] of Object.entries(replace ?? {})) text = text.replace(old, () => replacement);
     try {
-      return compile(file, text, { format, isRequired, isDebugged, isCounted });
+      return compile(file, text, { format, isRequired, isTranspiled, isDebugged, isCounted });
     } catch (error) {
       if (!isRequired) throw error;
       // Throws again, unless only `await` was wrong.
-      compile(file, text, { format, isRequired: false, isDebugged, isCounted });
+      compile(file, text, { format, isRequired: false, isTranspiled, isDebugged, isCounted });
       const message = `require() cannot be used on an ESM graph with top-level await. Use import() instead: ${file}`;
       throw Object.assign(new Error(message), { code: 'ERR_REQUIRE_ASYNC_MODULE' });
     }
@@ -98,12 +103,13 @@ export function compileModule(
 interface Variant {
   readonly format: ModuleFormat;
   readonly isRequired: boolean;
+  readonly isTranspiled: boolean;
   readonly isDebugged: boolean;
   /** Whether the user's own code gets counters for code coverage. */
   readonly isCounted: boolean;
 }
 
-function compile(file: string, text: string, { format, isRequired, isDebugged, isCounted }: Variant): CompiledModule {
+function compile(file: string, text: string, { format, isRequired, isTranspiled, isDebugged, isCounted }: Variant): CompiledModule {
   const maps: SourceMapPayload[] = [];
   const apply = ({ code, map, errors }: { code: string; map?: SourceMap; errors: OxcError[] }): string => {
     if (errors.length > 0)
@@ -115,12 +121,13 @@ function compile(file: string, text: string, { format, isRequired, isDebugged, i
   let source = isTypeScript(file) ? apply(outsideOfGuests(() => compileTypeScript(file, text, format))) : text;
   const checks = findDeclaredChecks(source, file.includes('node_modules'));
   const hasModuleSyntax =
-    isEsModule || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));
+    isEsModule || isTranspiled || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));
   if (hasModuleSyntax) source = source.replace(DEFAULT_AND_NAMESPACE, 'import $1 from $3;import$2');
   // CommonJS code needs no linking, unless it calls `import()`, which scripts cannot.
   if (hasModuleSyntax || /\bimport\s*\(/.test(source)) {
     const name = hasModuleSyntax ? 'module.mjs' : 'module.cjs';
     source = redirectEvaluatedImports(apply(moduleRunnerTransformSync(name, source, { sourcemap: true })));
+    source = source.replaceAll(/Object\.defineProperty(?=\(__vite_ssr_exports__)/g, DEFINE_PROPERTY);
   }
   // Keeps the columns, for the source map.
   if (isRequired || !isEsModule) source = source.replaceAll('await __vite_ssr_import__(', '      __vite_ssr_import__(');
@@ -129,7 +136,7 @@ function compile(file: string, text: string, { format, isRequired, isDebugged, i
     : `function (exports, require, module, __filename, __dirname, ${LINKING}) {`;
   if (hasModuleSyntax) head += ` 'use strict';`;
   if (hasModuleSyntax && !isEsModule && source.includes('__vite_ssr_export')) {
-    head += ` Object.defineProperty(exports, '__esModule', { value: true });`;
+    head += ` ${DEFINE_PROPERTY}(exports, '__esModule', { value: true });`;
     // In a cycle of CommonJS modules, an export is undefined until it has its value.
     source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
   }
@@ -142,7 +149,7 @@ function compile(file: string, text: string, { format, isRequired, isDebugged, i
       counted?.code ?? body,
       isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs',
     );
-    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { return ${head}`;
+    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { const ${DEFINE_PROPERTY} = Object.defineProperty; return ${head}`;
     const map =
       isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
     const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;

@@ -9,7 +9,9 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
 import { noteInput } from '../paths/real-inputs.ts';
+import type { ModuleFormat } from './compile-module.ts';
 import { isTypeScript } from './find-module.ts';
+import { formatOf, packageTypeOf } from './module-format.ts';
 import { resolveModule, type ResolvedBy } from './resolve-module.ts';
 
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
@@ -34,13 +36,26 @@ export class ModuleFiles {
   readonly #guest: Guest;
   /** Real files that `resolve` has returned. Their paths may be resolved again, also if they are outside of the project. */
   readonly #found = new Set<string>();
+  readonly #namesLoader: boolean;
   readonly #hasTypeScriptLoader: boolean;
 
   constructor(guest: Guest) {
     this.#guest = guest;
     const { file, nodeOptions = [], env } = guest.options;
-    this.#hasTypeScriptLoader =
-      isTypeScript(file) || namesTypeScriptLoader([...nodeOptions, ...splitNodeOptions(env['NODE_OPTIONS'])]);
+    this.#namesLoader = namesTypeScriptLoader([...nodeOptions, ...splitNodeOptions(env['NODE_OPTIONS'])]);
+    this.#hasTypeScriptLoader = isTypeScript(file) || this.#namesLoader;
+  }
+
+  formatOf(file: string, source: string): ModuleFormat {
+    return this.isTranspiled(file, source) ? 'commonjs' : formatOf(this.#guest.project.toHost(file), source);
+  }
+
+  /** Whether a loader such as tsx turns the `import` and `export` of a JavaScript file into CommonJS. */
+  isTranspiled(file: string, source: string): boolean {
+    if (!this.#namesLoader || !file.endsWith('.js') || file.includes('/node_modules/')) return false;
+    const real = this.#guest.project.toHost(file);
+    if (outsideOfGuests(() => packageTypeOf(path.dirname(real))) === 'module') return false;
+    return formatOf(real, source) === 'module' && !source.includes('import.meta');
   }
 
   /** Returns the program file. */
@@ -99,8 +114,17 @@ export class ModuleFiles {
     const written = isPath && hasChanges(this.#guest) ? this.#findWritten(targetOf(request, importer)) : undefined;
     if (written !== undefined) return written;
     const file = this.#found.has(request) ? request : this.#findReal(request, importer, by);
-    if (file === undefined) return isPath ? undefined : this.#findWrittenPackage(request, importer);
+    if (file === undefined)
+ return isPath ? undefined : (this.#findWrittenPackage(request, importer) ?? this.#findInNodePath(request, importer, by));
     return findChange(this.#guest, file) === 'removed' ? undefined : file;
+  }
+
+  /** Like Node.js, uses the variable `NODE_PATH` only in CommonJS. TypeScript usually compiles to that. */
+  #findInNodePath(request: string, importer: string, by: ResolvedBy): string | undefined {
+    if (by === 'import' && !isTypeScript(importer)) return undefined;
+    const { options, workingDirectory } = this.#guest;
+    const folders = (options.env['NODE_PATH'] ?? '').split(':').filter(Boolean);
+    return folders.map((folder) => this.#find(path.resolve(workingDirectory, folder, request), importer, by)).find(Boolean);
   }
 
   /** Packages on the simulated disk have a `main`, but no `exports`. */

@@ -14,7 +14,6 @@ import { Evaluation } from './evaluation.ts';
 import { isTypeScript } from './find-module.ts';
 import type { Hooks } from './hook-chain.ts';
 import { ModuleFiles } from './module-files.ts';
-import { formatOf } from './module-format.ts';
 import { ModuleHooks, NO_HOOKS, OTHER_URL, toTarget, urlOf, type Chain, type Target } from './module-hooks.ts';
 import { createNamespace, Namespaces, toTypeScriptImport, type Namespace } from './namespaces.ts';
 import type { ResolvedBy } from './resolve-module.ts';
@@ -152,7 +151,7 @@ export class ModuleLoader {
   #formatOf(file: string): string {
     if (this.#builtins.nameOf(file) !== undefined) return 'builtin';
     if (/\.(?:json|node)$/.test(file)) return file.endsWith('.json') ? 'json' : 'addon';
-    return formatOf(this.#guest.project.toHost(file), this.#files.read(file));
+    return this.#files.formatOf(file, this.#files.read(file));
   }
 
   // CommonJS.
@@ -175,7 +174,7 @@ export class ModuleLoader {
 
   #evaluateRequired(module: CommonJsModule, source: string, file: string, require: Require): unknown {
     const target = { file, suffix: '', source };
-    const format = this.#hooked.get(file)?.format ?? formatOf(this.#guest.project.toHost(file), source);
+    const format = this.#hooked.get(file)?.format ?? this.#files.formatOf(file, source);
     this.#hooked.delete(file);
     if (format === 'module') {
       module.exports = this.#namespaces.toRequired(this.#requireEsModule(target));
@@ -351,6 +350,7 @@ export class ModuleLoader {
       format,
       {
         isRequired,
+        isTranspiled: this.#files.isTranspiled(target.file, source),
         replace: options.replacements?.[real],
       },
     );
