@@ -9,7 +9,8 @@ const TEMPLATES = {
   // The build makes it from the TypeScript file.
   'counter.sim.js': 'bundle/counter.sim.js',
   'devcontainer.json': 'templates/devcontainer.json',
-  'empty-env.cjs': 'templates/empty-env.cjs',
+  'create-files.cjs': 'templates/create-files.cjs',
+  'create-tables.mjs': 'templates/create-tables.mjs',
   'observer.cjs': 'templates/observer.cjs',
   'stub.mjs': 'templates/stub.mjs',
   'workflow.yml': 'templates/workflow.yml',

@@ -3,6 +3,7 @@
  * coverage. `src/init/trial.ts` has the types of the reports.
  */
 const channels = require('node:diagnostics_channel');
+const fs = require('node:fs');
 const http = require('node:http');
 const net = require('node:net');
 const { sometimes } = require('barksim/inside');
@@ -75,6 +76,15 @@ function watchPostgres(_socket, data) {
   report('logins', { user: valueOf('user'), database: valueOf('database') ?? valueOf('user') });
 }
 
+/** The error of better-sqlite3 does not name the folder that it misses. */
+function watchFolders() {
+  const { existsSync } = fs;
+  before(fs, 'existsSync', (_fs, folder) => {
+    const isMissing = !existsSync(folder) && !String(folder).includes('node_modules');
+    if (isMissing && callers()[0] === 'better-sqlite3') report('databaseFolders', folder);
+  });
+}
+
 /** Express 5 does not keep the path at which a router is mounted. */
 function watchExpress() {
   try {
@@ -136,6 +146,7 @@ async function tryRoutes(server) {
 }
 
 watchVariables();
+watchFolders();
 before(net.Socket.prototype, 'connect', watchConnection);
 if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
   watchExpress();

@@ -55,6 +55,48 @@ it('supplies the variables and the hosts that a service asks for, without its se
   expect(filesIn('sim/stubs')).toEqual(['api.bank.example.mjs']);
 });
 
+it('does not pass an edited scenario that does not start, even beside another one', async () => {
+  writeService("throw new Error('no license');");
+  await init(4);
+  const text = read(SCENARIO).replace(/.*\n/, '');
+  writeProject({ [SCENARIO]: text, 'sim/other.sim.mjs': text.replace("name: 'service'", "name: 'other'") });
+  expect(await init(4)).toContain('does not start');
+  expect(read(SCENARIO)).toBe(text);
+});
+
+it('passes a workload that only reads once the scenario declares that', async (context) => {
+  skipUnlessLongRun(context);
+  writeService(LISTEN);
+  await init(4);
+  const reading = read(SCENARIO).replace(/async 'POST[^]*?text\(\);\s*},/, '');
+  writeProject({ [SCENARIO]: reading });
+  expect(await init(4)).toContain('Not tested');
+  writeProject({ [SCENARIO]: reading.replace('workload:', "rules: { disable: ['writes/succeed'] }, workload:") });
+  await init(0);
+});
+
+it('makes up keys, folders and values that a service accepts', async () => {
+  writeService(`const { env } = process;
+    require('node:fs').writeFileSync('logs/today.log', '');
+    require('node:crypto').createPrivateKey(env.JWT_PRIVATE_KEY);
+    if (env.STORAGE_KIND !== 'disk') throw new Error('"STORAGE_KIND" must be one of [disk, s3]');
+    if (!(env.WORKER_COUNT > 0)) throw new Error('WORKER_COUNT is no number');
+    ${LISTEN}`);
+  expect(await init(4)).toContain('listens on port 4000');
+});
+
+it('migrates SQLite only on the simulated disk, even beside a client of PostgreSQL', async (context) => {
+  skipUnlessLongRun(context);
+  needPostgres(context);
+  writeProject({
+    'package.json': { dependencies: { pg: '*', sqlite3: '*' }, scripts: { start: 'node server.js', migrate: 'node migrate.js' } },
+    'server.js': `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`,
+    'migrate.js': "require('node:fs').writeFileSync('data.db', '');",
+  });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(filesIn('.')).not.toContain('data.db');
+});
+
 it('names a server that barksim lacks', async () => {
   writeService("require('node:net').connect(27017).on('error', () => {});");
   expect(await init(4)).toContain('needs MongoDB, which barksim cannot run');
@@ -118,7 +160,7 @@ it.for([
   writeService(`${pool} pool.query('table notes').then(() => { ${LISTEN} });`, ['pg'], { migrate: 'node migrate.js' });
   writeProject({
     '.env.example': template,
-    'migrate.js': `${pool} pool.query('create table notes ()').then(() => pool.end());`,
+    'migrate.js': `process.env.ADMIN_EMAIL.trim(); ${pool} pool.query('create table notes ()').then(() => pool.end());`,
   });
   expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
 });

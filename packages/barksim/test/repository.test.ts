@@ -1,4 +1,6 @@
 /** What `barksim init` reads from the files of a repository, before any trial. */
+import fs from 'node:fs';
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findSchemas } from '../src/init/find-schema.ts';
 import { describeLacking, expectServer, POSTGRES } from '../src/init/find-servers.ts';
@@ -15,7 +17,7 @@ function packageWith(manifest: object, ...files: string[]): Package {
 }
 
 describe('the settings', () => {
-  it.each(['.env.example', '.env.local.sample', 'env-example', 'example.env', '.example.env'])(
+  it.each(['.env.example', '.env.local.sample', 'env-example', 'example.env', '.example.env', 'configs/.env.example'])(
     'come from %s',
     (file) => {
       writeProject({ [file]: 'A=1 # one\nB="${A}:${HOME:-2}"' });
@@ -32,6 +34,7 @@ describe('the settings', () => {
   it('never come from the files of one developer', () => {
     const api = { build: '.', env_file: ['.env', '.env.development'] };
     writeProject({ '.env': 'A=secret', '.env.development': 'B=secret', 'compose.yaml': { services: { api } } });
+    if (process.platform !== 'win32') fs.symlinkSync('.env', path.join(workingDirectory(), '.env.example'));
     expect(readSettings(workingDirectory()).env).toEqual({});
   });
 
@@ -57,6 +60,8 @@ it.each([
     { file: 'src/api.ts', nodeOptions: [] },
   ],
   ['node trace.js && pnpm run api', { file: 'src/api.ts' }],
+  ['run-s lint api', { file: 'src/api.ts' }],
+  ['sh -c "node bin/www"', { file: 'bin/www' }],
   ['node ./bin/www', { file: 'bin/www' }],
   ['nest start --watch', { file: 'src/main.ts' }],
 ])('finds the program of the script %s', (start, command) => {
@@ -68,11 +73,22 @@ it.each([
 it.each([
   [{ 'migration:revert': 'a', 'migration:run': 'b', seed: 'c' }, 'npm run migration:run && npm run seed'],
   [{ orm: 'env-cmd ts-node cli.js', 'db:migrate': 'npm run orm -- up' }, 'ts-node cli.js up'],
+  [{ migrateDown: 'a', migrateToLatest: 'node dist/up.js', build: 'tsc' }, 'npm run build && npm run migrateToLatest'],
   [{ migrate: 'prisma migrate dev', 'db:setup': 'docker compose up' }, 'prisma/migrations'],
 ])('finds the schema among the scripts %j', (scripts, source) => {
   const service = packageWith({ scripts }, 'prisma/migrations/1/migration.sql');
   const [schema] = findSchemas(service, service, []);
   expect(schema?.migrate?.command ?? schema?.sql?.[0]).toBe(source);
+});
+
+it.each([
+  [{ knex: '3' }, ['seeds/roles.js'], 'knex migrate:latest && knex seed:run'],
+  [{ typeorm: '0.3' }, ['migrations/1.js', 'data-source.js'], 'migration:run -d data-source.js'],
+  [{}, ['flyway/sql/V1__start.sql'], 'flyway/sql'],
+])('finds the schema without a script, from %j and %j', (dependencies, files, source) => {
+  const service = packageWith({ dependencies }, ...files);
+  const [schema] = findSchemas(service, service, []);
+  expect(schema?.migrate?.command ?? schema?.sql?.[0]).toContain(source);
 });
 
 it('names the engine of Prisma, unless an adapter replaces it', () => {

@@ -25,6 +25,8 @@ type Hint = [command: string, effect: string];
 
 const OUTPUT_LINES = 8;
 const MAX_LINE_LENGTH = 1_500;
+/** Matches a stack trace, and captures its first two frames. */
+const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
 /** GitHub reads workflows only at the top of the repository. */
 const WORKFLOW = '.github/workflows/barksim.yml';
 
@@ -128,7 +130,7 @@ async function initService(terminal: Terminal, project: UserProject, file: strin
 
 function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
   if (facts.length > 0) printParagraph(terminal, facts.join(' '));
-  const lines = output.slice(-OUTPUT_LINES).flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
+  const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))].slice(-OUTPUT_LINES).flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
   if (lines.length > 0)
     print(terminal, `\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
   for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
@@ -164,7 +166,7 @@ function recordingHints(project: UserProject): Hint[] {
   };
   return [
     ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests of your API tests'),
-    ...hint(['start', 'dev'], 'records while you use the service'),
+    ...hint(['start:dev', 'dev', 'start'], 'records while you use the service'),
   ];
 }
 
@@ -216,6 +218,8 @@ async function workflowFile(
 }
 
 function barksimLine(project: UserProject, args: string): string {
+  // Yarn 1 drops the separator.
+  if (project.agent === 'yarn' && args.includes(' -- ')) return `npx barksim ${args}`;
   return `${commandLine(project, 'execute-local', 'barksim')} ${args}`;
 }
 

@@ -1,5 +1,6 @@
 /** The scenario of a service as data: what the repository says at first, and what each trial adds. */
 import { isIP } from 'node:net';
+import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { Package } from '../repository/packages.ts';
@@ -29,9 +30,11 @@ export interface Draft {
   readonly givenEnv: Variables;
   readonly servers: readonly Server[];
   readonly schema: Schema;
+  /** The arguments of Node.js for each command that creates tables of SQLite, on the simulated disk. */
+  readonly sqliteCommands?: readonly (readonly string[])[];
   readonly stubs: readonly Address[];
-  /** Whether the service fails without a file `.env`. */
-  readonly needsEnvFile: boolean;
+  /** The texts of the files that the service misses, by path. That of a folder ends with a slash. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
 const VARIABLE_NAME = /^(?!ERR_|FST_|E_|SQLITE_|MODULE_|BARKSIM_|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
@@ -43,7 +46,7 @@ export function firstDraft(base: string, service: Package, start: StartCommand, 
   const { NODE_OPTIONS: _, ...givenEnv } = { ...settings, ...Object.fromEntries(ofScript) };
   const kinds = serverKindsOf(service);
   const env = withoutPlaceholders(givenEnv);
-  const draft = { base, service, start, env, givenEnv, servers: [], schema: {}, stubs: [], needsEnvFile: false };
+  const draft = { base, service, start, env, givenEnv, servers: [], schema: {}, stubs: [] };
   const hasPostgres = kinds.includes(POSTGRES);
   const isOpen = (name: string): boolean =>
     env[name] === '' ? isEssential(name, hasPostgres) : hasPostgres && selectsOtherDatabase(name, env[name]!);
@@ -61,9 +64,9 @@ export function amend(draft: Draft, trial: Trial): Draft {
   const lacksLogin = draft.servers.some(({ kind }) => kind === POSTGRES) && !trial.logins.some(({ user }) => user);
   const hasRandomPort = trial.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
   const isNeeded = (name: string): boolean => isEssential(name, lacksLogin) || (hasRandomPort && name.endsWith('PORT'));
-  const amended = withSamples(connected, trial.unset.filter(isNeeded));
+  const amended = withFiles(withSamples(connected, trial.unset.filter(isNeeded)), trial.databaseFolders.map((folder) => [`${folder}/`, '']));
   // A missing server or table explains a failure without any variable.
-  const isExplained = trial.connections.some(lackingFor) || /relation \S+ does not exist/.test(trial.output.join());
+  const isExplained = trial.connections.some(lackingFor) || /relation \S+ does not exist|no such table/.test(trial.output.join());
   if (trial.hasBooted || isExplained || differs(draft, amended)) return amended;
   return listRemedies(amended, trial).find((each) => differs(amended, each)) ?? amended;
 }
@@ -96,7 +99,7 @@ function listRemedies(draft: Draft, { output, unset }: Trial): Draft[] {
   const isMadeUp = (name: string): boolean => env[name] !== draft.givenEnv[name];
   const sampled = suspects.map((names) => withSamples(draft, names.filter((name) => !isMadeUp(name))));
   return [
-    { ...draft, needsEnvFile: draft.needsEnvFile || MISSING_ENV_FILE.test(text) },
+    withFiles(draft, missingFilesIn(text)),
     ...sampled,
     withNextValues(draft, named.filter(isMadeUp), text),
   ];
@@ -111,7 +114,22 @@ function withNextValues(draft: Draft, names: readonly string[], output: string):
   return { ...draft, env: { ...draft.env, ...Object.fromEntries(values) } };
 }
 
-function withSamples(draft: Draft, names: readonly string[]): Draft {
+/** Returns stand-ins for the files that errors name: empty settings, a key, or else the folder in which to create one. */
+function missingFilesIn(output: string): [string, string][] {
+  const named = [...output.matchAll(/ENOENT: [\w ]+, (\w+) '([^']+)'/g)].map(([, call, file = '']): [string, string] => {
+    const { dir, base } = path.posix.parse(file);
+    if (/\.env\b/.test(base)) return [file, ''];
+    if (/\.(?:pem|key|pub)$/.test(base)) return [file, sampleValue(/pub/i.test(base) ? 'PUBLIC_KEY' : 'PRIVATE_KEY', {})];
+    return [`${call === 'scandir' ? file : dir || '.'}/`, ''];
+  });
+  return named.length === 0 && MISSING_ENV_FILE.test(output) ? [['.env', '']] : named;
+}
+
+function withFiles(draft: Draft, entries: readonly [string, string][]): Draft {
+  return entries.length === 0 ? draft : { ...draft, files: { ...draft.files, ...Object.fromEntries(entries) } };
+}
+
+export function withSamples(draft: Draft, names: readonly string[]): Draft {
   const samples = names.map((name) => [name, sampleValue(name, draft.env)]);
   return { ...draft, env: { ...draft.env, ...Object.fromEntries(samples) } };
 }

@@ -30,6 +30,7 @@ export interface Finding {
 
 const MAX_START_COMMANDS = 3;
 const MAX_STEPS = 12;
+const DOCUMENTATION = /\b(?:swagger|openapi|documentation|docs)\b/;
 const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
 
 /** `file` is the absolute path of the scenario. `tell` gets the progress. */
@@ -59,7 +60,7 @@ export async function examineService(
     files: { [file]: signed(scenarioText(draft, workload, openPoints)), ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
     // A migration can read `.env`, so its output stays out of the scenario.
-    openPoints: [...openPoints, ...(attempt.schemaError === undefined ? [] : [attempt.schemaError])],
+    openPoints: [...openPoints, ...describeSchemaError(attempt)],
     output: state === 'stopped' || state === 'failing' || hasServerErrors ? trial.output : [],
     debianPackages: debianPackagesOf(
       service,
@@ -92,12 +93,13 @@ function stateOf(trial: Trial): Finding['state'] {
 function workloadOf({ draft, trial }: Attempt): Workload {
   const { base, service, env } = draft;
   const accepted = trial.responses.filter(({ status }) => status > 0 && status < 400);
+  const givenPort = Number(Object.entries(env).find(([name]) => /^(?:(?:API|APP|HTTP|SERVER)_)?PORT$/.test(name))?.[1]);
   const ports = [...accepted.map((each) => each.port), ...trial.ports];
-  const port = ports.find((each) => each === Number(env['PORT'])) ?? ports[0] ?? (Number(env['PORT']) || 3000);
+  const port = ports.find((each) => each === givenPort) ?? ports[0] ?? (givenPort || 3000);
   const working = accepted.filter((each) => each.port === port).map(({ route }) => route);
   // The scenario then finds the same crash.
   const crashing = trial.requests.filter((route) => !trial.responses.some((each) => each.route === route));
-  const routes = [...crashing, ...working.filter(isWriteRoute), ...working.filter((route) => !isWriteRoute(route))];
+  const routes = [...crashing, ...working.filter(isWriteRoute), ...working.filter((route) => !isWriteRoute(route) && !DOCUMENTATION.test(route))];
   const documents = findFiles(service.directory, '{,*/,*/*/}{openapi,swagger}.{json,yml,yaml}');
   const files = documents.map((each) => relativePath(base, path.join(service.directory, each)));
   // A write that needs no data, such as a logout, says little about the others.
@@ -116,7 +118,8 @@ function workloadOf({ draft, trial }: Attempt): Workload {
 function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workload): string[] {
   const { env, givenEnv, schema } = draft;
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
-  const source = schema.migrate === undefined ? schema.sql?.join(', ') : `\`${schema.migrate.command}\``;
+  const command = schema.migrate?.command ?? draft.sqliteCommands?.map((words) => words.join(' ')).join(' && ');
+  const source = command === undefined ? schema.sql?.join(', ') : `\`${command}\``;
   const steps = recording === undefined ? routes.join(', ') : 'the recorded requests';
   return [
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
@@ -124,6 +127,12 @@ function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workl
     trial.hasBooted && `The service listens on port ${port}.`,
     trial.hasBooted && steps !== '' && `The workload has ${steps}.`,
   ].filter((fact) => fact !== false);
+}
+
+function describeSchemaError({ draft, schemaError }: Attempt): string[] {
+  if (schemaError === undefined) return [];
+  const hasOtherSource = Object.keys(draft.schema).length > 0 || draft.sqliteCommands !== undefined;
+  return [hasOtherSource ? `Only if tables or rows are missing, repair the first choice of \`init\`: ${schemaError}` : schemaError];
 }
 
 function listOpenPoints({ draft, trial }: Attempt): string[] {
@@ -137,12 +146,12 @@ function listOpenPoints({ draft, trial }: Attempt): string[] {
     trial.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
     trial.report !== undefined &&
       !trial.hasBooted &&
-      'The service does not get as far as listening on a port. Check its file and its variables in the scenario.',
+      'The service does not get as far as listening on a port. `barksim run service` shows its output.',
     !trial.hasBooted &&
       lacksModule &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksSchema &&
-      'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer.',
+      'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer. If it does, and your tests insert rows directly, make the service the `command` of `migrate`, with `stopAfter`, before you record.',
     lacksSqliteTables &&
       'SQLite has no tables. Create them in a module that you preload with `--import` in `nodeOptions`.',
     ...draft.stubs.map(

@@ -1,4 +1,5 @@
 /** Finds the ways in which a project may create its tables. `postgresServer` keeps each command away from real databases. */
+import fs from 'node:fs';
 import path from 'node:path';
 import { quote } from 'shell-quote';
 import type { Migration } from '@barksim/servers';
@@ -36,6 +37,7 @@ const TOOL_COMMANDS = {
   '@mikro-orm/cli': 'mikro-orm migration:up',
   '@adonisjs/lucid': 'node ace migration:run --force',
 };
+const TOOL_SEEDS = { knex: 'knex seed:run', 'sequelize-cli': 'sequelize-cli db:seed:all', '@adonisjs/lucid': 'node ace db:seed' };
 const SCHEMA_FILES = [
   '**/{migration,migrations,seeds,seeders,drizzle,schema}/**',
   '**/{migrat,seed,schema,knexfile}*.*',
@@ -49,7 +51,7 @@ export function findSchemas(service: Package, base: Package, initialSql: readonl
   const ofFiles = (files: readonly string[]): Schema[] =>
     files.length === 0 ? [] : [{ sql: files.map((file) => relativePath(base.directory, file)) }];
   const ofCommands = (list: (owner: Package) => string[]): Schema[] =>
-    owners.flatMap((owner) => list(owner).map((command) => migrationOf(owner, command, base.directory)));
+    owners.flatMap((owner) => withSeeds(owner, list(owner)).map((command) => migrationOf(owner, command, base.directory)));
   return [
     ...ofCommands(scriptLines),
     ...ofFiles(owners.flatMap(findSql).slice(0, 1)),
@@ -58,17 +60,39 @@ export function findSchemas(service: Package, base: Package, initialSql: readonl
   ];
 }
 
+/** Returns the variables that the files of a migration seem to read. It runs outside of trials, where nothing observes it. */
+export function variablesOf({ inputs }: Migration, base: string): string[] {
+  const files = findFiles(base, inputs.flatMap((input) => [input, `${input}/**/*.{js,cjs,mjs,ts}`]));
+  const text = files.map((file) => fs.readFileSync(path.join(base, file), 'utf8')).join('\n');
+  return text.match(/(?<=\benv(?:\.|\[['"])|\bget\w*(?:<\w+>)?\(['"])[A-Z][A-Z\d_]+\b(?!\W{0,3}(?:\|\||\?\?))/g) ?? [];
+}
+
 function scriptLines(owner: Package): string[] {
-  const [seed] = findScripts(owner, SEEDS).filter((name) => !/migrat/.test(name));
-  const lines = findScripts(owner, MIGRATES)
+  return findScripts(owner, MIGRATES)
     .slice(0, MAX_SCRIPTS)
-    .map((name) => lineOf(owner, name));
-  return lines.flatMap((line) => (seed === undefined ? [line] : [`${line} && ${lineOf(owner, seed)}`, line]));
+    .map((name) => [...(needsBuild(owner, name) ? ['build'] : []), name].map((each) => lineOf(owner, each)).join(' && '));
+}
+
+/** Whether a script starts with a file that the script `build` makes. */
+function needsBuild(owner: Package, script: string): boolean {
+  const usesBuild = withHooks(owner, script)[0]?.words.some((word) => /(?:^|=)(?:\.\/)?(?:dist|build)\//.test(word));
+  return usesBuild === true && findScripts(owner, [/^build$/]).length > 0;
+}
+
+/** Returns each line with the command that inserts the first rows, and then without it. */
+function withSeeds(owner: Package, lines: readonly string[]): string[] {
+  const scripts = findScripts(owner, SEEDS).filter((name) => !/migrat/.test(name));
+  const hasFiles = findFiles(owner.directory, ['**/{seeds,seeders}/*.*', NO_SOURCES]).length > 0;
+  const [seed] = [...scripts.map((name) => lineOf(owner, name)), ...(hasFiles ? installed(owner, TOOL_SEEDS) : [])];
+  return lines.flatMap((line) => (seed === undefined ? [line] : [`${line} && ${seed}`, line]));
+}
+
+function installed({ packages }: Package, linesByPackage: Readonly<Record<string, string>>): string[] {
+  return Object.entries(linesByPackage).flatMap(([name, line]) => (name in packages ? [line] : []));
 }
 
 function toolLines(owner: Package): string[] {
-  const lines = Object.entries(TOOL_COMMANDS).flatMap(([name, line]) => (name in owner.packages ? [line] : []));
-  return [...lines, ...('typeorm' in owner.packages ? typeOrmLines(owner) : [])];
+  return [...installed(owner, TOOL_COMMANDS), ...('typeorm' in owner.packages ? typeOrmLines(owner) : [])];
 }
 
 /** TypeORM needs the file of its data source. Before 0.3, it takes its settings from `ormconfig` or from variables. */

@@ -50,14 +50,14 @@ export const POSTGRES: ServerKind = {
 export const REDIS: ServerKind = {
   node: 'redis',
   create: 'redisServer',
-  clients: ['redis', '@redis/client', 'ioredis', ...REAL_REDIS_CLIENTS],
+  clients: ['redis', '@redis/client', 'ioredis', '@adonisjs/redis', '@fastify/redis', '@keyv/redis', ...REAL_REDIS_CLIENTS],
   ports: [6379],
   pattern: /redis/i,
 };
 export const SMTP: ServerKind = {
   node: 'mail',
   create: 'smtpServer',
-  clients: ['nodemailer', 'emailjs', '@nestjs-modules/mailer'],
+  clients: ['nodemailer', 'emailjs', '@nestjs-modules/mailer', '@adonisjs/mail', 'email-templates'],
   ports: [1025, 25, 465, 587, 2525],
   pattern: /smtp|mail/i,
 };
@@ -81,7 +81,6 @@ export const LACKING: readonly { name: string; clients: readonly string[]; port?
   { name: 'RabbitMQ', clients: ['amqplib', '@golevelup/nestjs-rabbitmq'], port: 5672, remedy: SUBSTITUTE },
   { name: 'Cassandra', clients: ['cassandra-driver'], port: 9042, remedy: SUBSTITUTE },
   { name: 'Memcached', clients: ['memcached', 'memjs'], port: 11_211, remedy: SUBSTITUTE },
-  { name: 'the native client sqlite3', clients: ['sqlite3'], remedy: 'Use better-sqlite3 or node:sqlite' },
   { name: 'the native client pg-native', clients: ['pg-native'], remedy: 'Use the default client of pg' },
   { name: 'librdkafka', clients: ['node-rdkafka', '@confluentinc/kafka-javascript'], remedy: 'Use kafkajs' },
   { name: 'the native engine of Prisma', clients: ['@prisma/client'], remedy: 'Use Prisma 7 with @prisma/adapter-pg' },

@@ -23,7 +23,8 @@ export interface Workload {
   readonly openWrite: string | undefined;
 }
 
-const EMPTY_ENV = 'sim/empty-env.cjs';
+const CREATE_FILES = 'sim/create-files.cjs';
+const CREATE_TABLES = 'sim/create-tables.mjs';
 const COMMENT_WIDTH = 116;
 
 /** Without a workload, the scenario only starts the service, for a trial. */
@@ -46,6 +47,8 @@ export function scenarioText(draft: Draft, workload?: Workload, openPoints: read
     ...Object.entries(env).map(
       ([name, value]) => `  ${key(name)}: ${literal(value)},${value === givenEnv[name] ? '' : ' // made up'}`,
     ),
+    ...only(draft.sqliteCommands, `  BARKSIM_MIGRATIONS: JSON.stringify(${literal(draft.sqliteCommands)}), // for ${CREATE_TABLES}`),
+    ...only(draft.files, `  BARKSIM_FILES: JSON.stringify(${literal(draft.files)}), // for ${CREATE_FILES}`),
     '};',
     '',
     'export default defineScenario({',
@@ -71,7 +74,8 @@ export function scenarioText(draft: Draft, workload?: Workload, openPoints: read
 export function supportFiles(draft: Draft): Files {
   return Object.fromEntries([
     ...draft.stubs.map((stub) => [path.join(draft.base, stubFileOf(stub)), readTemplate('stub.mjs')]),
-    ...only(draft.needsEnvFile, [path.join(draft.service.directory, EMPTY_ENV), readTemplate('empty-env.cjs')]),
+    ...only(draft.files, [path.join(draft.service.directory, CREATE_FILES), readTemplate('create-files.cjs')]),
+    ...only(draft.sqliteCommands, [path.join(draft.service.directory, CREATE_TABLES), readTemplate('create-tables.mjs')]),
   ]);
 }
 
@@ -122,7 +126,7 @@ function serviceLines(draft: Draft, workload: Workload | undefined): string[] {
   const { base, service, start } = draft;
   const options = optionLines({
     args: start.args,
-    nodeOptions: [...only(draft.needsEnvFile, '--require', `./${EMPTY_ENV}`), ...start.nodeOptions],
+    nodeOptions: [...only(draft.files, '--require', `./${CREATE_FILES}`), ...only(draft.sqliteCommands, '--import', `./${CREATE_TABLES}`), ...start.nodeOptions],
     substitutes: findUnbuiltSiblings(service, base),
     waitFor: addressesOf(draft).map(({ node, port }) => `${node}:${port}`),
     ready: workload?.port,

@@ -1,6 +1,6 @@
 /** Finds the services of a project, and how each starts: from its scripts, its main file, or the usual names of files. */
 import path from 'node:path';
-import { findMembers, isFile, readYaml, relativePath, withSiblings, type Package } from '../repository/packages.ts';
+import { directoriesAbove, findMembers, isFile, readPackage, readYaml, relativePath, withSiblings, type Package } from '../repository/packages.ts';
 import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
 import type { Variables } from '../repository/settings.ts';
 import { serverKindsOf } from './find-servers.ts';
@@ -16,11 +16,12 @@ export interface StartCommand {
 /** The scripts for development come first, because they fit the templates of settings and need no build. */
 const START_SCRIPTS = ['start:dev', 'dev', 'start', 'serve', 'server', 'dev:server', 'start:server', 'start:prod'];
 const PROGRAM_FILE = /\.[cm]?[jt]s$/;
-const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|babel-node|vite-node|esno|bun)$/;
+const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|(?:babel|sucrase)-node|vite-node|esno|bun)$/;
 const PRELOADS = ['--import', '--require', '-r'];
 const WITH_VALUE = [...PRELOADS, '--loader', '--project', '-P', '--tsconfig', '--ignore', '--exclude', '--include', '--watch-path'];
 /** barksim compiles TypeScript itself, and the scenario has the variables. */
-const NEEDLESS_PRELOAD = /^(?:tsx|ts-node|tsconfig-paths|dotenv|@swc|@babel|esbuild|source-map-support)/;
+const NEEDLESS_PRELOAD = /^(?:tsx|ts-node|tsconfig-paths|dotenv|@swc|@?babel|esbuild|esm$|sucrase|source-map-support)/;
+const TRANSPILERS = /^(?:@?babel[/-](?:cli|node|register)|esm|sucrase|tsx)$/;
 const USUAL_FILES = ['server', 'main', 'www', 'index', 'app'].flatMap((name) =>
   ['src/', '', 'bin/', 'src/bin/', 'server/', 'app/'].map((folder) => folder + name));
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.cjs'];
@@ -48,12 +49,18 @@ export function findServices(project: Package): Package[] {
 export function findStartCommands(owner: Package): StartCommand[] {
   const withFiles = (command: StartCommand): StartCommand[] =>
     [findSource(owner.directory, command.file), findProgram(owner.directory, command.file)].flatMap((file) =>
-      file === undefined ? [] : [{ ...command, file }],
+      file === undefined ? [] : [withTranspiler(owner, { ...command, file })],
     );
   const scripted = commandsInScripts(owner).flatMap(withFiles);
   const plain = [owner.main ?? [], USUAL_FILES].flat().map((file) => ({ file, env: {}, args: [], nodeOptions: [] }));
   const all = scripted.length > 0 ? scripted : plain.flatMap(withFiles);
   return all.filter(({ file }, at) => all.findIndex((each) => each.file === file) === at);
+}
+
+/** barksim takes the place of tsx, which accepts the same mix of `import` and `require` as the other transpilers. */
+function withTranspiler({ packages }: Package, command: StartCommand): StartCommand {
+  const isTranspiled = !/\.[cm]?ts$/.test(command.file) && Object.keys(packages).some((name) => TRANSPILERS.test(name));
+  return isTranspiled ? { ...command, nodeOptions: ['--require', 'tsx/cjs', ...command.nodeOptions] } : command;
 }
 
 function commandsInScripts(owner: Package): StartCommand[] {
@@ -63,6 +70,21 @@ function commandsInScripts(owner: Package): StartCommand[] {
       .flatMap((each) => readCommand(owner, each) ?? [])
       .slice(-1),
   );
+}
+
+/** Returns the arguments of Node.js for a command that runs a file or an installed tool. Otherwise returns undefined. */
+export function nodeArgumentsOf(owner: Package, command: ScriptCommand): string[] | undefined {
+  const own = readCommand(owner, command);
+  if (own !== undefined) return [own.file, ...own.args];
+  const [program, ...args] = command.words;
+  const tools = Object.keys(owner.packages).flatMap((name) =>
+    directoriesAbove(owner.directory).flatMap((each) => {
+      const { bin = {}, directory } = readPackage(path.join(each, 'node_modules', name));
+      const file = (typeof bin === 'string' ? { [name]: bin } : bin)[path.basename(program!)];
+      return file === undefined ? [] : [relativePath(owner.directory, path.join(directory, file))];
+    }),
+  );
+  return tools[0] === undefined ? undefined : [tools[0], ...args];
 }
 
 function readCommand(owner: Package, { words, env }: ScriptCommand): StartCommand | undefined {
@@ -78,8 +100,10 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     );
     return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
   }
-  // `ace` is the command line of AdonisJS.
-  if (!RUNS_PROGRAMS.test(program) || rest[0] === 'ace') return undefined;
+  if (!RUNS_PROGRAMS.test(program)) return undefined;
+  // `ace` is the command line of AdonisJS. It only adds a compiler to these files.
+  if (rest[0] === 'ace')
+    return rest[1] === 'serve' ? { ...command, file: 'bin/server.ts' } : { ...command, file: 'bin/console.ts', args: rest.slice(1) };
   const parts = rest
 .map((word) => (word === '.' ? (owner.main ?? 'index') : word))
 .flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));

@@ -30,6 +30,8 @@ interface Observations {
   readonly logins: { readonly user?: string; readonly database?: string }[];
   /** Has an entry if the service creates tables while it already listens. */
   readonly lateTables: true[];
+  /** The missing folders in which the service wants to open a database of SQLite. */
+  readonly databaseFolders: string[];
   readonly ports: number[];
   /** The routes that Express or Fastify has registered, such as `GET /orders/:id`. */
   readonly routes: string[];
@@ -117,6 +119,7 @@ function observationsIn(coverage: object): Observations {
     connections: [],
     logins: [],
     lateTables: [],
+    databaseFolders: [],
     ports: [],
     routes: [],
     requests: [],

@@ -11,6 +11,7 @@ interface Manifest {
   readonly name?: string;
   readonly type?: string;
   readonly main?: string;
+  readonly bin?: string | Texts;
   readonly exports?: unknown;
   readonly dependencies?: Texts;
   readonly devDependencies?: Texts;

@@ -20,8 +20,13 @@ const MAX_DEPTH = 12;
 
 /** Returns the commands of a script, and of the scripts that it calls. Returns none if the script does not exist. */
 export function commandsOf(owner: Package, script: string): ScriptCommand[] {
+  return commandsIn(owner, owner.scripts[script] ?? '');
+}
+
+/** Like `commandsOf`, for a line of the shell. */
+export function commandsIn(owner: Package, line: string): ScriptCommand[] {
   const plain = { env: {}, loadsEnvFile: false };
-  return splitLine(owner.scripts[script] ?? '').flatMap((words) => unwrap(owner, { ...plain, words }, 0));
+  return splitLine(line).flatMap((words) => unwrap(owner, { ...plain, words }, 0));
 }
 
 function splitLine(line: string): string[][] {
