@@ -31,6 +31,8 @@ async function init(expectedStatus: number): Promise<string> {
 
 it('shows the error of a service that does not start, and writes only its scenario', async () => {
   writeService("console.error('no license'); try { process.exit(1); } catch (error) { console.error(error); }");
+  // An interrupted `init` leaves such a file.
+  writeProject({ '.barksim-trial-9.sim.mjs': '' });
   const output = await init(4);
   expect(output).toContain('no license');
   expect(output).not.toContain('ProcessEnded');
@@ -77,11 +79,13 @@ it('passes a workload that only reads once the scenario declares that', async (c
 
 it('makes up keys, folders and values that a service accepts', async () => {
   writeService(`const { env } = process;
+    require('./config');
     require('node:fs').writeFileSync('logs/today.log', '');
     require('node:crypto').createPrivateKey(env.JWT_PRIVATE_KEY);
     if (env.STORAGE_KIND !== 'disk') throw new Error('"STORAGE_KIND" must be one of [disk, s3]');
     if (!(env.WORKER_COUNT > 0)) throw new Error('WORKER_COUNT is no number');
     ${LISTEN}`);
+  writeProject({ 'config.example.json': {} });
   expect(await init(4)).toContain('listens on port 4000');
 });
 

@@ -197,6 +197,15 @@ describe('TypeScript', () => {
   });
 });
 
+it('takes the place of the addon of sqlite3', async () => {
+  const program = writeProject({
+    'main.cjs': fs.readFileSync(path.join(import.meta.dirname, 'support/sqlite3-calls.cjs'), 'utf8'),
+    'node_modules/sqlite3/build/Release/node_sqlite3.node': '',
+  });
+  // The output with the real addon of sqlite3 5, whose installation needs a download or a compiler.
+  expect(await simulate(program)).toEqual(["[1,1]", "SQLITE_CONSTRAINT: UNIQUE constraint failed: note.title", "{\"a\":\"integer\",\"b\":\"real\",\"c\":1,\"d\":5,\"e\":null}", "[null,null]", "SQLITE_RANGE: column index out of range", "SQLITE_ERROR: no such table: nothing_here", "[1,0]", "[2,1]", "[{\"id\":1,\"title\":\"a\"},{\"id\":2,\"title\":\"b\"}]", "{\"id\":1}", "{\"id\":2}", "null false"]);
+});
+
 describe('the project', () => {
   const files = {
     'main.cjs': `

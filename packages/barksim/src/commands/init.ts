@@ -9,7 +9,7 @@ import type { Finding } from '../init/examine-service.ts';
 import { debianPackagesOf } from '../init/find-servers.ts';
 import type { TestedScenario } from '../init/first-test.ts';
 import { placeTest } from '../init/place-test.ts';
-import { stateOf, writeFiles, type Files } from '../init/project-files.ts';
+import { removeTrialFiles, stateOf, writeFiles, type Files } from '../init/project-files.ts';
 import { findRecording, linesToAdd } from '../init/recording.ts';
 import { findServices } from '../init/start-command.ts';
 import { commandLine, examineProject, isEmpty, type UserProject } from '../init/user-project.ts';
@@ -58,6 +58,7 @@ async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> 
 
 async function init({ terminal }: CommandContext, wantsExample: boolean): Promise<ExitStatus> {
   const project = await examineProject();
+  for (const { directory } of [project, ...findServices(project)]) removeTrialFiles(directory);
   if (wantsExample) return initExample(terminal, project);
   const files = await findScenarioFiles(await findProject(project.directory));
   // A file in TypeScript outside of `src` would change the layout of the project's build.
@@ -141,11 +142,10 @@ function stopUntested(terminal: Terminal, project: UserProject, { state, files, 
   if (Object.keys(files).length > 0) writeFiles(terminal, files);
   const again: Hint = [barksimLine(project, 'init'), 'tries again, and keeps your edits'];
   if (state === 'unused') {
-    printParagraph(
-      terminal,
-      'Not tested: the workload is incomplete. Most writes need a login or a valid body, so record some.',
-    );
-    printHints(terminal, project, [...recordingHints(project), again]);
+    const hasRecording = findRecording(project.directory) !== undefined;
+    const advice = hasRecording ? '' : ' Most writes need a login or a valid body, so record some.';
+    printParagraph(terminal, `Not tested: the workload is incomplete.${advice}`);
+    printHints(terminal, project, [...(hasRecording ? [] : recordingHints(project)), again]);
     return EXIT.inconclusive;
   }
   const isStopped = state === 'stopped';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { Package } from '../repository/packages.ts';
-import type { Variables } from '../repository/settings.ts';
+import { readConfigTemplates, type Variables } from '../repository/settings.ts';
 import type { Schema } from './find-schema.ts';
 import {
   expectServer,
@@ -99,6 +99,7 @@ function listRemedies(draft: Draft, { output, unset }: Trial): Draft[] {
   const isMadeUp = (name: string): boolean => env[name] !== draft.givenEnv[name];
   const sampled = suspects.map((names) => withSamples(draft, names.filter((name) => !isMadeUp(name))));
   return [
+    withFiles(draft, readConfigTemplates(draft.service.directory)),
     withFiles(draft, missingFilesIn(text)),
     ...sampled,
     withNextValues(draft, named.filter(isMadeUp), text),

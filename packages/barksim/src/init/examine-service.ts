@@ -10,7 +10,7 @@ import { signed, type Files } from './project-files.ts';
 import { findRecording, RECORDED_ROWS } from './recording.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands } from './start-command.ts';
-import { removeTrialFiles, tryFile, type Trial } from './trial.ts';
+import { tryFile, type Trial } from './trial.ts';
 import { complete, tryService, type Attempt } from './try-service.ts';
 
 export interface Finding {
@@ -41,7 +41,6 @@ export async function examineService(
   tell: (text: string) => void,
 ): Promise<Finding> {
   for (const sentence of describeLacking(service)) tell(sentence);
-  for (const { directory } of [project, service]) removeTrialFiles(directory);
   const settings = readSettings(service.directory);
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
   const drafts = starts.map((start) => firstDraft(project.directory, service, start, settings.env));

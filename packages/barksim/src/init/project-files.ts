@@ -11,6 +11,9 @@ import { UsageError } from '../usage-error.ts';
 /** Texts by absolute path. */
 export type Files = Readonly<Record<string, string>>;
 
+/** Starts the names of the files that exist only during a trial. */
+export const TRIAL_PREFIX = '.barksim-trial-';
+
 const MARK = '// `barksim init` renews this file until you edit it.';
 
 /** Adds a first line, by which a later `init` knows whether the text has been edited. */
@@ -48,6 +51,11 @@ export async function withTemporaryFiles<Result>(files: Files, work: () => Resul
     for (const folder of folders)
       if (fs.existsSync(folder) && fs.readdirSync(folder).length === 0) fs.rmdirSync(folder);
   }
+}
+
+/** Removes the files of a trial that was interrupted. */
+export function removeTrialFiles(directory: string): void {
+  for (const name of fs.readdirSync(directory)) if (name.startsWith(TRIAL_PREFIX)) fs.rmSync(path.join(directory, name));
 }
 
 function missingFoldersOf(file: string): string[] {

@@ -1,5 +1,4 @@
 /** Runs the text of a scenario once without faults, and returns what its service has done. */
-import fs from 'node:fs';
 import path from 'node:path';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { isWriteRoute } from '@barksim/services/internal';
@@ -12,9 +11,10 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
+import type { CallStart } from '@barksim/wire';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import type { Address } from './find-servers.ts';
-import { withTemporaryFiles } from './project-files.ts';
+import { TRIAL_PREFIX, withTemporaryFiles } from './project-files.ts';
 
 export interface Connection extends Address {
   /** The packages on the stack of the call, the nearest first. */
@@ -42,6 +42,7 @@ interface Observations {
 
 export interface Trial extends Observations {
   readonly hasBooted: boolean;
+  readonly createsSqliteTables: boolean;
   /** The lines that the service has printed, and at last the reason why the run has failed. */
   readonly output: readonly string[];
   /** Undefined if the scenario cannot run, for example because its migration fails. */
@@ -57,25 +58,21 @@ const RUN_LIMIT_MILLIS = 300_000;
 /** Node.js loads each path only once. */
 let trialCount = 0;
 
-/** Removes the files of a trial that was interrupted. */
-export function removeTrialFiles(directory: string): void {
-  for (const name of fs.readdirSync(directory))
-    if (name.startsWith('.barksim-trial-')) fs.rmSync(path.join(directory, name));
-}
-
 /** `files` exist during the run. They are texts by absolute path. */
 export function tryText(base: string, text: string, files: Readonly<Record<string, string>>): Promise<Trial> {
   trialCount += 1;
-  const file = path.join(base, `.barksim-trial-${trialCount}.sim.mjs`);
+  const file = path.join(base, `${TRIAL_PREFIX}${trialCount}.sim.mjs`);
   return withTemporaryFiles({ ...files, [file]: text }, () => tryFile(base, file));
 }
 
 export async function tryFile(base: string, file: string): Promise<Trial> {
   const output: string[] = [];
+  let createsSqliteTables = false;
   try {
     const scenario = (await loadScenarioFile(file, base)).scenarios[0]!;
     const report = await run(scenario, ({ kind, type, node, data }) => {
       if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
+      if (kind === 'call' && type === 'start') createsSqliteTables ||= isLocalCreation(data as CallStart);
     });
     const observed = observationsIn(report.coverage);
     const hasWorkload = report.plan.workload !== undefined;
@@ -85,11 +82,12 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
-    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
+    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, createsSqliteTables, output, report, gaps, lacksWrites };
   } catch (error) {
     return {
       ...observationsIn({}),
       hasBooted: false,
+ createsSqliteTables,
       output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
       report: undefined,
       gaps: [],
@@ -98,9 +96,13 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
   }
 }
 
+function isLocalCreation({ isSql, isLocal, kind }: CallStart): boolean {
+  return isSql === true && isLocal === true && kind.startsWith('CREATE');
+}
+
 async function run(scenario: Scenario, trace: (line: TraceLine) => void): Promise<RunReport> {
   const first = { scenario, seed: NO_FAULTS, options: {} };
-  const work = (): RunReport => runSeed(scenario, NO_FAULTS, { trace });
+  const work = (): RunReport => runSeed(scenario, NO_FAULTS, { trace, activity: {} });
   const ended = await callFromEventLoop(() => runPrepared(first, work, RUN_LIMIT_MILLIS));
   if (ended.end === 'done') return ended.result;
   throw new Error('its run does not end');

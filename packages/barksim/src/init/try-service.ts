@@ -5,6 +5,7 @@ import { readTemplate } from '../templates.ts';
 import { amend, differs, withSamples, type Draft } from './draft.ts';
 import { variablesOf, type Schema } from './find-schema.ts';
 import { hasSqliteClient, POSTGRES } from './find-servers.ts';
+import { TRIAL_PREFIX } from './project-files.ts';
 import { scenarioText, supportFiles, type Workload } from './service-scenario.ts';
 import { nodeArgumentsOf } from './start-command.ts';
 import { tryText, type Trial } from './trial.ts';
@@ -18,7 +19,7 @@ export interface Attempt {
 
 /** A service may name only one missing variable at each start. */
 const MAX_TRIALS = 20;
-const OBSERVER = '.barksim-trial-observer.cjs';
+const OBSERVER = `${TRIAL_PREFIX}observer.cjs`;
 
 /** Returns the first of the drafts that boots, or else how far the first one gets. */
 export async function tryService(
@@ -31,7 +32,7 @@ export async function tryService(
     tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
     // A migration needs the variables and the login that these trials find.
     const bare = await complete(draft);
-    const attempt = await addSchema(bare, withSchemas(bare.draft, schemas));
+    const attempt = await addSchema(bare, withSchemas(bare, schemas));
     if (attempt.trial.hasBooted) return attempt;
     attempts.push(attempt);
   }
@@ -44,10 +45,10 @@ function usesPostgres({ servers, service }: Draft): boolean {
 }
 
 /** Returns a draft for each schema that suits the database of the service. */
-function withSchemas(draft: Draft, schemas: readonly Schema[]): Draft[] {
+function withSchemas({ draft, trial }: Attempt, schemas: readonly Schema[]): Draft[] {
   if (usesPostgres(draft)) return schemas.map((schema) => ({ ...draft, schema }));
   const { service } = draft;
-  const lines = hasSqliteClient(service) ? schemas.flatMap(({ migrate }) => migrate?.command ?? []) : [];
+  const lines = hasSqliteClient(service) && !trial.createsSqliteTables ? schemas.flatMap(({ migrate }) => migrate?.command ?? []) : [];
   return lines.flatMap((line) => {
     const sqliteCommands = commandsIn(service, line).map((command) => nodeArgumentsOf(service, command));
     return sqliteCommands.every((each) => each !== undefined) ? [{ ...draft, sqliteCommands }] : [];

@@ -53,6 +53,16 @@ export function readPrivateVariables(directory: string): Variables[] {
   return files.filter((file) => !isShared(file)).map(readEnvFile);
 }
 
+/** Returns the text of each template such as `config.example.json` that nobody has copied yet, with the name of the copy. */
+export function readConfigTemplates(directory: string): [string, string][] {
+  return findFiles(directory, '{,config/,configs/,src/,src/config/}*[.-]{example,sample,dist}*').flatMap((template) => {
+    const copy = template.replace(/[.-](?:example|sample|dist)(?=\.\w+$|$)/, '');
+    const isConfig = /(?:config|settings|knexfile|secrets|env).*\.(?:[cm]?[jt]s|json|ya?ml)$/i.test(copy);
+    if (!isConfig || isFile(path.join(directory, copy))) return [];
+    return [[copy, fs.readFileSync(path.join(directory, template), 'utf8')]];
+  });
+}
+
 function rankedFiles(directory: string, pattern: string): string[] {
   const rank = (file: string): number => Number(FOR_ANOTHER_USE.test(path.basename(file)));
   const files = findFiles(directory, pattern).sort((left, right) => rank(left) - rank(right));
