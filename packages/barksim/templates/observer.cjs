@@ -76,6 +76,16 @@ function watchPostgres(_socket, data) {
   report('logins', { user: valueOf('user'), database: valueOf('database') ?? valueOf('user') });
 }
 
+function watchSqlite(client) {
+  try {
+    const { prototype } = require(client).Database ?? require(client);
+    for (const method of ['prepare', 'exec', 'run', 'all'].filter((name) => name in prototype))
+      before(prototype, method, (_database, sql) => /create table/i.test(sql) && report('sqliteTables', true));
+  } catch {
+    // The project does not depend on this client.
+  }
+}
+
 /** The error of better-sqlite3 does not name the folder that it misses. */
 function watchFolders() {
   const { existsSync } = fs;
@@ -147,6 +157,7 @@ async function tryRoutes(server) {
 
 watchVariables();
 watchFolders();
+for (const client of ['better-sqlite3', 'sqlite3']) watchSqlite(client);
 before(net.Socket.prototype, 'connect', watchConnection);
 if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
   watchExpress();

@@ -132,6 +132,12 @@ it('takes the routes from the running service, and adds a test once a write succ
   expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
 });
 
+it('does not take a redirect to the login for a write', async (context) => {
+  skipUnlessLongRun(context);
+  writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", ['express']);
+  expect(await init(4)).not.toContain('The workload has POST');
+});
+
 it('does not pass until a recording has a write, and keeps edits', async (context) => {
   skipUnlessLongRun(context);
   writeService(

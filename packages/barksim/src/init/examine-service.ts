@@ -91,7 +91,8 @@ function stateOf(trial: Trial): Finding['state'] {
 
 function workloadOf({ draft, trial }: Attempt): Workload {
   const { base, service, env } = draft;
-  const accepted = trial.responses.filter(({ status }) => status > 0 && status < 400);
+  // A write without data or a login that gets a redirect has probably been refused.
+  const accepted = trial.responses.filter(({ route, status }) => status > 0 && status < (isWriteRoute(route) ? 300 : 400));
   const givenPort = Number(Object.entries(env).find(([name]) => /^(?:(?:API|APP|HTTP|SERVER)_)?PORT$/.test(name))?.[1]);
   const ports = [...accepted.map((each) => each.port), ...trial.ports];
   const port = ports.find((each) => each === givenPort) ?? ports[0] ?? (givenPort || 3000);

@@ -9,7 +9,7 @@ const PLACEHOLDER = /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|^your[\w
 
 /** Values of each usual type, for a variable whose name has misled. */
 const OF_EACH_TYPE = ['10', 'false', 'http://localhost:3000', 'barksim@example.com', '1h', SECRET.repeat(2)];
-const DIALECT = /(?:DIALECT|TYPE|CLIENT|CONNECTION|DRIVER)$/;
+const DIALECT = /(?:DIALECT|TYPE|CLIENT|(?<!MAX_|MIN_)CONNECTION|DRIVER)$/;
 
 let keyPair: KeyPairKeyObjectResult | undefined;
 

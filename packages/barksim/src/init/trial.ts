@@ -11,7 +11,6 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import type { CallStart } from '@barksim/wire';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import type { Address } from './find-servers.ts';
 import { TRIAL_PREFIX, withTemporaryFiles } from './project-files.ts';
@@ -32,6 +31,8 @@ interface Observations {
   readonly lateTables: true[];
   /** The missing folders in which the service wants to open a database of SQLite. */
   readonly databaseFolders: string[];
+  /** Has an entry if the service creates tables of SQLite. */
+  readonly sqliteTables: true[];
   readonly ports: number[];
   /** The routes that Express or Fastify has registered, such as `GET /orders/:id`. */
   readonly routes: string[];
@@ -42,7 +43,6 @@ interface Observations {
 
 export interface Trial extends Observations {
   readonly hasBooted: boolean;
-  readonly createsSqliteTables: boolean;
   /** The lines that the service has printed, and at last the reason why the run has failed. */
   readonly output: readonly string[];
   /** Undefined if the scenario cannot run, for example because its migration fails. */
@@ -67,12 +67,10 @@ export function tryText(base: string, text: string, files: Readonly<Record<strin
 
 export async function tryFile(base: string, file: string): Promise<Trial> {
   const output: string[] = [];
-  let createsSqliteTables = false;
   try {
     const scenario = (await loadScenarioFile(file, base)).scenarios[0]!;
     const report = await run(scenario, ({ kind, type, node, data }) => {
       if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
-      if (kind === 'call' && type === 'start') createsSqliteTables ||= isLocalCreation(data as CallStart);
     });
     const observed = observationsIn(report.coverage);
     const hasWorkload = report.plan.workload !== undefined;
@@ -82,12 +80,11 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
-    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, createsSqliteTables, output, report, gaps, lacksWrites };
+    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
   } catch (error) {
     return {
       ...observationsIn({}),
       hasBooted: false,
- createsSqliteTables,
       output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
       report: undefined,
       gaps: [],
@@ -96,13 +93,9 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
   }
 }
 
-function isLocalCreation({ isSql, isLocal, kind }: CallStart): boolean {
-  return isSql === true && isLocal === true && kind.startsWith('CREATE');
-}
-
 async function run(scenario: Scenario, trace: (line: TraceLine) => void): Promise<RunReport> {
   const first = { scenario, seed: NO_FAULTS, options: {} };
-  const work = (): RunReport => runSeed(scenario, NO_FAULTS, { trace, activity: {} });
+  const work = (): RunReport => runSeed(scenario, NO_FAULTS, { trace });
   const ended = await callFromEventLoop(() => runPrepared(first, work, RUN_LIMIT_MILLIS));
   if (ended.end === 'done') return ended.result;
   throw new Error('its run does not end');
@@ -122,6 +115,7 @@ function observationsIn(coverage: object): Observations {
     logins: [],
     lateTables: [],
     databaseFolders: [],
+    sqliteTables: [],
     ports: [],
     routes: [],
     requests: [],
