@@ -93,7 +93,10 @@ it('migrates SQLite only on the simulated disk, even beside a client of PostgreS
   skipUnlessLongRun(context);
   needPostgres(context);
   writeProject({
-    'package.json': { dependencies: { pg: '*', sqlite3: '*' }, scripts: { start: 'node server.js', migrate: 'node migrate.js' } },
+    'package.json': {
+      dependencies: { pg: '*', sqlite3: '*' },
+      scripts: { start: 'node server.js', migrate: 'node migrate.js' },
+    },
     'server.js': `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`,
     'migrate.js': "require('node:fs').writeFileSync('data.db', '');",
   });
@@ -134,7 +137,9 @@ it('takes the routes from the running service, and adds a test once a write succ
 
 it('does not take a redirect to the login for a write', async (context) => {
   skipUnlessLongRun(context);
-  writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", ['express']);
+  writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", [
+    'express',
+  ]);
   expect(await init(4)).not.toContain('The workload has POST');
 });
 

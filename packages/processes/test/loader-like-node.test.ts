@@ -46,7 +46,9 @@ describe('like Node.js', () => {
     expectLikeNode({ 'main.mjs': 'export var Object = 1; console.log(Object);' }));
 
   it('finds required modules in NODE_PATH', () =>
-    expectLikeNode({ 'main.cjs': "require('greet');", 'src/greet.js': 'console.log(1);' }, [], { NODE_PATH: 'lib:src' }));
+    expectLikeNode({ 'main.cjs': "require('greet');", 'src/greet.js': 'console.log(1);' }, [], {
+      NODE_PATH: 'lib:src',
+    }));
 
   it('links ES modules with CommonJS and with each other', () =>
     expectLikeNode({
@@ -203,7 +205,20 @@ it('takes the place of the addon of sqlite3', async () => {
     'node_modules/sqlite3/build/Release/node_sqlite3.node': '',
   });
   // The output with the real addon of sqlite3 5, whose installation needs a download or a compiler.
-  expect(await simulate(program)).toEqual(["[1,1]", "SQLITE_CONSTRAINT: UNIQUE constraint failed: note.title", "{\"a\":\"integer\",\"b\":\"real\",\"c\":1,\"d\":5,\"e\":null}", "[null,null]", "SQLITE_RANGE: column index out of range", "SQLITE_ERROR: no such table: nothing_here", "[1,0]", "[2,1]", "[{\"id\":1,\"title\":\"a\"},{\"id\":2,\"title\":\"b\"}]", "{\"id\":1}", "{\"id\":2}", "null false"]);
+  expect(await simulate(program)).toEqual([
+    '[1,1]',
+    'SQLITE_CONSTRAINT: UNIQUE constraint failed: note.title',
+    '{"a":"integer","b":"real","c":1,"d":5,"e":null}',
+    '[null,null]',
+    'SQLITE_RANGE: column index out of range',
+    'SQLITE_ERROR: no such table: nothing_here',
+    '[1,0]',
+    '[2,1]',
+    '[{"id":1,"title":"a"},{"id":2,"title":"b"}]',
+    '{"id":1}',
+    '{"id":2}',
+    'null false',
+  ]);
 });
 
 describe('the project', () => {

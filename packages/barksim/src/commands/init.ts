@@ -131,7 +131,9 @@ async function initService(terminal: Terminal, project: UserProject, file: strin
 
 function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
   if (facts.length > 0) printParagraph(terminal, facts.join(' '));
-  const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))].slice(-OUTPUT_LINES).flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
+  const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))]
+    .slice(-OUTPUT_LINES)
+    .flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
   if (lines.length > 0)
     print(terminal, `\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
   for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);

@@ -64,9 +64,13 @@ export function amend(draft: Draft, trial: Trial): Draft {
   const lacksLogin = draft.servers.some(({ kind }) => kind === POSTGRES) && !trial.logins.some(({ user }) => user);
   const hasRandomPort = trial.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
   const isNeeded = (name: string): boolean => isEssential(name, lacksLogin) || (hasRandomPort && name.endsWith('PORT'));
-  const amended = withFiles(withSamples(connected, trial.unset.filter(isNeeded)), trial.databaseFolders.map((folder) => [`${folder}/`, '']));
+  const amended = withFiles(
+    withSamples(connected, trial.unset.filter(isNeeded)),
+    trial.databaseFolders.map((folder) => [`${folder}/`, '']),
+  );
   // A missing server or table explains a failure without any variable.
-  const isExplained = trial.connections.some(lackingFor) || /relation \S+ does not exist|no such table/.test(trial.output.join());
+  const isExplained =
+    trial.connections.some(lackingFor) || /relation \S+ does not exist|no such table/.test(trial.output.join());
   if (trial.hasBooted || isExplained || differs(draft, amended)) return amended;
   return listRemedies(amended, trial).find((each) => differs(amended, each)) ?? amended;
 }
@@ -97,7 +101,12 @@ function listRemedies(draft: Draft, { output, unset }: Trial): Draft[] {
     unset.filter((name) => empty.includes(name)),
   ];
   const isMadeUp = (name: string): boolean => env[name] !== draft.givenEnv[name];
-  const sampled = suspects.map((names) => withSamples(draft, names.filter((name) => !isMadeUp(name))));
+  const sampled = suspects.map((names) =>
+    withSamples(
+      draft,
+      names.filter((name) => !isMadeUp(name)),
+    ),
+  );
   return [
     withFiles(draft, readConfigTemplates(draft.service.directory)),
     withFiles(draft, missingFilesIn(text)),
@@ -117,12 +126,15 @@ function withNextValues(draft: Draft, names: readonly string[], output: string):
 
 /** Returns stand-ins for the files that errors name: empty settings, a key, or else the folder in which to create one. */
 function missingFilesIn(output: string): [string, string][] {
-  const named = [...output.matchAll(/ENOENT: [\w ]+, (\w+) '([^']+)'/g)].map(([, call, file = '']): [string, string] => {
-    const { dir, base } = path.posix.parse(file);
-    if (/\.env\b/.test(base)) return [file, ''];
-    if (/\.(?:pem|key|pub)$/.test(base)) return [file, sampleValue(/pub/i.test(base) ? 'PUBLIC_KEY' : 'PRIVATE_KEY', {})];
-    return [`${call === 'scandir' ? file : dir || '.'}/`, ''];
-  });
+  const named = [...output.matchAll(/ENOENT: [\w ]+, (\w+) '([^']+)'/g)].map(
+    ([, call, file = '']): [string, string] => {
+      const { dir, base } = path.posix.parse(file);
+      if (/\.env\b/.test(base)) return [file, ''];
+      if (/\.(?:pem|key|pub)$/.test(base))
+        return [file, sampleValue(/pub/i.test(base) ? 'PUBLIC_KEY' : 'PRIVATE_KEY', {})];
+      return [`${call === 'scandir' ? file : dir || '.'}/`, ''];
+    },
+  );
   return named.length === 0 && MISSING_ENV_FILE.test(output) ? [['.env', '']] : named;
 }
 

@@ -92,14 +92,20 @@ function stateOf(trial: Trial): Finding['state'] {
 function workloadOf({ draft, trial }: Attempt): Workload {
   const { base, service, env } = draft;
   // A write without data or a login that gets a redirect has probably been refused.
-  const accepted = trial.responses.filter(({ route, status }) => status > 0 && status < (isWriteRoute(route) ? 300 : 400));
+  const accepted = trial.responses.filter(
+    ({ route, status }) => status > 0 && status < (isWriteRoute(route) ? 300 : 400),
+  );
   const givenPort = Number(Object.entries(env).find(([name]) => /^(?:(?:API|APP|HTTP|SERVER)_)?PORT$/.test(name))?.[1]);
   const ports = [...accepted.map((each) => each.port), ...trial.ports];
   const port = ports.find((each) => each === givenPort) ?? ports[0] ?? (givenPort || 3000);
   const working = accepted.filter((each) => each.port === port).map(({ route }) => route);
   // The scenario then finds the same crash.
   const crashing = trial.requests.filter((route) => !trial.responses.some((each) => each.route === route));
-  const routes = [...crashing, ...working.filter(isWriteRoute), ...working.filter((route) => !isWriteRoute(route) && !DOCUMENTATION.test(route))];
+  const routes = [
+    ...crashing,
+    ...working.filter(isWriteRoute),
+    ...working.filter((route) => !isWriteRoute(route) && !DOCUMENTATION.test(route)),
+  ];
   const documents = findFiles(service.directory, '{,*/,*/*/}{openapi,swagger}.{json,yml,yaml}');
   const files = documents.map((each) => relativePath(base, path.join(service.directory, each)));
   // A write that needs no data, such as a logout, says little about the others.
@@ -132,7 +138,11 @@ function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workl
 function describeSchemaError({ draft, schemaError }: Attempt): string[] {
   if (schemaError === undefined) return [];
   const hasOtherSource = Object.keys(draft.schema).length > 0 || draft.sqliteCommands !== undefined;
-  return [hasOtherSource ? `Only if tables or rows are missing, repair the first choice of \`init\`: ${schemaError}` : schemaError];
+  return [
+    hasOtherSource
+      ? `Only if tables or rows are missing, repair the first choice of \`init\`: ${schemaError}`
+      : schemaError,
+  ];
 }
 
 function listOpenPoints({ draft, trial }: Attempt): string[] {

@@ -37,7 +37,11 @@ const TOOL_COMMANDS = {
   '@mikro-orm/cli': 'mikro-orm migration:up',
   '@adonisjs/lucid': 'node ace migration:run --force',
 };
-const TOOL_SEEDS = { knex: 'knex seed:run', 'sequelize-cli': 'sequelize-cli db:seed:all', '@adonisjs/lucid': 'node ace db:seed' };
+const TOOL_SEEDS = {
+  knex: 'knex seed:run',
+  'sequelize-cli': 'sequelize-cli db:seed:all',
+  '@adonisjs/lucid': 'node ace db:seed',
+};
 const SCHEMA_FILES = [
   '**/{migration,migrations,seeds,seeders,drizzle,schema}/**',
   '**/{migrat,seed,schema,knexfile}*.*',
@@ -51,7 +55,9 @@ export function findSchemas(service: Package, base: Package, initialSql: readonl
   const ofFiles = (files: readonly string[]): Schema[] =>
     files.length === 0 ? [] : [{ sql: files.map((file) => relativePath(base.directory, file)) }];
   const ofCommands = (list: (owner: Package) => string[]): Schema[] =>
-    owners.flatMap((owner) => withSeeds(owner, list(owner)).map((command) => migrationOf(owner, command, base.directory)));
+    owners.flatMap((owner) =>
+      withSeeds(owner, list(owner)).map((command) => migrationOf(owner, command, base.directory)),
+    );
   return [
     ...ofCommands(scriptLines),
     ...ofFiles(owners.flatMap(findSql).slice(0, 1)),
@@ -62,7 +68,10 @@ export function findSchemas(service: Package, base: Package, initialSql: readonl
 
 /** Returns the variables that the files of a migration seem to read. It runs outside of trials, where nothing observes it. */
 export function variablesOf({ inputs }: Migration, base: string): string[] {
-  const files = findFiles(base, inputs.flatMap((input) => [input, `${input}/**/*.{js,cjs,mjs,ts}`]));
+  const files = findFiles(
+    base,
+    inputs.flatMap((input) => [input, `${input}/**/*.{js,cjs,mjs,ts}`]),
+  );
   const text = files.map((file) => fs.readFileSync(path.join(base, file), 'utf8')).join('\n');
   return text.match(/(?<=\benv(?:\.|\[['"])|\bget\w*(?:<\w+>)?\(['"])[A-Z][A-Z\d_]+\b(?!\W{0,3}(?:\|\||\?\?))/g) ?? [];
 }
@@ -70,7 +79,9 @@ export function variablesOf({ inputs }: Migration, base: string): string[] {
 function scriptLines(owner: Package): string[] {
   return findScripts(owner, MIGRATES)
     .slice(0, MAX_SCRIPTS)
-    .map((name) => [...(needsBuild(owner, name) ? ['build'] : []), name].map((each) => lineOf(owner, each)).join(' && '));
+    .map((name) =>
+      [...(needsBuild(owner, name) ? ['build'] : []), name].map((each) => lineOf(owner, each)).join(' && '),
+    );
 }
 
 /** Whether a script starts with a file that the script `build` makes. */
@@ -108,7 +119,10 @@ function typeOrmLines({ directory, packages }: Package): string[] {
 
 function findScripts(owner: Package, patterns: readonly RegExp[]): string[] {
   const names = Object.keys(owner.scripts)
-    .filter((name) => !OTHER_PURPOSE.test(name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()) && !/^(?:pre|post(?!gres))/.test(name))
+    .filter(
+      (name) =>
+        !OTHER_PURPOSE.test(name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()) && !/^(?:pre|post(?!gres))/.test(name),
+    )
     .filter((name) => !withHooks(owner, name).some(({ words }) => HAS_SIDE_EFFECTS.test(words.join(' '))))
     .sort((left, right) => left.length - right.length);
   const found = [...new Set(patterns.flatMap((pattern) => names.filter((name) => pattern.test(name))))];

@@ -50,7 +50,15 @@ export const POSTGRES: ServerKind = {
 export const REDIS: ServerKind = {
   node: 'redis',
   create: 'redisServer',
-  clients: ['redis', '@redis/client', 'ioredis', '@adonisjs/redis', '@fastify/redis', '@keyv/redis', ...REAL_REDIS_CLIENTS],
+  clients: [
+    'redis',
+    '@redis/client',
+    'ioredis',
+    '@adonisjs/redis',
+    '@fastify/redis',
+    '@keyv/redis',
+    ...REAL_REDIS_CLIENTS,
+  ],
   ports: [6379],
   pattern: /redis/i,
 };

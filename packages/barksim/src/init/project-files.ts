@@ -55,7 +55,8 @@ export async function withTemporaryFiles<Result>(files: Files, work: () => Resul
 
 /** Removes the files of a trial that was interrupted. */
 export function removeTrialFiles(directory: string): void {
-  for (const name of fs.readdirSync(directory)) if (name.startsWith(TRIAL_PREFIX)) fs.rmSync(path.join(directory, name));
+  for (const name of fs.readdirSync(directory))
+    if (name.startsWith(TRIAL_PREFIX)) fs.rmSync(path.join(directory, name));
 }
 
 function missingFoldersOf(file: string): string[] {

@@ -67,7 +67,8 @@ function keyValue(name: string): string | undefined {
 
 /** Returns the value to try after a service has refused one with this complaint, or undefined if none is left. */
 export function nextValue(refused: string, complaint: string): string | undefined {
-  const [, choice] = /(?:one of(?: the following values)?|in choices|enum value\. Expected)\W+([\w-]+)/.exec(complaint) ?? [];
+  const [, choice] =
+    /(?:one of(?: the following values)?|in choices|enum value\. Expected)\W+([\w-]+)/.exec(complaint) ?? [];
   return choice ?? OF_EACH_TYPE[OF_EACH_TYPE.indexOf(refused) + 1];
 }
 
@@ -78,14 +79,20 @@ export function selectsOtherDatabase(name: string, value: string): boolean {
 
 export function sampleValue(name: string, env: Variables): string {
   const others = { ...env, [name]: '' };
-  return serverValue(name, others) ?? keyValue(name) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim';
+  return (
+    serverValue(name, others) ?? keyValue(name) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim'
+  );
 }
 
 /** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
 export function isEssential(name: string, usesPostgres: boolean): boolean {
   // The service would read the file that such a variable names.
   if (/_(?:FILE|PATH)$/.test(name)) return false;
-  if (/^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR|(?:PRIVATE|PUBLIC)_KEY)|^(?:JWT|APP)_KEY$/.test(name))
+  if (
+    /^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR|(?:PRIVATE|PUBLIC)_KEY)|^(?:JWT|APP)_KEY$/.test(
+      name,
+    )
+  )
     return true;
   const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
   return usesPostgres && kind === POSTGRES && !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}) !== undefined;

@@ -47,7 +47,10 @@ export function scenarioText(draft: Draft, workload?: Workload, openPoints: read
     ...Object.entries(env).map(
       ([name, value]) => `  ${key(name)}: ${literal(value)},${value === givenEnv[name] ? '' : ' // made up'}`,
     ),
-    ...only(draft.sqliteCommands, `  BARKSIM_MIGRATIONS: JSON.stringify(${literal(draft.sqliteCommands)}), // for ${CREATE_TABLES}`),
+    ...only(
+      draft.sqliteCommands,
+      `  BARKSIM_MIGRATIONS: JSON.stringify(${literal(draft.sqliteCommands)}), // for ${CREATE_TABLES}`,
+    ),
     ...only(draft.files, `  BARKSIM_FILES: JSON.stringify(${literal(draft.files)}), // for ${CREATE_FILES}`),
     '};',
     '',
@@ -75,7 +78,10 @@ export function supportFiles(draft: Draft): Files {
   return Object.fromEntries([
     ...draft.stubs.map((stub) => [path.join(draft.base, stubFileOf(stub)), readTemplate('stub.mjs')]),
     ...only(draft.files, [path.join(draft.service.directory, CREATE_FILES), readTemplate('create-files.cjs')]),
-    ...only(draft.sqliteCommands, [path.join(draft.service.directory, CREATE_TABLES), readTemplate('create-tables.mjs')]),
+    ...only(draft.sqliteCommands, [
+      path.join(draft.service.directory, CREATE_TABLES),
+      readTemplate('create-tables.mjs'),
+    ]),
   ]);
 }
 
@@ -126,7 +132,11 @@ function serviceLines(draft: Draft, workload: Workload | undefined): string[] {
   const { base, service, start } = draft;
   const options = optionLines({
     args: start.args,
-    nodeOptions: [...only(draft.files, '--require', `./${CREATE_FILES}`), ...only(draft.sqliteCommands, '--import', `./${CREATE_TABLES}`), ...start.nodeOptions],
+    nodeOptions: [
+      ...only(draft.files, '--require', `./${CREATE_FILES}`),
+      ...only(draft.sqliteCommands, '--import', `./${CREATE_TABLES}`),
+      ...start.nodeOptions,
+    ],
     substitutes: findUnbuiltSiblings(service, base),
     waitFor: addressesOf(draft).map(({ node, port }) => `${node}:${port}`),
     ready: workload?.port,
@@ -173,7 +183,11 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
         ...routes.flatMap((route) => stepLines(baseUrl, route)),
         ...(openWrite === undefined
           ? []
-          : ['// TODO: Make this write succeed, with a real path, body and login.', "// If the service only reads, delete this step, and add 'writes/succeed' to `rules: { disable: [] }`.", ...stepLines(baseUrl, openWrite)]),
+          : [
+              '// TODO: Make this write succeed, with a real path, body and login.',
+              "// If the service only reads, delete this step, and add 'writes/succeed' to `rules: { disable: [] }`.",
+              ...stepLines(baseUrl, openWrite),
+            ]),
       ];
   return [
     ...optionLines({ startDate: recording?.startDate }),

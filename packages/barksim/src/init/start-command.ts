@@ -1,6 +1,15 @@
 /** Finds the services of a project, and how each starts: from its scripts, its main file, or the usual names of files. */
 import path from 'node:path';
-import { directoriesAbove, findMembers, isFile, readPackage, readYaml, relativePath, withSiblings, type Package } from '../repository/packages.ts';
+import {
+  directoriesAbove,
+  findMembers,
+  isFile,
+  readPackage,
+  readYaml,
+  relativePath,
+  withSiblings,
+  type Package,
+} from '../repository/packages.ts';
 import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
 import type { Variables } from '../repository/settings.ts';
 import { serverKindsOf } from './find-servers.ts';
@@ -18,12 +27,23 @@ const START_SCRIPTS = ['start:dev', 'dev', 'start', 'serve', 'server', 'dev:serv
 const PROGRAM_FILE = /\.[cm]?[jt]s$/;
 const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|(?:babel|sucrase)-node|vite-node|esno|bun)$/;
 const PRELOADS = ['--import', '--require', '-r'];
-const WITH_VALUE = [...PRELOADS, '--loader', '--project', '-P', '--tsconfig', '--ignore', '--exclude', '--include', '--watch-path'];
+const WITH_VALUE = [
+  ...PRELOADS,
+  '--loader',
+  '--project',
+  '-P',
+  '--tsconfig',
+  '--ignore',
+  '--exclude',
+  '--include',
+  '--watch-path',
+];
 /** barksim compiles TypeScript itself, and the scenario has the variables. */
 const NEEDLESS_PRELOAD = /^(?:tsx|ts-node|tsconfig-paths|dotenv|@swc|@?babel|esbuild|esm$|sucrase|source-map-support)/;
 const TRANSPILERS = /^(?:@?babel[/-](?:cli|node|register)|esm|sucrase|tsx)$/;
 const USUAL_FILES = ['server', 'main', 'www', 'index', 'app'].flatMap((name) =>
-  ['src/', '', 'bin/', 'src/bin/', 'server/', 'app/'].map((folder) => folder + name));
+  ['src/', '', 'bin/', 'src/bin/', 'server/', 'app/'].map((folder) => folder + name),
+);
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.cjs'];
 const BUILD_FOLDER = /^(?:dist|build|lib|out)\/(?:(?:src|esm|cjs)\/)?/;
 const FRAMEWORKS = /^(?:express|fastify|koa|hono|restify|@hapi\/hapi|@(?:nestjs|adonisjs)\/core|@apollo\/server)$/;
@@ -103,15 +123,15 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
   if (!RUNS_PROGRAMS.test(program)) return undefined;
   // `ace` is the command line of AdonisJS. It only adds a compiler to these files.
   if (rest[0] === 'ace')
-    return rest[1] === 'serve' ? { ...command, file: 'bin/server.ts' } : { ...command, file: 'bin/console.ts', args: rest.slice(1) };
+    return rest[1] === 'serve'
+      ? { ...command, file: 'bin/server.ts' }
+      : { ...command, file: 'bin/console.ts', args: rest.slice(1) };
   const parts = rest
-.map((word) => (word === '.' ? (owner.main ?? 'index') : word))
-.flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
+    .map((word) => (word === '.' ? (owner.main ?? 'index') : word))
+    .flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
   const isProgram = (word: string): boolean =>
     (findSource(owner.directory, word) ?? findProgram(owner.directory, word)) !== undefined;
-  const at = parts.findIndex(
-    (word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && isProgram(word),
-  );
+  const at = parts.findIndex((word, index) => !WITH_VALUE.includes(parts[index - 1] ?? '') && isProgram(word));
   if (at < 0) return undefined;
   const nodeOptions = parts
     .slice(0, at)

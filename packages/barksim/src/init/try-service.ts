@@ -48,7 +48,10 @@ function usesPostgres({ servers, service }: Draft): boolean {
 function withSchemas({ draft, trial }: Attempt, schemas: readonly Schema[]): Draft[] {
   if (usesPostgres(draft)) return schemas.map((schema) => ({ ...draft, schema }));
   const { service } = draft;
-  const lines = hasSqliteClient(service) && trial.sqliteTables.length === 0 ? schemas.flatMap(({ migrate }) => migrate?.command ?? []) : [];
+  const lines =
+    hasSqliteClient(service) && trial.sqliteTables.length === 0
+      ? schemas.flatMap(({ migrate }) => migrate?.command ?? [])
+      : [];
   return lines.flatMap((line) => {
     const sqliteCommands = commandsIn(service, line).map((command) => nodeArgumentsOf(service, command));
     return sqliteCommands.every((each) => each !== undefined) ? [{ ...draft, sqliteCommands }] : [];

@@ -55,8 +55,7 @@ function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCo
   if (ENV_LOADERS.includes(program))
     return next(rest.includes('--') ? rest.slice(rest.indexOf('--') + 1) : skipOptions(rest), { loadsEnvFile: true });
   if (program === 'concurrently') return rest.flatMap((line) => nextLine(line.replace(/^npm:/, 'npm run ')));
-  if (SCRIPT_RUNNERS.includes(program))
-    return rest.flatMap((script) => nextLine(owner.scripts[script] ?? ''));
+  if (SCRIPT_RUNNERS.includes(program)) return rest.flatMap((script) => nextLine(owner.scripts[script] ?? ''));
   if (/^(?:ba)?sh$/.test(program) && rest[0] === '-c') return nextLine(rest[1] ?? '');
   if (program === 'nodemon') return nextLine(...readNodemon(owner, rest));
   if (MANAGERS.includes(program)) {

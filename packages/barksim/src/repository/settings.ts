@@ -24,7 +24,8 @@ interface ComposeService {
   readonly volumes?: readonly unknown[];
 }
 
-const ENV_FILES = '{,config/,configs/,env/,envs/,environment/,environments/,src/,src/config/,docker/}{.env*,env[._-]*,*.env,.*.env,*.env.*}';
+const ENV_FILES =
+  '{,config/,configs/,env/,envs/,environment/,environments/,src/,src/config/,docker/}{.env*,env[._-]*,*.env,.*.env,*.env.*}';
 const COMPOSE_FILES = '{,docker/,.docker/,infra/,infra/docker/,deploy/,.devcontainer/}{docker-,}compose*.{yml,yaml}';
 const TEMPLATE = /(?:^|[._-])(?:examples?|sample|template|dist|defaults?|tm?pl)(?:$|[._-])/i;
 /** Such files count only if git has them, because they may have the secrets of one developer. */

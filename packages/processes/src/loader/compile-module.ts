@@ -109,7 +109,11 @@ interface Variant {
   readonly isCounted: boolean;
 }
 
-function compile(file: string, text: string, { format, isRequired, isTranspiled, isDebugged, isCounted }: Variant): CompiledModule {
+function compile(
+  file: string,
+  text: string,
+  { format, isRequired, isTranspiled, isDebugged, isCounted }: Variant,
+): CompiledModule {
   const maps: SourceMapPayload[] = [];
   const apply = ({ code, map, errors }: { code: string; map?: SourceMap; errors: OxcError[] }): string => {
     if (errors.length > 0)

@@ -115,7 +115,9 @@ export class ModuleFiles {
     if (written !== undefined) return written;
     const file = this.#found.has(request) ? request : this.#findReal(request, importer, by);
     if (file === undefined)
- return isPath ? undefined : (this.#findWrittenPackage(request, importer) ?? this.#findInNodePath(request, importer, by));
+      return isPath
+        ? undefined
+        : (this.#findWrittenPackage(request, importer) ?? this.#findInNodePath(request, importer, by));
     return findChange(this.#guest, file) === 'removed' ? undefined : file;
   }
 
@@ -124,7 +126,9 @@ export class ModuleFiles {
     if (by === 'import' && !isTypeScript(importer)) return undefined;
     const { options, workingDirectory } = this.#guest;
     const folders = (options.env['NODE_PATH'] ?? '').split(':').filter(Boolean);
-    return folders.map((folder) => this.#find(path.resolve(workingDirectory, folder, request), importer, by)).find(Boolean);
+    return folders
+      .map((folder) => this.#find(path.resolve(workingDirectory, folder, request), importer, by))
+      .find(Boolean);
   }
 
   /** Packages on the simulated disk have a `main`, but no `exports`. */

@@ -100,10 +100,14 @@ class AddonDatabase {
   constructor(guest: Guest, [filename, ...args]: unknown[]) {
     if (typeof filename !== 'string') throw new TypeError('String expected');
     this.filename = filename;
-    this.mode = typeof args[0] === 'number' ? args[0] : code.OPEN_READWRITE | code.OPEN_CREATE | OPEN_FLAGS.OPEN_FULLMUTEX;
+    this.mode =
+      typeof args[0] === 'number' ? args[0] : code.OPEN_READWRITE | code.OPEN_CREATE | OPEN_FLAGS.OPEN_FULLMUTEX;
     this.#session = new Session(guest);
     sessions.set(this, this.#session);
-    this.#session.add({ work: () => this.#session.open(filename, this.mode), onEnd: replyTo(this, takeCallback(args), 'open') });
+    this.#session.add({
+      work: () => this.#session.open(filename, this.mode),
+      onEnd: replyTo(this, takeCallback(args), 'open'),
+    });
   }
 
   get open(): boolean {
@@ -114,7 +118,10 @@ class AddonDatabase {
     const work = (): void => {
       const { connection } = this.#session;
       if (connection.statements.size > 0)
-        throw this.#session.createError(code.BUSY, 'unable to close due to unfinalized statements or unfinished backups');
+        throw this.#session.createError(
+          code.BUSY,
+          'unable to close due to unfinalized statements or unfinished backups',
+        );
       connection.close();
     };
     this.#session.add({ work, onEnd: replyTo(this, callback, 'close'), isLast: true });
@@ -259,7 +266,8 @@ class AddonStatement {
         statement.clearBindings();
       }
       for (const [place, value] of bindings)
-        if (value !== undefined) statement.bind(typeof place === 'number' ? place : statement.parameters.indexOf(place), value);
+        if (value !== undefined)
+          statement.bind(typeof place === 'number' ? place : statement.parameters.indexOf(place), value);
       return use(statement);
     };
     this.#session.add({ work, onEnd: (...outcome) => this.#statement && reply(...outcome) });
@@ -270,7 +278,10 @@ class AddonStatement {
 /** The classes are new for each process, because the package changes their prototypes. */
 export function createSqlite3Addon(guest: Guest): object {
   const { wasm } = libraryOf(guest);
-  const results = Object.entries(wasm.readConstants('resultCodes')).map(([name, value]) => [name.replace('SQLITE_', ''), value]);
+  const results = Object.entries(wasm.readConstants('resultCodes')).map(([name, value]) => [
+    name.replace('SQLITE_', ''),
+    value,
+  ]);
   return {
     ...Object.fromEntries(results),
     ...OPEN_FLAGS,
