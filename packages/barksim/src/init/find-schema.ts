@@ -60,8 +60,9 @@ export function findSchemas(service: Package, base: Package, initialSql: readonl
     );
   return [
     ...ofCommands(scriptLines),
-    ...ofFiles(owners.flatMap(findSql).slice(0, 1)),
+    ...ofFiles(owners.flatMap(findSqlMigrations).slice(0, 1)),
     ...ofCommands(toolLines),
+    ...ofFiles(owners.flatMap(findOtherSql).slice(0, 1)),
     ...ofFiles(initialSql),
   ];
 }
@@ -162,10 +163,14 @@ function schemaFolderOf(file: string): string {
   return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds|seeders|drizzle|schema))\/.*/, '');
 }
 
-function findSql({ directory }: Package): string[] {
+function findSqlMigrations({ directory }: Package): string[] {
+  const files = findFiles(directory, ['**/{migration,migrations,drizzle,schema}/**/*.sql', NO_SOURCES]);
+  return files.map((file) => path.join(directory, schemaFolderOf(file)));
+}
+
+function findOtherSql({ directory }: Package): string[] {
   const find = (pattern: string): string[] => findFiles(directory, [pattern, NO_SOURCES]);
   return [
-    ...find('**/{migration,migrations,drizzle,schema}/**/*.sql').map(schemaFolderOf),
     // Numbered files, also those of Flyway.
     ...find('*/**/{,V}[0-9]*.sql').map((file) => path.dirname(file)),
     ...find('**/{*schema,init*,database,db,*tables,structure,setup,ddl}.sql'),
