@@ -23,8 +23,7 @@ export interface Site {
 const NOT_EXECUTED = /^(?:(?:Block|Empty)Statement|FunctionDeclaration)$/;
 
 /** The start of the statements that the compiler writes for imports and exports. */
-const LINKING =
-  /^(?:(?:const \w+ = )?(?:await | +)?__vite_ssr_(?:import|exportAll)__|Object\.\w+\(__vite_ssr_exports__)/;
+const LINKING = /^(?:(?:const \w+ = )?(?:await | +)?__vite_ssr_(?:import|exportAll)__|\w+\(__vite_ssr_exports__)/;
 const LINKING_LENGTH = 80;
 
 export function siteOf(form: Site['form'], node: AnyNode): Site {
