@@ -31,6 +31,7 @@ const folder = temporaryFolder('recordings');
 const recordings = {
   visits: Array.from({ length: sized(2, 63) }, (_, number) => visit(number)).flat(),
   masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-credential-0001'))],
+  reads: [entry('GET /mails')],
   flawed: [
     ...visit(1).slice(0, 4),
     entry('POST /cart', as('token-1'), { body: { coupon: 'coupon-1' } }),
@@ -112,7 +113,7 @@ describe('writes/succeed', () => {
   it.for([
     ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*was masked/],
     ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
-    ['reading', /only reads.*such as POST \/orders/],
+    ['reading', /^No write succeeds\. The recording only reads/],
   ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
   });

@@ -1,16 +1,13 @@
 /** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
 import type { ExtendedScenario, RehearsalSetup, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
-import { packageDirectoryOf } from '@barksim/processes';
 import { ServiceFaults } from './aiming/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
-import { findDocumentedRoutes } from './recording/recording.ts';
 import { SERVICE_RULES } from './rules/rule-names.ts';
-import { findIdleGroups, runGapRules } from './rules/run-gaps.ts';
-import { findTestModule } from './tester/test-module.ts';
+import { findIdleGroups, RUN_GAP_RULES } from './rules/run-gaps.ts';
 import { STEPS } from './workload/fewer-steps.ts';
 import { checkPlannedWorkload } from './planned-steps.ts';
 import { WorkloadTest } from './workload/workload-test.ts';
@@ -31,7 +28,7 @@ export function extendScenario(
     new WorkloadTest(scenario, createTester(scenario.test), (plan, streams) => steering.needsOf(plan, streams));
   return {
     rules: SERVICE_RULES,
-    runGapRules: runGapRules(() => findDocumentedRoutes(packageDirectoryOf(findTestModule(scenario.test!)))),
+    runGapRules: RUN_GAP_RULES,
     findCampaignGaps: findIdleGroups,
     faultKinds: SERVICE_FAULTS,
     steering,

@@ -20,11 +20,11 @@ export const racy = defineScenario({
   nodes: { shop: nodeProcess('shop.mjs', { env: { RACE: '1' } }) },
   workload: recorded('visits'),
 });
-export const reading = defineScenario({ ...shop, name: 'reading', workload: { read } });
+export const reading = defineScenario({ ...shop, name: 'reading', workload: recorded('reads') });
 export const readOnly = defineScenario({
   ...shop,
   name: 'read-only',
-  workload: { read },
+  workload: recorded('reads'),
   rules: { disable: ['writes/succeed'] },
 });
 export const denied = defineScenario({

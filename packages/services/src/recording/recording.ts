@@ -30,9 +30,6 @@ export interface Recording {
   readonly api: ApiRoutes | undefined;
 }
 
-/** The names that the OpenAPI specification recommends. */
-const API_FILES = ['openapi.json', 'openapi.yaml'];
-
 /** Files are relative to `base`. Throws ContractError if an argument or a file is invalid. */
 export function loadRecording(name: string, options: RecordingOptions, base: string): Recording {
   checkOptions(options ?? {});
@@ -53,11 +50,6 @@ export function loadRecording(name: string, options: RecordingOptions, base: str
     mailSources: new Set(options.mails === undefined ? [] : mailLinks.map(({ from }) => from)),
     api: loadApi(options, base),
   };
-}
-
-/** Returns the routes of the OpenAPI document of a package, if it has one. */
-export function findDocumentedRoutes(directory: string): string[] {
-  return API_FILES.flatMap((name) => readOpenApi(readFile(directory, name) ?? '{}')?.routes ?? []);
 }
 
 function checkOptions(options: RecordingOptions): void {

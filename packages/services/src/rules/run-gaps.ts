@@ -33,27 +33,25 @@ const LONGER = 6;
 /** Further events for the second run, because the first one may have had none. */
 const SPARE_EVENTS = 10_000;
 
-/** A later rule would only repeat the consequences of an earlier one. `documented` returns the known routes. */
-export function runGapRules(documented: () => readonly string[]): RunGapRule[] {
-  const findWrites: RunGapRule = (report) => findMissingWrites(report, documented);
-  // Missing writes come first in the summary, but must not hide their cause.
-  const afterWrites =
-    (find: RunGapRule): RunGapRule =>
-    (...args) => {
-      const gaps = find(...args);
-      return gaps.length === 0 ? [] : [...findWrites(...args), ...gaps];
-    };
-  return [
-    findExitCodes,
-    findUnfinished,
-    findUnstarted,
-    afterWrites(findFailedRequests),
-    findStoppedServers,
-    afterWrites(findFailedSteps),
-    findWrites,
-    findBrokenRoutes,
-    findUnusedServer,
-  ];
+/** A later rule would only repeat the consequences of an earlier one. */
+export const RUN_GAP_RULES: readonly RunGapRule[] = [
+  findExitCodes,
+  findUnfinished,
+  findUnstarted,
+  afterMissingWrites(findFailedRequests),
+  findStoppedServers,
+  afterMissingWrites(findFailedSteps),
+  findMissingWrites,
+  findBrokenRoutes,
+  findUnusedServer,
+];
+
+/** Missing writes come first in the summary, but must not hide their cause. */
+function afterMissingWrites(find: RunGapRule): RunGapRule {
+  return (report, ...rest) => {
+    const gaps = find(report, ...rest);
+    return gaps.length === 0 ? [] : [...findMissingWrites(report), ...gaps];
+  };
 }
 
 /** Finds the groups that have done nothing in any seed of a campaign. */

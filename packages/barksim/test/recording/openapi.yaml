@@ -1,4 +1,0 @@
-openapi: 3.0.3
-paths:
-  /orders:
-    post: {}
