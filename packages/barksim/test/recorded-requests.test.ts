@@ -84,6 +84,7 @@ describe('a recording', () => {
     expect([verdict, gaps]).toEqual(['pass', []]);
     expect(warnings).toMatchInlineSnapshot(`
       [
+        "Request 9 has replayed, but gets status 500 when it is sent again.",
         "Request 6 gets status 404 instead of 200 ("no such route"). It needs body.coupon, which the reply to request 5 lacks.",
         "Request 7 gets status 404 instead of 200 ("no such route"). It needs request 6, which has not replayed.",
         "Request 8 is not sent, because it has status 500 in the recording.",

@@ -73,27 +73,29 @@ export class Player {
   }
 
   /**
-   * Sends a request after its missing prerequisites, and returns whether it has succeeded. A logout, a delete or a crash may
-   * have made the known values useless. A second round therefore sends all prerequisites again.
+   * Sends a request after its missing prerequisites. A logout, a delete or a crash may have made the known values useless. A
+   * second round therefore sends all prerequisites again. Returns the last reply, or undefined if a prerequisite has failed.
    */
-  async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<boolean> {
+  async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<HttpReply | undefined> {
     const { prerequisites } = this.#recording;
     const copies = target.hasWritten && mayOverlap && client.random.chance(TWICE_PPM) ? 2 : 1;
     const live = new Map(this.#live);
-    const playAfter = async (earlier: readonly LinkedExchange[], reuses: boolean): Promise<boolean> => {
+    const playAfter = async (earlier: readonly LinkedExchange[], reuses: boolean): Promise<HttpReply | undefined> => {
       for (const each of earlier) {
         if (reuses && live.has(each.number)) continue;
         const { status } = await this.#play(each, live, client);
         if (status >= 500 && !live.has(each.number) && prerequisites.dependsOn(target.number, each.number))
-          return false;
+          return undefined;
       }
       this.#live = new Map(live);
       const isKnown = live.has(target.number);
       const reply = await this.#play(target, live, client, copies);
       if (!isKnown) this.#live = new Map(live);
-      return isSameOutcome(target.reply, reply);
+      return reply;
     };
-    return (await playAfter(prerequisites.linkedTo(target), true)) || playAfter(prerequisites.relatedTo(target), false);
+    const first = await playAfter(prerequisites.linkedTo(target), true);
+    if (first !== undefined && isSameOutcome(target.reply, first)) return first;
+    return playAfter(prerequisites.relatedTo(target), false);
   }
 
   /** If the request replays, its values replace the old ones in `live`, and those that depended on them are removed. */

@@ -254,7 +254,7 @@ function isRefusal(outcome: string): boolean {
 
 /** Runs with faults cannot report such a route: `process/recovers` judges only those that work without faults. */
 function findBrokenRoutes(report: RunReport): NodeGap[] {
-  // A recorded request may lack its data, or repeat a write that works only once.
+  // A recorded request may lack its data, or repeat a write that works only once. It has a warning instead.
   const replayed = [...recordedNamesIn(report)].flatMap((step) =>
     Object.keys(report.tested.steps?.[step]?.responses ?? {}).map(servedRouteOf),
   );

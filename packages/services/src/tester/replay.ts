@@ -50,13 +50,13 @@ export class Replay {
     const exchange = random.pick(
       exchanges.filter(({ number, reply }) => isSuccess(reply) && !unreplayed.includes(number)),
     );
-    const hasSucceeded = await attempt(() =>
-      player.playAlone(exchange, client, this.#options.overlapsRequests === true),
-    ).catch((error) => {
-      if (this.#guest.probe.isUndisturbed()) return false;
-      throw error;
+    const mayOverlap = this.#options.overlapsRequests === true;
+    const reply = await attempt(() => player.playAlone(exchange, client, mayOverlap)).catch((error) => {
+      if (!this.#guest.probe.isUndisturbed()) throw error;
+      this.#warnOfRepeat(name, exchange, this.#describe(error));
     });
-    if (!hasSucceeded) throw REFUSED;
+    if (reply && reply.status >= 500) this.#warnOfRepeat(name, exchange, `gets status ${reply.status}`);
+    if (!reply || !isSameOutcome(exchange.reply, reply)) throw REFUSED;
   }
 
   /** Call this after the steps of the run without faults. `requested` has the kinds of the calls that have succeeded. */
@@ -95,16 +95,15 @@ export class Replay {
   ): Promise<{ problem?: string; needsLogin?: boolean }> {
     const { status } = exchange.reply;
     if (status >= 500) return { problem: `is not sent, because it has status ${status} in the recording` };
-    const { mask } = this.#guest;
     try {
       const reply = await player.playInOrder(exchange, client);
       if (isSameOutcome(exchange.reply, reply)) return {};
       return {
-        problem: explain(exchange, reply, player.live, mask),
+        problem: explain(exchange, reply, player.live, this.#guest.mask),
         needsLogin: hasLogin(exchange) || isDenied(reply),
       };
     } catch (error) {
-      return { problem: `fails with ${mask(String((error as Error).cause ?? error))}` };
+      return { problem: this.#describe(error) };
     }
   }
 
@@ -118,6 +117,17 @@ export class Replay {
     if (api === undefined)
       this.#warn(`${openApi} is no OpenAPI document`, 'The option `openApi` needs JSON or YAML with `paths`.');
     return api;
+  }
+
+  #describe(error: unknown): string {
+    return `fails with ${this.#guest.mask(String((error as Error).cause ?? error))}`;
+  }
+
+  /** Warns in the run without faults. The service may have broken down, or the request may work only once. */
+  #warnOfRepeat(name: string, { number }: LinkedExchange, problem: string): void {
+    const { countsResponses, mustSucceed } = this.#options;
+    if (countsResponses && mustSucceed.includes(name))
+      this.#warn(`${name} stops working`, `Request ${number} has replayed, but ${problem} when it is sent again.`);
   }
 
   #warn(subject: string, seen: string): void {
