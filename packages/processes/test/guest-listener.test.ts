@@ -35,13 +35,13 @@ it('tells both ends of a connection what they send and get', async () => {
   const main = `
     import net from 'node:net';
     net.createServer((socket) => socket.once('data', () => socket.end('pong!'))).listen(80);
-    net.connect(80, 'localhost').resume().write('ping');`;
+    const client = net.connect(80, 'localhost', () => client.write('ping')).resume();`;
   const socket = (log: Log, side: string): SocketListener => ({
     onOpen: () => log(`${side} is open`),
     onTransmit: (bytes) => log(`${side} sends ${bytes}`),
     onData: (length) => log(`${side} gets ${length} bytes`),
     onBreak: (code) => log(`${side} gets ${code}`),
-    onWriteCall() {},
+    onWriteCall: () => log(`${side} calls write`),
     onClose() {},
     onReplaced() {},
   });
@@ -51,6 +51,7 @@ it('tells both ends of a connection what they send and get', async () => {
   }));
   expect(events).toEqual([
     'client is open',
+    'client calls write',
     'client sends ping',
     'server gets 4 bytes',
     'server sends pong!',

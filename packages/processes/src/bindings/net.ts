@@ -112,7 +112,11 @@ export function createNet(context: HandleContext): SimulatedNet {
       if (typeof isAutomatic === 'boolean')
         normalized[0] = { ...options, autoSelectFamily: false, lookup: chooseLookup(this, options, isAutomatic) };
       if (options.port !== undefined || options.path) renewHandle(this);
-      return super.connect(normalized as any);
+      super.connect(normalized as any);
+      // Node's `connect` has replaced `write` with that of its own class.
+      Reflect.deleteProperty(this, 'write');
+      if (this.write !== Socket.prototype.write) this.write = Socket.prototype.write;
+      return this;
     }
 
     override write(...args: [any, any?, any?]): boolean {
