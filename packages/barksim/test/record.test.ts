@@ -27,8 +27,10 @@ describe('barksim record', () => {
       await post('/echo', [process.env.JWT_SECRET]);
       await post('/payments', { bank: 'http://localhost:' + bank.address().port + '/charges' });
       await fetch(url + '/logo');
+      await post('/echo', { query: '{ me { id } }' });
       process.kill(process.pid, 'SIGKILL');`);
     expect(stdout).toContain('Left out 1 request to other servers than the service, such as GET /charges.');
+    expect(stdout).toContain('4 requests, with 2 successful writes');
     expect(stdout).toContain('The command failed with SIGKILL.');
     expect(readEntries()).toMatchObject([
       {
@@ -37,6 +39,7 @@ describe('barksim record', () => {
       },
       { response: { content: { text: 'paid' } } },
       { response: { content: { text: '//4=', encoding: 'base64' } } },
+      { request: { method: 'POST' } },
     ]);
     expect(filesIn('.')).not.toContain('.env');
     expect(status).toBe(0);

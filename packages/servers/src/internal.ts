@@ -1,5 +1,4 @@
-/** For `barksim init` and `barksim record`. Not public. */
-export { postgresServerIn } from './postgres/postgres-server.ts';
+/** For `barksim record`. Not public. */
 export type { Fixtures, Omission } from './postgres/fixtures.ts';
 export { TemporaryPostgres } from './postgres/temporary-postgres.ts';
 export { TemporaryNetwork } from './temporary/temporary-network.ts';

@@ -1,7 +1,9 @@
 /** `barksim record`: saves the requests that a service gets while a command runs, and the rows that its tests insert. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { isSuccess, isWrite } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
+import { graphQlOperation } from '@barksim/wire';
 import { findProject } from '../config/project.ts';
 import { loadScenarioFiles } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
@@ -10,7 +12,8 @@ import { counted } from '../output/numbers.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
 import { CredentialMask } from '../record/credentials.ts';
-import { formatHar } from '../record/har.ts';
+import type { Exchange } from '../record/exchanges.ts';
+import { formatHar, requestOf, responseOf } from '../record/har.ts';
 import { describeGaps, NO_REQUESTS } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
 import { refuseDatabaseFiles, surroundingsOf, type Surroundings } from '../record/surroundings.ts';
@@ -109,9 +112,7 @@ function report(terminal: Terminal, session: Session, { directory, settings }: S
 /** Returns the lines that say what the files have. */
 function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, files: Files): string[] {
   const { sql = '', rowCount = 0 } = fixtures ?? {};
-  const writes = exchanges.filter(
-    ({ method, response }) => !/^(GET|HEAD|OPTIONS)$/.test(method) && response.status < 400,
-  );
+  const writes = exchanges.filter(hasWritten);
   const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
   const lines = [`Wrote ${path.relative('', files.har)}: ${requests}.`];
   replaceFile(
@@ -124,6 +125,11 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
     lines.push(`Wrote ${path.relative('', files.sql)}: ${counted(rowCount, 'row')} inserted outside of any request.`);
   }
   return mask.count === 0 ? lines : [...lines, `Masked ${counted(mask.count, 'credential')} from outside the test.`];
+}
+
+function hasWritten(exchange: Exchange): boolean {
+  const reply = { status: exchange.response.status, body: responseOf(exchange).body.toString() };
+  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString())) && isSuccess(reply);
 }
 
 /** Keeps the earlier content if the disk is full. */

@@ -1,5 +1,6 @@
 /** Replaces the credentials that are not those of the test. The same credential always gets the same stand-in. */
 import { createHmac } from 'node:crypto';
+import { STAND_IN_PREFIX } from '@barksim/services/internal';
 import { findValues, realSecretsIn, spellingsOf } from '@barksim/wire';
 import type { Exchange } from './exchanges.ts';
 import { headerOf, responseOf } from './har.ts';
@@ -49,7 +50,7 @@ export class CredentialMask {
 
   #standInFor(credential: string): string {
     if (!this.#standIns.has(credential))
-      this.#standIns.set(credential, `masked-credential-${String(this.count + 1).padStart(4, '0')}`);
+      this.#standIns.set(credential, STAND_IN_PREFIX + String(this.count + 1).padStart(4, '0'));
     return this.#standIns.get(credential)!;
   }
 }

@@ -28,6 +28,10 @@ export function headerOf({ headers }: Pick<Message, 'headers'>, wanted: string):
   return headers.find(({ name }) => name === wanted)?.value ?? '';
 }
 
+export function requestOf({ headers, bodies }: Exchange): Message {
+  return decode(headers, bodies['request-body']);
+}
+
 export function responseOf({ response, bodies }: Exchange): Message {
   return decode(response.headers, bodies['response-body']);
 }
@@ -57,7 +61,7 @@ export function formatHar(exchanges: readonly Exchange[], mails: readonly SentMa
 
 function entryOf(exchange: Exchange, mask: MaskText): object {
   const { method, url, atMillis, response: end } = exchange;
-  const [request, response] = [decode(exchange.headers, exchange.bodies['request-body']), responseOf(exchange)];
+  const [request, response] = [requestOf(exchange), responseOf(exchange)];
   const query = new URLSearchParams(/\?.*/.exec(url)?.[0]);
   const time = Math.round(end.atMillis - atMillis);
   return {

@@ -60,16 +60,14 @@ function describeCommand(
   eventsFile: string,
 ): { words: string[]; env: NodeJS.ProcessEnv } {
   const recorder = fileURLToPath(new URL('bundle/recorder.cjs', PACKAGE));
-  const { words, env } = network.confine(command, `--require ${JSON.stringify(recorder)}`);
-  // Variables such as PGSSLMODE and PGOPTIONS belong to the user's own databases.
-  const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name)));
-  const own = {
+  const env = {
+    ...settings,
     [EVENTS_VARIABLE]: eventsFile,
     [NODE_ENV_VARIABLE]: settings['NODE_ENV'],
     // The mail server has no valid certificate, and no real host is in reach.
     NODE_TLS_REJECT_UNAUTHORIZED: '0',
   };
-  return { words, env: { ...inherited, ...settings, ...env, ...own } };
+  return network.confine(command, env, `--require ${JSON.stringify(recorder)}`);
 }
 
 /** `node --env-file=.env` fails without that file. If it is missing, it is a link into `folder` while `work` runs. */

@@ -12,6 +12,7 @@ import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
 import { packImage, unpackImage } from '../real/image.ts';
 import { ScheduledServer, type Launch, type ServerReply, type ServerRequest } from '../real/scheduled-server.ts';
+import { inheritedVariables } from '../real/server-directory.ts';
 import { ServerLink } from '../real/server-link.ts';
 import { describeBatch } from './client-session.ts';
 import { describeOutput, describeWait } from './command-output.ts';
@@ -100,11 +101,9 @@ function environmentOf(
   { user = 'postgres', database = 'postgres' }: MigrationJob,
   directory: string,
 ): NodeJS.ProcessEnv {
-  // Variables such as PGSERVICE and PGOPTIONS belong to the user's own databases.
-  const inherited = Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name));
   const [userName, databaseName] = [user, database].map(encodeURIComponent);
   return {
-    ...Object.fromEntries(inherited),
+    ...inheritedVariables(),
     PATH: [...listProgramFolders(directory), process.env['PATH']].join(path.delimiter),
     DATABASE_URL: `postgresql://${userName}@127.0.0.1:${MIGRATION_PORT}/${databaseName}`,
     PGHOST: '127.0.0.1',

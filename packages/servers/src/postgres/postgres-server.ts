@@ -28,15 +28,7 @@ import { TemporaryPostgres } from './temporary-postgres.ts';
  * });
  */
 export function postgresServer(options: PostgresOptions = {}): NodeProcess {
-  return postgresServerIn(baseDirectoryOf(postgresServer), options, rememberCaller(postgresServer));
-}
-
-/** Like `postgresServer`, with paths and commands that are relative to `base`. */
-export function postgresServerIn(
-  base: string,
-  options: PostgresOptions,
-  locate: CheckedServer['locate'] = () => undefined,
-): NodeProcess {
+  const [base, locate] = [baseDirectoryOf(postgresServer), rememberCaller(postgresServer)];
   checkArguments(locate, () => {
     checkPostgresOptions(options);
     checkInstallationOptions(POSTGRES, options);

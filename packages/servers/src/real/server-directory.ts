@@ -18,6 +18,11 @@ export const SERVER_USER: { readonly uid?: number; readonly gid?: number } =
 /** The whole environment of a server. Nothing of the user's may change a run. */
 export const SERVER_ENVIRONMENT = { PATH: '/usr/bin:/bin', TZ: 'UTC', LC_ALL: 'C' };
 
+/** Returns the variables for a command of the user. Those such as PGSERVICE belong to the user's own databases. */
+export function inheritedVariables(): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name)));
+}
+
 export function giveToServer(file: string): void {
   if (SERVER_USER.uid !== undefined) fs.chownSync(file, SERVER_USER.uid, SERVER_USER.gid!);
 }

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { copyLibrary } from '../real/library.ts';
-import { createServerDirectory } from '../real/server-directory.ts';
+import { createServerDirectory, inheritedVariables } from '../real/server-directory.ts';
 import { readBytes, type TemporaryServer } from './temporary-server.ts';
 
 const LIBRARY = 'lockstep.so';
@@ -34,7 +34,7 @@ export class TemporaryNetwork {
   }
 
   /** Returns the words and the variables that run a command in this network. Its Node.js processes get `nodeOptions`. */
-  confine(command: readonly string[], nodeOptions: string): { words: string[]; env: Record<string, string> } {
+  confine(command: readonly string[], env: NodeJS.ProcessEnv, nodeOptions: string): { words: string[]; env: NodeJS.ProcessEnv } {
     copyLibrary(path.join(this.directory, LIBRARY));
     // The shell loads the filter also for a static program. Linux only warns if it cannot preload a library.
     const script = `[ "$(LOCKSTEP_MODE=probe /bin/sh -c :)" = lockstep ] && exec "$@"
@@ -43,6 +43,8 @@ export class TemporaryNetwork {
     return {
       words: ['/bin/sh', '-c', script, 'barksim', ...command],
       env: {
+        ...inheritedVariables(),
+        ...env,
         LD_PRELOAD: `${this.#shortPath}/${LIBRARY}`,
         LOCKSTEP_MODE: 'record',
         LOCKSTEP_SOCKET: this.#shortPath,

@@ -1,6 +1,9 @@
 /** The requests of a recording and their replies, as plain data. */
 import type { Micros } from '@barksim/sim-core';
 
+/** Starts the text that `barksim record` writes in place of a credential. */
+export const STAND_IN_PREFIX = 'masked-credential-';
+
 export interface HttpRequest {
   readonly method: string;
   /** The path and the query. */
@@ -56,7 +59,7 @@ export function parseJson(text: string): object | undefined {
 }
 
 /** GraphQL sends its errors with status 200. */
-export function isSuccess({ status, body }: HttpReply): boolean {
+export function isSuccess({ status, body }: Omit<HttpReply, 'headers'>): boolean {
   if (status >= 400) return false;
   const { errors } = ((body.includes('"errors"') && parseJson(body)) || {}) as { errors?: unknown };
   return !Array.isArray(errors) || errors.length === 0;

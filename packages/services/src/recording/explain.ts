@@ -1,13 +1,11 @@
 /** Says why a request has not replayed. */
 import { isSecretName } from '@barksim/wire';
 import type { LiveValues } from './bind.ts';
-import type { HttpReply } from './exchange.ts';
+import { STAND_IN_PREFIX, type HttpReply } from './exchange.ts';
 import { isFromMail, keyOf, type LinkedExchange } from './link.ts';
 import { slotsOf } from './slots.ts';
 
 const SHOWN_LENGTH = 120;
-/** Starts the text that `barksim record` writes in place of a credential. */
-const STAND_IN = 'masked-credential-';
 
 /** `mask` gets the whole body, because it would not recognize half a credential. */
 export function explain(
@@ -48,7 +46,7 @@ function findMissingValue({ links }: LinkedExchange, live: LiveValues): string |
 }
 
 function findMasked({ request, links }: LinkedExchange): string | undefined {
-  const masked = slotsOf(request).find((slot) => slot.value.includes(STAND_IN) && !links.has(keyOf(slot)));
+  const masked = slotsOf(request).find((slot) => slot.value.includes(STAND_IN_PREFIX) && !links.has(keyOf(slot)));
   return masked && `Its \`${masked.name}\` was masked: record with credentials that are meant for tests`;
 }
 

@@ -12,8 +12,13 @@ export function routeOf(request: HttpRequest, isParameter: (slot: Slot) => boole
 
 /** The route may have a host, as the kind of a call does. */
 export function isWriteRoute(route: string): boolean {
-  const [method = '', , operation = 'mutation'] = route.split(' ');
-  return !['GET', 'HEAD', 'OPTIONS'].includes(method) && operation === 'mutation';
+  const [method = '', , operation] = route.split(' ');
+  return isWrite(method, operation);
+}
+
+/** `operation` is that of GraphQL, such as `query me`. */
+export function isWrite(method: string, operation = 'mutation'): boolean {
+  return !['GET', 'HEAD', 'OPTIONS'].includes(method) && operation.startsWith('mutation');
 }
 
 /** Returns the route of a call as its server knows it: without the host and the operation. */
