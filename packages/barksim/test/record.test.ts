@@ -47,16 +47,16 @@ describe('barksim record', () => {
 
   it('masks real and foreign credentials, and keeps those of the test', async () => {
     write('.env', 'BANK_API_KEY=key-of-the-developer');
-    const [own, real, foreign] = ['secret-of-the-test', 'key-of-the-developer', 'other'].map(sign);
+    const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
     await record(
       `await post('/echo', [process.env.BANK_API_KEY, process.env.CI_TOKEN, '${real}'], { 'x-api-key': 'made-by-the-test' });
       await post('/login');
       const browser = { 'user-agent': 'Mozilla/5.0', cookie: 'other=of-another-site; session=issued-by-the-shop' };
-      for (const token of ['${foreign}', '${own}']) await post('/echo', {}, { ...browser, authorization: 'Bearer ' + token });`,
+      for (const token of ['${foreign}', '${own}']) await post('/echo', ['${posted}'], { ...browser, authorization: 'Bearer ' + token });`,
       { env: { CI_TOKEN: 'token-of-the-shell' } },
     );
     const har = read('sim/service.har');
-    for (const secret of ['key-of-the-developer', 'token-of-the-shell', 'of-another-site', real, foreign])
+    for (const secret of ['key-of-the-developer', 'token-of-the-shell', 'of-another-site', real, foreign, posted])
       expect(har).not.toContain(secret);
     for (const kept of ['made-by-the-test', '; session=issued-by-the-shop', own]) expect(har).toContain(kept);
     const [{ request, response }] = readEntries();

@@ -6,7 +6,7 @@ export * from './call.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
 export { isUpgradeResponse, readHeader } from './http/head.ts';
 export { Mask, maskText, maskVariable, realSecretsIn, spellingsOf } from './masks/mask.ts';
-export { findValues } from './masks/places.ts';
+export { findTokens, findValues } from './masks/places.ts';
 export { findJsonFrame, PayloadReader, type FindFrame, type Payload } from './payload-reader.ts';
 export type { Protocol } from './protocol.ts';
 export { namePacket, summarizePacket } from './protocols.ts';

@@ -91,10 +91,10 @@ async function withSignals<Result>(work: (interruption: AbortSignal) => Promise<
   }
 }
 
-function report(terminal: Terminal, session: Session, { directory, settings }: Surroundings, files: Files): ExitStatus {
+function report(terminal: Terminal, session: Session, { directory, sharedSettings }: Surroundings, files: Files): ExitStatus {
   const { exchanges, fixtures, mails } = session;
   const mask = new CredentialMask({
-    settings,
+    settings: sharedSettings,
     real: [process.env, ...readPrivateVariables(directory)],
     exchanges,
     issued: JSON.stringify([fixtures?.sql, mails]),

@@ -1,14 +1,14 @@
 /** Replaces the credentials that are not those of the test. The same credential always gets the same stand-in. */
 import { createHmac } from 'node:crypto';
 import { STAND_IN_PREFIX } from '@barksim/services/internal';
-import { findValues, realSecretsIn, spellingsOf } from '@barksim/wire';
+import { findTokens, findValues, realSecretsIn, spellingsOf } from '@barksim/wire';
 import type { Exchange } from './exchanges.ts';
-import { headerOf, responseOf } from './har.ts';
+import { headerOf, requestOf, responseOf } from './har.ts';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
 export interface CredentialSources {
-  /** The variables of the simulated service. Their values are those of the test. */
+  /** The variables of the simulated service, except those from private files. Their values are those of the test. */
   readonly settings: Variables;
   /** The environment of the user, and the variables of each private file such as `.env`. */
   readonly real: readonly Variables[];
@@ -62,9 +62,9 @@ function findForeignCredentials({ settings, exchanges, issued }: CredentialSourc
   const [seen, foreign] = [new Set<string>(), [] as string[]];
   for (const exchange of exchanges) {
     const isOfTest = exchange.isFromCommand && !headerOf(exchange, 'user-agent').startsWith('Mozilla/');
-    const head = isOfTest ? [] : [exchange.url, ...exchange.headers.map(({ name, value }) => `${name}: ${value}`)];
-    known.push(...(head.join('\n').match(JWT) ?? []).filter((token) => isSignedWith(token, keys)));
-    for (const value of head.flatMap(findValues)) {
+    const presented = isOfTest ? [] : credentialsIn(exchange);
+    known.push(...(presented.join('\n').match(JWT) ?? []).filter((token) => isSignedWith(token, keys)));
+    for (const value of presented) {
       if (seen.has(value)) continue;
       seen.add(value);
       if (!spellingsOf(value).some((spelling) => known.some((text) => text.includes(spelling)))) foreign.push(value);
@@ -74,6 +74,13 @@ function findForeignCredentials({ settings, exchanges, issued }: CredentialSourc
   }
   // The header of a foreign JWT also occurs in tokens of the test.
   return foreign.filter((value) => !foreign.some((whole) => whole.startsWith(`${value}.`) && value.startsWith('eyJ')));
+}
+
+/** In a body, only tokens of a known form count. A login would not replay without its password. */
+function credentialsIn(exchange: Exchange): string[] {
+  const head = [exchange.url, ...exchange.headers.map(({ name, value }) => `${name}: ${value}`)];
+  const text = [...head, requestOf(exchange).body].join('\n');
+  return [...head.flatMap(findValues), ...findTokens(text).map((span) => text.slice(...span))];
 }
 
 function isSignedWith(token: string, keys: readonly string[]): boolean {

@@ -69,7 +69,7 @@ function findTemplate(directory: string): string | undefined {
 }
 
 /** Whether the values of a file are meant for every developer. */
-function isShared(file: string): boolean {
+export function isShared(file: string): boolean {
   const [cwd, name] = [path.dirname(file), path.basename(file)];
   if (!isFile(file)) return false;
   if (TEMPLATE.test(name)) return true;

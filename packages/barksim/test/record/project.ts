@@ -32,7 +32,7 @@ export function writeScenario(servers = ''): void {
     `import { defineScenario, nodeProcess } from 'barksim';
     import { postgresServer, redisServer, smtpServer } from 'barksim/servers';
     const env = { JWT_SECRET: 'secret-of-the-test', DATABASE_URL: 'postgres://postgres@db/postgres', STORE: 'file:shop.db', NODE_ENV: 'development' };
-    export default defineScenario({ name: 'service', nodes: { service: nodeProcess('shop.mjs', { env }), ${servers} } });`,
+    export default defineScenario({ name: 'service', nodes: { service: nodeProcess('shop.mjs', { env, nodeOptions: ['--env-file=.env'] }), ${servers} } });`,
   );
 }
 
