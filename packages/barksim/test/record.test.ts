@@ -1,16 +1,20 @@
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
+import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { withDatabaseCopies } from '../src/record/database-files.ts';
 import { createProject, read, readEntries, record, write } from './record/project.ts';
 import { filesIn, workingDirectory } from './support/spawn-barksim.ts';
 
 // The tools of the real servers include the compiler of the library that confines the command.
 beforeEach((context) => void needPostgres(context));
 beforeEach(createProject);
+
+const DATABASE = 'SQLite format 3\0 with rows';
 
 function sign(key: string): string {
   const content = [{ alg: 'HS256' }, { sub: key.length }]
@@ -85,8 +89,25 @@ describe('barksim record', () => {
     expect([status, read('sim/service.har')]).toEqual([4, 'earlier']);
   });
 
-  it('does not give the command an existing SQLite database', async () => {
-    write('shop.db', 'SQLite format 3\0');
-    expect(await record('')).toMatchObject({ status: 2, stderr: expect.stringContaining('your database shop.db') });
+  it('gives the command copies of SQLite databases, even of those that no variable names', async () => {
+    write('sim/.data', DATABASE);
+    const { stdout } = await record(`
+      import fs from 'node:fs';
+      console.log(fs.readFileSync('sim/.data', 'utf8'));
+      for (const file of ['sim/.data', 'sim/.data-wal']) fs.writeFileSync(file, 'reset');`);
+    expect(stdout).toContain(DATABASE);
+    expect(read('sim/.data')).toBe(DATABASE);
+    expect([...filesIn('.'), ...filesIn('sim')].join()).not.toMatch(/originals|-wal/);
+  });
+
+  it('moves no database that is in use, and replaces no original that a killed recording has left', async () => {
+    const directory = workingDirectory();
+    const protect = () => withDatabaseCopies({ directory, settings: {}, sharedSettings: {}, servers: [] }, async () => {});
+    write('shop.db', DATABASE);
+    const descriptor = fs.openSync(path.join(directory, 'shop.db'), 'r');
+    await expect(protect()).rejects.toThrow('uses your database');
+    fs.closeSync(descriptor);
+    fs.mkdirSync(path.join(directory, '.barksim-originals'));
+    await expect(protect()).rejects.toThrow('move them back');
   });
 });

@@ -12,11 +12,12 @@ import { counted } from '../output/numbers.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
 import { CredentialMask } from '../record/credentials.ts';
+import { withDatabaseCopies } from '../record/database-files.ts';
 import type { Exchange } from '../record/exchanges.ts';
 import { formatHar, requestOf, responseOf } from '../record/har.ts';
 import { describeGaps, NO_REQUESTS } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
-import { refuseDatabaseFiles, surroundingsOf, type Surroundings } from '../record/surroundings.ts';
+import { surroundingsOf, type Surroundings } from '../record/surroundings.ts';
 import { readPrivateVariables } from '../repository/settings.ts';
 import { unknownName, UsageError } from '../usage-error.ts';
 import { defineCommand, type Command } from './command.ts';
@@ -52,11 +53,10 @@ export const recordCommand: Command = defineCommand({
       );
     const { scenario, files } = await findTarget(catalog.directory, args.scenario ?? 'service');
     const surroundings = surroundingsOf(scenario);
-    refuseDatabaseFiles(surroundings);
     checkFiles(files);
     printError(terminal, 'Recording until the command ends, or until you press Ctrl-C.');
     return withSignals(async (interruption) => {
-      const session = await recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption);
+      const session = await withDatabaseCopies(surroundings, () => recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption));
       return report(terminal, session, surroundings, files);
     });
   },

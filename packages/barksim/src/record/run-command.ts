@@ -36,13 +36,18 @@ async function endProcesses(mark: string, signal: NodeJS.Signals | 0, maxMillis:
 
 /** Returns the number of processes. A process group would lose the terminal, and miss those that have left it. */
 function signalProcesses(mark: string, signal: NodeJS.Signals | 0): number {
-  let count = 0;
-  for (const pid of fs.readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+  return findProcesses((folder, pid) => fs.readFileSync(`${folder}/environ`).includes(mark) && process.kill(pid, signal)).length;
+}
+
+/** Returns the ids of the processes that `accepts` accepts. It gets their folders in /proc. */
+export function findProcesses(accepts: (folder: string, pid: number) => boolean): number[] {
+  const pids = fs.readdirSync('/proc').map(Number).filter(Number.isInteger);
+  return pids.filter((pid) => {
     try {
-      if (fs.readFileSync(`/proc/${pid}/environ`).includes(mark) && process.kill(Number(pid), signal)) count += 1;
+      return accepts(`/proc/${pid}`, pid);
     } catch {
       // The process has ended, or belongs to another user.
+      return false;
     }
-  }
-  return count;
+  });
 }

@@ -9,7 +9,7 @@ const OMISSIONS: Readonly<Record<Omission, string>> = {
   conflict: 'an earlier row has the same key',
   invalid: "the table in the scenario's database doesn't accept the values",
   dangling: 'a foreign key points to a row that a request created, or that was left out',
-  update: "the tests changed a row that they didn't insert, or that a request had changed",
+  update: "the tests changed a row that they didn't insert, or that a request had changed. Insert it with its final values instead",
 };
 
 export const NO_REQUESTS = `Nothing was recorded, because no Node.js HTTP server in the command answered a request. No file was changed.

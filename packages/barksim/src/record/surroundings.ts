@@ -22,8 +22,6 @@ export interface Surroundings {
 
 type Node = NodeProcess & { readonly temporary?: TemporarySetup; readonly sidecars?: readonly Node[] };
 
-const SQLITE_HEADER = 'SQLite format 3\0';
-
 /** The service is the first process that is neither a server nor a stub. Throws UsageError if there is none. */
 export function surroundingsOf(scenario: Scenario): Surroundings {
   const { cluster, localhost = {} } = outlineOf(scenario) ?? {};
@@ -48,28 +46,4 @@ function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions, i
   // These describe the simulated host.
   const { HOME: _home, PATH: _path, NODE_OPTIONS: _options, ...settings } = Object.assign({}, ...ofFiles, env);
   return settings;
-}
-
-/** Throws UsageError if a setting names an existing SQLite database. The tests would use it in place of their own. */
-export function refuseDatabaseFiles({ directory, settings }: Surroundings): void {
-  for (const [name, value] of Object.entries(settings)) {
-    const named = String(value)
-      .replace(/^\w+:(?:\/\/)?/, '')
-      .replace(/\?.*/, '');
-    // Prisma resolves the path from the folder of its schema.
-    const files = ['.', directory, path.join(directory, 'prisma')].map((base) => path.resolve(base, named));
-    const file = files.find(isSqliteFile);
-    if (file !== undefined)
-      throw new UsageError(
-        `${name} in the scenario names your database ${path.relative('', file)}, which the command might reset: move that file away, or name another one`,
-      );
-  }
-}
-
-function isSqliteFile(file: string): boolean {
-  if (!fs.existsSync(file) || !isFile(file)) return false;
-  const [descriptor, start] = [fs.openSync(file, 'r'), Buffer.alloc(SQLITE_HEADER.length)];
-  fs.readSync(descriptor, start);
-  fs.closeSync(descriptor);
-  return start.toString() === SQLITE_HEADER;
 }
