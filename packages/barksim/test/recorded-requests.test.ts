@@ -11,6 +11,7 @@ import { entry, har } from '../../services/test/support/har.ts';
 
 const as = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } });
 const ann = { body: { email: 'ann@example.com' } };
+const seeded = { body: { email: 'seeded@example.com' } };
 
 /** Each visit has started with an empty database. */
 const visit = (number: number): object[] => [
@@ -31,6 +32,7 @@ const folder = temporaryFolder('recordings');
 const recordings = {
   visits: Array.from({ length: sized(2, 63) }, (_, number) => visit(number)).flat(),
   masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-credential-0001'))],
+  seeded: [entry('POST /login', seeded), entry('POST /login', ann), entry('POST /signup', seeded)],
   reads: [entry('GET /mails')],
   flawed: [
     ...visit(1).slice(0, 4),
@@ -91,6 +93,11 @@ describe('a recording', () => {
       ]
     `);
     for (let seed = 0; seed < sized(1, 16); seed += 1) expect((await run(scenarios.flawed, seed)).verdict).toBe('pass');
+  });
+
+  it('signs up although the account is seeded for another test, and only warns of a login that lacks its row', async () => {
+    const { gaps, warnings } = await firstRun(scenarios.seeded);
+    expect([gaps, warnings]).toEqual([[], [expect.stringMatching(/^Request 2 gets status 401/)]]);
   });
 
   it('sends a write twice at once, and shrinks the race to one step', async (context) => {

@@ -53,6 +53,9 @@ export interface StepActivity {
   readonly responses?: Readonly<Record<string, Counts>>;
 }
 
+/** By step, and then by outcome: `ok`, or the reason why a write has failed. */
+export type RecordedWrites = Readonly<Record<string, Counts>>;
+
 declare global {
   namespace Barksim {
     interface PlanFields {
@@ -62,11 +65,8 @@ declare global {
     interface Counts {
       /** The steps of the workload, by name. Absent if none has run. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
-      /** Only in the run without faults: the writes of recordings, as `ok` or with the reason why they have failed. */
-      readonly recordedWrites?: {
-        readonly behindLogin?: Readonly<Record<string, number>>;
-        readonly others?: Readonly<Record<string, number>>;
-      };
+      /** Only in the run without faults: the writes of recordings. */
+      readonly recordedWrites?: { readonly behindLogin?: RecordedWrites; readonly others?: RecordedWrites };
       /** Only in the run without faults: the routes of the option `openApi` on which no request has succeeded. */
       readonly unexercised?: Readonly<Record<string, number>>;
     }

@@ -8,6 +8,8 @@ const [users, sessions, orders, mails] = [new Map(), new Map(), new Map(), []];
 let lastId = 40;
 let isInstalled = false;
 
+users.set('seeded@example.com', { isVerified: true });
+
 const open = {
   'GET /mails': () => [200, mails],
   'GET /openapi': () => [200, { paths: { '/orders/{id}': { delete: {}, patch: {} } } }],

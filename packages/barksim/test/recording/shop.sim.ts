@@ -13,6 +13,7 @@ const read = () => fetch('http://shop/mails');
 
 export const healthy = defineScenario({ ...shop, name: 'healthy', workload: { ...recorded('visits'), read } });
 export const flawed = defineScenario({ ...shop, name: 'flawed', workload: recorded('flawed') });
+export const seeded = defineScenario({ ...shop, name: 'seeded', workload: recorded('seeded') });
 export const masked = defineScenario({ ...shop, name: 'masked', workload: recorded('masked') });
 export const racy = defineScenario({
   ...shop,

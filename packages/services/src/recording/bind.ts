@@ -10,7 +10,7 @@ export type LiveValues = ReadonlyMap<number, ReadonlyMap<string, string>>;
 export interface Changes {
   /** Replacements for values that the request has chosen. */
   readonly fresh?: ReadonlyMap<string, string>;
-  /** Whether doubtful links keep their recorded values. */
+  /** Whether doubtful links count as no links. */
   readonly ignoresDoubtful?: boolean;
 }
 
@@ -18,8 +18,8 @@ export interface Changes {
 export function bind({ request, links }: LinkedExchange, live: LiveValues, changes: Changes = {}): HttpRequest {
   const bound = mapSlots(request, (slot) => {
     const link = links.get(keyOf(slot));
-    if (link === undefined) return changes.fresh?.get(slot.value) ?? slot.value;
-    return link.isDoubtful && changes.ignoresDoubtful ? slot.value : (valueOf(link, live) ?? slot.value);
+    const isLinked = link !== undefined && !(link.isDoubtful && changes.ignoresDoubtful);
+    return (isLinked ? valueOf(link, live) : changes.fresh?.get(slot.value)) ?? slot.value;
   });
   // Not every server decodes its cookies.
   const cookie = bound.headers['cookie']?.replaceAll(
@@ -34,12 +34,13 @@ export function valuesOf({ chosen }: LinkedExchange, reply: HttpReply, { fresh }
   return new Map([
     ...offersOfReply(reply),
     ...cookiesOf(reply.headers).map(([, text]): Offer => [spellingPlaceOf(text), text]),
-    ...chosen.map(({ value }): Offer => [chosenPlaceOf(value), fresh?.get(value) ?? value]),
+    ...chosen.map(({ value }): Offer => [chosenPlaceOf(value), value]),
+    ...Array.from(fresh ?? [], ([recorded, value]): Offer => [chosenPlaceOf(recorded), value]),
   ]);
 }
 
 /** Each reply may renew a cookie or an ETag, so another reply can stand in for one that was left out. */
-export function valueOf({ from, place }: Link, live: LiveValues): string | undefined {
+function valueOf({ from, place }: Link, live: LiveValues): string | undefined {
   return (
     live.get(from)?.get(place) ?? (/^cookie\.|^header\.(?!location)/.test(place) ? latestAt(place, live) : undefined)
   );

@@ -53,7 +53,7 @@ function findMasked({ request, links }: LinkedExchange): string | undefined {
 function findCredential(exchange: LinkedExchange): string | undefined {
   const { request, links } = exchange;
   const credentials = slotsOf(request).filter(
-    ({ part, name }) => isSecretName(name) || (part === 'header' && !(name in request.headers)),
+    ({ part, name }) => (part !== 'path' && isSecretName(name)) || (part === 'header' && !(name in request.headers)),
   );
   if (credentials.length === 0)
     return 'It has no cookie or token. Browsers remove them, unless you export the HAR file with sensitive data';

@@ -10,7 +10,7 @@ export interface Link {
   readonly from: number;
   /** The place of an offer, or the result of `chosenPlaceOf`. */
   readonly place: string;
-  /** Set for a small number whose names do not agree, so that it may be equal by chance. */
+  /** Set if the values may be equal by chance: a small number whose names do not agree, or an account in a write. */
   readonly isDoubtful?: true;
 }
 
@@ -22,6 +22,8 @@ export interface LinkedExchange extends Exchange {
   readonly links: ReadonlyMap<string, Link>;
   /** The values that this write has made up, such as the address of a new account. */
   readonly chosen: readonly Slot[];
+  /** The linked accounts of a write. It may create one that an earlier test has only used. */
+  readonly linkedAccounts: readonly Slot[];
 }
 
 interface Source extends Link {
@@ -76,7 +78,9 @@ class Linker {
       this.#sent.add(slot.value);
     }
     for (const { value } of chosen) this.#remember(value, { from, place: chosenPlaceOf(value), route, subject: '' });
-    const linked = { ...exchange, route, hasWritten, links, chosen };
+    const linkedAccounts = slots.filter((slot) => hasWritten && links.has(keyOf(slot)) && uniquenessOf(slot) === 'account');
+    for (const key of linkedAccounts.map(keyOf)) links.set(key, { ...links.get(key)!, isDoubtful: true });
+    const linked = { ...exchange, route, hasWritten, links, chosen, linkedAccounts };
     for (const offer of new Map([...offersOfReply(reply), ...mails.flatMap(offersOfMail)]))
       this.#offer(offer, linked, slots);
     return linked;

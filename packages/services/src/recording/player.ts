@@ -132,14 +132,14 @@ export class Player {
 
   /** Returns the distinct forms of a request, in the order in which to try them. */
   #formsOf(exchange: LinkedExchange, live: LiveValues, { random }: Client): Form[] {
-    const { chosen, route, reply } = exchange;
+    const { chosen, linkedAccounts, route, reply } = exchange;
     const isRepeated = this.#sent.has(exchange);
     this.#sent.add(exchange);
-    const replacements = chosen.map((slot) => ({ slot, value: freshValue(slot.value, random) }));
+    const replacements = [...chosen, ...linkedAccounts].map((slot) => ({ slot, value: freshValue(slot.value, random) }));
     const preferred = (isRepeated ? this.#variants.get(route) : undefined) ?? VARIANTS[0]!;
     const forms = (isSuccess(reply) ? [preferred, ...VARIANTS] : [VARIANTS[0]!]).map((variant) => {
       const kinds = isRepeated ? [...variant.renews, 'key'] : variant.renews;
-      const renewed = replacements.filter(({ slot }) => kinds.includes(uniquenessOf(slot)!));
+      const renewed = replacements.filter(({ slot }) => kinds.includes(uniquenessOf(slot)!) && (variant.ignoresDoubtful || chosen.includes(slot)));
       const changes = { ...variant, fresh: new Map(renewed.map(({ slot, value }) => [slot.value, value])) };
       return { variant, changes, request: bind(exchange, live, changes) };
     });

@@ -1,6 +1,6 @@
 /** The rule `writes/succeed`: a workload with a write or a recording tests nothing until a write has succeeded. */
 import { addCounts, type Counts, type NodeGap, type RunReport } from '@barksim/sim-core';
-import type { StepActivity } from '../planned-steps.ts';
+import type { RecordedWrites, StepActivity } from '../planned-steps.ts';
 import { isWriteRoute } from '../recording/routes.ts';
 
 const SHOWN = 3;
@@ -12,10 +12,13 @@ export function findMissingWrites(report: RunReport): NodeGap[] {
   const handWritten = Object.entries(steps).flatMap(([name, activity]) => (recorded.has(name) ? [] : [activity]));
   const { responses = {} } = handWritten.reduce<StepActivity>(addCounts, {});
   const writes = Object.entries(responses).filter(([route]) => isWriteRoute(route));
-  if ('ok' in behindLogin || writes.some(([, statuses]) => hasSuccess(statuses))) return [];
-  if ('ok' in others) return gapOf('No write behind the login succeeds.', Object.keys(behindLogin));
+  if (workingSteps(behindLogin).length > 0 || writes.some(([, statuses]) => hasSuccess(statuses))) return [];
+  // A route that also works without a login, such as the login itself, is not behind it.
+  const open = workingSteps(others);
+  if (open.length > 0) return gapOf('No write behind the login succeeds.', reasonsIn(behindLogin, open));
   return gapOf('No write succeeds.', [
-    ...Object.keys({ ...others, ...behindLogin }),
+    ...reasonsIn(others),
+    ...reasonsIn(behindLogin),
     ...writes.map(([route, statuses]) => `${route} gets status ${Object.keys(statuses).join(', ')}.`),
     ...(recorded.size > 0 && report.tested.recordedWrites === undefined ? [ONLY_READS] : []),
   ]);
@@ -24,6 +27,15 @@ export function findMissingWrites(report: RunReport): NodeGap[] {
 /** Returns the steps that have played a recording in its order. */
 export function recordedNamesIn({ plan }: RunReport): Set<string> {
   return new Set(plan.workload?.steps.flatMap(({ name, request }) => (request === undefined ? [] : [name])));
+}
+
+function workingSteps(writes: RecordedWrites): string[] {
+  return Object.keys(writes).filter((step) => 'ok' in writes[step]!);
+}
+
+function reasonsIn(writes: RecordedWrites, exceptSteps: readonly string[] = []): string[] {
+  const steps = Object.keys(writes).filter((step) => !exceptSteps.includes(step));
+  return steps.flatMap((step) => Object.keys(writes[step]!).map((reason) => `${step}: ${reason}`));
 }
 
 function hasSuccess(statuses: Counts): boolean {

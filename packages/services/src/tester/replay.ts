@@ -77,9 +77,9 @@ export class Replay {
     const { problem, needsLogin = hasLogin(exchange) } = await this.#try(exchange, player, client);
     if (isWriteRoute(route)) {
       const reason = problem ?? (hasWritten ? undefined : 'is refused, as in the recording');
-      const outcome = reason === undefined ? 'ok' : `${name}: ${describeRequests([number], reason)}`;
+      const outcome = reason === undefined ? 'ok' : describeRequests([number], reason);
       this.#guest.probe.count({
-        recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [outcome]: 1 } },
+        recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [name]: { [outcome]: 1 } } },
       });
     }
     if (problem === undefined) return;
