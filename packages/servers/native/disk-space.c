@@ -75,7 +75,7 @@ FILE *open_stream(const char *path, const char *mode) {
     va_start(list, flags);                                                                      \
     mode_t mode = flags & O_CREAT || (flags & O_TMPFILE) == O_TMPFILE ? va_arg(list, int) : 0;  \
     va_end(list);                                                                               \
-    int result = openat(AT_FDCWD, path, flags, mode);                                           \
+    int result = open_file(path, flags, mode);                                                  \
     IF_FAILED;                                                                                  \
     return result;                                                                              \
   }

@@ -83,6 +83,9 @@ void confine_migration(const char *socket_path);
 /* From now on, this process and all that it starts can reach only each other, and the servers in this folder. */
 void confine_recording(const char *folder);
 
+/* Like `open`, but a migration command cannot write to a database of SQLite. */
+int open_file(const char *path, int flags, mode_t mode);
+
 /* Set in a recorded command. */
 extern const char *recording_folder;
 

@@ -1,16 +1,18 @@
 /*
  * Keeps a migration command away from existing databases. Its connections to PostgreSQL lead to the server of barksim,
- * whatever their host. Besides, it reaches only the Unix sockets of its own processes.
+ * whatever their host. Besides, it reaches only the Unix sockets of its own processes, and cannot write to SQLite.
  */
 #include "lockstep.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -90,6 +92,24 @@ static bool is_part_of_command(pid_t pid) {
 static int refuse(void) {
   errno = EACCES;
   return -1;
+}
+
+/* A new database is empty, but SQLite opens its journal before the first write. */
+static bool is_file_of_sqlite(const char *path) {
+  static const char header[] = "SQLite format 3";
+  if (fnmatch("*-journal", path, 0) == 0) return true;
+  struct stat status;
+  if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)) return false;
+  char start[sizeof header];
+  int fd = openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
+  bool is_read = pread(fd, start, sizeof start, 0) == sizeof start;
+  close(fd);
+  return is_read && memcmp(start, header, sizeof header) == 0;
+}
+
+int open_file(const char *path, int flags, mode_t mode) {
+  if (migration_socket != NULL && (flags & O_ACCMODE) != O_RDONLY && is_file_of_sqlite(path)) return refuse();
+  return openat(AT_FDCWD, path, flags, mode);
 }
 
 /* Tools such as tsx talk to their own processes. Any other socket, such as that of Docker, may lead to a database. */

@@ -180,3 +180,13 @@ it('keeps a command away from the ports and Unix sockets of this machine, but no
     /EACCES EACCES open(?:\n.* EACCES EACCES EACCES){2}/,
   );
 });
+
+it('lets a command write to no database of SQLite', () => {
+  const cwd = writeFiles({ data: 'SQLite format 3\0', log: '' });
+  const command = 'for file in data new-journal log; do echo reset > $file; done';
+  const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow('without connecting');
+  const isReset = (file: string): boolean => fs.readFileSync(path.join(cwd, file), 'utf8') === 'reset\n';
+  expect(['data', 'log'].filter(isReset)).toEqual(['log']);
+  expect(fs.readdirSync(cwd)).not.toContain('new-journal');
+});
