@@ -18,7 +18,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
       load: async () => (await import('./commands/init.ts')).initCommand,
     },
     {
-      usage: 'record',
+      usage: 'record [command..]',
       summary: 'Save the requests that your service gets while a command runs',
       load: async () => (await import('./commands/record.ts')).recordCommand,
     },

@@ -110,6 +110,10 @@ describe('barksim record', () => {
     expect(readEntries()).toHaveLength(2);
   });
 
+  it('takes a command without the separator, which Yarn 1 drops', async () => {
+    expect((await barksim(['record', 'echo', 'a', '1.10'])).stdout).toContain('a 1.10');
+  });
+
   it("records Fastify's inject", async () => {
     const fastify = createRequire(new URL('../../processes/', import.meta.url)).resolve('fastify');
     await record(`

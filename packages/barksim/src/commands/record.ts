@@ -32,6 +32,7 @@ const SQL_HEADER = '-- Written by `barksim record`: the rows that were inserted 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 export const recordCommand: Command = defineCommand({
+  positionals: { command: { type: 'string', array: true, describe: 'The command. Put -- before it if it has options' } },
   options: {
     scenario: {
       type: 'string',
@@ -44,8 +45,8 @@ export const recordCommand: Command = defineCommand({
     ['$0 record -- npm start', 'Record while you or Postman use the service, until Ctrl-C'],
   ],
   async execute({ catalog, terminal }, args) {
-    // yargs appends the words after `--` to the name of this command.
-    const command = (args as unknown as { _: string[] })._.slice(1);
+    // yargs appends the words after `--` to the name of this command. Yarn 1 drops that separator.
+    const command = [...(args.command ?? []), ...(args as unknown as { _: string[] })._.slice(1)];
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
     if (process.platform !== 'linux')
       throw new UsageError(
