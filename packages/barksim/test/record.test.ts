@@ -94,10 +94,11 @@ describe('barksim record', () => {
     const { stdout } = await record(`
       import fs from 'node:fs';
       console.log(fs.readFileSync('sim/.data', 'utf8'));
+      fs.copyFileSync('sim/.data', 'created.db');
       for (const file of ['sim/.data', 'sim/.data-wal']) fs.writeFileSync(file, 'reset');`);
     expect(stdout).toContain(DATABASE);
     expect(read('sim/.data')).toBe(DATABASE);
-    expect([...filesIn('.'), ...filesIn('sim')].join()).not.toMatch(/originals|-wal/);
+    expect([...filesIn('.'), ...filesIn('sim')].join()).not.toMatch(/originals|-wal|created/);
   });
 
   it('moves no database that is in use, and replaces no original that a killed recording has left', async () => {

@@ -13,6 +13,8 @@ const SQLITE_HEADER = 'SQLite format 3\0';
 const ENDINGS = ['', '-journal', '-wal', '-shm'];
 /** In the service's package. It has the originals, named after their escaped paths. */
 const ORIGINALS = '.barksim-originals';
+/** Has the databases that commands have created. Simulated processes do not see it. */
+const CREATED = '.barksim/recorded-databases';
 
 /** Puts the databases back after `work`. Throws UsageError if one is in use, or if an earlier call was killed. */
 export async function withDatabaseCopies<Result>(surroundings: Surroundings, work: () => Promise<Result>): Promise<Result> {
@@ -23,13 +25,14 @@ export async function withDatabaseCopies<Result>(surroundings: Surroundings, wor
       `a recording that has not ended keeps your SQLite databases in ${path.relative('', folder)}: move them back in place of their copies, and remove that folder`,
     );
   const databases = findDatabases(surroundings);
-  if (databases.length === 0) return work();
+  const run = (): Promise<Result> => work().finally(() => hideCreated(surroundings, databases));
+  if (databases.length === 0) return run();
   for (const database of databases) checkUnused(database);
   fs.mkdirSync(folder);
   const undoSteps: (() => void)[] = [];
   try {
-    for (const file of databases.flatMap((database) => ENDINGS.map((ending) => database + ending))) {
-      const original = path.join(folder, `${encodeURIComponent(path.relative(directory, file))}.original`);
+    for (const file of databases.flatMap(filesOf)) {
+      const original = path.join(folder, `${flatName(directory, file)}.original`);
       if (fs.existsSync(file)) {
         setAside(file, original);
         undoSteps.push(() => putBack(file, original));
@@ -39,11 +42,32 @@ export async function withDatabaseCopies<Result>(surroundings: Surroundings, wor
         undoSteps.push(() => fs.rmSync(file, { force: true }));
       }
     }
-    return await work();
+    return await run();
   } finally {
     for (const undo of undoSteps) undo();
     fs.rmdirSync(folder);
   }
+}
+
+/** A simulation sees the files of the package, and would start with the rows that its requests are meant to create. */
+function hideCreated(surroundings: Surroundings, earlier: readonly string[]): void {
+  const { directory } = surroundings;
+  const folder = path.join(directory, CREATED);
+  const isCreated = (file: string): boolean => file.startsWith(directory + path.sep) && !earlier.includes(file);
+  for (const file of findDatabases(surroundings).filter(isCreated).flatMap(filesOf).filter(isFile)) {
+    fs.mkdirSync(folder, { recursive: true });
+    fs.writeFileSync(path.join(folder, '.gitignore'), '*');
+    fs.copyFileSync(file, path.join(folder, flatName(directory, file)));
+    fs.rmSync(file);
+  }
+}
+
+function filesOf(database: string): string[] {
+  return ENDINGS.map((ending) => database + ending);
+}
+
+function flatName(directory: string, file: string): string {
+  return encodeURIComponent(path.relative(directory, file));
 }
 
 /** Returns the real paths of the databases that are in the package, or that a variable of the project names. */
@@ -52,7 +76,7 @@ function findDatabases({ directory, settings }: Surroundings): string[] {
     cwd: directory,
     dot: true,
     followSymbolicLinks: false,
-    ignore: ['**/node_modules/**', '**/.git/**'],
+    ignore: ['**/node_modules/**', '**/.git/**', `${ORIGINALS}/**`, `${CREATED}/**`],
   });
   const values = [settings, ...readPrivateVariables(directory)].flatMap((variables) => Object.values(variables));
   const named = values.map((value) => String(value).replaceAll(/^\w+:(?:\/\/)?|\?.*/g, ''));
