@@ -74,7 +74,7 @@ describe('barksim record', () => {
   it('saves the recording at Ctrl-C, and leaves neither the service nor a server behind', async () => {
     writeScenario(DATABASE);
     let [pid, address]: [number?, string?] = [];
-    const { status } = await record('server.ref(); console.log(url);', {
+    const { status, stdout: summary } = await record('server.ref(); console.log(url);', {
       onOutput(child, { stdout }) {
         if (address !== undefined || stdout === '') return;
         [pid, address] = [child.pid!, stdout.trim()];
@@ -82,6 +82,7 @@ describe('barksim record', () => {
       },
     });
     expect([status, readEntries().length]).toEqual([0, 1]);
+    expect(summary).toContain('without a successful write');
     await expect(fetch(address!)).rejects.toThrow();
     expect(fs.readdirSync(os.tmpdir()).join()).not.toContain(`barksim-server-${pid}-`);
   });

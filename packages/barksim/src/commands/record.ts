@@ -15,7 +15,7 @@ import { CredentialMask } from '../record/credentials.ts';
 import { withDatabaseCopies } from '../record/database-files.ts';
 import type { Exchange } from '../record/exchanges.ts';
 import { formatHar, requestOf, responseOf } from '../record/har.ts';
-import { describeGaps, NO_REQUESTS } from '../record/session-text.ts';
+import { describeGaps, NO_REQUESTS, NO_WRITES } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
 import { surroundingsOf, type Surroundings } from '../record/surroundings.ts';
 import { readPrivateVariables } from '../repository/settings.ts';
@@ -105,7 +105,7 @@ function report(terminal: Terminal, session: Session, { directory, sharedSetting
     print(terminal, ['', NO_REQUESTS, ...gaps].join('\n'));
     return EXIT.inconclusive;
   }
-  const next = `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.`;
+  const next = exchanges.some(hasWritten) ? `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.` : NO_WRITES;
   print(terminal, ['', ...save(session, mask, files), ...gaps, next].join('\n'));
   return EXIT.pass;
 }
