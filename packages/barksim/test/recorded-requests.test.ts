@@ -33,6 +33,7 @@ const recordings = {
   visits: Array.from({ length: sized(2, 63) }, (_, number) => visit(number)).flat(),
   masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-credential-0001'))],
   seeded: [entry('POST /login', seeded), entry('POST /login', ann), entry('POST /signup', seeded)],
+  prefixed: [entry('POST /now')],
   reads: [entry('GET /mails')],
   flawed: [
     ...visit(1).slice(0, 4),
@@ -98,6 +99,11 @@ describe('a recording', () => {
   it('signs up although the account is seeded for another test, and only warns of a login that lacks its row', async () => {
     const { gaps, warnings } = await firstRun(scenarios.seeded);
     expect([gaps, warnings]).toEqual([[], [expect.stringMatching(/^Request 2 gets status 401/)]]);
+  });
+
+  it('puts the path of `baseUrl` before its own paths', async () => {
+    const { tested } = await firstRun(scenarios.prefixed);
+    expect(tested.steps!['POST /now']!.responses).toMatchObject({ 'POST shop/install/now': { 200: 1 } });
   });
 
   it('sends a write twice at once, and shrinks the race to one step', async (context) => {

@@ -6,6 +6,7 @@ import { isFromMail, keyOf, type LinkedExchange } from './link.ts';
 import { slotsOf } from './slots.ts';
 
 const SHOWN_LENGTH = 120;
+const MISSING_PREFIX = 'If your tests leave out a prefix of all routes, such as /api, add it to `baseUrl`';
 
 /** `mask` gets the whole body, because it would not recognize half a credential. */
 export function explain(
@@ -23,7 +24,7 @@ export function explain(
   const cause =
     findMissingValue(exchange, live) ??
     findMasked(exchange) ??
-    (isDenied(reply) ? findCredential(exchange) : undefined);
+    (isDenied(reply) ? findCredential(exchange) : undefined) ?? (reply.status === 404 && exchange.links.size === 0 ? MISSING_PREFIX : undefined);
   return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
 }
 

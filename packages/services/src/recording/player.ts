@@ -149,7 +149,7 @@ export class Player {
 
   async #send({ method, target, headers, body, encoding }: HttpRequest, client: Client): Promise<HttpReply> {
     const hasBody = body !== '' && method !== 'GET' && method !== 'HEAD';
-    const response = await client.fetch(this.#recording.origin + target, {
+    const response = await client.fetch(this.#recording.options.baseUrl.replace(/\/$/, '') + target, {
       method,
       headers,
       redirect: 'manual',

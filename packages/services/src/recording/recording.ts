@@ -9,7 +9,7 @@ import { readHar } from './read-har.ts';
 
 /** The options of `recordedRequests`. */
 export interface RecordingOptions {
-  /** The address of the service in the simulation, such as `http://service:3000`. */
+  /** The address of the service in the simulation, such as `http://service:3000`. Its path precedes each recorded one. */
   readonly baseUrl: string;
   /** Where `smtpServer` lists its mails, such as `http://mail:8025/mails`. Tokens then flow from mails too. */
   readonly mails?: string;
@@ -55,8 +55,8 @@ export function loadRecording(name: string, options: RecordingOptions, base: str
 function checkOptions(options: RecordingOptions): void {
   checkOptionNames(options, { baseUrl: true, mails: true, openApi: true }, 'recordedRequests()');
   const { baseUrl, mails } = options;
-  if (!URL.canParse(baseUrl) || !/^https?:\/\/[^/]+\/?$/.test(baseUrl))
-    throw new ContractError("invalid `baseUrl`: expected an address without a path, such as 'http://service:3000'");
+  if (!URL.canParse(baseUrl) || !/^https?:\/\/[^?#]+$/.test(baseUrl))
+    throw new ContractError("invalid `baseUrl`: expected an address without a query, such as 'http://service:3000'");
   if (mails !== undefined && !/^https?:\/\/./.test(mails))
     throw new ContractError("invalid `mails`: expected an address such as 'http://mail:8025/mails'");
 }
