@@ -34,6 +34,7 @@ const recordings = {
   masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-credential-0001'))],
   seeded: [entry('POST /login', seeded), entry('POST /login', ann), entry('POST /signup', seeded)],
   prefixed: [entry('POST /now')],
+  redirected: [entry('POST /form', {}, { status: 302 })],
   reads: [entry('GET /mails')],
   flawed: [
     ...visit(1).slice(0, 4),
@@ -126,6 +127,7 @@ describe('a recording', () => {
 describe('writes/succeed', () => {
   it.for([
     ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*was masked/],
+    ['redirected', /^No write succeeds\. POST \/form: Request 1 only redirects/],
     ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
     ['reading', /^No write succeeds\. The recording only reads/],
   ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {

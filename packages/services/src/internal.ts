@@ -3,7 +3,7 @@ export * from './index.ts';
 export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
 export type { DeviceHost } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
-export { isSuccess, STAND_IN_PREFIX } from './recording/exchange.ts';
+export { confirmsWrite, STAND_IN_PREFIX } from './recording/exchange.ts';
 export { isWrite } from './recording/routes.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/databases.ts';

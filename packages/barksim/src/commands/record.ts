@@ -1,7 +1,7 @@
 /** `barksim record`: saves the requests that a service gets while a command runs, and the rows that its tests insert. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { isSuccess, isWrite } from '@barksim/services/internal';
+import { confirmsWrite, isWrite } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { graphQlOperation } from '@barksim/wire';
 import { findProject } from '../config/project.ts';
@@ -130,7 +130,7 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
 
 function hasWritten(exchange: Exchange): boolean {
   const reply = { status: exchange.response.status, body: responseOf(exchange).body.toString() };
-  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString())) && isSuccess(reply);
+  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString())) && confirmsWrite(reply);
 }
 
 /** Keeps the earlier content if the disk is full. */

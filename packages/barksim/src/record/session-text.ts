@@ -16,7 +16,7 @@ export const NO_REQUESTS = `Nothing was recorded, because no Node.js HTTP server
 The command has to start the service itself. Hono's app.request() and testClient() call a function and no server, so barksim can't see them.
 For such tests, record your start script instead, send it some requests, and press Ctrl-C.`;
 
-export const NO_WRITES = "A scenario doesn't pass without a successful write. Record again, with a login if your service needs one.";
+export const NO_WRITES = "A scenario doesn't pass without a successful write, and a redirect doesn't count as one.\nRecord again, with a login if your service needs one.";
 
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {
   const lines: string[] = [];

@@ -13,6 +13,7 @@ users.set('seeded@example.com', { isVerified: true });
 const open = {
   'GET /mails': () => [200, mails],
   'GET /openapi': () => [200, { paths: { '/orders/{id}': { delete: {}, patch: {} } } }],
+  'POST /form': () => [302],
   'POST /install': () => (isInstalled ? [500] : [200, (isInstalled = true)]),
   'POST /signup'({ email }) {
     if (users.has(email)) return [409];

@@ -65,6 +65,11 @@ export function isSuccess({ status, body }: Omit<HttpReply, 'headers'>): boolean
   return !Array.isArray(errors) || errors.length === 0;
 }
 
+/** Whether a reply shows that a write has happened. A form redirects also if it is refused. */
+export function confirmsWrite(reply: Omit<HttpReply, 'headers'>): boolean {
+  return reply.status < 300 && isSuccess(reply);
+}
+
 /** Whether two replies to a request have the same outcome. A form may differ only in where it redirects to. */
 export function isSameOutcome(recorded: HttpReply, live: HttpReply): boolean {
   if (!isSuccess(recorded)) return live.status === recorded.status;

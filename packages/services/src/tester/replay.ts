@@ -2,7 +2,7 @@
 import type { StepContext } from '@barksim/authoring';
 import type { Guest } from '@barksim/processes';
 import type { PlannedStep } from '../planned-steps.ts';
-import { isSameOutcome, isSuccess } from '../recording/exchange.ts';
+import { confirmsWrite, isSameOutcome, isSuccess } from '../recording/exchange.ts';
 import { explain, hasLogin, isDenied } from '../recording/explain.ts';
 import type { LinkedExchange } from '../recording/link.ts';
 import { findUnexercised, readOpenApi, type ApiRoutes } from '../recording/open-api.ts';
@@ -76,7 +76,7 @@ export class Replay {
     const { number, route, hasWritten } = exchange;
     const { problem, needsLogin = hasLogin(exchange) } = await this.#try(exchange, player, client);
     if (isWriteRoute(route)) {
-      const reason = problem ?? (hasWritten ? undefined : 'is refused, as in the recording');
+      const reason = problem ?? describeUnconfirmed(exchange);
       const outcome = reason === undefined ? 'ok' : describeRequests([number], reason);
       this.#guest.probe.count({
         recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [name]: { [outcome]: 1 } } },
@@ -139,6 +139,12 @@ export class Replay {
       isWarning: true,
     });
   }
+}
+
+/** Returns why a write that has replayed does not count, or undefined. */
+function describeUnconfirmed({ reply }: LinkedExchange): string | undefined {
+  if (confirmsWrite(reply)) return undefined;
+  return isSuccess(reply) ? 'only redirects, as a refused form does too: check its effect in `finalCheck`' : 'is refused, as in the recording';
 }
 
 function describeRequests([first, ...others]: readonly number[], reason: string): string {
