@@ -103,7 +103,8 @@ describe('barksim record', () => {
 
   it('moves no database that is in use, and replaces no original that a killed recording has left', async () => {
     const directory = workingDirectory();
-    const protect = () => withDatabaseCopies({ directory, settings: {}, sharedSettings: {}, servers: [] }, async () => {});
+    const protect = () =>
+      withDatabaseCopies({ directory, settings: {}, sharedSettings: {}, servers: [] }, async () => {});
     write('shop.db', DATABASE);
     const descriptor = fs.openSync(path.join(directory, 'shop.db'), 'r');
     await expect(protect()).rejects.toThrow('uses your database');

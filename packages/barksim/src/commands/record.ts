@@ -32,7 +32,9 @@ const SQL_HEADER = '-- Written by `barksim record`: the rows that were inserted 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 export const recordCommand: Command = defineCommand({
-  positionals: { command: { type: 'string', array: true, describe: 'The command. Put -- before it if it has options' } },
+  positionals: {
+    command: { type: 'string', array: true, describe: 'The command. Put -- before it if it has options' },
+  },
   options: {
     scenario: {
       type: 'string',
@@ -57,7 +59,9 @@ export const recordCommand: Command = defineCommand({
     checkFiles(files);
     printError(terminal, 'Recording until the command ends, or until you press Ctrl-C.');
     return withSignals(async (interruption) => {
-      const session = await withDatabaseCopies(surroundings, () => recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption));
+      const session = await withDatabaseCopies(surroundings, () =>
+        recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption),
+      );
       return report(terminal, session, surroundings, files);
     });
   },
@@ -92,7 +96,12 @@ async function withSignals<Result>(work: (interruption: AbortSignal) => Promise<
   }
 }
 
-function report(terminal: Terminal, session: Session, { directory, sharedSettings }: Surroundings, files: Files): ExitStatus {
+function report(
+  terminal: Terminal,
+  session: Session,
+  { directory, sharedSettings }: Surroundings,
+  files: Files,
+): ExitStatus {
   const { exchanges, fixtures, mails } = session;
   const mask = new CredentialMask({
     settings: sharedSettings,
@@ -105,7 +114,9 @@ function report(terminal: Terminal, session: Session, { directory, sharedSetting
     print(terminal, ['', NO_REQUESTS, ...gaps].join('\n'));
     return EXIT.inconclusive;
   }
-  const next = exchanges.some(hasWritten) ? `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.` : NO_WRITES;
+  const next = exchanges.some(hasWritten)
+    ? `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.`
+    : NO_WRITES;
   print(terminal, ['', ...save(session, mask, files), ...gaps, next].join('\n'));
   return EXIT.pass;
 }

@@ -17,7 +17,10 @@ const ORIGINALS = '.barksim-originals';
 const CREATED = '.barksim/recorded-databases';
 
 /** Puts the databases back after `work`. Throws UsageError if one is in use, or if an earlier call was killed. */
-export async function withDatabaseCopies<Result>(surroundings: Surroundings, work: () => Promise<Result>): Promise<Result> {
+export async function withDatabaseCopies<Result>(
+  surroundings: Surroundings,
+  work: () => Promise<Result>,
+): Promise<Result> {
   const { directory } = surroundings;
   const folder = path.join(directory, ORIGINALS);
   if (fs.existsSync(folder))
@@ -80,7 +83,9 @@ function findDatabases({ directory, settings }: Surroundings): string[] {
   });
   const values = [settings, ...readPrivateVariables(directory)].flatMap((variables) => Object.values(variables));
   const named = values.map((value) => String(value).replaceAll(/^\w+:(?:\/\/)?|\?.*/g, ''));
-  const files = [...inPackage, ...named, ...named.map((name) => path.resolve(name))].map((name) => path.resolve(directory, name));
+  const files = [...inPackage, ...named, ...named.map((name) => path.resolve(name))].map((name) =>
+    path.resolve(directory, name),
+  );
   return [...new Set(files.filter(isDatabase).map((file) => fs.realpathSync(file)))];
 }
 

@@ -36,7 +36,9 @@ async function endProcesses(mark: string, signal: NodeJS.Signals | 0, maxMillis:
 
 /** Returns the number of processes. A process group would lose the terminal, and miss those that have left it. */
 function signalProcesses(mark: string, signal: NodeJS.Signals | 0): number {
-  return findProcesses((folder, pid) => fs.readFileSync(`${folder}/environ`).includes(mark) && process.kill(pid, signal)).length;
+  return findProcesses(
+    (folder, pid) => fs.readFileSync(`${folder}/environ`).includes(mark) && process.kill(pid, signal),
+  ).length;
 }
 
 /** Returns the ids of the processes that `accepts` accepts. It gets their folders in /proc. */

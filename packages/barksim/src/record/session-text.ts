@@ -9,14 +9,16 @@ const OMISSIONS: Readonly<Record<Omission, string>> = {
   conflict: 'an earlier row has the same key',
   invalid: "the table in the scenario's database doesn't accept the values",
   dangling: 'a foreign key points to a row that a request created, or that was left out',
-  update: "the tests changed a row that they didn't insert, or that a request had changed. Insert it with its final values instead",
+  update:
+    "the tests changed a row that they didn't insert, or that a request had changed. Insert it with its final values instead",
 };
 
 export const NO_REQUESTS = `Nothing was recorded, because no Node.js HTTP server in the command answered a request. No file was changed.
 The command has to start the service itself. Hono's app.request() and testClient() call a function and no server, so barksim can't see them.
 For such tests, record your start script instead, send it some requests, and press Ctrl-C.`;
 
-export const NO_WRITES = "A scenario doesn't pass without a successful write, and a redirect doesn't count as one.\nRecord again, with a login if your service needs one.";
+export const NO_WRITES =
+  "A scenario doesn't pass without a successful write, and a redirect doesn't count as one.\nRecord again, with a login if your service needs one.";
 
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {
   const lines: string[] = [];

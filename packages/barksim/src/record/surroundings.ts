@@ -37,10 +37,18 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
     const beside = (node.sidecars ?? []).flatMap(({ temporary }) => temporary ?? []);
     return [...own, ...beside.map((setup) => ({ setup, ports: [setup.port] }))];
   });
-  return { directory: service.packageDirectory!, settings: settingsOf(service, isFile), sharedSettings: settingsOf(service, isShared), servers };
+  return {
+    directory: service.packageDirectory!,
+    settings: settingsOf(service, isFile),
+    sharedSettings: settingsOf(service, isShared),
+    servers,
+  };
 }
 
-function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions, isRead: (file: string) => boolean): Variables {
+function settingsOf(
+  { env, nodeOptions = [], packageDirectory }: GuestOptions,
+  isRead: (file: string) => boolean,
+): Variables {
   const files = parseNodeOptions(nodeOptions).envFiles.map(({ file }) => path.resolve(packageDirectory!, file));
   const ofFiles = files.filter(isRead).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
   // These describe the simulated host.

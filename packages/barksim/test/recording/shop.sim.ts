@@ -14,7 +14,11 @@ const read = () => fetch('http://shop/mails');
 export const healthy = defineScenario({ ...shop, name: 'healthy', workload: { ...recorded('visits'), read } });
 export const flawed = defineScenario({ ...shop, name: 'flawed', workload: recorded('flawed') });
 export const seeded = defineScenario({ ...shop, name: 'seeded', workload: recorded('seeded') });
-export const prefixed = defineScenario({ ...shop, name: 'prefixed', workload: recordedRequests(`${RECORDINGS}/prefixed.har`, { baseUrl: 'http://shop/install/' }) });
+export const prefixed = defineScenario({
+  ...shop,
+  name: 'prefixed',
+  workload: recordedRequests(`${RECORDINGS}/prefixed.har`, { baseUrl: 'http://shop/install/' }),
+});
 export const redirected = defineScenario({ ...shop, name: 'redirected', workload: recorded('redirected') });
 export const masked = defineScenario({ ...shop, name: 'masked', workload: recorded('masked') });
 export const racy = defineScenario({

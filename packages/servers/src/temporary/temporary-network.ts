@@ -34,7 +34,11 @@ export class TemporaryNetwork {
   }
 
   /** Returns the words and the variables that run a command in this network. Its Node.js processes get `nodeOptions`. */
-  confine(command: readonly string[], env: NodeJS.ProcessEnv, nodeOptions: string): { words: string[]; env: NodeJS.ProcessEnv } {
+  confine(
+    command: readonly string[],
+    env: NodeJS.ProcessEnv,
+    nodeOptions: string,
+  ): { words: string[]; env: NodeJS.ProcessEnv } {
     copyLibrary(path.join(this.directory, LIBRARY));
     // The shell loads the filter also for a static program. Linux only warns if it cannot preload a library.
     const script = `[ "$(LOCKSTEP_MODE=probe /bin/sh -c :)" = lockstep ] && exec "$@"

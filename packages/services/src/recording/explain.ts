@@ -24,7 +24,8 @@ export function explain(
   const cause =
     findMissingValue(exchange, live) ??
     findMasked(exchange) ??
-    (isDenied(reply) ? findCredential(exchange) : undefined) ?? (reply.status === 404 && exchange.links.size === 0 ? MISSING_PREFIX : undefined);
+    (isDenied(reply) ? findCredential(exchange) : undefined) ??
+    (reply.status === 404 && exchange.links.size === 0 ? MISSING_PREFIX : undefined);
   return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
 }
 

@@ -78,7 +78,9 @@ class Linker {
       this.#sent.add(slot.value);
     }
     for (const { value } of chosen) this.#remember(value, { from, place: chosenPlaceOf(value), route, subject: '' });
-    const linkedAccounts = slots.filter((slot) => hasWritten && links.has(keyOf(slot)) && uniquenessOf(slot) === 'account');
+    const linkedAccounts = slots.filter(
+      (slot) => hasWritten && links.has(keyOf(slot)) && uniquenessOf(slot) === 'account',
+    );
     for (const key of linkedAccounts.map(keyOf)) links.set(key, { ...links.get(key)!, isDoubtful: true });
     const linked = { ...exchange, route, hasWritten, links, chosen, linkedAccounts };
     for (const offer of new Map([...offersOfReply(reply), ...mails.flatMap(offersOfMail)]))

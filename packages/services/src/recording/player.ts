@@ -135,11 +135,16 @@ export class Player {
     const { chosen, linkedAccounts, route, reply } = exchange;
     const isRepeated = this.#sent.has(exchange);
     this.#sent.add(exchange);
-    const replacements = [...chosen, ...linkedAccounts].map((slot) => ({ slot, value: freshValue(slot.value, random) }));
+    const replacements = [...chosen, ...linkedAccounts].map((slot) => ({
+      slot,
+      value: freshValue(slot.value, random),
+    }));
     const preferred = (isRepeated ? this.#variants.get(route) : undefined) ?? VARIANTS[0]!;
     const forms = (isSuccess(reply) ? [preferred, ...VARIANTS] : [VARIANTS[0]!]).map((variant) => {
       const kinds = isRepeated ? [...variant.renews, 'key'] : variant.renews;
-      const renewed = replacements.filter(({ slot }) => kinds.includes(uniquenessOf(slot)!) && (variant.ignoresDoubtful || chosen.includes(slot)));
+      const renewed = replacements.filter(
+        ({ slot }) => kinds.includes(uniquenessOf(slot)!) && (variant.ignoresDoubtful || chosen.includes(slot)),
+      );
       const changes = { ...variant, fresh: new Map(renewed.map(({ slot, value }) => [slot.value, value])) };
       return { variant, changes, request: bind(exchange, live, changes) };
     });

@@ -144,7 +144,9 @@ export class Replay {
 /** Returns why a write that has replayed does not count, or undefined. */
 function describeUnconfirmed({ reply }: LinkedExchange): string | undefined {
   if (confirmsWrite(reply)) return undefined;
-  return isSuccess(reply) ? 'only redirects, as a refused form does too: check its effect in `finalCheck`' : 'is refused, as in the recording';
+  return isSuccess(reply)
+    ? 'only redirects, as a refused form does too: check its effect in `finalCheck`'
+    : 'is refused, as in the recording';
 }
 
 function describeRequests([first, ...others]: readonly number[], reason: string): string {
