@@ -57,10 +57,12 @@ function handle({ method, url, headers }, body) {
   return session ? (guarded[route]?.(session, Number(id)) ?? [404, 'no such route']) : [401];
 }
 
-const server = http.createServer(async (request, response) => {
+async function serve(request, response) {
   const body = await text(request).catch(() => undefined);
   const [status, reply] = body === undefined ? [400] : await handle(request, body);
   response.writeHead(status).end(JSON.stringify(reply));
-});
+}
+
+const server = http.createServer((request, response) => void serve(request, response));
 server.listen(80);
 process.on('SIGTERM', () => server.close(() => process.exit()));
