@@ -68,7 +68,9 @@ describe('a recording', () => {
   it('replays in its order, counts for the cache, and lists the routes that it lacks', async () => {
     const { verdict, gaps, warnings, tested, inputs } = await firstRun(scenarios.healthy);
     expect([verdict, gaps, warnings]).toEqual(['pass', [], []]);
-    expect(Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused'])).toEqual([]);
+    const refused = Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused']);
+    // Each visit has one recorded conflict.
+    expect(refused).toMatchObject([['POST /signup', { outcomes: { refused: sized(2, 63) } }]]);
     expect(inputs).toContainEqual(['bytes', expect.stringMatching(/visits\.har$/)]);
     expect(tested.unexercised).toEqual({ 'PATCH /orders/{id}': 1 });
   });

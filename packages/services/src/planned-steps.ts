@@ -45,7 +45,7 @@ export function idOfStep({ number }: PlannedStep): string {
 
 /** The calls of one step. */
 export interface StepActivity {
-  /** `ok`, `unknown`, `skipped` if there was nothing to pick, or `refused` if a recorded request had another outcome. */
+  /** `ok`, `unknown`, `skipped` if there was nothing to pick, or `refused` if a recorded request has not succeeded. */
   readonly outcomes?: Counts;
   /** The errors that have ended it as `unknown`, without their ids. */
   readonly errors?: Counts;

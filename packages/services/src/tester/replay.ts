@@ -12,8 +12,8 @@ import type { Recording } from '../recording/recording.ts';
 import { isWriteRoute, servedRouteOf } from '../recording/routes.ts';
 import type { TesterOptions } from '../test-contract.ts';
 
-/** Ends a step whose request has not had the recorded outcome. */
-export const REFUSED = new Error('the request has another outcome than in the recording');
+/** Ends a step whose request has not succeeded. */
+export const REFUSED = new Error('the recorded request has not succeeded');
 
 export class Replay {
   readonly #guest: Guest;
@@ -82,10 +82,13 @@ export class Replay {
         recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [name]: { [outcome]: 1 } } },
       });
     }
-    if (problem === undefined) return;
+    if (problem !== undefined) this.#noteProblem(name, number, problem);
+    if (problem !== undefined || !isSuccess(exchange.reply)) throw REFUSED;
+  }
+
+  #noteProblem(name: string, number: number, problem: string): void {
     const reasons = this.#problems.get(name) ?? new Map<string, number[]>();
     this.#problems.set(name, reasons.set(problem, [...(reasons.get(problem) ?? []), number]));
-    throw REFUSED;
   }
 
   async #try(
