@@ -74,7 +74,7 @@ describe('barksim record', () => {
   it('saves the recording at Ctrl-C, and leaves neither the service nor a server behind', async () => {
     writeScenario(DATABASE);
     let [pid, address]: [number?, string?] = [];
-    const { status } = await record('server.ref(); console.log(url);', {
+    const { status, stdout: summary } = await record('server.ref(); console.log(url);', {
       onOutput(child, { stdout }) {
         if (address !== undefined || stdout === '') return;
         [pid, address] = [child.pid!, stdout.trim()];
@@ -82,6 +82,7 @@ describe('barksim record', () => {
       },
     });
     expect([status, readEntries().length]).toEqual([0, 1]);
+    expect(summary).toContain('without a successful write');
     await expect(fetch(address!)).rejects.toThrow();
     expect(fs.readdirSync(os.tmpdir()).join()).not.toContain(`barksim-server-${pid}-`);
   });
@@ -108,6 +109,10 @@ describe('barksim record', () => {
       const first = http.createServer((request, response) => response.end(() => post('/login'))).listen(0).unref();
       await fetch('http://localhost:' + first.address().port);`);
     expect(readEntries()).toHaveLength(2);
+  });
+
+  it('takes a command without the separator, which Yarn 1 drops', async () => {
+    expect((await barksim(['record', 'echo', 'a', '1.10'])).stdout).toContain('a 1.10');
   });
 
   it("records Fastify's inject", async () => {

@@ -1,16 +1,20 @@
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
+import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { withDatabaseCopies } from '../src/record/database-files.ts';
 import { createProject, read, readEntries, record, write } from './record/project.ts';
 import { filesIn, workingDirectory } from './support/spawn-barksim.ts';
 
 // The tools of the real servers include the compiler of the library that confines the command.
 beforeEach((context) => void needPostgres(context));
 beforeEach(createProject);
+
+const DATABASE = 'SQLite format 3\0 with rows';
 
 function sign(key: string): string {
   const content = [{ alg: 'HS256' }, { sub: key.length }]
@@ -27,8 +31,10 @@ describe('barksim record', () => {
       await post('/echo', [process.env.JWT_SECRET]);
       await post('/payments', { bank: 'http://localhost:' + bank.address().port + '/charges' });
       await fetch(url + '/logo');
+      await post('/echo', { query: '{ me { id } }' });
       process.kill(process.pid, 'SIGKILL');`);
     expect(stdout).toContain('Left out 1 request to other servers than the service, such as GET /charges.');
+    expect(stdout).toContain('4 requests, with 2 successful writes');
     expect(stdout).toContain('The command failed with SIGKILL.');
     expect(readEntries()).toMatchObject([
       {
@@ -37,6 +43,7 @@ describe('barksim record', () => {
       },
       { response: { content: { text: 'paid' } } },
       { response: { content: { text: '//4=', encoding: 'base64' } } },
+      { request: { method: 'POST' } },
     ]);
     expect(filesIn('.')).not.toContain('.env');
     expect(status).toBe(0);
@@ -44,16 +51,16 @@ describe('barksim record', () => {
 
   it('masks real and foreign credentials, and keeps those of the test', async () => {
     write('.env', 'BANK_API_KEY=key-of-the-developer');
-    const [own, real, foreign] = ['secret-of-the-test', 'key-of-the-developer', 'other'].map(sign);
+    const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
     await record(
       `await post('/echo', [process.env.BANK_API_KEY, process.env.CI_TOKEN, '${real}'], { 'x-api-key': 'made-by-the-test' });
       await post('/login');
       const browser = { 'user-agent': 'Mozilla/5.0', cookie: 'other=of-another-site; session=issued-by-the-shop' };
-      for (const token of ['${foreign}', '${own}']) await post('/echo', {}, { ...browser, authorization: 'Bearer ' + token });`,
+      for (const token of ['${foreign}', '${own}']) await post('/echo', ['${posted}'], { ...browser, authorization: 'Bearer ' + token });`,
       { env: { CI_TOKEN: 'token-of-the-shell' } },
     );
     const har = read('sim/service.har');
-    for (const secret of ['key-of-the-developer', 'token-of-the-shell', 'of-another-site', real, foreign])
+    for (const secret of ['key-of-the-developer', 'token-of-the-shell', 'of-another-site', real, foreign, posted])
       expect(har).not.toContain(secret);
     for (const kept of ['made-by-the-test', '; session=issued-by-the-shop', own]) expect(har).toContain(kept);
     const [{ request, response }] = readEntries();
@@ -82,8 +89,27 @@ describe('barksim record', () => {
     expect([status, read('sim/service.har')]).toEqual([4, 'earlier']);
   });
 
-  it('does not give the command an existing SQLite database', async () => {
-    write('shop.db', 'SQLite format 3\0');
-    expect(await record('')).toMatchObject({ status: 2, stderr: expect.stringContaining('your database shop.db') });
+  it('gives the command copies of SQLite databases, even of those that no variable names', async () => {
+    write('sim/.data', DATABASE);
+    const { stdout } = await record(`
+      import fs from 'node:fs';
+      console.log(fs.readFileSync('sim/.data', 'utf8'));
+      fs.copyFileSync('sim/.data', 'created.db');
+      for (const file of ['sim/.data', 'sim/.data-wal']) fs.writeFileSync(file, 'reset');`);
+    expect(stdout).toContain(DATABASE);
+    expect(read('sim/.data')).toBe(DATABASE);
+    expect([...filesIn('.'), ...filesIn('sim')].join()).not.toMatch(/originals|-wal|created/);
+  });
+
+  it('moves no database that is in use, and replaces no original that a killed recording has left', async () => {
+    const directory = workingDirectory();
+    const protect = () =>
+      withDatabaseCopies({ directory, settings: {}, sharedSettings: {}, servers: [] }, async () => {});
+    write('shop.db', DATABASE);
+    const descriptor = fs.openSync(path.join(directory, 'shop.db'), 'r');
+    await expect(protect()).rejects.toThrow('uses your database');
+    fs.closeSync(descriptor);
+    fs.mkdirSync(path.join(directory, '.barksim-originals'));
+    await expect(protect()).rejects.toThrow('move them back');
   });
 });

@@ -11,6 +11,7 @@ import { entry, har } from '../../services/test/support/har.ts';
 
 const as = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } });
 const ann = { body: { email: 'ann@example.com' } };
+const seeded = { body: { email: 'seeded@example.com' } };
 
 /** Each visit has started with an empty database. */
 const visit = (number: number): object[] => [
@@ -31,6 +32,10 @@ const folder = temporaryFolder('recordings');
 const recordings = {
   visits: Array.from({ length: sized(2, 63) }, (_, number) => visit(number)).flat(),
   masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-credential-0001'))],
+  seeded: [entry('POST /login', seeded), entry('POST /login', ann), entry('POST /signup', seeded)],
+  prefixed: [entry('POST /now')],
+  redirected: [entry('POST /form', {}, { status: 302 })],
+  reads: [entry('GET /mails')],
   flawed: [
     ...visit(1).slice(0, 4),
     entry('POST /cart', as('token-1'), { body: { coupon: 'coupon-1' } }),
@@ -63,7 +68,9 @@ describe('a recording', () => {
   it('replays in its order, counts for the cache, and lists the routes that it lacks', async () => {
     const { verdict, gaps, warnings, tested, inputs } = await firstRun(scenarios.healthy);
     expect([verdict, gaps, warnings]).toEqual(['pass', [], []]);
-    expect(Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused'])).toEqual([]);
+    const refused = Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused']);
+    // Each visit has one recorded conflict.
+    expect(refused).toMatchObject([['POST /signup', { outcomes: { refused: sized(2, 63) } }]]);
     expect(inputs).toContainEqual(['bytes', expect.stringMatching(/visits\.har$/)]);
     expect(tested.unexercised).toEqual({ 'PATCH /orders/{id}': 1 });
   });
@@ -83,12 +90,23 @@ describe('a recording', () => {
     expect([verdict, gaps]).toEqual(['pass', []]);
     expect(warnings).toMatchInlineSnapshot(`
       [
+        "Request 9 has replayed, but gets status 500 when it is sent again.",
         "Request 6 gets status 404 instead of 200 ("no such route"). It needs body.coupon, which the reply to request 5 lacks.",
         "Request 7 gets status 404 instead of 200 ("no such route"). It needs request 6, which has not replayed.",
         "Request 8 is not sent, because it has status 500 in the recording.",
       ]
     `);
     for (let seed = 0; seed < sized(1, 16); seed += 1) expect((await run(scenarios.flawed, seed)).verdict).toBe('pass');
+  });
+
+  it('signs up although the account is seeded for another test, and only warns of a login that lacks its row', async () => {
+    const { gaps, warnings } = await firstRun(scenarios.seeded);
+    expect([gaps, warnings]).toEqual([[], [expect.stringMatching(/^Request 2 gets status 401/)]]);
+  });
+
+  it('puts the path of `baseUrl` before its own paths', async () => {
+    const { tested } = await firstRun(scenarios.prefixed);
+    expect(tested.steps!['POST /now']!.responses).toMatchObject({ 'POST shop/install/now': { 200: 1 } });
   });
 
   it('sends a write twice at once, and shrinks the race to one step', async (context) => {
@@ -111,8 +129,9 @@ describe('a recording', () => {
 describe('writes/succeed', () => {
   it.for([
     ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*was masked/],
+    ['redirected', /^No write succeeds\. POST \/form: Request 1 only redirects/],
     ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
-    ['reading', /only reads.*such as POST \/orders/],
+    ['reading', /^No write succeeds\. The recording only reads/],
   ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
   });

@@ -45,13 +45,16 @@ export function idOfStep({ number }: PlannedStep): string {
 
 /** The calls of one step. */
 export interface StepActivity {
-  /** `ok`, `unknown`, `skipped` if there was nothing to pick, or `refused` if a recorded request had another outcome. */
+  /** `ok`, `unknown`, `skipped` if there was nothing to pick, or `refused` if a recorded request has not succeeded. */
   readonly outcomes?: Counts;
   /** The errors that have ended it as `unknown`, without their ids. */
   readonly errors?: Counts;
   /** Only in the run without faults: the statuses that it has got, by route, such as `GET shop/orders/*`. */
   readonly responses?: Readonly<Record<string, Counts>>;
 }
+
+/** By step, and then by outcome: `ok`, or the reason why a write has failed. */
+export type RecordedWrites = Readonly<Record<string, Counts>>;
 
 declare global {
   namespace Barksim {
@@ -62,11 +65,8 @@ declare global {
     interface Counts {
       /** The steps of the workload, by name. Absent if none has run. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
-      /** Only in the run without faults: the writes of recordings, as `ok` or with the reason why they have failed. */
-      readonly recordedWrites?: {
-        readonly behindLogin?: Readonly<Record<string, number>>;
-        readonly others?: Readonly<Record<string, number>>;
-      };
+      /** Only in the run without faults: the writes of recordings. */
+      readonly recordedWrites?: { readonly behindLogin?: RecordedWrites; readonly others?: RecordedWrites };
       /** Only in the run without faults: the routes of the option `openApi` on which no request has succeeded. */
       readonly unexercised?: Readonly<Record<string, number>>;
     }

@@ -1,7 +1,9 @@
 /** `barksim record`: saves the requests that a service gets while a command runs, and the rows that its tests insert. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { confirmsWrite, isWrite } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
+import { graphQlOperation } from '@barksim/wire';
 import { findProject } from '../config/project.ts';
 import { loadScenarioFiles } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
@@ -10,10 +12,12 @@ import { counted } from '../output/numbers.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
 import { CredentialMask } from '../record/credentials.ts';
-import { formatHar } from '../record/har.ts';
-import { describeGaps, NO_REQUESTS } from '../record/session-text.ts';
+import { withDatabaseCopies } from '../record/database-files.ts';
+import type { Exchange } from '../record/exchanges.ts';
+import { formatHar, requestOf, responseOf } from '../record/har.ts';
+import { describeGaps, NO_REQUESTS, NO_WRITES } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
-import { refuseDatabaseFiles, surroundingsOf, type Surroundings } from '../record/surroundings.ts';
+import { surroundingsOf, type Surroundings } from '../record/surroundings.ts';
 import { readPrivateVariables } from '../repository/settings.ts';
 import { unknownName, UsageError } from '../usage-error.ts';
 import { defineCommand, type Command } from './command.ts';
@@ -28,6 +32,9 @@ const SQL_HEADER = '-- Written by `barksim record`: the rows that were inserted 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 export const recordCommand: Command = defineCommand({
+  positionals: {
+    command: { type: 'string', array: true, describe: 'The command. Put -- before it if it has options' },
+  },
   options: {
     scenario: {
       type: 'string',
@@ -40,8 +47,8 @@ export const recordCommand: Command = defineCommand({
     ['$0 record -- npm start', 'Record while you or Postman use the service, until Ctrl-C'],
   ],
   async execute({ catalog, terminal }, args) {
-    // yargs appends the words after `--` to the name of this command.
-    const command = (args as unknown as { _: string[] })._.slice(1);
+    // yargs appends the words after `--` to the name of this command. Yarn 1 drops that separator.
+    const command = [...(args.command ?? []), ...(args as unknown as { _: string[] })._.slice(1)];
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
     if (process.platform !== 'linux')
       throw new UsageError(
@@ -49,11 +56,12 @@ export const recordCommand: Command = defineCommand({
       );
     const { scenario, files } = await findTarget(catalog.directory, args.scenario ?? 'service');
     const surroundings = surroundingsOf(scenario);
-    refuseDatabaseFiles(surroundings);
     checkFiles(files);
     printError(terminal, 'Recording until the command ends, or until you press Ctrl-C.');
     return withSignals(async (interruption) => {
-      const session = await recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption);
+      const session = await withDatabaseCopies(surroundings, () =>
+        recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption),
+      );
       return report(terminal, session, surroundings, files);
     });
   },
@@ -88,10 +96,15 @@ async function withSignals<Result>(work: (interruption: AbortSignal) => Promise<
   }
 }
 
-function report(terminal: Terminal, session: Session, { directory, settings }: Surroundings, files: Files): ExitStatus {
+function report(
+  terminal: Terminal,
+  session: Session,
+  { directory, sharedSettings }: Surroundings,
+  files: Files,
+): ExitStatus {
   const { exchanges, fixtures, mails } = session;
   const mask = new CredentialMask({
-    settings,
+    settings: sharedSettings,
     real: [process.env, ...readPrivateVariables(directory)],
     exchanges,
     issued: JSON.stringify([fixtures?.sql, mails]),
@@ -101,7 +114,9 @@ function report(terminal: Terminal, session: Session, { directory, settings }: S
     print(terminal, ['', NO_REQUESTS, ...gaps].join('\n'));
     return EXIT.inconclusive;
   }
-  const next = `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.`;
+  const next = exchanges.some(hasWritten)
+    ? `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.`
+    : NO_WRITES;
   print(terminal, ['', ...save(session, mask, files), ...gaps, next].join('\n'));
   return EXIT.pass;
 }
@@ -109,9 +124,7 @@ function report(terminal: Terminal, session: Session, { directory, settings }: S
 /** Returns the lines that say what the files have. */
 function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, files: Files): string[] {
   const { sql = '', rowCount = 0 } = fixtures ?? {};
-  const writes = exchanges.filter(
-    ({ method, response }) => !/^(GET|HEAD|OPTIONS)$/.test(method) && response.status < 400,
-  );
+  const writes = exchanges.filter(hasWritten);
   const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
   const lines = [`Wrote ${path.relative('', files.har)}: ${requests}.`];
   replaceFile(
@@ -124,6 +137,11 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
     lines.push(`Wrote ${path.relative('', files.sql)}: ${counted(rowCount, 'row')} inserted outside of any request.`);
   }
   return mask.count === 0 ? lines : [...lines, `Masked ${counted(mask.count, 'credential')} from outside the test.`];
+}
+
+function hasWritten(exchange: Exchange): boolean {
+  const reply = { status: exchange.response.status, body: responseOf(exchange).body.toString() };
+  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString())) && confirmsWrite(reply);
 }
 
 /** Keeps the earlier content if the disk is full. */

@@ -8,19 +8,19 @@ import type { TemporarySetup } from '@barksim/servers/internal';
 import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { isFile } from '../repository/packages.ts';
-import type { Variables } from '../repository/settings.ts';
+import { isShared, type Variables } from '../repository/settings.ts';
 import { UsageError } from '../usage-error.ts';
 
 export interface Surroundings {
   /** That of the service's package. */
   readonly directory: string;
   readonly settings: Variables;
+  /** The settings without those from private files, such as `--env-file=.env`. */
+  readonly sharedSettings: Variables;
   readonly servers: readonly { readonly setup: TemporarySetup; readonly ports: readonly number[] }[];
 }
 
 type Node = NodeProcess & { readonly temporary?: TemporarySetup; readonly sidecars?: readonly Node[] };
-
-const SQLITE_HEADER = 'SQLite format 3\0';
 
 /** The service is the first process that is neither a server nor a stub. Throws UsageError if there is none. */
 export function surroundingsOf(scenario: Scenario): Surroundings {
@@ -37,37 +37,21 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
     const beside = (node.sidecars ?? []).flatMap(({ temporary }) => temporary ?? []);
     return [...own, ...beside.map((setup) => ({ setup, ports: [setup.port] }))];
   });
-  return { directory: service.packageDirectory!, settings: settingsOf(service), servers };
+  return {
+    directory: service.packageDirectory!,
+    settings: settingsOf(service, isFile),
+    sharedSettings: settingsOf(service, isShared),
+    servers,
+  };
 }
 
-function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions): Variables {
+function settingsOf(
+  { env, nodeOptions = [], packageDirectory }: GuestOptions,
+  isRead: (file: string) => boolean,
+): Variables {
   const files = parseNodeOptions(nodeOptions).envFiles.map(({ file }) => path.resolve(packageDirectory!, file));
-  const ofFiles = files.filter(isFile).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
+  const ofFiles = files.filter(isRead).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
   // These describe the simulated host.
   const { HOME: _home, PATH: _path, NODE_OPTIONS: _options, ...settings } = Object.assign({}, ...ofFiles, env);
   return settings;
-}
-
-/** Throws UsageError if a setting names an existing SQLite database. The tests would use it in place of their own. */
-export function refuseDatabaseFiles({ directory, settings }: Surroundings): void {
-  for (const [name, value] of Object.entries(settings)) {
-    const named = String(value)
-      .replace(/^\w+:(?:\/\/)?/, '')
-      .replace(/\?.*/, '');
-    // Prisma resolves the path from the folder of its schema.
-    const files = ['.', directory, path.join(directory, 'prisma')].map((base) => path.resolve(base, named));
-    const file = files.find(isSqliteFile);
-    if (file !== undefined)
-      throw new UsageError(
-        `${name} in the scenario names your database ${path.relative('', file)}, which the command might reset: move that file away, or name another one`,
-      );
-  }
-}
-
-function isSqliteFile(file: string): boolean {
-  if (!fs.existsSync(file) || !isFile(file)) return false;
-  const [descriptor, start] = [fs.openSync(file, 'r'), Buffer.alloc(SQLITE_HEADER.length)];
-  fs.readSync(descriptor, start);
-  fs.closeSync(descriptor);
-  return start.toString() === SQLITE_HEADER;
 }

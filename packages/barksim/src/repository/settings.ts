@@ -80,7 +80,7 @@ function findTemplate(directory: string): string | undefined {
 }
 
 /** Whether the values of a file are meant for every developer. */
-function isShared(file: string): boolean {
+export function isShared(file: string): boolean {
   if (!isFile(file)) return false;
   // It may be a link to `.env`.
   const { dir: cwd, base: name } = path.parse(fs.realpathSync(file));

@@ -13,6 +13,13 @@ const read = () => fetch('http://shop/mails');
 
 export const healthy = defineScenario({ ...shop, name: 'healthy', workload: { ...recorded('visits'), read } });
 export const flawed = defineScenario({ ...shop, name: 'flawed', workload: recorded('flawed') });
+export const seeded = defineScenario({ ...shop, name: 'seeded', workload: recorded('seeded') });
+export const prefixed = defineScenario({
+  ...shop,
+  name: 'prefixed',
+  workload: recordedRequests(`${RECORDINGS}/prefixed.har`, { baseUrl: 'http://shop/install/' }),
+});
+export const redirected = defineScenario({ ...shop, name: 'redirected', workload: recorded('redirected') });
 export const masked = defineScenario({ ...shop, name: 'masked', workload: recorded('masked') });
 export const racy = defineScenario({
   ...shop,
@@ -20,11 +27,11 @@ export const racy = defineScenario({
   nodes: { shop: nodeProcess('shop.mjs', { env: { RACE: '1' } }) },
   workload: recorded('visits'),
 });
-export const reading = defineScenario({ ...shop, name: 'reading', workload: { read } });
+export const reading = defineScenario({ ...shop, name: 'reading', workload: recorded('reads') });
 export const readOnly = defineScenario({
   ...shop,
   name: 'read-only',
-  workload: { read },
+  workload: recorded('reads'),
   rules: { disable: ['writes/succeed'] },
 });
 export const denied = defineScenario({

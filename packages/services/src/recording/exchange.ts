@@ -1,6 +1,9 @@
 /** The requests of a recording and their replies, as plain data. */
 import type { Micros } from '@barksim/sim-core';
 
+/** Starts the text that `barksim record` writes in place of a credential. */
+export const STAND_IN_PREFIX = 'masked-credential-';
+
 export interface HttpRequest {
   readonly method: string;
   /** The path and the query. */
@@ -56,10 +59,15 @@ export function parseJson(text: string): object | undefined {
 }
 
 /** GraphQL sends its errors with status 200. */
-export function isSuccess({ status, body }: HttpReply): boolean {
+export function isSuccess({ status, body }: Omit<HttpReply, 'headers'>): boolean {
   if (status >= 400) return false;
   const { errors } = ((body.includes('"errors"') && parseJson(body)) || {}) as { errors?: unknown };
   return !Array.isArray(errors) || errors.length === 0;
+}
+
+/** Whether a reply shows that a write has happened. A form redirects also if it is refused. */
+export function confirmsWrite(reply: Omit<HttpReply, 'headers'>): boolean {
+  return reply.status < 300 && isSuccess(reply);
 }
 
 /** Whether two replies to a request have the same outcome. A form may differ only in where it redirects to. */

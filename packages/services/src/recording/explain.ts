@@ -1,13 +1,12 @@
 /** Says why a request has not replayed. */
 import { isSecretName } from '@barksim/wire';
 import type { LiveValues } from './bind.ts';
-import type { HttpReply } from './exchange.ts';
+import { STAND_IN_PREFIX, type HttpReply } from './exchange.ts';
 import { isFromMail, keyOf, type LinkedExchange } from './link.ts';
 import { slotsOf } from './slots.ts';
 
 const SHOWN_LENGTH = 120;
-/** Starts the text that `barksim record` writes in place of a credential. */
-const STAND_IN = 'masked-credential-';
+const MISSING_PREFIX = 'If your tests leave out a prefix of all routes, such as /api, add it to `baseUrl`';
 
 /** `mask` gets the whole body, because it would not recognize half a credential. */
 export function explain(
@@ -25,7 +24,8 @@ export function explain(
   const cause =
     findMissingValue(exchange, live) ??
     findMasked(exchange) ??
-    (isDenied(reply) ? findCredential(exchange) : undefined);
+    (isDenied(reply) ? findCredential(exchange) : undefined) ??
+    (reply.status === 404 && exchange.links.size === 0 ? MISSING_PREFIX : undefined);
   return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
 }
 
@@ -48,14 +48,14 @@ function findMissingValue({ links }: LinkedExchange, live: LiveValues): string |
 }
 
 function findMasked({ request, links }: LinkedExchange): string | undefined {
-  const masked = slotsOf(request).find((slot) => slot.value.includes(STAND_IN) && !links.has(keyOf(slot)));
+  const masked = slotsOf(request).find((slot) => slot.value.includes(STAND_IN_PREFIX) && !links.has(keyOf(slot)));
   return masked && `Its \`${masked.name}\` was masked: record with credentials that are meant for tests`;
 }
 
 function findCredential(exchange: LinkedExchange): string | undefined {
   const { request, links } = exchange;
   const credentials = slotsOf(request).filter(
-    ({ part, name }) => isSecretName(name) || (part === 'header' && !(name in request.headers)),
+    ({ part, name }) => (part !== 'path' && isSecretName(name)) || (part === 'header' && !(name in request.headers)),
   );
   if (credentials.length === 0)
     return 'It has no cookie or token. Browsers remove them, unless you export the HAR file with sensitive data';

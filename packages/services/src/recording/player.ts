@@ -73,27 +73,29 @@ export class Player {
   }
 
   /**
-   * Sends a request after its missing prerequisites, and returns whether it has succeeded. A logout, a delete or a crash may
-   * have made the known values useless. A second round therefore sends all prerequisites again.
+   * Sends a request after its missing prerequisites. A logout, a delete or a crash may have made the known values useless. A
+   * second round therefore sends all prerequisites again. Returns the last reply, or undefined if a prerequisite has failed.
    */
-  async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<boolean> {
+  async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<HttpReply | undefined> {
     const { prerequisites } = this.#recording;
     const copies = target.hasWritten && mayOverlap && client.random.chance(TWICE_PPM) ? 2 : 1;
     const live = new Map(this.#live);
-    const playAfter = async (earlier: readonly LinkedExchange[], reuses: boolean): Promise<boolean> => {
+    const playAfter = async (earlier: readonly LinkedExchange[], reuses: boolean): Promise<HttpReply | undefined> => {
       for (const each of earlier) {
         if (reuses && live.has(each.number)) continue;
         const { status } = await this.#play(each, live, client);
         if (status >= 500 && !live.has(each.number) && prerequisites.dependsOn(target.number, each.number))
-          return false;
+          return undefined;
       }
       this.#live = new Map(live);
       const isKnown = live.has(target.number);
       const reply = await this.#play(target, live, client, copies);
       if (!isKnown) this.#live = new Map(live);
-      return isSameOutcome(target.reply, reply);
+      return reply;
     };
-    return (await playAfter(prerequisites.linkedTo(target), true)) || playAfter(prerequisites.relatedTo(target), false);
+    const first = await playAfter(prerequisites.linkedTo(target), true);
+    if (first !== undefined && isSameOutcome(target.reply, first)) return first;
+    return playAfter(prerequisites.relatedTo(target), false);
   }
 
   /** If the request replays, its values replace the old ones in `live`, and those that depended on them are removed. */
@@ -130,14 +132,19 @@ export class Player {
 
   /** Returns the distinct forms of a request, in the order in which to try them. */
   #formsOf(exchange: LinkedExchange, live: LiveValues, { random }: Client): Form[] {
-    const { chosen, route, reply } = exchange;
+    const { chosen, linkedAccounts, route, reply } = exchange;
     const isRepeated = this.#sent.has(exchange);
     this.#sent.add(exchange);
-    const replacements = chosen.map((slot) => ({ slot, value: freshValue(slot.value, random) }));
+    const replacements = [...chosen, ...linkedAccounts].map((slot) => ({
+      slot,
+      value: freshValue(slot.value, random),
+    }));
     const preferred = (isRepeated ? this.#variants.get(route) : undefined) ?? VARIANTS[0]!;
     const forms = (isSuccess(reply) ? [preferred, ...VARIANTS] : [VARIANTS[0]!]).map((variant) => {
       const kinds = isRepeated ? [...variant.renews, 'key'] : variant.renews;
-      const renewed = replacements.filter(({ slot }) => kinds.includes(uniquenessOf(slot)!));
+      const renewed = replacements.filter(
+        ({ slot }) => kinds.includes(uniquenessOf(slot)!) && (variant.ignoresDoubtful || chosen.includes(slot)),
+      );
       const changes = { ...variant, fresh: new Map(renewed.map(({ slot, value }) => [slot.value, value])) };
       return { variant, changes, request: bind(exchange, live, changes) };
     });
@@ -147,7 +154,7 @@ export class Player {
 
   async #send({ method, target, headers, body, encoding }: HttpRequest, client: Client): Promise<HttpReply> {
     const hasBody = body !== '' && method !== 'GET' && method !== 'HEAD';
-    const response = await client.fetch(this.#recording.origin + target, {
+    const response = await client.fetch(this.#recording.options.baseUrl.replace(/\/$/, '') + target, {
       method,
       headers,
       redirect: 'manual',

@@ -9,7 +9,7 @@ import { readHar } from './read-har.ts';
 
 /** The options of `recordedRequests`. */
 export interface RecordingOptions {
-  /** The address of the service in the simulation, such as `http://service:3000`. */
+  /** The address of the service in the simulation, such as `http://service:3000`. Its path precedes each recorded one. */
   readonly baseUrl: string;
   /** Where `smtpServer` lists its mails, such as `http://mail:8025/mails`. Tokens then flow from mails too. */
   readonly mails?: string;
@@ -29,9 +29,6 @@ export interface Recording {
   /** Only if `openApi` is a file. */
   readonly api: ApiRoutes | undefined;
 }
-
-/** The names that the OpenAPI specification recommends. */
-const API_FILES = ['openapi.json', 'openapi.yaml'];
 
 /** Files are relative to `base`. Throws ContractError if an argument or a file is invalid. */
 export function loadRecording(name: string, options: RecordingOptions, base: string): Recording {
@@ -55,16 +52,11 @@ export function loadRecording(name: string, options: RecordingOptions, base: str
   };
 }
 
-/** Returns the routes of the OpenAPI document of a package, if it has one. */
-export function findDocumentedRoutes(directory: string): string[] {
-  return API_FILES.flatMap((name) => readOpenApi(readFile(directory, name) ?? '{}')?.routes ?? []);
-}
-
 function checkOptions(options: RecordingOptions): void {
   checkOptionNames(options, { baseUrl: true, mails: true, openApi: true }, 'recordedRequests()');
   const { baseUrl, mails } = options;
-  if (!URL.canParse(baseUrl) || !/^https?:\/\/[^/]+\/?$/.test(baseUrl))
-    throw new ContractError("invalid `baseUrl`: expected an address without a path, such as 'http://service:3000'");
+  if (!URL.canParse(baseUrl) || !/^https?:\/\/[^?#]+$/.test(baseUrl))
+    throw new ContractError("invalid `baseUrl`: expected an address without a query, such as 'http://service:3000'");
   if (mails !== undefined && !/^https?:\/\/./.test(mails))
     throw new ContractError("invalid `mails`: expected an address such as 'http://mail:8025/mails'");
 }

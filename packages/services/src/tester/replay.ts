@@ -2,7 +2,7 @@
 import type { StepContext } from '@barksim/authoring';
 import type { Guest } from '@barksim/processes';
 import type { PlannedStep } from '../planned-steps.ts';
-import { isSameOutcome, isSuccess } from '../recording/exchange.ts';
+import { confirmsWrite, isSameOutcome, isSuccess } from '../recording/exchange.ts';
 import { explain, hasLogin, isDenied } from '../recording/explain.ts';
 import type { LinkedExchange } from '../recording/link.ts';
 import { findUnexercised, readOpenApi, type ApiRoutes } from '../recording/open-api.ts';
@@ -12,8 +12,8 @@ import type { Recording } from '../recording/recording.ts';
 import { isWriteRoute, servedRouteOf } from '../recording/routes.ts';
 import type { TesterOptions } from '../test-contract.ts';
 
-/** Ends a step whose request has not had the recorded outcome. */
-export const REFUSED = new Error('the request has another outcome than in the recording');
+/** Ends a step whose request has not succeeded. */
+export const REFUSED = new Error('the recorded request has not succeeded');
 
 export class Replay {
   readonly #guest: Guest;
@@ -50,13 +50,13 @@ export class Replay {
     const exchange = random.pick(
       exchanges.filter(({ number, reply }) => isSuccess(reply) && !unreplayed.includes(number)),
     );
-    const hasSucceeded = await attempt(() =>
-      player.playAlone(exchange, client, this.#options.overlapsRequests === true),
-    ).catch((error) => {
-      if (this.#guest.probe.isUndisturbed()) return false;
-      throw error;
+    const mayOverlap = this.#options.overlapsRequests === true;
+    const reply = await attempt(() => player.playAlone(exchange, client, mayOverlap)).catch((error) => {
+      if (!this.#guest.probe.isUndisturbed()) throw error;
+      this.#warnOfRepeat(name, exchange, this.#describe(error));
     });
-    if (!hasSucceeded) throw REFUSED;
+    if (reply && reply.status >= 500) this.#warnOfRepeat(name, exchange, `gets status ${reply.status}`);
+    if (!reply || !isSameOutcome(exchange.reply, reply)) throw REFUSED;
   }
 
   /** Call this after the steps of the run without faults. `requested` has the kinds of the calls that have succeeded. */
@@ -76,16 +76,19 @@ export class Replay {
     const { number, route, hasWritten } = exchange;
     const { problem, needsLogin = hasLogin(exchange) } = await this.#try(exchange, player, client);
     if (isWriteRoute(route)) {
-      const reason = problem ?? (hasWritten ? undefined : 'is refused, as in the recording');
-      const outcome = reason === undefined ? 'ok' : `${name}: ${describeRequests([number], reason)}`;
+      const reason = problem ?? describeUnconfirmed(exchange);
+      const outcome = reason === undefined ? 'ok' : describeRequests([number], reason);
       this.#guest.probe.count({
-        recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [outcome]: 1 } },
+        recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [name]: { [outcome]: 1 } } },
       });
     }
-    if (problem === undefined) return;
+    if (problem !== undefined) this.#noteProblem(name, number, problem);
+    if (problem !== undefined || !isSuccess(exchange.reply)) throw REFUSED;
+  }
+
+  #noteProblem(name: string, number: number, problem: string): void {
     const reasons = this.#problems.get(name) ?? new Map<string, number[]>();
     this.#problems.set(name, reasons.set(problem, [...(reasons.get(problem) ?? []), number]));
-    throw REFUSED;
   }
 
   async #try(
@@ -95,16 +98,15 @@ export class Replay {
   ): Promise<{ problem?: string; needsLogin?: boolean }> {
     const { status } = exchange.reply;
     if (status >= 500) return { problem: `is not sent, because it has status ${status} in the recording` };
-    const { mask } = this.#guest;
     try {
       const reply = await player.playInOrder(exchange, client);
       if (isSameOutcome(exchange.reply, reply)) return {};
       return {
-        problem: explain(exchange, reply, player.live, mask),
+        problem: explain(exchange, reply, player.live, this.#guest.mask),
         needsLogin: hasLogin(exchange) || isDenied(reply),
       };
     } catch (error) {
-      return { problem: `fails with ${mask(String((error as Error).cause ?? error))}` };
+      return { problem: this.#describe(error) };
     }
   }
 
@@ -120,6 +122,17 @@ export class Replay {
     return api;
   }
 
+  #describe(error: unknown): string {
+    return `fails with ${this.#guest.mask(String((error as Error).cause ?? error))}`;
+  }
+
+  /** Warns in the run without faults. The service may have broken down, or the request may work only once. */
+  #warnOfRepeat(name: string, { number }: LinkedExchange, problem: string): void {
+    const { countsResponses, mustSucceed } = this.#options;
+    if (countsResponses && mustSucceed.includes(name))
+      this.#warn(`${name} stops working`, `Request ${number} has replayed, but ${problem} when it is sent again.`);
+  }
+
   #warn(subject: string, seen: string): void {
     this.#guest.probe.report({
       rule: 'steps/succeed',
@@ -129,6 +142,14 @@ export class Replay {
       isWarning: true,
     });
   }
+}
+
+/** Returns why a write that has replayed does not count, or undefined. */
+function describeUnconfirmed({ reply }: LinkedExchange): string | undefined {
+  if (confirmsWrite(reply)) return undefined;
+  return isSuccess(reply)
+    ? 'only redirects, as a refused form does too: check its effect in `finalCheck`'
+    : 'is refused, as in the recording';
 }
 
 function describeRequests([first, ...others]: readonly number[], reason: string): string {
