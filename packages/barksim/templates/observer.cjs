@@ -166,6 +166,6 @@ if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
   );
   before(http.Server.prototype, 'listen', (server) => {
     isListening = true;
-    setTimeout(tryRoutes, SETTLE_MILLIS, server).unref();
+    setTimeout(() => void tryRoutes(server), SETTLE_MILLIS).unref();
   });
 }
