@@ -225,7 +225,12 @@ export class Ratings {
     if (this.#lives.some((life) => lostFilesOf(life).length > 0 && identifiers.isAboutViolation(life))) return;
     const erasure = findErasure(this.#calls, (fact) => identifiers.isAboutViolation(fact));
     const told = erasure.length > 0 ? erasure : findSourcesOfReply(this.#calls, this.ending);
-    for (const fact of told) this.#raise(fact, FILE_HISTORY);
+    const last = told.at(-1);
+    const crash = this.#lives.findLast(
+      (life) =>
+        life.node === last?.node && life.at.order > told[0]!.at.order && losesContentOf(life, last.call.file!.path),
+    );
+    for (const fact of crash === undefined ? told : [crash]) this.#raise(fact, FILE_HISTORY);
   }
 
   /** Rates the first write that fails by itself, and the next one to the same file. */
