@@ -105,7 +105,7 @@ static void join(int number, pid_t real_parent) {
   await_turn(&number, sizeof number);
 }
 
-/* LOCKSTEP_MODE is `serve` for a server, `migrate` or `record` for a command, and `probe` to see if the library loads. */
+/* LOCKSTEP_MODE is `serve` for a server, `migrate` or `record` for a command, and `probe` to test the library. */
 __attribute__((constructor)) static void start(void) {
   const char *mode = getenv("LOCKSTEP_MODE");
   if (mode == NULL) return;

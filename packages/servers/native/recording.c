@@ -1,9 +1,9 @@
 /*
- * Decides where the command of `barksim record` may connect: to the temporary servers, and to sockets on which one of its
- * own processes listens. migration-filter.c refuses all connections that bypass this library.
+ * Decides where the command of `barksim record` may connect: to the temporary servers, and to sockets on which one of
+ * its own processes listens. migration-filter.c refuses all connections that bypass this library.
  *
- * The processes share a folder. It has a socket for each port of a temporary server, and an empty file for each listening
- * socket and each refused port. src/temporary/temporary-network.ts is the other side.
+ * The processes share a folder. It has a socket for each port of a temporary server, and an empty file for each
+ * listening socket and each refused port. src/temporary/temporary-network.ts is the other side.
  */
 #include "lockstep.h"
 
