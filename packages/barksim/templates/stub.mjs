@@ -1,4 +1,4 @@
-// Stands in for a host that your service calls. Its ports are in the scenario.
+// A stub of a host that your service calls. Its ports are in the scenario.
 import http from 'node:http';
 import https from 'node:https';
 

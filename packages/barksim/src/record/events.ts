@@ -1,4 +1,4 @@
-/** What the recorder in each process of the command tells `barksim record`: lines of JSON in one shared file. */
+/** The events that each recorded process sends to `barksim record`, as lines of JSON in one shared file. */
 
 /** The environment variable with the path of that file. */
 export const EVENTS_VARIABLE = 'BARKSIM_RECORD';

@@ -1,4 +1,4 @@
-/** What the mail server shares with scenarios. */
+/** The options, ports and mails that the mail server shares with scenarios. */
 
 /** The port of `GET /mails`. */
 export const MAILS_PORT = 8025;

@@ -39,7 +39,7 @@ export function valuesOf({ chosen }: LinkedExchange, reply: HttpReply, { fresh }
   ]);
 }
 
-/** Each reply may renew a cookie or an ETag, so another reply can stand in for one that was left out. */
+/** Each reply may renew a cookie or an ETag, so another reply can replace one that was left out. */
 function valueOf({ from, place }: Link, live: LiveValues): string | undefined {
   return (
     live.get(from)?.get(place) ?? (/^cookie\.|^header\.(?!location)/.test(place) ? latestAt(place, live) : undefined)
