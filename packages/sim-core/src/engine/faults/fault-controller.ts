@@ -1,6 +1,6 @@
 /**
- * Starts and ends the faults of a run. Whenever a lasting fault starts or ends, restores the healthy values of what it
- * affects, and applies all active faults again.
+ * Starts and ends the faults of a run. A lasting fault has no undo: the controller restores the healthy values of what
+ * it affects, and applies all active faults again.
  */
 import { FAULT, HEAL, STEP } from '../../events/event-kind.ts';
 import { targetsIn, type AnyFault, type FaultWindow, type Target } from '../../fault-data.ts';
@@ -113,6 +113,7 @@ export class FaultController {
       this.#world.sometimes(`effect/${fault.kind}`);
     if (effect.isMomentary !== true) {
       this.active.push(position);
+      if (effect.applyToLink !== undefined) this.#addLinkFault(fault, effect);
       this.#reapply(effect, nodes);
     }
     effect.begin?.(fault, nodes, this.#world);
@@ -146,12 +147,10 @@ export class FaultController {
     const fault = this.faults[position] as AnyFault;
     this.#world.tracer?.within('heal', { type: fault.kind, data: fault });
     const effect = this.#effectOf(fault);
-    if (this.#world.nowMicros < Math.max(...this.#healingInstants(fault))) {
-      this.#applyLinkFaults();
-      return;
-    }
+    if (this.#world.nowMicros < this.#healingInstants(fault).at(-1)!) return this.#healInPart();
     const nodes = this.#nodesOf(fault);
     this.active = this.active.filter((other) => other !== position);
+    if (effect.applyToLink !== undefined) this.#applyLinkFaults();
     this.#reapply(effect, nodes);
     effect.end?.(fault, nodes, this.#world);
   }
@@ -244,23 +243,37 @@ export class FaultController {
     return this.#targetsOf(fault).map((target) => this.#world.nodes[target as NodeId] as SimNode);
   }
 
-  /** Restores everything that a fault of this kind affects, and applies the active faults. */
+  /** Restores the parts of the nodes that a fault of this kind affects, and applies the active faults. */
   #reapply(effect: FaultEffect, nodes: readonly SimNode[]): void {
-    if (effect.applyToLink !== undefined) this.#applyLinkFaults();
     if (effect.applyToDisk !== undefined) for (const node of nodes) this.#applyToDisk(node);
     if (effect.applyToClock !== undefined) for (const node of nodes) this.#applyToClock(node);
     if (effect.applyToNode !== undefined) for (const node of nodes) this.#applyToNode(node);
   }
 
-  #applyLinkFaults(): void {
+  /** Faults apply in the order in which they started, so the newest one needs no restored links. */
+  #addLinkFault(fault: AnyFault, effect: FaultEffect): void {
+    const world = this.#world;
+    for (const link of world.network.usedLinks()) effect.applyToLink!(fault, link, world);
+    world.network.settle(world.nowMicros);
+  }
+
+  /** A partition can heal in as many steps as it has links. Each step therefore restores only its own. */
+  #healInPart(): void {
+    const world = this.#world;
+    this.#applyLinkFaults(
+      this.#activeFaults().flatMap((fault) => this.#effectOf(fault).healingLinks?.(fault, world) ?? []),
+    );
+  }
+
+  #applyLinkFaults(links?: readonly Link[]): void {
     this.linksAppliedAtMicros = this.#world.nowMicros;
-    this.#reapplyLinkFaults();
+    this.#reapplyLinkFaults(links);
   }
 
   /** Applies link faults as of `linksAppliedAtMicros`. */
-  #reapplyLinkFaults(): void {
+  #reapplyLinkFaults(links: readonly Link[] = this.#world.network.usedLinks()): void {
     const linkFaults = this.#activeLinkFaults();
-    for (const link of this.#world.network.usedLinks()) {
+    for (const link of links) {
       link.restore();
       this.#applyToLink(link, linkFaults);
     }

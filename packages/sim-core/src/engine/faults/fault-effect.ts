@@ -43,6 +43,8 @@ export interface FaultEffect<F = any> {
    * means never. Default: the fault ends at `until`.
    */
   healingInstants?(fault: F, world: World): readonly Micros[];
+  /** The used links that heal now. Required with `healingInstants`. */
+  healingLinks?(fault: F, world: World): readonly Link[];
   applyToDisk?(fault: F, disk: SimDisk, node: SimNode, world: World): void;
   applyToClock?(fault: F, clock: SimClock, node: SimNode, world: World): void;
   applyToNode?(fault: F, node: SimNode, world: World): void;

@@ -49,7 +49,10 @@ export function definePartition<F extends PartitionFault>({
   separates,
   fields,
   ...rest
-}: Omit<FaultDefinition<F>, 'family' | 'cuts' | 'applyToLink' | 'healingInstants' | 'begin' | 'end'> & {
+}: Omit<
+  FaultDefinition<F>,
+  'family' | 'cuts' | 'applyToLink' | 'healingInstants' | 'healingLinks' | 'begin' | 'end'
+> & {
   readonly separates: Separates<F>;
 }): FaultDefinition<F> {
   const cuts = (fault: F, { from, to }: LinkEnds): boolean => from !== to && separates(fault, from, to);
@@ -67,6 +70,13 @@ export function definePartition<F extends PartitionFault>({
     healingInstants(fault, world) {
       if (fault.until === undefined) return [];
       return (fault.healSpreadMicros ?? 0) === 0 ? [fault.until] : healingOf(fault, world, separates).instants;
+    },
+    healingLinks(fault, world) {
+      if ((fault.healSpreadMicros ?? 0) === 0 || world.nowMicros < (fault.until ?? Infinity)) return [];
+      const { healedAtMicros } = healingOf(fault, world, separates);
+      return world.network
+        .usedLinks()
+        .filter(({ from, to }) => healedAtMicros[pairOf(from, to, world)] === world.nowMicros);
     },
   };
 }
