@@ -418,10 +418,7 @@ describe('the replies of a leader', () => {
       };
       checkExpiredSessions(event, store);
     };
-    store.sessions!.known.push(
-      { session: 2, isOpen: true, usedAtIndex: 1, usedAtMicros: 0 },
-      { session: 1, isOpen: false, usedAtIndex: 2, usedAtMicros: 0 },
-    );
+    store.sessions!.open.push({ client: 5, session: 2, usedAtMicros: 0 });
     for (const [client, session] of [
       [5, 1],
       [5, 3],

@@ -3,7 +3,7 @@
  * compare the nodes with.
  */
 import type { LogEntry, OpenSession, SessionExpiry } from '@barksim/barkfs-nodes/raft';
-import type { Micros } from '@barksim/authoring';
+import type { Micros, NodeId } from '@barksim/authoring';
 
 export interface SessionBounds {
   /** Maximum number of open sessions. 0: sessions never expire, and are not opened explicitly. */
@@ -11,87 +11,46 @@ export interface SessionBounds {
   readonly sessionTimeoutMicros: Micros;
 }
 
-/** The latest session of a client. */
-interface KnownSession {
-  session: number;
-  isOpen: boolean;
-  usedAtIndex: number;
-  usedAtMicros: Micros;
-}
-
-export interface ReferenceSessions {
+export interface ReferenceSessions extends SessionExpiry {
   readonly bounds: SessionBounds;
-  /** The latest wall-clock time in the log so far. */
-  logTimeMicros: Micros;
-  /** Indexed by client number. */
-  known: KnownSession[];
+  /** The number of the latest session of each client, by node id. */
+  readonly latest: Map<NodeId, number>;
 }
 
 /** The effect of a client's entry on its session. */
 export type Admission = 'opened' | 'executed' | 'refused';
 
 export function newReferenceSessions(bounds: SessionBounds): ReferenceSessions {
-  return { bounds, logTimeMicros: 0, known: [] };
+  return { bounds, logTimeMicros: 0, open: [], latest: new Map() };
 }
 
-/** Advances the log time to that of the entry. Returns the clients whose sessions expire. */
-export function advanceLogTime(sessions: ReferenceSessions, entry: LogEntry): number[] {
+export function isOpen({ open }: ReferenceSessions, client: NodeId, session: number): boolean {
+  return open.some((each) => each.client === client && each.session === session);
+}
+
+/** Advances the log time to that of the entry. Returns the sessions that expire. */
+export function advanceLogTime(sessions: ReferenceSessions, entry: LogEntry): OpenSession[] {
   if (entry.stampMicros > sessions.logTimeMicros) sessions.logTimeMicros = entry.stampMicros;
   const { sessionTimeoutMicros } = sessions.bounds;
   if (sessionTimeoutMicros === 0) return [];
-  return closeWhere(sessions, (row) => row.usedAtMicros + sessionTimeoutMicros < sessions.logTimeMicros);
+  const expired = sessions.open.filter(
+    ({ usedAtMicros }) => usedAtMicros + sessionTimeoutMicros < sessions.logTimeMicros,
+  );
+  if (expired.length > 0) sessions.open = sessions.open.filter((each) => !expired.includes(each));
+  return expired;
 }
 
-/**
- * Applies a client's entry, after `advanceLogTime`. `closed` lists the clients whose sessions are closed to make room.
- */
+/** Applies a client's entry, after `advanceLogTime`. `closed` is the session that is closed to make room. */
 export function admitEntry(
   sessions: ReferenceSessions,
-  client: number,
-  entry: LogEntry,
-  index: number,
-): { readonly admission: Admission; readonly closed: number[] } {
-  while (sessions.known.length <= client)
-    sessions.known.push({ session: 0, isOpen: false, usedAtIndex: 0, usedAtMicros: 0 });
-  const row = sessions.known[client]!;
-  const { session, sequence } = entry;
-  if (sequence === 0) {
-    if (session <= row.session) return { admission: 'refused', closed: [] };
-    sessions.known[client] = { session, isOpen: true, usedAtIndex: index, usedAtMicros: sessions.logTimeMicros };
-    return { admission: 'opened', closed: closeLeastUsed(sessions) };
-  }
-  if (!row.isOpen || row.session !== session) return { admission: 'refused', closed: [] };
-  row.usedAtIndex = index;
-  row.usedAtMicros = sessions.logTimeMicros;
-  return { admission: 'executed', closed: [] };
-}
-
-function closeLeastUsed(sessions: ReferenceSessions): number[] {
-  const open = sessions.known.filter(({ isOpen }) => isOpen);
-  if (open.length <= sessions.bounds.sessionLimit) return [];
-  const oldest = Math.min(...open.map(({ usedAtIndex }) => usedAtIndex));
-  return closeWhere(sessions, ({ usedAtIndex }) => usedAtIndex === oldest);
-}
-
-function closeWhere(sessions: ReferenceSessions, hasExpired: (row: KnownSession) => boolean): number[] {
-  const closed: number[] = [];
-  sessions.known.forEach((row, client) => {
-    if (!row.isOpen || !hasExpired(row)) return;
-    row.isOpen = false;
-    closed.push(client);
-  });
-  return closed;
-}
-
-/** Returns the session state that a node has after the same entry. The least recently used session is first. */
-export function expectedExpiry(sessions: ReferenceSessions, firstClient: number): SessionExpiry {
-  const open: OpenSession[] = [];
-  for (const row of sessions.known.filter(({ isOpen }) => isOpen).sort((a, b) => a.usedAtIndex - b.usedAtIndex)) {
-    open.push({
-      client: firstClient + sessions.known.indexOf(row),
-      session: row.session,
-      usedAtMicros: row.usedAtMicros,
-    });
-  }
-  return { logTimeMicros: sessions.logTimeMicros, open };
+  { client, session, sequence }: LogEntry,
+): { readonly admission: Admission; readonly closed: OpenSession | undefined } {
+  const opens = sequence === 0;
+  const isAllowed = opens ? session > (sessions.latest.get(client) ?? 0) : isOpen(sessions, client, session);
+  if (!isAllowed) return { admission: 'refused', closed: undefined };
+  if (opens) sessions.latest.set(client, session);
+  sessions.open = sessions.open.filter((each) => each.client !== client);
+  sessions.open.push({ client, session, usedAtMicros: sessions.logTimeMicros });
+  const closed = sessions.open.length > sessions.bounds.sessionLimit ? sessions.open.shift() : undefined;
+  return { admission: opens ? 'opened' : 'executed', closed };
 }

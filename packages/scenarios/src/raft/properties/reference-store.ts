@@ -8,7 +8,7 @@ import type { ClientSession, KeyValueCommand, KeyValueState, SessionExpiry } fro
 import type { LogRow, CommittedLog } from './committed-log.ts';
 import { rowAt } from './committed-log.ts';
 import type { ReferenceSessions, SessionBounds } from './reference-sessions.ts';
-import { admitEntry, advanceLogTime, expectedExpiry, newReferenceSessions } from './reference-sessions.ts';
+import { admitEntry, advanceLogTime, newReferenceSessions } from './reference-sessions.ts';
 import type { KeyWrites } from './write-history.ts';
 import { recordWrite } from './write-history.ts';
 
@@ -80,10 +80,10 @@ export function applyToReference(store: ReferenceStore, table: CommittedLog, fir
 function isAdmitted(store: ReferenceStore, sessions: ReferenceSessions, row: LogRow, firstClient: number): boolean {
   const { entry } = row;
   const number = entry.client - firstClient;
-  for (const closed of advanceLogTime(sessions, entry)) forgetEffect(store, closed);
+  for (const closed of advanceLogTime(sessions, entry)) forgetEffect(store, closed.client - firstClient);
   let mayExecute = true;
   if (entry.client >= 0) {
-    const { admission, closed } = admitEntry(sessions, number, entry, store.lastApplied);
+    const { admission, closed } = admitEntry(sessions, entry);
     mayExecute = admission === 'executed';
     if (admission === 'opened') {
       const effect = effectOf(store, number);
@@ -92,9 +92,9 @@ function isAdmitted(store: ReferenceStore, sessions: ReferenceSessions, row: Log
       effect.result = null;
       forgetEffect(store, number);
     }
-    for (const other of closed) forgetEffect(store, other);
+    if (closed !== undefined) forgetEffect(store, closed.client - firstClient);
   }
-  row.expiryDigest = digestOfExpiry(expectedExpiry(sessions, firstClient));
+  row.expiryDigest = digestOfExpiry(sessions);
   row.digest = store.digest;
   if (!mayExecute && entry.command !== null) {
     row.key = (entry.command as KeyValueCommand).key;

@@ -8,6 +8,7 @@ import { checkChangeConfirmed } from './change-request-checks.ts';
 import { ANSWERED_WHEN_APPLIED, SESSIONS_REFUSED_FOR_CAUSE, STAMPED_BY_LEADER } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
 import { watchedLastIndex } from './watched-node.ts';
+import { isOpen } from './reference-sessions.ts';
 import type { ReferenceStore } from './reference-store.ts';
 
 /** §8: runs after a leader has applied entries. Any leader replies, even if an earlier one has received the request. */
@@ -37,13 +38,9 @@ function isAwaited({ client, session, sequence }: LogEntry, view: WorldView): bo
 }
 
 /** Runs once the reference store has all entries that the node has applied. A closed session never opens again. */
-export function checkExpiredSessions(
-  { node, sent, clusterSize, view, report }: RaftEvent,
-  store: ReferenceStore,
-): void {
+export function checkExpiredSessions({ node, sent, view, report }: RaftEvent, store: ReferenceStore): void {
   for (const { client, session } of sent.expiredSessions) {
-    const known = store.sessions?.known[client - clusterSize];
-    if (known === undefined || known.session !== session || !known.isOpen) continue;
+    if (store.sessions === null || !isOpen(store.sessions, client, session)) continue;
     report.violation(
       SESSIONS_REFUSED_FOR_CAUSE,
       `${view.nameOf(node)} reports a session as expired only if it is`,
