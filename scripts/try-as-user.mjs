@@ -220,10 +220,12 @@ function matches(output, pattern) {
  * @returns {Promise<Result | undefined>}
  */
 async function attempt(major, title, steps) {
-  console.log(`Node.js ${major}, ${title}`);
   const { file, problem } = await nodeBinary(WORKSPACE_ROOT, major);
   if (problem !== undefined) throw new Error(problem);
-  const folder = new UserFolder([path.dirname(file), path.join(downloads, 'node_modules/.bin')]);
+  const folder = new UserFolder(`Node.js ${major}, ${title}`, [
+    path.dirname(file),
+    path.join(downloads, 'node_modules/.bin'),
+  ]);
   try {
     return await steps(folder);
   } catch (error) {
@@ -263,8 +265,12 @@ try {
   if (tools === undefined) {
     const tarballs = await packPackages(PUBLISHED, downloads);
     for (const node of nodes.split(',').map(Number)) {
-      await attempt(node, 'an empty folder', (folder) => tryEmptyFolder(folder, tarballs));
-      await rowOf({ ...COMBINATIONS[0], node }, tarballs[0]);
+      // Both projects would download it.
+      await nodeBinary(WORKSPACE_ROOT, node);
+      await Promise.all([
+        attempt(node, 'an empty folder', (folder) => tryEmptyFolder(folder, tarballs)),
+        rowOf({ ...COMBINATIONS[0], node }, tarballs[0]),
+      ]);
     }
   } else {
     const chosen = chooseTools(tools);

@@ -9,9 +9,14 @@ export class UserFolder {
   path = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-user-'));
   /** @type {NodeJS.ProcessEnv} */
   #env;
+  #title;
 
-  /** @param {readonly string[]} programFolders come first in `PATH` */
-  constructor(programFolders) {
+  /**
+   * @param {string} title is printed before each command
+   * @param {readonly string[]} programFolders come first in `PATH`
+   */
+  constructor(title, programFolders) {
+    this.#title = title;
     // npm sets these variables for its scripts. They would make other calls install into this repository.
     const inherited = Object.entries(process.env).filter(
       ([name]) => !/^npm_(config_(local_prefix|user_agent|loglevel)|command|lifecycle_event)$/.test(name),
@@ -26,7 +31,7 @@ export class UserFolder {
    * @returns {Promise<string>} the output
    */
   async run(line, expected = 0) {
-    console.log(`  ${line.length > 100 ? `${line.slice(0, 100)}…` : line}`);
+    console.log(`${this.#title}: ${line.length > 100 ? `${line.slice(0, 100)}…` : line}`);
     const { status, output } = await runChild(line, [], {
       cwd: this.path,
       env: this.#env,

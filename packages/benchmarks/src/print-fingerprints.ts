@@ -5,7 +5,7 @@
 import { runSeed, SECOND } from '@barksim/sim-core';
 import { scenarios } from '@barksim/scenarios';
 
-const SEEDS = ['0', '1', '8812', 'bark'];
+const SEEDS = ['1', 'bark'];
 const UNTIL_MICROS = 2 * SECOND;
 
 for (const scenario of scenarios) {
