@@ -38,14 +38,16 @@ function isStillOwed(
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {
   const { name, route, place, receivedMicros } = request;
   const calls = findWaitingCalls(watched);
+  const later = calls.filter(({ call }) => call.startedAtMicros >= receivedMicros);
+  const kinds = [...new Set(later.map(({ call }) => call.kind))];
   const waiting =
-    calls.find(({ call }) => call.startedAtMicros >= receivedMicros) ??
+    later[0] ??
     // Replies come in order, so a command also waits for the older ones of its connection.
     calls.find(({ call, socket }) => call.protocol.replies === 'each' && socket.usedMicros >= receivedMicros);
   const reason =
     waiting === undefined
       ? `Send a response on every path, also after an error. ${advisePool(watched)}${adviseLongLived(request)}`
-      : `It waits for its call ${describeCall(waiting)}. ${adviseTimeout(waiting)}`;
+      : `It waits for ${kinds.length > 1 ? `one of the calls ${kinds.join(', ')}` : `its call ${describeCall(waiting)}`}. ${adviseTimeout(waiting)}`;
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
   const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];
   return { subject: `does not answer ${route}`, seen, about, sinceMicros: receivedMicros };

@@ -117,6 +117,17 @@ describe('process/answers', () => {
     expect(await verdictOf(programs)).toContain('It waits for its call PING to cache. Give the client a timeout');
   });
 
+  it('names each call that a request may wait for', async () => {
+    const programs = {
+      origin: 'net.createServer((socket) => socket.resume()).listen(80);',
+      server: `serve(() => ['price', 'stock'].map((path) => fetch('http://origin/' + path).catch(String)));`,
+      client: `await get('/');`,
+    };
+    expect(await verdictOf(programs, { recoversWithin: '1m' })).toContain(
+      'one of the calls GET origin/price, GET origin/stock',
+    );
+  });
+
   it('warns of a request that only the timeout of fetch ends, and reports it if that is too late', async () => {
     const programs = {
       origin: 'net.createServer((socket) => socket.resume()).listen(80);',
