@@ -5,7 +5,8 @@ import type { RequestStart } from './events.ts';
 import type { Session } from './session.ts';
 
 const OMISSIONS: Readonly<Record<Omission, string>> = {
-  'no-table': "the scenario's database doesn't have the table. Create it with `migrate` in postgresServer()",
+  'no-table':
+    "the scenario's database doesn't have the table. Create it with `migrate` in postgresServer(), and record again. If your service creates its tables, make it the `command`, with `stopAfter`",
   conflict: 'an earlier row has the same key',
   invalid: "the table in the scenario's database doesn't accept the values",
   dangling: 'a foreign key points to a row that a request created, or that was left out',
