@@ -131,9 +131,15 @@ describe('writes/succeed', () => {
     ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*was masked/],
     ['redirected', /^No write succeeds\. POST \/form: Request 1 only redirects/],
     ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
+    ['lockedOut', /^No write behind the login succeeds\. POST shop\/cart gets status 401/],
+    ['incomplete', /^No write succeeds\. notes has routes that write/],
     ['reading', /^No write succeeds\. The recording only reads/],
   ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
+  });
+
+  it.for(['loggedIn', 'complete'] as const)('accepts a workload that is %s', async (name) => {
+    expect((await firstRun(scenarios[name])).gaps).toEqual([]);
   });
 
   it('can be disabled for a workload that only reads', async () => {

@@ -39,3 +39,30 @@ export const denied = defineScenario({
   name: 'denied',
   workload: { read, order: () => fetch('http://shop/orders', { method: 'POST' }) },
 });
+
+const post = (path: string, init?: RequestInit) => fetch(`http://shop${path}`, { method: 'POST', ...init });
+const afterLogin = (name: string, sendsToken: boolean) =>
+  defineScenario({
+    ...shop,
+    name,
+    workload: {
+      async fill() {
+        const login = await post('/login', { body: '{"email":"seeded@example.com"}' });
+        const { token } = (await login.json()) as { token: string };
+        await post('/cart', { headers: { authorization: `Bearer ${sendsToken ? token : ''}` } });
+        await post('/orders');
+      },
+    },
+  });
+export const loggedIn = afterLogin('logged-in', true);
+export const lockedOut = afterLogin('locked-out', false);
+
+const readingNotes = (name: string, env: Record<string, string>) =>
+  defineScenario({
+    ...shop,
+    name,
+    nodes: { notes: nodeProcess('notes.mjs', { env }) },
+    workload: { read: () => fetch('http://notes/notes') },
+  });
+export const incomplete = readingNotes('incomplete', { WRITES: '1' });
+export const complete = readingNotes('complete', {});

@@ -71,6 +71,7 @@ class ServerResponse extends http.ServerResponse {
     const [message] = args;
     const listener = findCurrentGuest()?.listener.onRequest?.({
       name: `${message.method} ${message.url}`,
+      message,
       awaitsBody: () => message.complete === false && message.readableLength < message.readableHighWaterMark,
       closeAfterResponse: (isSilent) => {
         // Node.js ends the socket after its last response, and sets `shouldKeepAlive` right after this constructor.

@@ -4,6 +4,7 @@
  * Each method is optional, and an event that has none costs nothing. An event that opens something, such as a socket or a
  * file, returns the listener for its later events. Most events run as code of the process, with its stack.
  */
+import type { IncomingMessage } from 'node:http';
 import type { ReadStream, WriteStream } from 'node:fs';
 import type { Micros, NodeId } from '@barksim/sim-core';
 import type { ConnectionError, TcpConnection } from '../tcp/tcp-connection.ts';
@@ -118,6 +119,8 @@ export interface WriteQueue {
 export interface ServedRequest {
   /** Such as `GET /orders/7`. */
   readonly name: string;
+  /** Only of HTTP/1: the object that the program gets. */
+  readonly message?: IncomingMessage;
   /** Whether the process has room for more of the body of the request, and the client has not sent it yet. */
   awaitsBody?(): boolean;
   /** Whether a write waits for the window of its HTTP/2 stream. */

@@ -42,12 +42,15 @@ export const SERVICE: NodeKind<ProcessState> = {
     },
     longestTimerOf: (state) =>
       Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
-    statusOf: (state): ServiceStatus => ({
-      ...inspector.statusOf!(state),
-      brokenRoutes: Object.fromEntries(
-        findMachine(state)!.lives.flatMap(({ guest }) => watchedOf(guest).requests.brokenRoutes),
-      ),
-    }),
+    statusOf: (state): ServiceStatus => {
+      const served = findMachine(state)!.lives.map(({ guest }) => watchedOf(guest).requests);
+      return {
+        ...inspector.statusOf!(state),
+        brokenRoutes: Object.fromEntries(served.flatMap(({ brokenRoutes }) => brokenRoutes)),
+        openWrites: served.flatMap(({ writes }) => [...writes.openRoutes]),
+        hasWriteRoutes: served.some(({ writes }) => writes.hasRoutes),
+      };
+    },
   },
 };
 

@@ -14,4 +14,8 @@ export interface RehearsingProbe extends RuntimeProbe {
 export interface ServiceStatus extends ProcessStatus {
   /** By route that has worked before, such as `GET /orders/*`: the number of server errors since then, and the last status, if any. */
   readonly brokenRoutes: Readonly<Record<string, { readonly count: number; readonly status: number | undefined }>>;
+  /** The routes on which a write has succeeded without a login. */
+  readonly openWrites: readonly string[];
+  /** Whether the program is known to have a route that writes. */
+  readonly hasWriteRoutes: boolean;
 }

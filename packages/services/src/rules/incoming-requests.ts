@@ -5,6 +5,7 @@ import { httpKind } from '@barksim/wire';
 import { BodyOutline } from '../calls/body-outline.ts';
 import type { RehearsingProbe } from '../profile/service-status.ts';
 import type { Resource } from './resources.ts';
+import { ServedWrites } from './served-writes.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
 /** No client is meant to wait this long for a route that is not long-lived. */
@@ -77,6 +78,7 @@ export class IncomingRequests {
   readonly failed: { readonly request: IncomingRequest; readonly atMicros: Micros }[] = [];
   /** By route. */
   readonly errorsInARow = new Map<string, ErrorsInARow>();
+  readonly writes = new ServedWrites();
   lastReceivedMicros: Micros = -1;
   lastAnswerMicros: Micros = -1;
   readonly #watched: WatchedProcess;
@@ -124,6 +126,7 @@ export class IncomingRequests {
     request.length = length === undefined ? undefined : Number(length);
     request.writtenMicros = this.lastAnswerMicros = this.#nowMicros;
     this.#noteStatus(request.route, status);
+    if (status < 400 && request.served.message) this.writes.noteSuccess(request.route, request.served.message);
     if (this.#nowMicros - request.receivedMicros >= LONG_WAIT_MICROS && !request.isLongLived) this.#warnOfWait(request);
   }
 

@@ -1,7 +1,8 @@
-/** The rule `writes/succeed`: a workload with a write or a recording tests nothing until a write has succeeded. */
+/** The rule `writes/succeed`: a service that can write is not tested until a write has succeeded. */
 import { addCounts, type Counts, type NodeGap, type RunReport } from '@barksim/sim-core';
-import type { RecordedWrites, StepActivity } from '../planned-steps.ts';
-import { isWriteRoute } from '../recording/routes.ts';
+import { TEST_NODE, type RecordedWrites, type StepActivity } from '../planned-steps.ts';
+import type { ServiceStatus } from '../profile/service-status.ts';
+import { isWriteRoute, servedRouteOf } from '../recording/routes.ts';
 
 const SHOWN = 3;
 const ONLY_READS = 'The recording only reads. Record requests that write, or add a step that does.';
@@ -12,16 +13,42 @@ export function findMissingWrites(report: RunReport): NodeGap[] {
   const handWritten = Object.entries(steps).flatMap(([name, activity]) => (recorded.has(name) ? [] : [activity]));
   const { responses = {} } = handWritten.reduce<StepActivity>(addCounts, {});
   const writes = Object.entries(responses).filter(([route]) => isWriteRoute(route));
-  if (workingSteps(behindLogin).length > 0 || writes.some(([, statuses]) => hasSuccess(statuses))) return [];
+  const succeeded = writes.flatMap(([route, statuses]) => (hasSuccess(statuses) ? [servedRouteOf(route)] : []));
+  const failed = writes.filter(([, statuses]) => !hasSuccess(statuses));
   // A route that also works without a login, such as the login itself, is not behind it.
+  const openRoutes = Object.keys(report.processes).flatMap((name) => statusOf(report, name).openWrites ?? []);
+  if (workingSteps(behindLogin).length > 0 || succeeded.some((route) => !openRoutes.includes(route))) return [];
   const open = workingSteps(others);
-  if (open.length > 0) return gapOf('No write behind the login succeeds.', reasonsIn(behindLogin, open));
+  if (open.length > 0 || succeeded.length > 0)
+    return gapOf('No write behind the login succeeds.', [
+      ...reasonsIn(behindLogin, open),
+      ...failed.filter(([, statuses]) => 401 in statuses || 403 in statuses).map(describeWrite),
+    ]);
   return gapOf('No write succeeds.', [
     ...reasonsIn(others),
     ...reasonsIn(behindLogin),
-    ...writes.map(([route, statuses]) => `${route} gets status ${Object.keys(statuses).join(', ')}.`),
+    ...failed.map(describeWrite),
     ...(recorded.size > 0 && report.tested.recordedWrites === undefined ? [ONLY_READS] : []),
+    ...(recorded.size === 0 && writes.length === 0 && Object.keys(responses).length > 0
+      ? describeUnwritten(report)
+      : []),
   ]);
+}
+
+function statusOf({ processes }: RunReport, node: string): Partial<ServiceStatus> {
+  return processes[node] ?? {};
+}
+
+function describeWrite([route, statuses]: [string, Counts]): string {
+  return `${route} gets status ${Object.keys(statuses).join(', ')}.`;
+}
+
+/** Names the groups that the test calls, and that have routes that write. */
+function describeUnwritten(report: RunReport): string[] {
+  const { nodes } = report.tested;
+  return Object.keys(nodes[TEST_NODE]?.[TEST_NODE]?.requests ?? {})
+    .filter((group) => Object.keys(nodes[group] ?? {}).some((name) => statusOf(report, name).hasWriteRoutes))
+    .map((group) => `${group} has routes that write, but the workload only reads. Add a step that writes.`);
 }
 
 /** Returns the steps that have played a recording in its order. */
