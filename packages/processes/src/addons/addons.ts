@@ -3,6 +3,7 @@ import path from 'node:path/posix';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
+import { PASSWORD_PACKAGES } from '../guest/password-hashes.ts';
 import { loadInHelper } from '../native/native-objects.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { packageOf } from '../source-positions.ts';
@@ -21,7 +22,7 @@ export function loadAddon(guest: Guest, file: string): unknown {
   if (entry !== 'run' && 'imitate' in entry) return entry.imitate(guest);
   const real = outsideOfGuests(() => toHostBinary(guest.project.toHost(file)));
   noteInput('bytes', real);
-  const exports = loadInHelper(guest, real);
+  const exports = loadInHelper(guest, real, PASSWORD_PACKAGES.includes(name));
   for (const [member, adapter] of Object.entries(entry === 'run' ? {} : entry.adapters)) {
     const original = exports[member];
     exports[member] = (...args: unknown[]) => adapter(original, ...args);

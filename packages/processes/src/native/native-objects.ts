@@ -7,6 +7,7 @@
 import { types } from 'node:util';
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
+import { rememberHash } from '../guest/password-hashes.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
 import {
   bytesOf,
@@ -25,9 +26,9 @@ const ofGuests = new WeakMap<Guest, NativeObjects>();
 let lastSession = 0;
 
 /** Returns the exports of the addon in this real file. Without a file, returns Node's own `crypto.subtle`. */
-export function loadInHelper(guest: Guest, file?: string): any {
+export function loadInHelper(guest: Guest, file?: string, isCached = false): any {
   if (!ofGuests.has(guest)) ofGuests.set(guest, new NativeObjects(guest));
-  return ofGuests.get(guest)!.load(file);
+  return ofGuests.get(guest)!.load(file, isCached);
 }
 
 class NativeObjects {
@@ -36,24 +37,30 @@ class NativeObjects {
   readonly #standIns = new Map<number, object>();
   readonly #ids = new WeakMap<object, number>();
   readonly #loaded = new Map<string | undefined, unknown>();
+  /** By the id of a function whose results are cached: a name that is the same in all runs. */
+  readonly #cachedNames = new Map<number | undefined, string>();
 
   constructor(guest: Guest) {
     this.#guest = guest;
     guest.handles.add({ keepsRunning: false, dispose: () => releaseSession(this.#session) });
   }
 
-  load(file: string | undefined): unknown {
+  load(file: string | undefined, isCached: boolean): unknown {
     if (!this.#loaded.has(file)) {
       const reply = this.#ask('loading an addon', { type: 'load', file });
       const result = this.#unpack(reply.result);
       if (reply.isError) throw result;
       this.#loaded.set(file, result);
+      for (const name of isCached ? Object.getOwnPropertyNames(result) : [])
+        this.#cachedNames.set(this.#ids.get(result[name]), `${file} ${name}`);
     }
     return this.#loaded.get(file);
   }
 
-  #ask(what: string, operation: Operation): Reply {
-    return askHelper(this.#session, operation) ?? notSimulated(`${what}, which does not end`)();
+  /** With `inputs`, the reply may be that of an earlier operation with the same ones. */
+  #ask(what: string, operation: Operation, inputs?: readonly unknown[]): Reply {
+    const ask = (): Reply | undefined => askHelper(this.#session, operation);
+    return (inputs === undefined ? ask() : rememberHash(inputs, ask)) ?? notSimulated(`${what}, which does not end`)();
   }
 
   #unpack(packed: Packed): any {
@@ -96,12 +103,18 @@ class NativeObjects {
       if (types.isArrayBufferView(value)) views.push(value);
       return value instanceof AbortSignal ? NOTHING : undefined;
     };
-    const reply = this.#ask(`the native function ${name}`, {
+    const operation: Operation = {
       type: isNew ? 'construct' : 'call',
       id,
       self: this.#ids.has(self) ? pack(self, packSpecial) : NOTHING,
       args: pack(args, packSpecial),
-    });
+    };
+    const cachedName = isNew ? undefined : this.#cachedNames.get(id);
+    const reply = this.#ask(
+      `the native function ${name}`,
+      operation,
+      cachedName === undefined ? undefined : [cachedName, operation.args],
+    );
     // A function may write its result into an argument.
     for (const [at, bytes] of reply.views.entries()) bytesOf(views[at]!).set(bytes);
     const isInstance = isNew && !reply.isError;

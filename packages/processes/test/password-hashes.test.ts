@@ -1,0 +1,39 @@
+import crypto from 'node:crypto';
+import { expect, it, vi } from 'vitest';
+import { rememberHash } from '../src/guest/password-hashes.ts';
+import { runPrograms } from './support/run-programs.ts';
+
+it('computes a hash once for equal inputs, and gives each caller a copy', () => {
+  const compute = vi.fn<() => number[]>(() => [7]);
+  rememberHash([Buffer.of(1), { cost: 1 }], compute).fill(0);
+  expect(rememberHash([Buffer.of(1), { cost: 1 }], compute)).toEqual([7]);
+  expect(compute).toHaveBeenCalledOnce();
+});
+
+it('tells similar inputs apart', () => {
+  const keys = [1, 2].map((byte) => crypto.createSecretKey(Buffer.of(byte)));
+  const inputs = [1, '1', [1], Buffer.of(1), { cost: 1 }, { cost: 2 }, [['cost', 1]], ...keys];
+  expect(inputs.map((input, at) => rememberHash([input], () => at))).toEqual([...inputs.keys()]);
+});
+
+it('gives a second run the results and the clock of the first', async () => {
+  const main = `
+    import { scryptSync } from 'node:crypto';
+    import bcrypt from 'bcrypt';
+    import { hash } from 'bcryptjs';
+    const stored = await bcrypt.hash('word', 4);
+    console.log(await bcrypt.compare('word', stored), await bcrypt.compare('other', stored));
+    console.log(scryptSync('word', 'salt', 4, { N: 2 }).toString('hex'));
+    console.log(await hash([3]), await hash([3]), performance.now());`;
+  const counting = `
+    const { nextTick } = process;
+    let calls = 0;
+    function _crypt(b, salt, rounds, callback, progressCallback) { Date.now(); return (calls += 1); }
+    exports.hash = (bytes) => new Promise((resolve) => _crypt(bytes, Buffer.alloc(16), 4, (_, hash) => resolve(hash)));`;
+  const files = { 'node_modules/bcryptjs/index.js': counting };
+  const run = async () => (await runPrograms({ main }, { files })).output['main'];
+  const first = await run();
+  const derived = crypto.scryptSync('word', 'salt', 4, { N: 2 }).toString('hex');
+  expect(first).toEqual(['true false', derived, expect.stringMatching(/^1 1 /)]);
+  expect(await run()).toEqual(first);
+});
