@@ -182,6 +182,25 @@ it('supports decorators', async () => {
   expect(output['main']).toEqual(['42 a name,,set,number,class,']);
 });
 
+it('gives decorators the types that tsc emits for imported enums and nullable types', async () => {
+  const main = `
+    import { Color, Level, Mixed, Shop } from './types.ts';
+    const names = new Map([String, Number, Object, Function, Shop].map((type) => [type, type.name]));
+    Reflect.metadata = (_key, types) => console.log([types].flat().map((type) => names.get(type)).join());
+    const mark = () => {};
+    @mark
+    class Order {
+      @mark color: Color;
+      constructor(a: Level, b: Mixed, c: Color.Red, d: Shop, e: string | null) {}
+    }`;
+  const files = {
+    'types.ts': `export enum Color { Red = 'Red' } export enum Level { Low } export enum Mixed { A, B = 'b' } export class Shop {}`,
+    'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true, "emitDecoratorMetadata": true } }',
+  };
+  const { output } = await runPrograms({ main }, { files });
+  expect(output['main']).toEqual(['String', 'Number,Object,String,Shop,String']);
+});
+
 it('tells the program file, and no other module, that it is the main one', async () => {
   const { output } = await runPrograms(
     { main: `import './a.mjs'; import './b.cjs'; console.log(import.meta.main);` },

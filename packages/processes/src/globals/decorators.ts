@@ -24,5 +24,26 @@ export const DECORATOR_HELPERS = {
 
   /** The package `reflect-metadata` adds this function. */
   decorateMetadata: (key: string, value: unknown): Decorator | undefined =>
-    (Reflect as { metadata?: (key: string, value: unknown) => Decorator }).metadata?.(key, value),
+    (Reflect as { metadata?: (key: string, value: unknown) => Decorator }).metadata?.(
+      key,
+      key === 'design:paramtypes' ? (value as unknown[]).map(designTypeOf) : designTypeOf(value),
+    ),
 };
+
+/**
+ * Returns the constructor that tsc emits for a type. The compiler sees one file at a time, so for an imported type it passes
+ * the value of that name: a class, an enum, or a member of an enum.
+ */
+function designTypeOf(value: unknown): unknown {
+  if (value === undefined || typeof value === 'function') return value;
+  const members = typeof value === 'object' ? membersOf({ ...value }) : [value];
+  const types = [...new Set(members.map((member) => typeof member))].join();
+  return types === 'string' ? String : types === 'number' ? Number : Object;
+}
+
+/** Leaves out the entries that map the numbers of an enum back to their names. */
+function membersOf(entries: Record<string, unknown>): unknown[] {
+  return Object.entries(entries)
+    .filter(([key, member]) => typeof member !== 'string' || entries[member] !== Number(key))
+    .map(([, member]) => member);
+}

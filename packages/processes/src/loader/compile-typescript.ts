@@ -11,10 +11,11 @@ import { compileStandardDecorators } from './standard-decorators.ts';
 export function compileTypeScript(file: string, source: string, sourceType: 'module' | 'commonjs'): TransformResult {
   const options = compilerOptionsOf(file) ?? { experimentalDecorators: true, emitDecoratorMetadata: true };
   const { useDefineForClassFields = !/^es(?:[356]|201\d|202[01])$/i.test(options.target ?? '') } = options;
+  const { strictNullChecks = options.strict === true } = options;
   const result = transformSync(file, source, {
     sourceType,
     sourcemap: true,
-    decorator: { legacy: true, emitDecoratorMetadata: options.emitDecoratorMetadata === true },
+    decorator: { legacy: true, emitDecoratorMetadata: options.emitDecoratorMetadata === true, strictNullChecks },
     helpers: { mode: 'External' as HelperMode },
     assumptions: { setPublicClassFields: !useDefineForClassFields },
     typescript: { removeClassFieldsWithoutInitializer: !useDefineForClassFields },
