@@ -12,7 +12,8 @@ export function uniquenessOf({ part, name, value }: Slot): Uniqueness | undefine
   if (/idempoten|request.?id/i.test(name)) return 'key';
   if (part === 'path') return /^(?!v?\d+$).*\d/.test(value) ? 'code' : undefined;
   if (part !== 'body' || /^\d{1,5}$|^\d{4}-\d\d-/.test(value) || /pass|^operationName$/i.test(name)) return undefined;
-  if (/^\S+@\S+$/.test(value) || /(user_?name|nickname|login|user|handle|phone)$/i.test(name)) return 'account';
+  if (/^\S+@\S+$/.test(value) || /(^e-?mail|user_?name|nickname|login|user|handle|phone)$/i.test(name))
+    return 'account';
   if (/(name|title|slug|label)$/i.test(name)) return 'name';
   return /(id|code|key|sku|number|ref|reference|url|alias)$/i.test(name) || /^[\w-]*\d[\w-]*$/.test(value)
     ? 'code'

@@ -22,6 +22,10 @@ const FLOWS: Record<string, (n: number) => object[]> = {
     headed({ 'set-cookie': `a=s%3A${n}; Path=/\nb=x/${n}==` }),
     entry('GET /', { headers: { cookie: `a=s%3A${n}; b=x/${n}==`, 'x-xsrf': `s:${n}` } }),
   ],
+  'a cookie whose name is generated': (n) => [
+    headed({ 'set-cookie': `session=signed-${n}\nid${n}=data-${n}` }),
+    entry('GET /', { headers: { cookie: `id${n}=data-${n}; session=signed-${n}` } }),
+  ],
   'Location and ETag': (n) => [
     headed({ location: `/orders/${n}`, etag: `W/"${n}"` }),
     entry(`PUT /orders/${n}`, { headers: { 'if-match': `W/"${n}"` } }),
@@ -62,6 +66,12 @@ describe('links', () => {
     const [recorded, live] = [read(har(entriesOf(1))), read(har(entriesOf(7)))];
     const values = new Map(recorded.map((each, at) => [each.number, valuesOf(each, live[at]!.reply)]));
     expect(recorded.map((each) => bind(each, values))).toEqual(live.map(({ request }) => request));
+  });
+
+  it('let another route create an account again, even if its address has no domain', () => {
+    const author = { email: 'e1' };
+    const [, book] = read(har([entry('POST /authors', { body: author }), entry('POST /books', { body: { author } })]));
+    expect(book!.linkedAccounts).toMatchObject([{ value: 'e1' }]);
   });
 
   it('name routes without their parameters, and GraphQL by its operation', () => {
