@@ -7,7 +7,13 @@ import type { Terminal } from './terminal.ts';
 
 type Output = Pick<Terminal, 'style' | 'width'>;
 
-/** Each step lists this many errors. They differ without end if their messages have random words. */
+interface ErrorTotal {
+  readonly text: string;
+  readonly count: number;
+  readonly steps: readonly string[];
+}
+
+/** A summary lists this many errors. They differ without end if their messages have random words. */
 const MAX_ERRORS = 20;
 
 /** Returns the accepted titles that no seed of a complete campaign had. */
@@ -54,18 +60,27 @@ function describeSeeds(remark: Remark | CountedRemark): string {
 
 /** Returns the distinct errors that have ended steps as unknown, the rarest first. A bug may hide among them. */
 export function describeUnknownSteps({ style, width }: Output, { steps = {} }: Tested): string[] {
-  const lines = Object.entries(steps)
-    .sort(([left], [right]) => (left < right ? -1 : 1))
-    .flatMap(([step, { errors = {} }]) => {
-      const sorted = Object.entries(errors).sort(
-        ([leftText, left], [rightText, right]) => left - right || (leftText < rightText ? -1 : 1),
-      );
-      const more = sorted.length - MAX_ERRORS;
-      return [
-        ...sorted.slice(0, MAX_ERRORS).map(([error, count]) => `${step}: ${grouped(count)} × ${error}`),
-        ...(more > 0 ? [`${step}: ${counted(more, 'other error')}, which --json lists`] : []),
-      ];
-    })
-    .map((line) => wrapped(printable(line), width, '  ', '    '));
+  const errors = totalErrors(steps).sort(
+    (left, right) => left.count - right.count || (left.text < right.text ? -1 : 1),
+  );
+  const more = errors.length - MAX_ERRORS;
+  const lines = [
+    ...errors.slice(0, MAX_ERRORS).map(describeError),
+    ...(more > 0 ? [`${counted(more, 'other error')}, which --json lists`] : []),
+  ].map((line) => wrapped(printable(line), width, '  ', '    '));
   return lines.length === 0 ? [] : [[style.strong('Errors that ended steps as unknown'), ...lines].join('\n')];
+}
+
+function totalErrors(steps: NonNullable<Tested['steps']>): ErrorTotal[] {
+  const totals = new Map<string, ErrorTotal>();
+  for (const [step, { errors = {} }] of Object.entries(steps))
+    for (const [text, count] of Object.entries(errors)) {
+      const earlier = totals.get(text) ?? { count: 0, steps: [] };
+      totals.set(text, { text, count: earlier.count + count, steps: [...earlier.steps, step] });
+    }
+  return [...totals.values()];
+}
+
+function describeError({ text, count, steps }: ErrorTotal): string {
+  return `${steps.length === 1 ? steps[0] : counted(steps.length, 'step')}: ${grouped(count)} × ${text}`;
 }
