@@ -128,7 +128,8 @@ async function runStep(
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
-  if (isShown === true) console.error(`Running ${name}${until}. barksim caches the database that it creates.`);
+  if (isShown === true)
+    console.error(`Running ${name}${until}. barksim caches the database until its options or input files change.`);
   const child = spawn(program!, args, options);
   // A command that fails does not read all of it.
   child.stdin.on('error', () => {}).end(input);
