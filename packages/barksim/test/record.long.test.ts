@@ -51,6 +51,21 @@ describe('barksim record', () => {
     expect(read('sim/service.sql')).not.toContain('insert into');
   });
 
+  it('saves the rows of a test in another process, and not those that the service writes by itself', async () => {
+    writeScenario(DATABASE);
+    write(
+      'client.mjs',
+      `import { pool } from './shop.mjs';
+      await pool.query("insert into customers (name) values ('of the test')");
+      await fetch(process.argv[2]);`,
+    );
+    await record(`
+      import { spawn } from 'node:child_process';
+      await pool.query("insert into customers (name) values ('of the service')");
+      spawn(process.execPath, ['client.mjs', url + '/logo']);`);
+    expect(read('sim/service.sql').match(/of the (test|service)/g)).toEqual(['of the test']);
+  });
+
   it('serves any host, user and database with the temporary PostgreSQL', async () => {
     writeScenario(DATABASE);
     const { stdout } = await record(`
@@ -64,7 +79,8 @@ describe('barksim record', () => {
   it.for([false, true])('saves mails, and starts Redis (real: %s)', async (real, context) => {
     needRedis(context);
     writeScenario(`cache: redisServer({ real: ${real} }), mail: smtpServer({ port: 1025 })`);
-    await record("await post('/invitations'); await post('/visits');");
+    const { stderr } = await record("await post('/invitations'); await post('/visits');");
+    expect(stderr).toContain('Mail to ann@example.com: Welcome\n  Hello');
     expect(readEntries()).toMatchObject([
       { _mails: [{ to: ['ann@example.com'], subject: 'Welcome' }] },
       { response: { content: { text: ':1\r\n' } } },

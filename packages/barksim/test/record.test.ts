@@ -7,6 +7,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { withDatabaseCopies } from '../src/record/database-files.ts';
+import { describeMail } from '../src/record/session-text.ts';
 import { createProject, read, readEntries, record, write } from './record/project.ts';
 import { filesIn, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -47,6 +48,22 @@ describe('barksim record', () => {
     ]);
     expect(filesIn('.')).not.toContain('.env');
     expect(status).toBe(0);
+  });
+
+  it('says how to test a service whose writes only redirect', async () => {
+    const { stdout } = await record(`
+      import { app } from './shop.mjs';
+      app.post('/form', (request, response) => response.redirect('/logo'));
+      await post('/form');`);
+    expect(stdout).toContain('`finalCheck`');
+    expect(stdout).not.toContain('Record again');
+  });
+
+  it('shows the codes and links of a mail that has only HTML', () => {
+    const html = '<style>p {}</style><p>Code 1234</p>\n<a href="http://shop/?a&#x3D;1&amp;b=2">Confirm</a>';
+    expect(describeMail({ from: '', to: ['ann@example.com'], subject: 'Welcome', text: '', html })).toBe(
+      'Mail to ann@example.com: Welcome\n  Code 1234\n  Confirm\n  http://shop/?a=1&b=2',
+    );
   });
 
   it('masks real and foreign credentials, and keeps those of the test', async () => {

@@ -15,7 +15,7 @@ import { CredentialMask } from '../record/credentials.ts';
 import { withDatabaseCopies } from '../record/database-files.ts';
 import type { Exchange } from '../record/exchanges.ts';
 import { formatHar, requestOf, responseOf } from '../record/har.ts';
-import { describeGaps, NO_REQUESTS, NO_WRITES } from '../record/session-text.ts';
+import { describeGaps, describeMail, NO_REQUESTS, NO_WRITES, ONLY_REDIRECTS } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
 import { surroundingsOf, type Surroundings } from '../record/surroundings.ts';
 import { readPrivateVariables } from '../repository/settings.ts';
@@ -60,7 +60,10 @@ export const recordCommand: Command = defineCommand({
     printError(terminal, 'Recording until the command ends, or until you press Ctrl-C.');
     return withSignals(async (interruption) => {
       const session = await withDatabaseCopies(surroundings, () =>
-        recordSession({ ...surroundings, command, rowsFile: files.sql }, interruption),
+        recordSession(
+          { ...surroundings, command, rowsFile: files.sql, onMail: (mail) => printError(terminal, describeMail(mail)) },
+          interruption,
+        ),
       );
       return report(terminal, session, surroundings, files);
     });
@@ -114,11 +117,14 @@ function report(
     print(terminal, ['', NO_REQUESTS, ...gaps].join('\n'));
     return EXIT.inconclusive;
   }
-  const next = exchanges.some(hasWritten)
-    ? `Read the recording before you commit it. To use it, run \`${terminal.commandName} init\`.`
-    : NO_WRITES;
-  print(terminal, ['', ...save(session, mask, files), ...gaps, next].join('\n'));
+  print(terminal, ['', ...save(session, mask, files), ...gaps, ...adviseOn(exchanges, terminal)].join('\n'));
   return EXIT.pass;
+}
+
+function adviseOn(exchanges: readonly Exchange[], { commandName }: Terminal): string[] {
+  const next = `Read the recording before you commit it. To use it, run \`${commandName} init\`.`;
+  if (exchanges.some(hasWritten)) return [next];
+  return exchanges.some(isRedirectedWrite) ? [next, ONLY_REDIRECTS] : [NO_WRITES];
 }
 
 /** Returns the lines that say what the files have. */
@@ -141,7 +147,15 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
 
 function hasWritten(exchange: Exchange): boolean {
   const reply = { status: exchange.response.status, body: responseOf(exchange).body.toString() };
-  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString())) && confirmsWrite(reply);
+  return isWriteRequest(exchange) && confirmsWrite(reply);
+}
+
+function isRedirectedWrite(exchange: Exchange): boolean {
+  return isWriteRequest(exchange) && exchange.response.status >= 300 && exchange.response.status < 400;
+}
+
+function isWriteRequest(exchange: Exchange): boolean {
+  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString()));
 }
 
 /** Keeps the earlier content if the disk is full. */

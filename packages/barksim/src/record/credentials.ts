@@ -61,7 +61,7 @@ function findForeignCredentials({ settings, exchanges, issued }: CredentialSourc
   const known = [...keys, issued];
   const [seen, foreign] = [new Set<string>(), [] as string[]];
   for (const exchange of exchanges) {
-    const isOfTest = exchange.isFromCommand && !headerOf(exchange, 'user-agent').startsWith('Mozilla/');
+    const isOfTest = exchange.clientPid !== undefined && !headerOf(exchange, 'user-agent').startsWith('Mozilla/');
     const presented = isOfTest ? [] : credentialsIn(exchange);
     known.push(...(presented.join('\n').match(JWT) ?? []).filter((token) => isSignedWith(token, keys)));
     for (const value of presented) {

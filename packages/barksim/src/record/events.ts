@@ -31,6 +31,7 @@ export type RecorderEvent =
   /** A process opens a connection. `caller` is the handler for which it does so, if any. */
   | {
       readonly kind: 'connect';
+      readonly pid: number;
       readonly port: number;
       readonly clientPort: number;
       readonly caller: string | undefined;

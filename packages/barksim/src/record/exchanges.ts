@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import type { Header, RecorderEvent, RequestStart, Timed } from './events.ts';
 
 export interface Exchange extends Timed<RequestStart> {
-  /** Whether a Node.js process of the command has sent the request. */
-  readonly isFromCommand: boolean;
+  /** The Node.js process of the command that has sent the request. Undefined for any other client. */
+  readonly clientPid: number | undefined;
   readonly bodies: Readonly<Record<'request-body' | 'response-body', Buffer[]>>;
   readonly response: Timed<{ readonly status: number; readonly headers: readonly Header[] }>;
 }
@@ -50,16 +50,16 @@ function joinEvents(events: readonly Timed<RecorderEvent>[]): {
   callers: Map<string, string | undefined>;
 } {
   const exchanges = new Map<string, OpenExchange>();
-  const connections = new Map<string, string | undefined>();
+  const connections = new Map<string, { pid: number; caller: string | undefined }>();
   const callers = new Map<string, string | undefined>();
   for (const event of events) {
     if (event.kind === 'connect') {
-      connections.set(`${event.clientPort} ${event.port}`, event.caller);
+      connections.set(`${event.clientPort} ${event.port}`, event);
     } else if (event.kind === 'request') {
-      const connection = `${event.clientPort} ${event.port}`;
-      const isFromCommand = event.port === undefined || connections.has(connection);
-      callers.set(event.id, connections.get(connection));
-      exchanges.set(event.id, { ...event, isFromCommand, bodies: { 'request-body': [], 'response-body': [] } });
+      const connection = connections.get(`${event.clientPort} ${event.port}`);
+      const clientPid = event.port === undefined ? event.pid : connection?.pid;
+      callers.set(event.id, connection?.caller);
+      exchanges.set(event.id, { ...event, clientPid, bodies: { 'request-body': [], 'response-body': [] } });
     } else if (event.kind === 'response') {
       exchanges.get(event.id)!.response = event;
     } else {
@@ -69,8 +69,13 @@ function joinEvents(events: readonly Timed<RecorderEvent>[]): {
   return { all: [...exchanges.values()].sort((left, right) => left.atMillis - right.atMillis), callers };
 }
 
-/** Whether a process has written a row while it was handling no request, and early enough for a request to see it. */
+/** Whether a test has written a row while it was handling no request, and early enough for a request to see it. */
 export function isDirectWrite(exchanges: readonly Exchange[], { pid, atMillis }: Timed<{ pid: number }>): boolean {
-  if (atMillis > exchanges.at(-1)!.atMillis) return false;
+  if (atMillis > exchanges.at(-1)!.atMillis || isOnlyService(exchanges, pid)) return false;
   return !exchanges.some((each) => each.pid === pid && each.atMillis <= atMillis && atMillis <= each.response.atMillis);
+}
+
+/** A process that serves requests and sends none is no test. It repeats its background writes in a simulation. */
+function isOnlyService(exchanges: readonly Exchange[], pid: number): boolean {
+  return exchanges.some((each) => each.pid === pid) && !exchanges.some(({ clientPid }) => clientPid === pid);
 }

@@ -124,7 +124,8 @@ function watchConnections(): void {
     const caller = current?.response.writableEnded === false ? current.handler : undefined;
     socket.prependOnceListener('connect', () => {
       const { remotePort: port, localPort: clientPort } = socket;
-      if (port !== undefined && clientPort !== undefined) tell({ kind: 'connect', port, clientPort, caller });
+      if (port !== undefined && clientPort !== undefined)
+        tell({ kind: 'connect', pid: process.pid, port, clientPort, caller });
     });
     return proceed();
   });

@@ -1,5 +1,5 @@
-/** Tells what a recording lacks, and why. */
-import type { Omission } from '@barksim/servers/internal';
+/** Shows the mails of a recording, and tells what it lacks. */
+import type { Mail, Omission } from '@barksim/servers/internal';
 import { counted } from '../output/numbers.ts';
 import type { RequestStart } from './events.ts';
 import type { Session } from './session.ts';
@@ -19,7 +19,22 @@ The command has to start the service itself. Hono's app.request() and testClient
 For such tests, record your start script instead, send it some requests, and press Ctrl-C.`;
 
 export const NO_WRITES =
-  "A scenario doesn't pass without a successful write, and a redirect doesn't count as one.\nRecord again, with a login if your service needs one.";
+  "A scenario doesn't pass without a successful write. Record again, with a login if your service needs one.";
+
+export const ONLY_REDIRECTS = `Your writes redirect, and a refused form does that too, so barksim can't tell whether they succeed.
+Check their effect in the scenario's \`finalCheck\`, and add rules: { disable: ['writes/succeed'] }.`;
+
+/** Shows what a person needs to log in: the text, and the links that only the HTML has. */
+export function describeMail({ to, subject, text, html }: Mail): string {
+  const markup = html
+    .replaceAll('&amp;', '&')
+    .replaceAll(/&#(x[\da-f]+|\d+);/gi, (_, code) => String.fromCharCode(Number(`0${code}`)));
+  const body = text.trim() || markup.replaceAll(/<style[^]*?<\/style>|<[^>]*>/gi, ' ');
+  const links = Array.from(markup.matchAll(/<a\s[^>]*?href=["']?([^"'\s>]+)/gi), ([, link]) => link!);
+  const lines = [...body.split('\n'), ...new Set(links.filter((link) => !body.includes(link)))];
+  const shown = lines.map((line) => line.trim()).filter((line) => line !== '');
+  return [`Mail to ${to.join(', ')}: ${subject}`, ...shown].join('\n  ');
+}
 
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {
   const lines: string[] = [];

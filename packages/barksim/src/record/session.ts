@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { TemporaryNetwork, TemporaryPostgres, type Fixtures } from '@barksim/servers/internal';
+import { TemporaryNetwork, TemporaryPostgres, type Fixtures, type Mail } from '@barksim/servers/internal';
 import { PACKAGE } from '../templates.ts';
 import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
 import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
@@ -14,6 +14,7 @@ export interface SessionOptions extends Surroundings {
   readonly command: readonly string[];
   /** The absolute path of the rows of an earlier recording. */
   readonly rowsFile: string;
+  readonly onMail: (mail: Mail) => void;
 }
 
 export interface Session extends Traffic {
@@ -30,8 +31,10 @@ const ENV_FILE = 'barksim-record.env';
 export async function recordSession(options: SessionOptions, interruption: AbortSignal): Promise<Session> {
   const network = new TemporaryNetwork();
   const mails: SentMail[] = [];
-  const onMail = (mail: object): void =>
-    void mails.push({ mail, atMillis: performance.timeOrigin + performance.now() });
+  const onMail = (mail: Mail): void => {
+    mails.push({ mail, atMillis: performance.timeOrigin + performance.now() });
+    options.onMail(mail);
+  };
   try {
     let database: TemporaryPostgres | undefined;
     for (const { setup, ports } of options.servers) {

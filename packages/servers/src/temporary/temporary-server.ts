@@ -9,6 +9,7 @@ import { restoreImage, type Image } from '../real/image.ts';
 import type { Launch } from '../real/scheduled-server.ts';
 import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
 import { ServerError } from '../real/server-error.ts';
+import type { Mail } from '../smtp/contract.ts';
 
 export interface TemporaryServer {
   /** Takes over a connection from the process `pid`. */
@@ -19,7 +20,7 @@ export interface TemporaryServer {
 export interface TemporaryOptions {
   /** The absolute path of the rows of an earlier recording. A database starts without them. */
   readonly rowsFile: string;
-  readonly onMail: (mail: object) => void;
+  readonly onMail: (mail: Mail) => void;
 }
 
 /** The field `temporary` of a node. */
