@@ -54,7 +54,18 @@ function inText(text: string): Offer[] {
     );
     return name === undefined || value === undefined ? [] : [[`body.${name}`, value]];
   });
-  return [...fields, ...inWords('body.links', (text.match(/(?<=\b(?:href|action)=["'])[^"']+/g) ?? []).join(' '))];
+  const links = (text.match(/(?<=\b(?:href|action)=["'])[^"']+/g) ?? []).join(' ');
+  return [...fields, ...inWords('body.links', links), ...inNumberedPaths(links)];
+}
+
+/** The segment before a number says what it identifies, as in `/comments/7`. */
+function inNumberedPaths(links: string): Offer[] {
+  const counts = new Map<string, number>();
+  return Array.from(links.matchAll(/\/([\w-]+)\/(\d+)(?![^/?# ])/g), ([, name = '', id = '']) => {
+    const position = counts.get(name) ?? 0;
+    counts.set(name, position + 1);
+    return [`body.links.${name}.id.${position}`, id];
+  });
 }
 
 function inWords(place: string, text: string): Offer[] {

@@ -44,6 +44,10 @@ const FLOWS: Record<string, (n: number) => object[]> = {
     made(`<input value="x+${n}" name="_csrf">`),
     entry('POST /pay', { headers: form, body: `_csrf=x%2B${n}` }),
   ],
+  'small ids from the action of a form': (n) => [
+    made(`<form action="/orders/${n}/notes/${n * n}?edit">`),
+    entry(`POST /orders/${n}/notes/${n * n}`),
+  ],
   'an id into a multipart form': (n) => [
     made({ id: n }),
     entry('POST /files', {
