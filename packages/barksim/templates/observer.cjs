@@ -69,7 +69,7 @@ function watchConnection(socket, ...args) {
 
 function watchPostgres(_socket, data) {
   const text = Buffer.from(data).toString('latin1');
-  if (isListening && /create table/i.test(text)) report('lateTables', true);
+  if (/create table/i.test(text)) report('tables', isListening ? 'late' : 'postgres');
   if (text.slice(4, 7) !== '\0\x03\0') return;
   const words = text.slice(8).split('\0');
   const valueOf = (name) => words.find((_word, at) => at % 2 === 1 && words[at - 1] === name);
@@ -80,7 +80,7 @@ function watchSqlite(client) {
   try {
     const { prototype } = require(client).Database ?? require(client);
     for (const method of ['prepare', 'exec', 'run', 'all'].filter((name) => name in prototype))
-      before(prototype, method, (_database, sql) => /create table/i.test(sql) && report('sqliteTables', true));
+      before(prototype, method, (_database, sql) => /create table/i.test(sql) && report('tables', 'sqlite'));
   } catch {
     // The project does not depend on this client.
   }
@@ -95,13 +95,24 @@ function watchFolders() {
   });
 }
 
-/** Express 5 does not keep the path at which a router is mounted. */
+/** A service often ignores that a secret of Docker is missing, and fails later. */
+function watchSecret(_fs, file) {
+  if (String(file).startsWith('/run/secrets/')) report('secrets', String(file));
+}
+
+/** Express 5 does not keep the path at which a router is mounted. A layer may have a wrapper of the router. */
 function watchExpress() {
   try {
     const { Router } = require('express');
-    before(Router.use ? Router : Router.prototype, 'use', (_router, path, ...handlers) => {
-      if (typeof path === 'string') for (const each of handlers.flat()) mountPaths.set(Object(each), path);
-    });
+    const owner = Router.use ? Router : Router.prototype;
+    const { use } = owner;
+    owner.use = function (...args) {
+      const { length } = this.stack;
+      const result = use.apply(this, args);
+      const [path] = args.flat();
+      if (typeof path === 'string') for (const layer of this.stack.slice(length)) mountPaths.set(layer, path);
+      return result;
+    };
   } catch {
     // The project does not depend on Express.
   }
@@ -114,10 +125,11 @@ function addRoute(methods, path) {
 }
 
 function addExpressRoutes(router, prefix) {
-  for (const { route, handle } of router?.stack ?? []) {
+  for (const layer of router?.stack ?? []) {
+    const { route, handle } = layer;
     // A route for all methods is a middleware.
     const methods = Object.keys(route?.methods ?? {});
-    if (route === undefined) addExpressRoutes(handle, prefix + (mountPaths.get(handle) ?? ''));
+    if (route === undefined) addExpressRoutes(handle, prefix + (mountPaths.get(layer) ?? ''));
     else if (typeof route.path === 'string' && !methods.includes('trace')) addRoute(methods, `${prefix}/${route.path}`);
   }
 }
@@ -155,7 +167,11 @@ async function tryRoutes(server) {
   }
 }
 
+// A migration of SQLite is a child process.
+process.env.NODE_OPTIONS = `--require ${JSON.stringify(__filename)}`;
 watchVariables();
+before(fs, 'readFileSync', watchSecret);
+before(fs.promises, 'readFile', watchSecret);
 watchFolders();
 for (const client of ['better-sqlite3', 'sqlite3']) watchSqlite(client);
 before(net.Socket.prototype, 'connect', watchConnection);

@@ -1,4 +1,5 @@
 /** `barksim init` in projects that have a service. */
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -127,7 +128,10 @@ it('takes the routes from the running service, and adds a test once a write succ
     `const express = require('express');
     const router = express.Router();
     for (const method of ['get', 'post']) router[method]('/counts', (_, response) => response.json({}));
-    express().use('/api', router).listen(4000, 'localhost');`,
+    const app = express().use('/api', router);
+    // As packages do that catch the errors of handlers.
+    (app._router ?? app.router).stack.at(-1).handle = Object.assign((...args) => router(...args), router);
+    app.listen(4000, 'localhost');`,
     ['express'],
   );
   expect(await init(0)).toContain('POST /api/counts, GET /api/counts');
@@ -178,4 +182,48 @@ it.for([
     'migrate.js': `process.env.ADMIN_EMAIL.trim(); ${pool} pool.query('create table notes ()').then(() => pool.end());`,
   });
   expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+});
+
+it('makes up the secrets of Docker, and tells the service the port of its mail server', async () => {
+  writeProject({
+    'package.json': { dependencies: { nodemailer: '*' } },
+    'server.js': `try { require('node:fs').readFileSync('/run/secrets/key'); } catch { process.exit(1); }
+      console.log(process.env.SMTP_PORT ?? 587); ${LISTEN}`,
+  });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).toContain("SMTP_PORT: '1025'");
+});
+
+it('tries the build of a source that does not start', async () => {
+  writeService("require('made-by-the-build');");
+  writeProject({ '.git/HEAD': '', 'build/package.json': {}, 'build/server.js': LISTEN });
+  expect(await init(4)).toMatch(/listens on port 4000.*The scenario runs build\/server.js/);
+});
+
+it('tries the mode for tests if the reply of a stub stops the service', async () => {
+  writeService(`if (process.env.NODE_ENV === 'test') { ${LISTEN} } else require('nodemailer');`);
+  writeProject({ 'node_modules/nodemailer/index.js': "require('node:net').connect(80, 'accounts.example').end();" });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).not.toContain('smtpServer');
+});
+
+it('shows the error of each migration and the files that they leave, and asks for no recording', async (context) => {
+  skipUnlessLongRun(context);
+  needPostgres(context);
+  writeService(LISTEN, ['pg'], { migrate: 'touch dump.txt; echo first; exit 1', 'db:push': 'echo second; exit 1' });
+  execFileSync('git', ['init', '-q'], { cwd: workingDirectory() });
+  const { stdout, stderr } = await barksim(['init']);
+  expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
+  expect(stderr).toContain('have written dump.txt.');
+});
+
+it('names a recorded request that does not replay', async (context) => {
+  skipUnlessLongRun(context);
+  writeService("require('express')().post('/orders', (_, response) => response.end()).listen(4000);", ['express']);
+  const entries = ['orders', 'gifts'].map((name) => ({
+    request: { method: 'POST', url: `http://localhost:4000/${name}`, headers: [] },
+    response: { status: 200, headers: [], content: {} },
+  }));
+  writeProject({ 'sim/service.har': { log: { entries } } });
+  expect((await barksim(['init'])).stdout).toContain('POST /gifts does not replay');
 });

@@ -139,6 +139,19 @@ describe('init', () => {
 });
 
 describe('the first test', () => {
+  it('fits the runner of a script that the test script calls', async () => {
+    const scripts = { test: 'npm run unit', unit: 'node --test "src/*.spec.js"' };
+    fs.writeFileSync(at('package.json'), JSON.stringify({ scripts }));
+    expect((await barksim(['init'])).stdout).toContain('src/barksim-counter.spec.js');
+  });
+
+  it('is not said to run if the runner fails to list its files', async () => {
+    fs.writeFileSync(at('package.json'), '{"scripts":{"test":"vitest --config missing.js"}}');
+    const { stdout } = await barksim(['init']);
+    expect(stdout).toContain('fails, so check');
+    expect(stdout).not.toContain('runs the test');
+  });
+
   it.each([
     ['mocha', 'test/barksim-counter.test.js', true],
     ['tsx --test "src/**/*.spec.ts"', 'src/barksim-counter.spec.ts', true],

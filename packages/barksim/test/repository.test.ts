@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { findSchemas } from '../src/init/find-schema.ts';
 import { describeLacking, expectServer, POSTGRES } from '../src/init/find-servers.ts';
 import { withoutPlaceholders } from '../src/init/sample-values.ts';
-import { findStartCommands } from '../src/init/start-command.ts';
+import { findServices, findStartCommands } from '../src/init/start-command.ts';
 import { readPackage, type Package } from '../src/repository/packages.ts';
 import { readSettings } from '../src/repository/settings.ts';
 import { workingDirectory } from './support/spawn-barksim.ts';
@@ -95,4 +95,16 @@ it('names the engine of Prisma, unless an adapter replaces it', () => {
   const dependencies = { '@prisma/client': '*' };
   expect(describeLacking(packageWith({ dependencies }))).toEqual([expect.stringContaining('engine of Prisma')]);
   expect(describeLacking(packageWith({ dependencies, devDependencies: { '@prisma/adapter-pg': '*' } }))).toEqual([]);
+});
+
+it('orders the changes of Sqitch by its plan, and takes no file without a table for a schema', () => {
+  const service = packageWith({}, 'db/deploy/appschema.sql', 'db/deploy/accounts.sql');
+  writeProject({ 'db/sqitch.plan': '%project=shop\n\nappschema 2026\n@v1 2026\naccounts [appschema] 2026\n' });
+  expect(findSchemas(service, service, [])).toEqual([{ sql: ['db/deploy/appschema.sql', 'db/deploy/accounts.sql'] }]);
+});
+
+it('does not take a build for another service', () => {
+  const manifest = { scripts: { start: 'node server.js' } };
+  writeProject({ 'build/package.json': manifest });
+  expect(findServices(packageWith(manifest, 'server.ts', 'build/server.js'))).toHaveLength(1);
 });

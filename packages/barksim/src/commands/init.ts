@@ -29,6 +29,12 @@ const MAX_LINE_LENGTH = 1_500;
 const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
 /** GitHub reads workflows only at the top of the repository. */
 const WORKFLOW = '.github/workflows/barksim.yml';
+const VERDICTS = {
+  broken: 'Not tested: the scenario cannot run.',
+  stopped: 'Not tested: the service does not start.',
+  empty: 'Not tested: the database lacks its tables. Create them before you record.',
+  failing: 'The service fails even without faults.',
+};
 
 export const initCommand: Command = defineCommand({
   options: {
@@ -116,7 +122,7 @@ async function initService(terminal: Terminal, project: UserProject, file: strin
   printFinding(terminal, finding);
   adviseOnRecording(terminal, project, isEdited ? [file] : []);
   print(terminal, '');
-  if (finding.state !== 'tested') return stopUntested(terminal, project, finding);
+  if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
   return addTest(terminal, project, {
     ...finding,
     scenario: {
@@ -140,7 +146,12 @@ function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding
 }
 
 /** Writes neither a test nor a workflow, because they would test nothing, or fail. */
-function stopUntested(terminal: Terminal, project: UserProject, { state, files, name }: Finding): ExitStatus {
+function stopUntested(
+  terminal: Terminal,
+  project: UserProject,
+  { files, name }: Finding,
+  state: Exclude<Finding['state'], 'tested'>,
+): ExitStatus {
   if (Object.keys(files).length > 0) writeFiles(terminal, files);
   const again: Hint = [barksimLine(project, 'init'), 'tries again, and keeps your edits'];
   if (state === 'unused') {
@@ -150,13 +161,9 @@ function stopUntested(terminal: Terminal, project: UserProject, { state, files, 
     printHints(terminal, project, [...(hasRecording ? [] : recordingHints(project)), again]);
     return EXIT.inconclusive;
   }
-  const isStopped = state === 'stopped';
-  printParagraph(
-    terminal,
-    isStopped ? 'Not tested: the service does not start.' : 'The service fails even without faults.',
-  );
+  printParagraph(terminal, VERDICTS[state]);
   printHints(terminal, project, [[barksimLine(project, `run ${name} --seed no-faults`), 'shows what happens'], again]);
-  return isStopped ? EXIT.inconclusive : EXIT.violation;
+  return state === 'failing' ? EXIT.violation : EXIT.inconclusive;
 }
 
 function recordingHints(project: UserProject): Hint[] {
@@ -200,7 +207,9 @@ async function addTest(terminal: Terminal, project: UserProject, working: Workin
     printError(terminal, `\nbarksim: the config file does not match ${scenario.file}: add it to \`scenarios\``);
     return EXIT.usage;
   }
-  if (!test.isMatched)
+  if (test.isMatched === undefined)
+    printParagraph(terminal, `\`${test.listCommand}\` fails, so check that your test runner matches ${test.file}.`);
+  if (test.isMatched === false)
     print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
   const seeds: Hint = [
     barksimLine(project, `fuzz ${scenario.name} --seeds ${scenario.seeds}`),

@@ -13,12 +13,13 @@ import {
   POSTGRES,
   SERVER_KINDS,
   serverKindsOf,
+  SMTP,
   type Address,
   type Server,
 } from './find-servers.ts';
 import { isEssential, nextValue, sampleValue, selectsOtherDatabase, withoutPlaceholders } from './sample-values.ts';
 import type { StartCommand } from './start-command.ts';
-import type { Connection, Trial } from './trial.ts';
+import { findMissingTable, lacksModule, type Connection, type Trial } from './trial.ts';
 
 export interface Draft {
   /** Absolute path of the project that gets the scenario. */
@@ -39,6 +40,7 @@ export interface Draft {
 
 const VARIABLE_NAME = /^(?!ERR_|FST_|E_|SQLITE_|MODULE_|BARKSIM_|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
 const CREDENTIAL = /SECRET(?!.*_FILE$)|(?:KEY|TOKEN|_ID|_SID|REGION)$/;
+const WEB_PORTS = [80, 443];
 const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
 
 export function firstDraft(base: string, service: Package, start: StartCommand, settings: Variables): Draft {
@@ -63,16 +65,26 @@ export function amend(draft: Draft, trial: Trial): Draft {
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
   const lacksLogin = draft.servers.some(({ kind }) => kind === POSTGRES) && !trial.logins.some(({ user }) => user);
   const hasRandomPort = trial.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
-  const isNeeded = (name: string): boolean => isEssential(name, lacksLogin) || (hasRandomPort && name.endsWith('PORT'));
-  const amended = withFiles(
-    withSamples(connected, trial.unset.filter(isNeeded)),
-    trial.databaseFolders.map((folder) => [`${folder}/`, '']),
-  );
+  // Few trials send a mail, so the default port of the service stays unknown.
+  const hasIdleMail = connected.servers.some(({ kind, isCalled }) => kind === SMTP && isCalled !== true);
+  const isNeeded = (name: string): boolean =>
+    isEssential(name, lacksLogin) ||
+    (hasRandomPort && name.endsWith('PORT')) ||
+    (hasIdleMail && SMTP.pattern.test(name) && name.endsWith('_PORT'));
+  const amended = withFiles(withSamples(connected, trial.unset.filter(isNeeded)), [
+    ...trial.databaseFolders.map((folder): [string, string] => [`${folder}/`, '']),
+    ...trial.secrets.map((file): [string, string] => [file, secretOf(file, draft.env)]),
+  ]);
   // A missing server or table explains a failure without any variable.
-  const isExplained =
-    trial.connections.some(lackingFor) || /relation \S+ does not exist|no such table/.test(trial.output.join());
+  const isExplained = trial.connections.some(lackingFor) || findMissingTable(trial) !== undefined;
   if (trial.hasBooted || isExplained || differs(draft, amended)) return amended;
   return listRemedies(amended, trial).find((each) => differs(amended, each)) ?? amended;
+}
+
+/** Returns the value that a variable with the name of the file has, or would get. */
+function secretOf(file: string, env: Variables): string {
+  const name = path.posix.parse(file).name.toUpperCase().replaceAll('-', '_');
+  return env[name] || sampleValue(name, env);
 }
 
 /** Whether the runs of two drafts may differ. */
@@ -83,12 +95,15 @@ export function differs(left: Draft, right: Draft): boolean {
 }
 
 /** Returns changes that may help a service which has not started, the most specific first. */
-function listRemedies(draft: Draft, { output, unset }: Trial): Draft[] {
+function listRemedies(draft: Draft, trial: Trial): Draft[] {
+  const { output, unset } = trial;
   const { env } = draft;
   const text = stripVTControlCharacters(output.join('\n'));
   const all = Object.keys(env);
   const isVariable = (word: string): boolean => word in env || unset.includes(word) || VARIABLE_NAME.test(word);
-  const named = (text.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(isVariable);
+  // The code frame of a missing module may show variables that are right.
+  const isSuspect = (word: string): boolean => isVariable(word) && !(lacksModule(trial) && env[word]);
+  const named = (text.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(isSuspect);
   const empty = all.filter((name) => env[name] === '');
   const isShortSecret = (name: string): boolean => name.includes('SECRET') && env[name]!.length < 32;
   const suspects = [
@@ -163,9 +178,11 @@ function withConnection(draft: Draft, connection: Connection, trial: Trial): Dra
   // A node has a name, and no address of its choice.
   const isOutOfReach = isLocal(host) ? trial.ports.includes(port) : isIP(host) !== 0 || !/^[\w.-]+$/.test(host);
   if (isOutOfReach || draft.stubs.some(isSame)) return draft;
-  const kind =
-    SERVER_KINDS.find(({ clients }) => clients.includes(packages[0] ?? '')) ??
-    SERVER_KINDS.find(({ ports }) => ports.includes(port));
+  // The client of a server may also call a web API.
+  const kind = WEB_PORTS.includes(port)
+    ? undefined
+    : (SERVER_KINDS.find(({ clients }) => clients.includes(packages[0] ?? '')) ??
+      SERVER_KINDS.find(({ ports }) => ports.includes(port)));
   if (kind === undefined) return lackingFor(connection) ? draft : { ...draft, stubs: [...draft.stubs, { host, port }] };
   const isInUse = (server: Server): boolean =>
     server.isCalled === true &&

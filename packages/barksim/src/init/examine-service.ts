@@ -1,4 +1,5 @@
 /** Works out the scenario of a service, and says how far it gets. */
+import fs from 'node:fs';
 import path from 'node:path';
 import { isWriteRoute } from '@barksim/services/internal';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
@@ -6,18 +7,21 @@ import { readSettings } from '../repository/settings.ts';
 import { firstDraft, lackingFor } from './draft.ts';
 import { findSchemas } from './find-schema.ts';
 import { debianPackagesOf, describeLacking, POSTGRES } from './find-servers.ts';
-import { signed, type Files } from './project-files.ts';
-import { findRecording, RECORDED_ROWS } from './recording.ts';
+import { listChangedFiles, signed, type Files } from './project-files.ts';
+import { findRecording, RECORDED_REQUESTS, RECORDED_ROWS } from './recording.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
-import { findStartCommands } from './start-command.ts';
-import { tryFile, type Trial } from './trial.ts';
-import { complete, tryService, type Attempt } from './try-service.ts';
+import { findStartCommands, isBuild } from './start-command.ts';
+import { findMissingTable, lacksModule, tryFile, type Trial } from './trial.ts';
+import { complete, describeSchema, tryService, usesPostgres, type Attempt } from './try-service.ts';
 
 export interface Finding {
   /** The name of the scenario. */
   readonly name: string;
-  /** `stopped`: it does not start. `unused`: the workload has gaps. `failing`: it violates a rule without any fault. */
-  readonly state: 'stopped' | 'unused' | 'failing' | 'tested';
+  /**
+   * `broken`: the scenario cannot run. `stopped`: the service does not start. `empty`: its database lacks tables.
+   * `unused`: the workload has gaps. `failing`: it violates a rule without any fault.
+   */
+  readonly state: 'broken' | 'stopped' | 'empty' | 'unused' | 'failing' | 'tested';
   readonly files: Files;
   /** Sentences about what was found. */
   readonly facts: readonly string[];
@@ -30,6 +34,8 @@ export interface Finding {
 
 const MAX_START_COMMANDS = 3;
 const MAX_STEPS = 12;
+const PLACEHOLDER_WRITE = 'POST /your-route';
+const PLACEHOLDER_URL = /:\d+\/your-route/;
 const DOCUMENTATION = /\b(?:swagger|openapi|documentation|docs)\b/;
 const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
 
@@ -44,13 +50,16 @@ export async function examineService(
   const settings = readSettings(service.directory);
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
   const drafts = starts.map((start) => firstDraft(project.directory, service, start, settings.env));
+  const changedBefore = listChangedFiles(project.directory);
   const boot = await tryService(drafts, findSchemas(service, project, settings.initialSql), tell);
   const workload = workloadOf(boot);
   const mayWrite = boot.trial.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
   const attempt = mayWrite ? { ...boot, ...(await complete(boot.draft, workload)) } : boot;
   const { draft, trial } = attempt;
-  const state = stateOf(trial);
-  const openPoints = listOpenPoints(attempt);
+  const changed = listChangedFiles(project.directory).filter((each) => !changedBefore.includes(each));
+  if (changed.length > 0) tell(`The commands of your project have written ${changed.join(', ')}. See \`git status\`.`);
+  const state = stateOf(trial, lacksTables(attempt));
+  const openPoints = listOpenPoints(attempt, workload);
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
   const hasServerErrors = trial.responses.some(({ status }) => status >= 500) || trial.gaps.length > 0;
   return {
@@ -59,8 +68,8 @@ export async function examineService(
     files: { [file]: signed(scenarioText(draft, workload, openPoints)), ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
     // A migration can read `.env`, so its output stays out of the scenario.
-    openPoints: [...openPoints, ...describeSchemaError(attempt)],
-    output: state === 'stopped' || state === 'failing' || hasServerErrors ? trial.output : [],
+    openPoints: [...openPoints, ...describeSchemaErrors(attempt), ...listWarnings(trial)],
+    output: !trial.hasBooted || state === 'failing' || hasServerErrors ? trial.output : [],
     debianPackages: debianPackagesOf(
       service,
       draft.servers.map(({ kind }) => kind),
@@ -70,23 +79,54 @@ export async function examineService(
 
 /** Tries a scenario that the user has edited. */
 export async function examineScenario(project: Package, service: Package, file: string): Promise<Finding> {
+  const finding = { name: 'service', files: {}, debianPackages: debianPackagesOf(service) };
+  const edited = `You have edited ${path.relative('', file)}`;
+  if (awaitsRecording(project, file)) {
+    const openPoints = [`Replace the step ${PLACEHOLDER_WRITE} with the recording.`];
+    return {
+      ...finding,
+      state: 'unused',
+      facts: [`${edited}, so \`init\` does not renew it.`],
+      openPoints,
+      output: [],
+    };
+  }
   const trial = await tryFile(project.directory, file);
-  const state = stateOf(trial);
+  const state = stateOf(trial, findMissingTable(trial) !== undefined);
   return {
-    name: trial.report?.scenario ?? 'service',
+    ...finding,
+    name: trial.report?.scenario ?? finding.name,
     state,
-    files: {},
-    facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
-    openPoints: trial.gaps,
+    facts: [`${edited}, so \`init\` only tries it.`],
+    openPoints: [...trial.gaps, ...listWarnings(trial)],
     output: state === 'tested' ? [] : trial.output,
-    debianPackages: debianPackagesOf(service),
   };
 }
 
-function stateOf(trial: Trial): Finding['state'] {
+/** Whether a trial would only request the placeholder, although there is a recording. */
+function awaitsRecording({ directory }: Package, file: string): boolean {
+  const text = fs.readFileSync(file, 'utf8');
+  return findRecording(directory) !== undefined && !text.includes(RECORDED_REQUESTS) && PLACEHOLDER_URL.test(text);
+}
+
+function stateOf(trial: Trial, isEmpty: boolean): Finding['state'] {
+  if (trial.report === undefined) return 'broken';
   if (!trial.hasBooted) return 'stopped';
-  if (trial.report?.verdict === 'violation') return 'failing';
-  return trial.lacksWrites || trial.gaps.length > 0 ? 'unused' : 'tested';
+  if (trial.report.verdict === 'violation') return 'failing';
+  if (!trial.lacksWrites && trial.gaps.length === 0) return 'tested';
+  return isEmpty ? 'empty' : 'unused';
+}
+
+function lacksTables({ draft, trial, schemaErrors = [] }: Attempt): boolean {
+  if (trial.tables.length > 0) return false;
+  const needsTables = usesPostgres(draft) || schemaErrors.length > 0;
+  return findMissingTable(trial) !== undefined || (needsTables && describeSchema(draft) === undefined);
+}
+
+/** One kind of warning names a recorded request that does not replay. */
+function listWarnings({ report }: Trial): string[] {
+  const warnings = (report?.remarks ?? []).filter(({ kind }) => kind === 'warning');
+  return warnings.map(({ title, seen }) => `Look into the warning ${title}\n${seen}`);
 }
 
 function workloadOf({ draft, trial }: Attempt): Workload {
@@ -112,44 +152,41 @@ function workloadOf({ draft, trial }: Attempt): Workload {
   const refused = trial.routes.find((route) => isWriteRoute(route) && !routes.includes(route));
   return {
     port,
-    startsLate: trial.lateTables.length > 0,
+    startsLate: trial.tables.includes('late'),
     recording: findRecording(base),
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
     routes: routes.slice(0, MAX_STEPS),
     // A middleware, as for GraphQL, may write without any route.
-    openWrite: refused ?? (routes.some(isWriteRoute) ? undefined : 'POST /your-route'),
+    openWrite: refused ?? (routes.some(isWriteRoute) ? undefined : PLACEHOLDER_WRITE),
   };
 }
 
 function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workload): string[] {
-  const { env, givenEnv, schema } = draft;
+  const { env, givenEnv, files } = draft;
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
-  const command = schema.migrate?.command ?? draft.sqliteCommands?.map((words) => words.join(' ')).join(' && ');
-  const source = command === undefined ? schema.sql?.join(', ') : `\`${command}\``;
+  const source = describeSchema(draft);
   const steps = recording === undefined ? routes.join(', ') : 'the recorded requests';
   return [
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
+    files !== undefined && `The simulated disk gets ${Object.keys(files).join(', ')}.`,
     source !== undefined && `The tables come from ${source}.`,
     trial.hasBooted && `The service listens on port ${port}.`,
     trial.hasBooted && steps !== '' && `The workload has ${steps}.`,
   ].filter((fact) => fact !== false);
 }
 
-function describeSchemaError({ draft, schemaError }: Attempt): string[] {
-  if (schemaError === undefined) return [];
-  const hasOtherSource = Object.keys(draft.schema).length > 0 || draft.sqliteCommands !== undefined;
-  return [
-    hasOtherSource
-      ? `Only if tables or rows are missing, repair the first choice of \`init\`: ${schemaError}`
-      : schemaError,
-  ];
+function describeSchemaErrors({ draft, schemaErrors = [] }: Attempt): readonly string[] {
+  if (describeSchema(draft) === undefined) return schemaErrors;
+  return schemaErrors
+    .slice(0, 1)
+    .map((error) => `Only if tables or rows are missing, repair the first choice of \`init\`: ${error}`);
 }
 
-function listOpenPoints({ draft, trial }: Attempt): string[] {
+function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
+  const { draft, trial } = attempt;
   const lacking = trial.connections.flatMap((connection) => lackingFor(connection) ?? []);
   const lacksSchema = draft.servers.some(({ kind }) => kind === POSTGRES) && Object.keys(draft.schema).length === 0;
-  const lacksSqliteTables = trial.output.some((line) => line.includes('no such table'));
-  const lacksModule = /Cannot find (?:module|package)|prisma generate/.test(trial.output.join());
+  const lacksSqliteTables = !usesPostgres(draft) && lacksTables(attempt);
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
@@ -157,8 +194,11 @@ function listOpenPoints({ draft, trial }: Attempt): string[] {
     trial.report !== undefined &&
       !trial.hasBooted &&
       'The service does not get as far as listening on a port. `barksim run service` shows its output.',
-    !trial.hasBooted &&
-      lacksModule &&
+    !trial.hasBooted && `Port ${port} of the service is a guess. Check it if you edit the scenario.`,
+    isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
+    trial.secrets.length > 0 &&
+      'The files in /run/secrets exist only in the simulation. For `barksim record`, supply these secrets yourself.',
+    lacksModule(trial) &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksSchema &&
       'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer. If it does, and your tests insert rows directly, make the service the `command` of `migrate`, with `stopAfter`, before you record.',

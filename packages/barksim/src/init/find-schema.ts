@@ -60,6 +60,7 @@ export function findSchemas(service: Package, base: Package, initialSql: readonl
     );
   return [
     ...ofCommands(scriptLines),
+    ...owners.map(findSqitchChanges).flatMap(ofFiles),
     ...ofFiles(owners.flatMap(findSqlMigrations).slice(0, 1)),
     ...ofCommands(toolLines),
     ...ofFiles(owners.flatMap(findOtherSql).slice(0, 1)),
@@ -163,6 +164,14 @@ function schemaFolderOf(file: string): string {
   return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds|seeders|drizzle|schema))\/.*/, '');
 }
 
+/** The names of the files of Sqitch have no order. Each change starts a line of its plan. */
+function findSqitchChanges({ directory }: Package): string[] {
+  const [plan] = findFiles(directory, ['**/sqitch.plan', NO_SOURCES]);
+  if (plan === undefined) return [];
+  const changes = fs.readFileSync(path.join(directory, plan), 'utf8').match(/^\w\S*/gm) ?? [];
+  return changes.map((change) => path.join(directory, plan, '../deploy', `${change}.sql`));
+}
+
 function findSqlMigrations({ directory }: Package): string[] {
   const files = findFiles(directory, ['**/{migration,migrations,drizzle,schema}/**/*.sql', NO_SOURCES]);
   return files.map((file) => path.join(directory, schemaFolderOf(file)));
@@ -173,6 +182,8 @@ function findOtherSql({ directory }: Package): string[] {
   return [
     // Numbered files, also those of Flyway.
     ...find('*/**/{,V}[0-9]*.sql').map((file) => path.dirname(file)),
-    ...find('**/{*schema,init*,database,db,*tables,structure,setup,ddl}.sql'),
+    ...find('**/{*schema,init*,database,db,*tables,structure,setup,ddl}.sql').filter((file) =>
+      /create\s+table/i.test(fs.readFileSync(path.join(directory, file), 'utf8')),
+    ),
   ].map((place) => path.join(directory, place));
 }

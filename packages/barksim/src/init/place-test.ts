@@ -18,11 +18,14 @@ const USUAL_TESTS = ['test/', 'tests/', 'src/'].flatMap((folder) =>
 );
 const MAX_PLACES = 30;
 
-/** Tries the folder of the scenario, then the places of the project's own tests, and then the usual ones. */
+/**
+ * Tries the folder of the scenario, then the places of the project's own tests, and then the usual ones. `isMatched` is
+ * undefined if the runner fails to list its files.
+ */
 export async function placeTest(
   project: UserProject,
   scenario: TestedScenario,
-): Promise<FirstTest & { readonly isMatched: boolean }> {
+): Promise<FirstTest & { readonly isMatched: boolean | undefined }> {
   const { directory } = project;
   const usual = firstTestOf(project, scenario);
   const beside = (file: string): string => {
@@ -33,6 +36,8 @@ export async function placeTest(
   const places = [usual.file, ...own, ...USUAL_TESTS.map(beside)];
   const empty = Object.fromEntries(places.map((file) => [path.join(directory, file), '']));
   const listed = await withTemporaryFiles(empty, () => listTests(project, usual));
+  if (listed === undefined && usual.listCommand !== undefined)
+    return { ...firstTestOf(project, scenario, own[0]), isMatched: undefined };
   const file = listed === undefined ? usual.file : places.find((place) => listed.includes(place));
   if (file === undefined || file === usual.file) return { ...usual, isMatched: file !== undefined };
   const test = firstTestOf(project, scenario, file);

@@ -1,4 +1,5 @@
 /** Writes the files of `barksim init`. It never replaces a file that the user has written or edited. */
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -57,6 +58,13 @@ export async function withTemporaryFiles<Result>(files: Files, work: () => Resul
 export function removeTrialFiles(directory: string): void {
   for (const name of fs.readdirSync(directory))
     if (name.startsWith(TRIAL_PREFIX)) fs.rmSync(path.join(directory, name));
+}
+
+/** Returns the files below a directory that git calls new or modified. Returns none without git. */
+export function listChangedFiles(cwd: string): string[] {
+  const args = ['ls-files', '-z', '--modified', '--others', '--exclude-standard', '--exclude=node_modules'];
+  const { status, stdout } = spawnSync('git', args, { cwd, encoding: 'utf8' });
+  return status === 0 ? stdout.split('\0').slice(0, -1) : [];
 }
 
 function missingFoldersOf(file: string): string[] {

@@ -39,7 +39,7 @@ export function linesToAdd(text: string, { startDate, hasMails, hasRows }: Recor
   const forRequests = [
     "import { recordedRequests } from 'barksim';",
     ...(startDate === undefined ? [] : [`startDate: '${startDate}', // in defineScenario`]),
-    `...recordedRequests('${RECORDED_REQUESTS}', { baseUrl: '${baseUrl}'${mails} }), // in workload`,
+    `...recordedRequests('${RECORDED_REQUESTS}', { baseUrl: '${baseUrl}'${mails} }), // in workload, in place of a step with a TODO`,
   ];
   return [
     ...(text.includes(RECORDED_REQUESTS) ? [] : forRequests),

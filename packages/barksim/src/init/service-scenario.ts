@@ -8,7 +8,7 @@ import type { Draft } from './draft.ts';
 import { isLocal, needsRealRedis, POSTGRES, REDIS, SMTP, type Address, type Server } from './find-servers.ts';
 import type { Files } from './project-files.ts';
 import { RECORDED_REQUESTS, RECORDED_ROWS, type Recording } from './recording.ts';
-import { findUnbuiltSiblings } from './start-command.ts';
+import { findUnbuiltSiblings, importPathOf } from './start-command.ts';
 
 export interface Workload {
   readonly port: number;
@@ -24,7 +24,7 @@ export interface Workload {
 }
 
 const CREATE_FILES = 'sim/create-files.cjs';
-const CREATE_TABLES = 'sim/create-tables.mjs';
+export const CREATE_TABLES = 'sim/create-tables.mjs';
 const COMMENT_WIDTH = 116;
 
 /** Without a workload, the scenario only starts the service, for a trial. */
@@ -133,8 +133,8 @@ function serviceLines(draft: Draft, workload: Workload | undefined): string[] {
   const options = optionLines({
     args: start.args,
     nodeOptions: [
-      ...only(draft.files, '--require', `./${CREATE_FILES}`),
-      ...only(draft.sqliteCommands, '--import', `./${CREATE_TABLES}`),
+      ...only(draft.files, '--require', importPathOf(service, start, CREATE_FILES)),
+      ...only(draft.sqliteCommands, '--import', importPathOf(service, start, CREATE_TABLES)),
       ...start.nodeOptions,
     ],
     substitutes: findUnbuiltSiblings(service, base),

@@ -4,6 +4,7 @@ import {
   directoriesAbove,
   findMembers,
   isFile,
+  OUTPUT_FOLDERS,
   readPackage,
   readYaml,
   relativePath,
@@ -73,7 +74,12 @@ export function findStartCommands(owner: Package): StartCommand[] {
     );
   const scripted = commandsInScripts(owner).flatMap(withFiles);
   const plain = [owner.main ?? [], USUAL_FILES].flat().map((file) => ({ file, env: {}, args: [], nodeOptions: [] }));
-  const all = scripted.length > 0 ? scripted : plain.flatMap(withFiles);
+  const named = scripted.length > 0 ? scripted : plain.flatMap(withFiles);
+  const built = named.map((command) => ({
+    ...command,
+    file: findBuild(owner.directory, command.file) ?? command.file,
+  }));
+  const all = [...named, ...built];
   return all.filter(({ file }, at) => all.findIndex((each) => each.file === file) === at);
 }
 
@@ -93,9 +99,13 @@ function commandsInScripts(owner: Package): StartCommand[] {
 }
 
 /** Returns the arguments of Node.js for a command that runs a file or an installed tool. Otherwise returns undefined. */
-export function nodeArgumentsOf(owner: Package, command: ScriptCommand): string[] | undefined {
+export function nodeArgumentsOf(owner: Package, command: ScriptCommand, start: StartCommand): string[] | undefined {
   const own = readCommand(owner, command);
-  if (own !== undefined) return [own.file, ...own.args];
+  if (own !== undefined) {
+    // If the service runs only as a build, so do its other programs.
+    const built = isBuild(start) ? findBuild(owner.directory, own.file) : undefined;
+    return [built === undefined ? own.file : importPathOf(owner, start, built), ...own.args];
+  }
   const [program, ...args] = command.words;
   const tools = Object.keys(owner.packages).flatMap((name) =>
     directoriesAbove(owner.directory).flatMap((each) => {
@@ -121,11 +131,10 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
   }
   if (!RUNS_PROGRAMS.test(program)) return undefined;
-  // `ace` is the command line of AdonisJS. It only adds a compiler to these files.
+  // `ace` is the command line of AdonisJS. Since version 6, it only adds a compiler to these files.
+  if (rest[0] === 'ace' && rest[1] === 'serve') return { ...command, file: 'bin/server.ts' };
   if (rest[0] === 'ace')
-    return rest[1] === 'serve'
-      ? { ...command, file: 'bin/server.ts' }
-      : { ...command, file: 'bin/console.ts', args: rest.slice(1) };
+    return { ...command, file: findProgram(owner.directory, 'bin/console') ?? 'ace', args: rest.slice(1) };
   const parts = rest
     .map((word) => (word === '.' ? (owner.main ?? 'index') : word))
     .flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
@@ -156,6 +165,25 @@ function findSource(directory: string, built: string): string | undefined {
   return (
     findProgram(directory, file.replace(BUILD_FOLDER, 'src/')) ?? findProgram(directory, file.replace(BUILD_FOLDER, ''))
   );
+}
+
+/** Returns the file that a build has made of a source. */
+function findBuild(directory: string, source: string): string | undefined {
+  const names = [source, source.replace(/^src\//, '')];
+  return OUTPUT_FOLDERS.flatMap((folder) =>
+    names.flatMap((name) => findProgram(directory, `${folder}/${name}`) ?? []),
+  )[0];
+}
+
+/** Returns the path by which the program imports a file of its package. A build with a `package.json` runs in its folder. */
+export function importPathOf({ directory }: Package, start: StartCommand, file: string): string {
+  const [folder] = start.file.split('/');
+  if (!isBuild(start) || !isFile(path.join(directory, folder!, 'package.json'))) return `./${file}`;
+  return path.posix.relative(folder!, file).replace(/^(?!\.\.\/)/, './');
+}
+
+export function isBuild({ file }: StartCommand): boolean {
+  return OUTPUT_FOLDERS.some((folder) => file.startsWith(`${folder}/`));
 }
 
 /** Returns the sources of the entries of sibling packages that are not built, by module name. They are relative to `base`. */

@@ -27,12 +27,12 @@ interface Observations {
   readonly connections: Connection[];
   /** At PostgreSQL. */
   readonly logins: { readonly user?: string; readonly database?: string }[];
-  /** Has an entry if the service creates tables while it already listens. */
-  readonly lateTables: true[];
+  /** Where the service creates tables. `late`: in PostgreSQL, while it already listens. */
+  readonly tables: ('postgres' | 'late' | 'sqlite')[];
   /** The missing folders in which the service wants to open a database of SQLite. */
   readonly databaseFolders: string[];
-  /** Has an entry if the service creates tables of SQLite. */
-  readonly sqliteTables: true[];
+  /** The files in `/run/secrets` that the service reads. */
+  readonly secrets: string[];
   readonly ports: number[];
   /** The routes that Express or Fastify has registered, such as `GET /orders/:id`. */
   readonly routes: string[];
@@ -93,6 +93,15 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
   }
 }
 
+/** Returns the error of the database, if the service has printed that a table is missing. */
+export function findMissingTable({ output }: Trial): string | undefined {
+  return /relation \S+ does not exist|no such table(?:: [\w.]+)?/.exec(output.join('\n'))?.[0];
+}
+
+export function lacksModule({ hasBooted, output }: Trial): boolean {
+  return !hasBooted && /Cannot find (?:module|package)|prisma generate/.test(output.join());
+}
+
 async function run(scenario: Scenario, trace: (line: TraceLine) => void): Promise<RunReport> {
   const first = { scenario, seed: NO_FAULTS, options: {} };
   const work = (): RunReport => runSeed(scenario, NO_FAULTS, { trace });
@@ -113,9 +122,9 @@ function observationsIn(coverage: object): Observations {
     unset: [],
     connections: [],
     logins: [],
-    lateTables: [],
+    tables: [],
     databaseFolders: [],
-    sqliteTables: [],
+    secrets: [],
     ports: [],
     routes: [],
     requests: [],

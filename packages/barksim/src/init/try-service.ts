@@ -6,22 +6,22 @@ import { amend, differs, withSamples, type Draft } from './draft.ts';
 import { variablesOf, type Schema } from './find-schema.ts';
 import { hasSqliteClient, POSTGRES } from './find-servers.ts';
 import { TRIAL_PREFIX } from './project-files.ts';
-import { scenarioText, supportFiles, type Workload } from './service-scenario.ts';
-import { nodeArgumentsOf } from './start-command.ts';
-import { tryText, type Trial } from './trial.ts';
+import { CREATE_TABLES, scenarioText, supportFiles, type Workload } from './service-scenario.ts';
+import { importPathOf, isBuild, nodeArgumentsOf } from './start-command.ts';
+import { lacksModule, tryText, type Trial } from './trial.ts';
 
 export interface Attempt {
   readonly draft: Draft;
   readonly trial: Trial;
-  /** The error of the first schema that could not be created. */
-  readonly schemaError?: string | undefined;
+  /** The errors of the schemas that could not be created. */
+  readonly schemaErrors?: readonly string[];
 }
 
 /** A service may name only one missing variable at each start. */
 const MAX_TRIALS = 20;
 const OBSERVER = `${TRIAL_PREFIX}observer.cjs`;
 
-/** Returns the first of the drafts that boots, or else how far the first one gets. */
+/** Returns the first of the drafts that boots, or else how far the first one gets, or its build if it lacks a module. */
 export async function tryService(
   drafts: readonly Draft[],
   schemas: readonly Schema[],
@@ -32,15 +32,24 @@ export async function tryService(
     tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
     // A migration needs the variables and the login that these trials find.
     const bare = await complete(draft);
-    const attempt = await addSchema(bare, withSchemas(bare, schemas));
+    const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, schemas)));
     if (attempt.trial.hasBooted) return attempt;
     attempts.push(attempt);
   }
-  return attempts[0]!;
+  const built = attempts.find(({ draft }) => isBuild(draft.start));
+  return built !== undefined && lacksModule(attempts[0]!.trial) ? built : attempts[0]!;
+}
+
+/** A service that does not start with the empty reply of a stub may not call that host in its mode for tests. */
+async function avoidStubs(attempt: Attempt): Promise<Attempt> {
+  const { draft, trial } = attempt;
+  if (trial.hasBooted || draft.stubs.length === 0) return attempt;
+  const forTests = await complete({ ...draft, stubs: [], env: { ...draft.env, NODE_ENV: 'test' } });
+  return forTests.trial.hasBooted ? { ...attempt, ...forTests } : attempt;
 }
 
 /** The migration of a service that prefers SQLite would change the user's own database file. */
-function usesPostgres({ servers, service }: Draft): boolean {
+export function usesPostgres({ servers, service }: Draft): boolean {
   return servers.some(({ kind, isCalled }) => kind === POSTGRES && (isCalled === true || !hasSqliteClient(service)));
 }
 
@@ -49,27 +58,42 @@ function withSchemas({ draft, trial }: Attempt, schemas: readonly Schema[]): Dra
   if (usesPostgres(draft)) return schemas.map((schema) => ({ ...draft, schema }));
   const { service } = draft;
   const lines =
-    hasSqliteClient(service) && trial.sqliteTables.length === 0
+    hasSqliteClient(service) && !trial.tables.includes('sqlite') && !lacksModule(trial)
       ? schemas.flatMap(({ migrate }) => migrate?.command ?? [])
       : [];
   return lines.flatMap((line) => {
-    const sqliteCommands = commandsIn(service, line).map((command) => nodeArgumentsOf(service, command));
+    const sqliteCommands = commandsIn(service, line).map((command) => nodeArgumentsOf(service, command, draft.start));
     return sqliteCommands.every((each) => each !== undefined) ? [{ ...draft, sqliteCommands }] : [];
   });
 }
 
 async function addSchema(bare: Attempt, drafts: readonly Draft[]): Promise<Attempt> {
   if (bare.trial.report === undefined) return { ...bare, draft: drafts[0] ?? bare.draft };
-  let schemaError: string | undefined;
+  const schemaErrors: string[] = [];
   for (const draft of drafts) {
     const attempt = await trySchema(draft);
-    const { report, output, hasBooted } = attempt.trial;
-    if (hasBooted) return { ...attempt, schemaError };
-    if (report === undefined || draft.sqliteCommands !== undefined) schemaError ??= output.slice(-3).join('\n');
+    if (attempt.trial.hasBooted) return { ...attempt, schemaErrors };
+    const error = schemaErrorOf(attempt, bare.trial);
     // A service that creates its tables at its start may fail if they exist.
-    else return bare.trial.hasBooted ? bare : { ...attempt, schemaError };
+    if (error === undefined) return bare.trial.hasBooted ? bare : { ...attempt, schemaErrors };
+    // Several commands may run the same tool.
+    if (!schemaErrors.some((each) => each.endsWith(error.split('\n').at(-1)!))) schemaErrors.push(error);
   }
-  return { ...bare, schemaError };
+  return { ...bare, schemaErrors };
+}
+
+/** Returns undefined if the schema has been created. `bare` is the trial without it. */
+function schemaErrorOf({ draft, trial: { report, output } }: Attempt, bare: Trial): string | undefined {
+  if (report === undefined) return output.at(-1);
+  if (draft.sqliteCommands === undefined) return undefined;
+  const own = output.filter((line) => !line.includes(CREATE_TABLES) && !bare.output.includes(line));
+  return [`The service does not start after ${describeSchema(draft)}.`, ...own.slice(-3)].join('\n| ');
+}
+
+/** Returns the command or the files that create the tables, if there are any. */
+export function describeSchema({ schema, sqliteCommands }: Draft): string | undefined {
+  const command = schema.migrate?.command ?? sqliteCommands?.map((words) => words.join(' ')).join(' && ');
+  return command === undefined ? schema.sql?.join(', ') : `\`${command}\``;
 }
 
 /** Repeats a failed migration with the variables that only it reads, such as the password of the first user. */
@@ -99,7 +123,8 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
 }
 
 function observe(draft: Draft, workload: Workload | undefined): Promise<Trial> {
-  const start = { ...draft.start, nodeOptions: ['--require', `./${OBSERVER}`, ...draft.start.nodeOptions] };
+  const observer = importPathOf(draft.service, draft.start, OBSERVER);
+  const start = { ...draft.start, nodeOptions: ['--require', observer, ...draft.start.nodeOptions] };
   const files = {
     ...supportFiles(draft),
     [path.join(draft.service.directory, OBSERVER)]: readTemplate('observer.cjs'),

@@ -5,10 +5,11 @@ import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manage
 import { glob } from 'tinyglobby';
 import { findUpwards } from '../config/project.ts';
 import { findFiles, readPackage, type Package } from '../repository/packages.ts';
+import { commandsOf } from '../repository/scripts.ts';
 
 /** The nearest package. Without a `package.json`, the working directory. */
 export interface UserProject extends Package {
-  /** The command of `npm test`. Empty if the project has no tests. */
+  /** The words of `npm test`, and of the scripts that it calls. Empty if the project has no tests. */
   readonly testScript: string;
   /** Whether `.js` files are ES modules. */
   readonly isModule: boolean;
@@ -25,8 +26,9 @@ export async function examineProject(): Promise<UserProject> {
   const file = findUpwards('', ['package.json']);
   const directory = file === undefined ? process.cwd() : path.dirname(file);
   const manifest = readPackage(directory);
-  const { type, packages, scripts } = manifest;
-  const script = scripts['test'] ?? '';
+  const { type, packages } = manifest;
+  const called = commandsOf(manifest, 'test').map(({ env, words }) => [...Object.values(env), ...words].join(' '));
+  const script = called.join(' && ');
   const isModule = type === 'module';
   const hasCompiler = 'typescript' in packages || fs.existsSync(path.join(directory, 'tsconfig.json'));
   // An empty project gets TypeScript, as in the documentation.

@@ -27,6 +27,9 @@ export interface Package extends Manifest {
   readonly packages: Texts;
 }
 
+/** The folders that only a build fills. It may copy `package.json` there. */
+export const OUTPUT_FOLDERS: readonly string[] = ['dist', 'build', 'out'];
+
 /** Returns an empty package if the directory has no `package.json`. Throws UsageError if the file is broken. */
 export function readPackage(directory: string): Package {
   const file = path.join(directory, 'package.json');
@@ -50,7 +53,8 @@ export function directoriesAbove(directory: string): string[] {
 export function findMembers(directory: string): Package[] {
   const top = directoriesAbove(directory).at(-1)!;
   const declared = workspacePatterns(top);
-  const [cwd, folders] = declared.length > 0 ? [top, declared] : [directory, ['*', '{apps,services}/*']];
+  const [cwd, folders] =
+    declared.length > 0 ? [top, declared] : [directory, ['*', '{apps,services}/*', `!{${OUTPUT_FOLDERS.join()}}`]];
   const patterns = folders.map((folder) => path.posix.join(folder, 'package.json'));
   return findFiles(cwd, patterns).map((file) => readPackage(path.dirname(path.join(cwd, file))));
 }
