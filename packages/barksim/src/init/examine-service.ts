@@ -1,5 +1,4 @@
 /** Works out the scenario of a service, and says how far it gets. */
-import fs from 'node:fs';
 import path from 'node:path';
 import { isWriteRoute } from '@barksim/services/internal';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
@@ -8,7 +7,7 @@ import { firstDraft, lackingFor } from './draft.ts';
 import { findSchemas } from './find-schema.ts';
 import { debianPackagesOf, describeLacking, POSTGRES } from './find-servers.ts';
 import { listChangedFiles, signed, type Files } from './project-files.ts';
-import { findRecording, RECORDED_REQUESTS, RECORDED_ROWS } from './recording.ts';
+import { findRecording, RECORDED_ROWS } from './recording.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
 import { findMissingTable, lacksModule, tryFile, type Trial } from './trial.ts';
@@ -34,8 +33,6 @@ export interface Finding {
 
 const MAX_START_COMMANDS = 3;
 const MAX_STEPS = 12;
-const PLACEHOLDER_WRITE = 'POST /your-route';
-const PLACEHOLDER_URL = /:\d+\/your-route/;
 const DOCUMENTATION = /\b(?:swagger|openapi|documentation|docs)\b/;
 const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
 
@@ -79,34 +76,17 @@ export async function examineService(
 
 /** Tries a scenario that the user has edited. */
 export async function examineScenario(project: Package, service: Package, file: string): Promise<Finding> {
-  const finding = { name: 'service', files: {}, debianPackages: debianPackagesOf(service) };
-  const edited = `You have edited ${path.relative('', file)}`;
-  if (awaitsRecording(project, file)) {
-    const openPoints = [`Replace the step ${PLACEHOLDER_WRITE} with the recording.`];
-    return {
-      ...finding,
-      state: 'unused',
-      facts: [`${edited}, so \`init\` does not renew it.`],
-      openPoints,
-      output: [],
-    };
-  }
   const trial = await tryFile(project.directory, file);
   const state = stateOf(trial, findMissingTable(trial) !== undefined);
   return {
-    ...finding,
-    name: trial.report?.scenario ?? finding.name,
+    name: trial.report?.scenario ?? 'service',
     state,
-    facts: [`${edited}, so \`init\` only tries it.`],
+    files: {},
+    facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
     openPoints: [...trial.gaps, ...listWarnings(trial)],
     output: state === 'tested' ? [] : trial.output,
+    debianPackages: debianPackagesOf(service),
   };
-}
-
-/** Whether a trial would only request the placeholder, although there is a recording. */
-function awaitsRecording({ directory }: Package, file: string): boolean {
-  const text = fs.readFileSync(file, 'utf8');
-  return findRecording(directory) !== undefined && !text.includes(RECORDED_REQUESTS) && PLACEHOLDER_URL.test(text);
 }
 
 function stateOf(trial: Trial, isEmpty: boolean): Finding['state'] {
@@ -157,7 +137,7 @@ function workloadOf({ draft, trial }: Attempt): Workload {
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
     routes: routes.slice(0, MAX_STEPS),
     // A middleware, as for GraphQL, may write without any route.
-    openWrite: refused ?? (routes.some(isWriteRoute) ? undefined : PLACEHOLDER_WRITE),
+    openWrite: refused ?? (routes.some(isWriteRoute) ? undefined : 'POST /your-route'),
   };
 }
 
