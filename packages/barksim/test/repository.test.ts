@@ -108,3 +108,12 @@ it('does not take a build for another service', () => {
   writeProject({ 'build/package.json': manifest });
   expect(findServices(packageWith(manifest, 'server.ts', 'build/server.js'))).toHaveLength(1);
 });
+
+it.each([
+  ["SELECT pg_catalog.set_config('search_path', '', false);", false],
+  ['create table orders ();', true],
+])('takes a schema beside the migrations for their input, unless it is a dump: %s', (text, isInput) => {
+  const service = packageWith({ scripts: { migrate: 'dbmate up' } }, 'db/migrations/1.sql');
+  writeProject({ 'db/schema.sql': text });
+  expect(findSchemas(service, service, [])[0]!.migrate!.inputs.includes('db/schema.sql')).toBe(isInput);
+});

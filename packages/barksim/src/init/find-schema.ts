@@ -154,9 +154,17 @@ function quoted(word: string): string {
 
 function migrationOf({ directory }: Package, line: string, base: string): Schema {
   const folder = relativePath(base, directory);
-  const places = findFiles(directory, [...SCHEMA_FILES, NO_SOURCES]).map(schemaFolderOf);
+  const places = findFiles(directory, [...SCHEMA_FILES, NO_SOURCES])
+    .map(schemaFolderOf)
+    .filter((place) => !isDumpOfMigrations(path.join(directory, place)));
   const inputs = [...new Set(['package.json', ...places])].map((place) => path.posix.join(folder, place));
   return { migrate: { command: line, ...(folder !== '' && { cwd: folder }), inputs } };
+}
+
+/** Tools such as dbmate run `pg_dump` after they migrate. As an input, its file would invalidate the cache. */
+function isDumpOfMigrations(file: string): boolean {
+  const isBesideMigrations = file.endsWith('.sql') && fs.existsSync(path.join(file, '../migrations'));
+  return isBesideMigrations && fs.readFileSync(file, 'utf8').includes("pg_catalog.set_config('search_path'");
 }
 
 /** Returns the file itself if it is in no such folder. */
