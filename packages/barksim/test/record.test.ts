@@ -66,6 +66,10 @@ describe('barksim record', () => {
     );
   });
 
+  it('shows no control characters of a mail', () => {
+    expect(describeMail({ from: '', to: [], subject: '', text: '', html: '&#27;[2J' })).toContain('\\u001b[2J');
+  });
+
   it('masks real and foreign credentials, and keeps those of the test', async () => {
     write('.env', 'BANK_API_KEY=key-of-the-developer');
     const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);

@@ -1,4 +1,5 @@
 /** Shows the mails of a recording, and tells what it lacks. */
+import { printable } from '@barksim/debugger';
 import type { Mail, Omission } from '@barksim/servers/internal';
 import { counted } from '../output/numbers.ts';
 import type { RequestStart } from './events.ts';
@@ -33,7 +34,7 @@ export function describeMail({ to, subject, text, html }: Mail): string {
   const links = Array.from(markup.matchAll(/<a\s[^>]*?href=["']?([^"'\s>]+)/gi), ([, link]) => link!);
   const lines = [...body.split('\n'), ...new Set(links.filter((link) => !body.includes(link)))];
   const shown = lines.map((line) => line.trim()).filter((line) => line !== '');
-  return [`Mail to ${to.join(', ')}: ${subject}`, ...shown].join('\n  ');
+  return [`Mail to ${to.join(', ')}: ${subject}`, ...shown].map(printable).join('\n  ');
 }
 
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {
