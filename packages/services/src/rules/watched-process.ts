@@ -39,7 +39,8 @@ export class WatchedProcess {
   readonly resources = new Resources(this);
   readonly callHistory = new CallHistory(this);
   readonly cutResponses = new CutResponses(this);
-  readonly lastOutput = new LastOutput();
+  /** The threads of a process share it, because a logger may print in a worker. */
+  readonly lastOutput: LastOutput;
   /** Whether a rule has ended the process. */
   isStoppedByRule = false;
   /** The longest delay of its timers so far, up to the default time to recover. */
@@ -49,6 +50,7 @@ export class WatchedProcess {
     this.guest = guest;
     this.clock = guest.clock;
     this.options = options;
+    this.lastOutput = watchedByGuest.get(guest.mainThread)?.lastOutput ?? new LastOutput();
     watchedByGuest.set(guest, this);
   }
 

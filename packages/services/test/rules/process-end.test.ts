@@ -52,3 +52,11 @@ it('explains the end of a program that waits for something that cannot happen', 
   const { report } = await runPrograms({ main: `await new Promise(() => {});` });
   expect(report.violations[0]?.seen).toContain('its top-level await can never end');
 });
+
+it('the last output of a process includes that of its threads', async () => {
+  const main = `
+    import { Worker } from 'node:worker_threads';
+    new Worker("require('fs').writeSync(1, 'no database')", { eval: true }).on('exit', () => process.exit(1));`;
+  const { report } = await runPrograms({ main });
+  expect(report.violations[0]!.seen).toContain('its last output: no database');
+});
