@@ -7,6 +7,8 @@ import { slotsOf } from './slots.ts';
 
 const SHOWN_LENGTH = 120;
 const MISSING_PREFIX = 'If your tests leave out a prefix of all routes, such as /api, add it to `baseUrl`';
+const RATE_LIMIT =
+  'barksim shortens pauses and repeats requests, so raise the rate limit of your service in the scenario';
 
 /** `mask` gets the whole body, because it would not recognize half a credential. */
 export function explain(
@@ -22,6 +24,7 @@ export function explain(
   const recorded =
     reply.status === exchange.reply.status ? 'with another outcome' : `instead of ${exchange.reply.status}`;
   const cause =
+    (reply.status === 429 ? RATE_LIMIT : undefined) ??
     findMissingValue(exchange, live) ??
     findMasked(exchange) ??
     (isDenied(reply) ? findCredential(exchange) : undefined) ??

@@ -131,3 +131,8 @@ it('a request exercises only the closest route of an OpenAPI document', () => {
   const api = readOpenApi('servers: [url: /v1]\npaths:\n  /users/{id}: { get: {} }\n  /users/me: { get: {} }')!;
   expect(findUnexercised(api, ['GET /v1/users/me'])).toEqual(['GET /users/{id}']);
 });
+
+it('blames the rate limit for status 429, also if an earlier request has not replayed', () => {
+  const [, second] = read(har([made({ id: 7 }), entry('GET /orders/7')]));
+  expect(explain(second!, { status: 429, headers: {}, body: '' }, new Map(), String)).toContain('raise the rate limit');
+});
