@@ -43,12 +43,15 @@ export const SERVICE: NodeKind<ProcessState> = {
     longestTimerOf: (state) =>
       Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
     statusOf: (state): ServiceStatus => {
-      const served = findMachine(state)!.lives.map(({ guest }) => watchedOf(guest).requests);
+      const watched = findMachine(state)!.lives.map(({ guest }) => watchedOf(guest));
+      const served = watched.map(({ requests }) => requests);
       return {
         ...inspector.statusOf!(state),
         brokenRoutes: Object.fromEntries(served.flatMap(({ brokenRoutes }) => brokenRoutes)),
         openWrites: served.flatMap(({ writes }) => [...writes.openRoutes]),
-        hasWriteRoutes: served.some(({ writes }) => writes.hasRoutes),
+        hasWriteRoutes: watched.some(
+          ({ requests, options }) => requests.writes.hasRoutes && options.isOn('writes/succeed'),
+        ),
       };
     },
   },

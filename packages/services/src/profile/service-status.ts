@@ -16,6 +16,6 @@ export interface ServiceStatus extends ProcessStatus {
   readonly brokenRoutes: Readonly<Record<string, { readonly count: number; readonly status: number | undefined }>>;
   /** The routes on which a write has succeeded without a login. */
   readonly openWrites: readonly string[];
-  /** Whether the program is known to have a route that writes. */
+  /** Whether the program is known to have a route that writes. False for a stub. */
   readonly hasWriteRoutes: boolean;
 }
