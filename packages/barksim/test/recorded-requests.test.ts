@@ -35,6 +35,7 @@ const recordings = {
   seeded: [entry('POST /login', seeded), entry('POST /login', ann), entry('POST /signup', seeded)],
   prefixed: [entry('POST /now')],
   redirected: [entry('POST /form', {}, { status: 302 })],
+  exclusive: [entry('POST /export')],
   reads: [entry('GET /mails')],
   flawed: [
     ...visit(1).slice(0, 4),
@@ -104,6 +105,16 @@ describe('a recording', () => {
     expect([gaps, warnings]).toEqual([[], [expect.stringMatching(/^Request 2 gets status 401/)]]);
   });
 
+  it('warns of a server error for one of two simultaneous writes', async () => {
+    const { plan } = await run(scenarios.exclusive, 0);
+    const steps = plan.workload!.steps.map((step) => ({ ...step, client: 1 }));
+    const calm = { ...plan, faults: [], workload: { ...plan.workload!, steps } };
+    const { remarks = [] } = await callFromEventLoop(() => runSeed(scenarios.exclusive, '0', { plan: calm }));
+    expect(remarks.map(({ seen }) => seen)).toContain(
+      'Request 1 has replayed, but gets status 500 when it is sent twice at once.',
+    );
+  });
+
   it('puts the path of `baseUrl` before its own paths', async () => {
     const { tested } = await firstRun(scenarios.prefixed);
     expect(tested.steps!['POST /now']!.responses).toMatchObject({ 'POST shop/install/now': { 200: 1 } });
@@ -138,7 +149,7 @@ describe('writes/succeed', () => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
   });
 
-  it.for(['loggedIn', 'complete'] as const)('accepts a workload that is %s', async (name) => {
+  it.for(['loggedIn', 'complete', 'stubbed'] as const)('accepts a workload that is %s', async (name) => {
     expect((await firstRun(scenarios[name])).gaps).toEqual([]);
   });
 

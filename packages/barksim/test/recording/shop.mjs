@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const [users, sessions, orders, mails] = [new Map(), new Map(), new Map(), []];
 let lastId = 40;
 let isInstalled = false;
+let isExporting = false;
 
 users.set('seeded@example.com', { isVerified: true });
 
@@ -15,6 +16,13 @@ const open = {
   'GET /openapi': () => [200, { paths: { '/orders/{id}': { delete: {}, patch: {} } } }],
   'POST /form': () => [302],
   'POST /install': () => (isInstalled ? [500] : [200, (isInstalled = true)]),
+  async 'POST /export'() {
+    if (isExporting) return [500];
+    isExporting = true;
+    await sleep(5);
+    isExporting = false;
+    return [200];
+  },
   'POST /signup'({ email }) {
     if (users.has(email)) return [409];
     const code = randomUUID();

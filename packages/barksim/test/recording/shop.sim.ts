@@ -1,5 +1,5 @@
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess, recordedRequests } from '@barksim/services';
+import { nodeProcess, recordedRequests, stub } from '@barksim/services';
 
 const { RECORDINGS } = process.env;
 const shop = { nodes: { shop: nodeProcess('shop.mjs') }, test: { env: { RECORDINGS } } };
@@ -20,6 +20,7 @@ export const prefixed = defineScenario({
   workload: recordedRequests(`${RECORDINGS}/prefixed.har`, { baseUrl: 'http://shop/install/' }),
 });
 export const redirected = defineScenario({ ...shop, name: 'redirected', workload: recorded('redirected') });
+export const exclusive = defineScenario({ ...shop, name: 'exclusive', workload: recorded('exclusive') });
 export const masked = defineScenario({ ...shop, name: 'masked', workload: recorded('masked') });
 export const racy = defineScenario({
   ...shop,
@@ -66,3 +67,10 @@ const readingNotes = (name: string, env: Record<string, string>) =>
   });
 export const incomplete = readingNotes('incomplete', { WRITES: '1' });
 export const complete = readingNotes('complete', {});
+export const stubbed = defineScenario({
+  ...shop,
+  name: 'stubbed',
+  nodes: { ...shop.nodes, notes: stub('notes.mjs', { env: { WRITES: '1' } }) },
+  workload: { read },
+  finalCheck: async () => (await fetch('http://notes/notes')).ok,
+});

@@ -20,6 +20,8 @@ export interface Client {
   readonly fetch: typeof fetch;
   readonly sleep: (micros: Micros) => Promise<void>;
   readonly random: RandomStream;
+  /** Gets the reply to a request that has failed while its simultaneous copy has succeeded. */
+  readonly onLostRace?: (reply: HttpReply) => void;
 }
 
 type Values = Map<number, ReadonlyMap<string, string>>;
@@ -121,6 +123,8 @@ export class Player {
     for (const form of forms) {
       const replies = await Promise.all(Array.from({ length: copies }, () => this.#send(form.request, client)));
       const reply = replies.find((each) => isSameOutcome(exchange.reply, each));
+      const other = replies.find((each) => !isSameOutcome(exchange.reply, each));
+      if (reply !== undefined && other !== undefined) client.onLostRace?.(other);
       if (reply !== undefined) return { form, reply };
       failed.push({ form, reply: replies[0]! });
     }

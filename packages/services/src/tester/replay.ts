@@ -2,7 +2,7 @@
 import type { StepContext } from '@barksim/authoring';
 import type { Guest } from '@barksim/processes';
 import type { PlannedStep } from '../planned-steps.ts';
-import { confirmsWrite, isSameOutcome, isSuccess } from '../recording/exchange.ts';
+import { confirmsWrite, isSameOutcome, isSuccess, type HttpReply } from '../recording/exchange.ts';
 import { explain, hasLogin, isDenied } from '../recording/explain.ts';
 import type { LinkedExchange } from '../recording/link.ts';
 import { findUnexercised, readOpenApi, type ApiRoutes } from '../recording/open-api.ts';
@@ -51,10 +51,15 @@ export class Replay {
       exchanges.filter(({ number, reply }) => isSuccess(reply) && !unreplayed.includes(number)),
     );
     const mayOverlap = this.#options.overlapsRequests === true;
-    const reply = await attempt(() => player.playAlone(exchange, client, mayOverlap)).catch((error) => {
-      if (!this.#guest.probe.isUndisturbed()) throw error;
-      this.#warnOfRepeat(name, exchange, this.#describe(error));
-    });
+    const onLostRace = ({ status }: HttpReply): void => {
+      if (status >= 500) this.#warnOfRepeat(name, exchange, `gets status ${status}`, 'twice at once');
+    };
+    const reply = await attempt(() => player.playAlone(exchange, { ...client, onLostRace }, mayOverlap)).catch(
+      (error) => {
+        if (!this.#guest.probe.isUndisturbed()) throw error;
+        this.#warnOfRepeat(name, exchange, this.#describe(error));
+      },
+    );
     if (reply && reply.status >= 500) this.#warnOfRepeat(name, exchange, `gets status ${reply.status}`);
     if (!reply || !isSameOutcome(exchange.reply, reply)) throw REFUSED;
   }
@@ -126,11 +131,13 @@ export class Replay {
     return `fails with ${this.#guest.mask(String((error as Error).cause ?? error))}`;
   }
 
-  /** Warns in the run without faults. The service may have broken down, or the request may work only once. */
-  #warnOfRepeat(name: string, { number }: LinkedExchange, problem: string): void {
-    const { countsResponses, mustSucceed } = this.#options;
-    if (countsResponses && mustSucceed.includes(name))
-      this.#warn(`${name} stops working`, `Request ${number} has replayed, but ${problem} when it is sent again.`);
+  /** Warns before the first fault. The service may have broken down or have a race, or the request may work only once. */
+  #warnOfRepeat(name: string, { number }: LinkedExchange, problem: string, how = 'again'): void {
+    if (this.#guest.probe.isUndisturbed() && this.#options.mustSucceed.includes(name))
+      this.#warn(
+        `${name} fails when it is sent ${how}`,
+        `Request ${number} has replayed, but ${problem} when it is sent ${how}.`,
+      );
   }
 
   #warn(subject: string, seen: string): void {
