@@ -114,6 +114,17 @@ export function currentCalls(): NodeJS.CallSite[] {
   Error.captureStackTrace(trace, currentCalls);
   const { stack } = trace;
   Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  return callsInProcess(stack);
+}
+
+/** Whether a function of this file is taking a stack trace. */
+export function isCapturingStack(): boolean {
+  const { prepareStackTrace: format } = Error;
+  return format === formatCalls || format === formatProgramCalls || format === listCalls;
+}
+
+/** Leaves out the calls that have led to the current event of a process. */
+export function callsInProcess(stack: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
   // `Guest.enter` starts all code of a process.
   const entry = stack.findIndex((call) => call.getFunctionName() === 'enter' && ownerOfCall(call) === undefined);
   return stack.filter((call, at) => entry < 0 || at < entry || call.isAsync());

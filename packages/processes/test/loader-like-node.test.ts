@@ -261,6 +261,19 @@ describe('the project', () => {
     expect(await simulate(program)).toEqual(['["/app/main.mjs"]']);
   });
 
+  it.each(['(_, calls) => calls.join()', 'undefined'])(
+    'does not see who runs it, if Error.prepareStackTrace is %s',
+    async (format) => {
+      const main = `
+      Error.prepareStackTrace = ${format};
+      Promise.resolve().then(() => {
+        const { stack } = require('node:vm').runInThisContext('new Error()', '/view.js');
+        console.log(['view.js', 'main.cjs', 'sim-core', 'file:'].filter((name) => stack.includes(name)).join());
+      });`;
+      expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['view.js,main.cjs']);
+    },
+  );
+
   it('shows the settings that the scenario names', async () => {
     const output = await simulate(writeProject(files), { visibleFiles: ['./.env'] });
     expect(output).toEqual(['.env,main.cjs,package.json true true']);

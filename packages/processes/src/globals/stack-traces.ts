@@ -2,8 +2,17 @@
  * Leaves the frames of barksim out of the stack traces of a process. Programs send and store stack traces, so these must
  * not depend on which part of barksim has started the run, or on where the project is. They have the original lines.
  */
+import { internalBinding, internalModule } from '../bindings/internal-modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
-import { hideCounters, mapFiles, mapStack, ownerOfCall } from '../source-positions.ts';
+import { required } from '../node-internals/private-parts.ts';
+import {
+  callsInProcess,
+  hideCounters,
+  isCapturingStack,
+  mapFiles,
+  mapStack,
+  ownerOfCall,
+} from '../source-positions.ts';
 
 /** The frames of barksim come before those of asynchronous callers, which would be cut off. */
 const STACK_TRACE_LIMIT = 100;
@@ -15,15 +24,31 @@ function isOfProgram(call: NodeJS.CallSite): boolean {
   return ownerOfCall(call) !== undefined;
 }
 
+/** The modules of barksim have URLs. Code from `eval` and `node:vm` belongs to neither barksim nor a loaded module. */
+function isOfBarksim(call: NodeJS.CallSite): boolean {
+  return call.getFileName()?.startsWith('file:') === true && !isOfProgram(call);
+}
+
+/**
+ * Removes the frames before Node.js passes them to `Error.prepareStackTrace`, which packages such as source-map-support
+ * replace. Returns a function that ends this.
+ */
+export function hideBarksimFrames(): () => void {
+  const { prepareStackTraceCallback, overrideStackTrace } = internalModule('internal/errors');
+  const original = required('prepareStackTraceCallback', prepareStackTraceCallback);
+  const setCallback = required('setPrepareStackTraceCallback', internalBinding('errors').setPrepareStackTraceCallback);
+  setCallback((global: object, error: Error, calls: NodeJS.CallSite[]): unknown => {
+    // barksim and Node.js also take stack traces for themselves.
+    const isForProgram = findCurrentGuest() !== null && !isCapturingStack() && !overrideStackTrace.has(error);
+    return original(global, error, isForProgram ? callsInProcess(calls).filter((call) => !isOfBarksim(call)) : calls);
+  });
+  return () => setCallback(original);
+}
+
 function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
   const guest = findCurrentGuest();
   if (guest === null) return formatLikeNode(error, calls);
-  // `Guest.enter` starts all code of a process. Only asynchronous callers come after it.
-  const entry = calls.findIndex((call) => call.getFunctionName() === 'enter' && !isOfProgram(call));
-  const isOfNode = (call: NodeJS.CallSite): boolean => (call.getFileName() ?? 'node:').startsWith('node:');
-  const shown = calls.filter(
-    (call, at) => isOfProgram(call) || (isOfNode(call) && (entry < 0 || at < entry || call.isAsync())),
-  );
+  const shown = calls.filter((call) => isOfProgram(call) || (call.getFileName() ?? 'node:').startsWith('node:'));
   // Node.js would apply the source map of its own copy of a file, such as that of the scenario.
   const frames = mapStack(hideCounters(shown.map((call) => `\n    at ${String(call)}`).join('')));
   return mapFiles(String(formatLikeNode(error, [])) + frames, (file) => guest.project.toInside(file));

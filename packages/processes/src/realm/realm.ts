@@ -27,7 +27,7 @@ import { cloneInPlace, streamBlob } from '../globals/event-loop-work.ts';
 import { languageClocks, platformClocks, valueProperties, type Property } from '../globals/hidden-clocks.ts';
 import { languageReplacements } from '../globals/locale.ts';
 import { drawFloat, drawUuid, fillWithRandomBytes } from '../globals/randomness.ts';
-import { STACK_TRACES } from '../globals/stack-traces.ts';
+import { hideBarksimFrames, STACK_TRACES } from '../globals/stack-traces.ts';
 import { abortAfter, TIMER_FUNCTIONS } from '../globals/timer-functions.ts';
 import { compileNow, instantiateNow } from '../globals/web-assembly.ts';
 import {
@@ -172,6 +172,7 @@ function setTimeZone(zone: string | undefined): void {
 }
 
 let replaced: readonly Replaced[] = [];
+let showBarksimFrames: (() => void) | undefined;
 let allowGlobals: (() => void) | undefined;
 
 function replace(owner: object, key: string, replacement: PropertyDescriptor): Replaced {
@@ -244,6 +245,7 @@ export const processRealm: Realm = {
     sharedObjects ??= new SharedObjects(listSimulatedObjects());
     originalTimeZone = process.env['TZ'];
     setTimeZone(TIME_ZONE);
+    showBarksimFrames = hideBarksimFrames();
     allowGlobals = denyGlobals();
     replaced = [
       ...allReplacements.map(([owner, key, property]) => replace(owner, key, property)),
@@ -275,6 +277,7 @@ export const processRealm: Realm = {
     unwatchPromises();
     setTimeZone(originalTimeZone);
     allowGlobals?.();
+    showBarksimFrames?.();
     for (const { owner, key, original } of replaced) {
       if (original === undefined) Reflect.deleteProperty(owner, key);
       else Object.defineProperty(owner, key, original);
