@@ -12,16 +12,16 @@ const FILES = {
   'node_modules/reader/reader.node': 'not a binary',
 };
 
-it('gives each password hash another salt, and all seeds the same ones', async () => {
+it('draws the salts of addons from the seed', async () => {
   const main = `
     import argon2 from '@node-rs/argon2';
     import bcrypt from 'bcrypt';
-    for (const _ of [1, 2]) console.log(await bcrypt.hash('word', 4));
-    for (const _ of [1, 2]) console.log(await argon2.hash('word', { memoryCost: 8, timeCost: 1 }));`;
+    console.log(await bcrypt.hash('word', 4));
+    console.log(await argon2.hash('word', { memoryCost: 8, timeCost: 1 }));`;
   const hashes = async (seed: string) => (await runPrograms({ main }, { seed })).output['main']!;
   const first = await hashes('1');
-  expect(await hashes('2')).toEqual(first);
-  expect(new Set(first).size).toBe(4);
+  expect(await hashes('1')).toEqual(first);
+  expect(new Set([...first, ...(await hashes('2'))]).size).toBe(4);
 });
 
 it('lets the package of an unknown addon load, and refuses its calls by name', async () => {

@@ -20,20 +20,13 @@ it('gives a second run the results and the clock of the first', async () => {
   const main = `
     import { scryptSync } from 'node:crypto';
     import bcrypt from 'bcrypt';
-    import { hash } from 'bcryptjs';
     const stored = await bcrypt.hash('word', 4);
     console.log(await bcrypt.compare('word', stored), await bcrypt.compare('other', stored));
     console.log(scryptSync('word', 'salt', 4, { N: 2 }).toString('hex'));
-    console.log(await hash([3]), await hash([3]), performance.now());`;
-  const counting = `
-    const { nextTick } = process;
-    let calls = 0;
-    function _crypt(b, salt, rounds, callback, progressCallback) { Date.now(); return (calls += 1); }
-    exports.hash = (bytes) => new Promise((resolve) => _crypt(bytes, Buffer.alloc(16), 4, (_, hash) => resolve(hash)));`;
-  const files = { 'node_modules/bcryptjs/index.js': counting };
-  const run = async () => (await runPrograms({ main }, { files })).output['main'];
+    console.log(performance.now());`;
+  const run = async () => (await runPrograms({ main })).output['main'];
   const first = await run();
   const derived = crypto.scryptSync('word', 'salt', 4, { N: 2 }).toString('hex');
-  expect(first).toEqual(['true false', derived, expect.stringMatching(/^1 1 /)]);
+  expect(first).toEqual(['true false', derived, expect.any(String)]);
   expect(await run()).toEqual(first);
 });

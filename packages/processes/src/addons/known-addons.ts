@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import { namesIn } from '../confinement/classification.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
+import { drawBytes } from '../globals/randomness.ts';
 import type { AddonUse } from '../guest/guest-options.ts';
 import type { Guest } from '../guest/guest.ts';
-import { nextSalt } from '../guest/password-hashes.ts';
 import { createSqliteAddon } from '../sqlite/addon-database.ts';
 import { createLibsqlAddon } from '../sqlite/libsql-addon.ts';
 import { createSqlite3Addon } from '../sqlite/sqlite3-addon.ts';
@@ -19,17 +19,19 @@ export type AddonEntry =
   /** The addon is not loaded. */
   | { readonly imitate: (guest: Guest) => object };
 
+const drawSalt = (): Buffer => drawBytes(16);
+
 const withSaltOption: Adapter = (hash, password, options, ...rest) =>
-  hash(password, { ...options, salt: options?.salt ?? nextSalt() }, ...rest);
+  hash(password, { ...options, salt: options?.salt ?? drawSalt() }, ...rest);
 
 const withSaltArgument: Adapter = (hash, password, cost, salt, ...rest) =>
-  hash(password, cost, salt ?? nextSalt(), ...rest);
+  hash(password, cost, salt ?? drawSalt(), ...rest);
 
 const BCRYPT_DIGITS = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 
 /** A salt such as `$2b$12$…` ends with 22 digits. The last one has only two bits. */
 function redrawBcryptSalt(salt: string): string {
-  const digits = [...nextSalt(22)].map((byte, at) => BCRYPT_DIGITS[byte & (at < 21 ? 63 : 48)]);
+  const digits = [...drawBytes(22)].map((byte, at) => BCRYPT_DIGITS[byte & (at < 21 ? 63 : 48)]);
   return salt.replace(/[^$]+$/, digits.join(''));
 }
 

@@ -1,32 +1,13 @@
 /** Keeps the results of password hashes for all runs of a thread. Logins and repeated runs compute the same ones. */
-import { createHash } from 'node:crypto';
 import { withoutGuards } from '@barksim/sim-core/internal';
-import { currentStack, findCallingPackage } from '../source-positions.ts';
-import { currentGuest, outsideOfGuests } from './current-guest.ts';
-import type { Guest } from './guest.ts';
+import { outsideOfGuests } from './current-guest.ts';
 
-/** Their native functions take and return only data, and keep no state. They use randomness only for salts. */
-export const PASSWORD_PACKAGES = ['argon2', 'bcrypt', 'bcryptjs', '@node-rs/argon2', '@node-rs/bcrypt'];
+/** Their native functions take and return only data, and keep no state. */
+export const PASSWORD_PACKAGES = ['argon2', 'bcrypt', '@node-rs/argon2', '@node-rs/bcrypt'];
 
-const SALT_BYTES = 16;
 const MAX_ENTRIES = 1_000;
 
 const results = new Map<string, unknown>();
-/** By node. The count goes on after a restart. */
-const saltCounts = new WeakMap<Guest['probe'], number>();
-
-/** Whether the running code wants these random bytes for a salt. */
-export function isForSalt({ byteLength }: ArrayBufferView): boolean {
-  return byteLength === SALT_BYTES && PASSWORD_PACKAGES.includes(findCallingPackage(currentStack()) ?? '');
-}
-
-/** Returns a salt that is unique in the run. All seeds get the same sequence, so that they share their hashes. */
-export function nextSalt(outputLength = SALT_BYTES): Buffer {
-  const { probe, nodeId } = currentGuest();
-  const count = (saltCounts.get(probe) ?? 0) + 1;
-  saltCounts.set(probe, count);
-  return createHash('shake128', { outputLength }).update(`${nodeId} ${count}`).digest();
-}
 
 /**
  * Returns a copy of the result of `compute`, which must depend only on `inputs`. It runs outside of the process, so that

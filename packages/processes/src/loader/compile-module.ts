@@ -11,8 +11,6 @@ import { countersOf, isCounting, noteMarkedLines } from '../code-coverage/counti
 import { locatorOf } from '../code-coverage/own-sources.ts';
 import { checkLoop } from '../guest/busy-loops.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
-import { rememberHash } from '../guest/password-hashes.ts';
-import { REMEMBER_HASH, withRememberedHashes } from '../instrumentation/bcryptjs.ts';
 import { compileBlockingCalls, PAUSES_NAME } from '../instrumentation/blocking-calls.ts';
 import { addLoopCounters, CHECK_LOOP } from '../instrumentation/loop-counters.ts';
 import { findNamedObjects } from '../isolation/own-changes.ts';
@@ -124,9 +122,7 @@ function compile(
     return code;
   };
   const isEsModule = format === 'module';
-  let source = isTypeScript(file)
-    ? apply(outsideOfGuests(() => compileTypeScript(file, text, format)))
-    : withRememberedHashes(file, text);
+  let source = isTypeScript(file) ? apply(outsideOfGuests(() => compileTypeScript(file, text, format))) : text;
   const checks = findDeclaredChecks(source, file.includes('node_modules'));
   const hasModuleSyntax =
     isEsModule || isTranspiled || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));
@@ -157,21 +153,14 @@ function compile(
       counted?.code ?? body,
       isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs',
     );
-    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${REMEMBER_HASH}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { const ${DEFINE_PROPERTY} = Object.defineProperty; return ${head}`;
+    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { const ${DEFINE_PROPERTY} = Object.defineProperty; return ${head}`;
     const map =
       isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
     const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;
     if (hasStops) noteMarkedLines(file, (start + code).split(LINE_END));
     const module = counted && { file, lines: (start + code).split(LINE_END), places: counted.places };
     return (importDynamically, functionConstructor) =>
-      create(
-        PAUSES,
-        checkLoop,
-        rememberHash,
-        importDynamically,
-        functionConstructor,
-        module && countersOf(module),
-      ) as ModuleFunction;
+      create(PAUSES, checkLoop, importDynamically, functionConstructor, module && countersOf(module)) as ModuleFunction;
   };
   let instantiate: CompiledModule['instantiate'];
   try {

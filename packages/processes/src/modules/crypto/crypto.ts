@@ -5,7 +5,7 @@ import { namesIn } from '../../confinement/classification.ts';
 import { copyModule } from '../../confinement/modules.ts';
 import { drawInt, drawTimedUuid, drawUuid, fillWithRandomBytes } from '../../globals/randomness.ts';
 import type { Guest } from '../../guest/guest.ts';
-import { isForSalt, nextSalt, rememberHash } from '../../guest/password-hashes.ts';
+import { rememberHash } from '../../guest/password-hashes.ts';
 import { callBackLater } from '../../guest/thread-pool.ts';
 import { bytesOf } from '../../native/helper-messages.ts';
 import { createKeyAgreement } from './key-agreement.ts';
@@ -17,16 +17,10 @@ type AnyFunction = (...args: any[]) => any;
 
 const realGetRandomValues = webcrypto.getRandomValues.bind(webcrypto);
 
-function fillOrSalt<View extends ArrayBufferView>(target: View): View {
-  if (!isForSalt(target)) return fillWithRandomBytes(target);
-  bytesOf(target).set(nextSalt());
-  return target;
-}
-
 /** Each function for random values calls Node's own first, which checks the arguments. */
 const RANDOM_VALUES = {
-  getRandomValues: (target: Uint8Array) => fillOrSalt(realGetRandomValues(target)),
-  randomBytes: (size: number) => fillOrSalt(crypto.randomBytes(size)),
+  getRandomValues: (target: Uint8Array) => fillWithRandomBytes(realGetRandomValues(target)),
+  randomBytes: (size: number) => fillWithRandomBytes(crypto.randomBytes(size)),
   randomFillSync(target: any, offset = 0, size?: number): unknown {
     crypto.randomFillSync(target, offset, size);
     const unit: number = target.BYTES_PER_ELEMENT ?? 1;
