@@ -324,13 +324,13 @@ describe('the sample of a campaign', () => {
     expect([0, 1, 2].map((mix) => whole.filter((seed) => Number(seed) % 3 === mix).length)).toEqual([5, 6, 5]);
   });
 
-  it('has its first three seeds and every 1,000th, in one piece and in shards', () => {
-    const all = { first: 480n, count: 600 };
+  it('has its first three seeds and every 5,000th, in one piece and in shards', () => {
+    const all = { first: 4_480n, count: 600 };
     const sampleOf = (seeds: SeedSequence): number[] =>
       seedsAt(seeds, 0, seeds.count!)
         .filter((seed) => sampledEventsOf(tokenRing, seed, isAmongFirst(tokenRing, seeds, seed)) > 0)
         .map(Number);
-    expect(sampleOf(all)).toEqual([480, 481, 482, 1_000]);
+    expect(sampleOf(all)).toEqual([4_480, 4_481, 4_482, 5_000]);
     const shards = [1, 2, 3].flatMap((number) => sampleOf(seedsOfShard(all, { number, count: 3 })));
     expect(shards.toSorted((left, right) => left - right)).toEqual(sampleOf(all));
   });

@@ -35,10 +35,11 @@ const FIRST_SAMPLED = 3;
 /** A strict run of state machines is slow. Whole ones would take the first seconds of every campaign. */
 const FIRST_SAMPLED_EVENTS = 1_000;
 /**
- * Multiples of these numbers are in the sample too, as whole runs. A strict run of processes takes little longer than a
- * plain one, so their step is smaller. Neither number is a multiple of 3, so the sample has each mix of faults.
+ * Multiples of these numbers are in the sample too, as whole runs. Such a seed of Raft costs as much as sixty others.
+ * A strict run of processes takes little longer than a plain one, so their step is smaller.
+ * Neither number is a multiple of 3, so the sample has each mix of faults.
  */
-const SAMPLE_STEPS = { stateMachines: 1_000n, processes: 61n };
+const SAMPLE_STEPS = { stateMachines: 5_000n, processes: 61n };
 
 /** Whether a run may take long, however few events it has. A process loads its modules in each run. */
 export function hasCostlyRuns(scenario: Scenario): boolean {
