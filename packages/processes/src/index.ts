@@ -22,7 +22,8 @@ export {
   type ProcessState,
 } from './machine/process-program.ts';
 export { durableFile } from './files/durable-file.ts';
-export type { Device } from './guest/device.ts';
+export { asHarness, type Device } from './guest/device.ts';
+export { copyDatabases, queryCopy, type SqliteQuery } from './sqlite/database-copies.ts';
 export type { GuestOptions } from './guest/guest-options.ts';
 export type { AddonUse } from './guest/guest-options.ts';
 export { parseNodeOptions } from './guest/node-options.ts';

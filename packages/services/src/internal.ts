@@ -8,3 +8,5 @@ export { isWrite, isWriteRoute } from './recording/routes.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/databases.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';
+export type { DataSource, IdVariant, Row, Snapshot, Tables } from './snapshots/snapshot.ts';
+export { prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';

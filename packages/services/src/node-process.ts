@@ -231,7 +231,7 @@ function createNodeProcess(createOptions: CreateOptions, locate: () => string | 
       const isOn: RunRules['isOn'] = (rule, subject) =>
         rules.isOn(rule, subject) && !((isReadyMade || isStub) && RULES_FOR_OWN_CODE.includes(rule));
       const options = checkArguments(locate, () => createOptions(group, cluster, { ...rules, isOn }));
-      return createServiceProgram(group, { ...options, rules: { ...options.rules, isReadyMade } });
+      return createServiceProgram(group, { ...options, rules: { ...options.rules, isReadyMade, isStub } });
     },
   };
 }

@@ -43,7 +43,7 @@ export interface RuntimeProbe extends Probe {
   stall(delay: Micros): void;
   /** Returns what the name service knows about a node. Deploys change it. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
-  /** Returns the state of a node, or undefined if it is down. Only for the texts of reports. */
+  /** Returns the state of a node, or undefined if it is down. Only for reports and snapshots. */
   stateOf(node: NodeId): unknown;
   /** Returns true until a fault starts, or a program fails. */
   isUndisturbed(): boolean;

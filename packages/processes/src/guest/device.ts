@@ -17,10 +17,15 @@ export type CreateDevice = (guest: Guest) => Device;
 export const DEVICE = Symbol.for('barksim.device');
 
 export function callDevice(guest: Guest, input: unknown): unknown {
+  return asHarness(guest, () => (guest.device ??= guest.options.createDevice!(guest)).handle(input));
+}
+
+/** Runs `body` as code of barksim, on behalf of a running process. An error ends the run. */
+export function asHarness<Result>(guest: Guest, body: () => Result): Result {
   return guest.use(() =>
     outsideOfGuests(() => {
       try {
-        return (guest.device ??= guest.options.createDevice!(guest)).handle(input);
+        return body();
       } catch (error) {
         // Another error would count as an exception of the node, which is a violation.
         throw error instanceof ContractError

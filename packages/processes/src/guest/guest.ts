@@ -90,7 +90,7 @@ export class Guest {
   /** Masks credentials in data that a report shows. */
   readonly mask: <T>(value: T) => T;
   readonly console: Console;
-  readonly listener: GuestListener;
+  listener: GuestListener;
   /** Set once the builtin modules exist. */
   globals: GuestGlobals | undefined = undefined;
   /** Everything that keeps the process running besides timers. */

@@ -10,6 +10,8 @@ import { VirtualFileSystem, type OpenFile } from './virtual-file-system.ts';
 interface Library {
   readonly wasm: SqliteWasm;
   readonly system: VirtualFileSystem;
+  /** The connections to databases in memory. */
+  readonly inMemory: Map<Connection, Guest>;
 }
 
 /** The processes of a machine share one instance, so that they see the locks of each other. */
@@ -18,9 +20,16 @@ const libraries = new WeakMap<GuestMachine, Library>();
 export function libraryOf({ machine }: Guest): Library {
   if (!libraries.has(machine)) {
     const wasm = new SqliteWasm();
-    libraries.set(machine, { wasm, system: new VirtualFileSystem(wasm) });
+    libraries.set(machine, { wasm, system: new VirtualFileSystem(wasm), inMemory: new Map() });
   }
   return libraries.get(machine)!;
+}
+
+/** Returns the open connections of a machine to databases in memory. */
+export function listInMemory(machine: GuestMachine): Connection[] {
+  return [...(libraries.get(machine)?.inMemory ?? [])].flatMap(([connection, { isDead }]) =>
+    connection.isOpen && !isDead ? connection : [],
+  );
 }
 
 /** Returns the name of an extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`. */
@@ -56,7 +65,7 @@ export class Connection {
   readonly #mainFile: OpenFile | undefined;
 
   constructor(guest: Guest, name: string, options: ConnectionOptions) {
-    const { wasm, system } = libraryOf(guest);
+    const { wasm, system, inMemory } = libraryOf(guest);
     [this.wasm, this.#system, this.#options] = [wasm, system, options];
     const [status, handle] = wasm.withResults((result) => [
       wasm.withCopy(name, (at) => wasm.c.sqlite3_open_v2(at, result, options.flags, 0)),
@@ -69,6 +78,7 @@ export class Connection {
       wasm.c.sqlite3_file_control(handle, 0, code.FCNTL_FILE_POINTER, result);
       return system.files.get(wasm.readInteger(result));
     });
+    if (this.#mainFile === undefined) inMemory.set(this, guest);
     // The default of native builds.
     this.execute('PRAGMA page_size = 4096');
     this.listener = guest.listener.onDatabaseOpen?.(this, name);

@@ -44,6 +44,8 @@ export interface TransactionEnd {
 export interface SessionEvents {
   nextTransactionNumber(): number;
   onStatement(text: string, database: string): void;
+  /** The session still has the transaction and the blockers of the batch. */
+  onBatch(session: ClientSession, batch: SqlBatch): void;
   /** Only for explicit transactions. */
   onCommitOfWrites(session: SqlSession): void;
   onTransactionEnd(describe: () => TransactionEnd): void;
@@ -154,6 +156,7 @@ export class ClientSession implements Session {
   }
 
   #onBatch(batch: SqlBatch): void {
+    if (batch.statements.length > 0 && this.transaction !== undefined) this.#events.onBatch(this, batch);
     const hasWaited = this.blockers.length > 0;
     this.blockers = [];
     if (batch.statements.length === 0) return;

@@ -1,13 +1,15 @@
 /** Watches one life of a PostgreSQL server: its sessions, who waits for whom, and the checks of the scenario. */
 import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
-import type { DeviceHost } from '@barksim/services/internal';
+import type { DeviceHost, IdVariant, Row, Tables } from '@barksim/services/internal';
 import { describeSqlError, maskRow } from '@barksim/wire';
 import { encodeMessage, type SqlBatch } from '@barksim/wire/postgres';
 import type { Protocol } from '../real/relay.ts';
 import type { ServerLink } from '../real/server-link.ts';
 import { ClientSession, type SessionEvents, type TransactionEnd } from './client-session.ts';
+import { Deadlocks } from './deadlocks.ts';
 import { Monitor } from './monitor.ts';
 import { SqlChecks, type CheckedServer } from './sql-checks.ts';
+import { readTables, shiftSequences } from './tables.ts';
 
 /** Checks also run this often without a commit, because a query may depend on the time. */
 const CHECK_INTERVAL: Micros = SECOND;
@@ -37,6 +39,9 @@ export class PostgresProtocol implements Protocol {
   readonly #link: ServerLink;
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
+  /** By database. */
+  readonly #monitors = new Map<string, Monitor>();
+  readonly #deadlocks: Deadlocks;
   readonly #events: SessionEvents = {
     nextTransactionNumber: () => (this.#transactionCount += 1),
     onStatement: (text, database) => {
@@ -44,6 +49,7 @@ export class PostgresProtocol implements Protocol {
       this.#usesSessionLocks ||= SESSION_LOCK.test(text);
       this.#mayWait = true;
     },
+    onBatch: (session, batch) => this.#deadlocks.noteBatch(session, batch),
     onTransactionEnd: (describe) => {
       this.#describeLastEnd = describe;
       this.#mayWait = true;
@@ -65,7 +71,8 @@ export class PostgresProtocol implements Protocol {
     this.server = server;
     this.#link = link;
     this.#host = host;
-    this.#monitor = new Monitor(link, server.database, (value) => host.probe.noteSecret(value));
+    this.#monitor = this.#monitorOf(server.database);
+    this.#deadlocks = new Deadlocks(host);
     this.checks = new SqlChecks(server, this.#monitor, host);
     if (!(previous instanceof PostgresProtocol)) return;
     this.#transactionCount = previous.#transactionCount;
@@ -104,6 +111,33 @@ export class PostgresProtocol implements Protocol {
     return batch === undefined
       ? ['no reply: the server is starting or full, or the query would wait']
       : formatBatch(batch);
+  }
+
+  /** The tables of other databases than that of the options have its name in front. */
+  readTables(): Tables | string {
+    this.#deadlocks.reportWithoutRetry();
+    const tables: Record<string, readonly Row[]> = {};
+    for (const database of this.#listDatabases()) {
+      const found = readTables(this.#monitorOf(database));
+      if (typeof found === 'string') return found;
+      const prefix = database === this.server.database ? '' : `${database}.`;
+      for (const [name, rows] of Object.entries(found)) tables[prefix + name] = rows;
+    }
+    return tables;
+  }
+
+  shiftIds(variant: IdVariant): void {
+    for (const database of this.#listDatabases()) shiftSequences(this.#monitorOf(database), variant);
+  }
+
+  #listDatabases(): Set<string> {
+    return new Set([this.server.database, ...this.checks.usedDatabases]);
+  }
+
+  #monitorOf(database: string): Monitor {
+    if (!this.#monitors.has(database))
+      this.#monitors.set(database, new Monitor(this.#link, database, (value) => this.#host.probe.noteSecret(value)));
+    return this.#monitors.get(database)!;
   }
 
   /** Tells a commit before the statements that have waited for its locks. */

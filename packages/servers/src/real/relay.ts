@@ -1,6 +1,12 @@
 /** Passes bytes between the simulated clients of a node and its real server, and carries out the faults of databases. */
 import type { Device } from '@barksim/processes';
-import { databaseLoadOf, type DeviceHost } from '@barksim/services/internal';
+import {
+  databaseLoadOf,
+  type DataSource,
+  type DeviceHost,
+  type IdVariant,
+  type Tables,
+} from '@barksim/services/internal';
 import { SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
 import type { RelayInput, RelayOutput } from './relay-contract.ts';
 import type { ServerReply, ServerRequest } from './scheduled-server.ts';
@@ -13,7 +19,7 @@ export interface Session extends Receiver {
 }
 
 /** The part of a relay that differs between the servers. */
-export interface Protocol {
+export interface Protocol extends DataSource {
   /** A sync of the log takes up to this long. */
   readonly maxSyncMicros: Micros;
   /** The error that a new connection gets from a server without a free slot. */
@@ -46,7 +52,7 @@ const lastProtocols = new WeakMap<ServerTape, Protocol>();
 /** A connection of a client to the server. */
 type Client = { readonly connection: number; readonly session: Session | undefined } | 'refused';
 
-export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayOutput> {
+export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayOutput>, DataSource {
   readonly protocol: P;
   readonly #host: DeviceHost;
   readonly #tape: ServerTape;
@@ -88,6 +94,14 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** Queries the database as it is now, without any effect on the run. */
   query(text: string): string[] {
     return this.#tape.branch((exchange) => this.protocol.query(this.#link.branch(exchange), text));
+  }
+
+  readTables(): Tables | string {
+    return this.protocol.readTables();
+  }
+
+  shiftIds(variant: IdVariant): void {
+    this.protocol.shiftIds?.(variant);
   }
 
   #carryOut(input: RelayInput): void {

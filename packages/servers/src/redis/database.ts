@@ -1,6 +1,7 @@
 /** The keys of one database. */
 import { RedisError } from './reply.ts';
 import { SortedSet } from './sorted-set.ts';
+import type { StoredKey } from './tables.ts';
 
 /** The names are those of the command TYPE. */
 export interface ValueTypes {
@@ -99,6 +100,14 @@ export class Database {
     const { value, expiresAt } = entry;
     const isText = typeof value === 'string';
     return [typeOf(value), isText ? value : value instanceof SortedSet ? value.sorted() : [...value], expiresAt];
+  }
+
+  /** Returns the keys that do not expire. */
+  listLasting(): Omit<StoredKey, 'database'>[] {
+    return [...this.#entries.keys()].flatMap((key) => {
+      const [type, value, expiresAt] = this.store(key)!;
+      return expiresAt === null ? { key, type, words: [value].flat(2).map(String) } : [];
+    });
   }
 
   restore(key: string, stored: StoredEntry | null): void {

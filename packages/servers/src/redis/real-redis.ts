@@ -1,6 +1,6 @@
 /** The real Redis, by the same mechanism as PostgreSQL. */
 import path from 'node:path';
-import { digestOf } from '@barksim/services/internal';
+import { digestOf, type Tables } from '@barksim/services/internal';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services';
 import { looksLikeSql, ValueSplitter, type RedisValue } from '@barksim/wire';
@@ -19,6 +19,7 @@ import type { ServerLink } from '../real/server-link.ts';
 import type { ServerSetup } from '../real/server-tape.ts';
 import { startServerProcess, type TemporarySetup } from '../temporary/temporary-server.ts';
 import type { RedisSettings } from './server.ts';
+import { tablesOfKeys } from './tables.ts';
 
 export const REDIS: Product = {
   name: 'Redis',
@@ -49,6 +50,23 @@ const INFO_START = /([$=])(\d+)\r\n(txt:|)(?=# [A-Z]\w+\r\n\w+:)/;
 /** The other fields tell about the real machine, such as its memory. */
 const DETERMINISTIC_FIELD =
   /^(?:redis_(?:version|mode)|server_\w+|uptime_\w+|(?:connected|blocked)_\w+|role|loading|maxmemory(?:_policy)?|aof_enabled|cluster_enabled|db\d+)$/;
+
+/** Returns the database, the name, the type and the words of each key that does not expire. */
+const READ_KEYS = `
+  local reads = { string = { 'MGET' }, list = { 'LRANGE', 0, -1 }, set = { 'SMEMBERS' }, hash = { 'HGETALL' },
+    zset = { 'ZRANGE', 0, -1, 'WITHSCORES' }, stream = { 'XRANGE', '-', '+' } }
+  local found = {}
+  for database = 0, 15 do
+    redis.call('SELECT', database)
+    for _, key in ipairs(redis.call('KEYS', '*')) do
+      local kind = redis.call('TYPE', key).ok
+      if redis.call('PTTL', key) == -1 then
+        table.insert(found, { database, key, kind, redis.call(reads[kind][1], key, unpack(reads[kind], 2)) })
+      end
+    end
+  end
+  return found`.replaceAll('\n', ' ');
+const NO_REPLY = 'no reply: the server is busy, or the command would wait';
 
 /** Throws ContractError if the real server cannot have these settings. `base` is the directory of relative paths. */
 export function realRedis(
@@ -107,6 +125,7 @@ function createProtocol(link: ServerLink): Protocol {
     adaptInput: (bytes) => withDefaultUser(bytes).replace(SYNC_FLUSH, () => '$5\r\nASYNC\r\n'),
     terminateSession: (connection) => link.close(connection),
     query,
+    readTables: () => readTables(link),
   };
 }
 
@@ -115,12 +134,28 @@ function withDefaultUser(bytes: string): string {
   return bytes.replace(AUTH, () => `*3\r\n$4\r\nAUTH\r\n${DEFAULT_USER}`).replace(HELLO_USER, () => DEFAULT_USER);
 }
 
+function readTables(link: ServerLink): Tables | string {
+  const [reply] = ask(link, `EVAL "${READ_KEYS}" 0\r\nQUIT`);
+  if (reply?.items === undefined) return reply?.text ?? NO_REPLY;
+  const keys = reply.items.map(({ items }) => {
+    const [database, key, type, value] = items as [RedisValue, RedisValue, RedisValue, RedisValue];
+    // An entry of a stream has its id, and then its fields.
+    const words = value.items!.flatMap((item) => item.items?.[1]!.items ?? item).map(({ text }) => text!);
+    return { database: Number(database.text), key: key.text!, type: type.text!, words };
+  });
+  return tablesOfKeys(keys);
+}
+
 function query(link: ServerLink, text: string): string[] {
+  const replies = ask(link, text);
+  return replies.length === 0 ? [NO_REPLY] : replies.flatMap(formatValue);
+}
+
+function ask(link: ServerLink, text: string): RedisValue[] {
   let reply = '';
   const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
   link.send(connection, Buffer.from(`${text}\r\n`).toString('latin1'));
-  if (reply === '') return ['no reply: the server is busy, or the command would wait'];
-  return new ValueSplitter().add(reply).flatMap(formatValue);
+  return new ValueSplitter().add(reply);
 }
 
 /** Returns a line for a value, or for each item of a list. */

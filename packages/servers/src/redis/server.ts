@@ -2,6 +2,7 @@
 import type { Server } from 'node:net';
 import { Journal, type Persistence } from '../journal.ts';
 import { Connection, feedSession, listen, type PortOptions } from '../listen.ts';
+import { offerTables } from '../offer-tables.ts';
 import type { TemporaryServer } from '../temporary/temporary-server.ts';
 import { parseFloatArgument, parseInteger } from './arguments.ts';
 import { Client } from './client.ts';
@@ -19,6 +20,7 @@ import { TRANSACTION_COMMANDS } from './commands/transactions.ts';
 import { Database } from './database.ts';
 import { NULL_ARRAY, RedisError, status, type Reply } from './reply.ts';
 import { ScriptEngine } from './lua/script-engine.ts';
+import { tablesOfKeys } from './tables.ts';
 
 export interface RedisSettings extends PortOptions {
   readonly persistence: Persistence;
@@ -244,6 +246,9 @@ function findProblem(words: readonly string[]): Reply | undefined {
 
 export function startRedis({ persistence, ...options }: RedisSettings): Server {
   const server = new RedisServer(persistence);
+  offerTables(() =>
+    tablesOfKeys(server.databases.flatMap((db, database) => db.listLasting().map((key) => ({ database, ...key })))),
+  );
   return listen(options, (connection) => server.connect(connection));
 }
 

@@ -4,6 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { callbackify } from 'node:util';
 import PostalMime from 'postal-mime';
 import { SMTPServer, type SMTPServerSession } from 'smtp-server';
+import { offerTables } from '../offer-tables.ts';
 import type { TemporaryServer } from '../temporary/temporary-server.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type Mail, type SmtpOptions } from './contract.ts';
 
@@ -11,6 +12,7 @@ export function startSmtp(options: SmtpOptions): void {
   const mails: Mail[] = [];
   createServer(options, (mail) => mails.push(mail)).listen(options.port ?? DEFAULT_SMTP_PORT);
   serveMails(mails);
+  offerTables(() => ({ mails: mails.map((mail) => ({ ...mail })) }));
 }
 
 export function temporarySmtp(options: SmtpOptions, onMail: (mail: Mail) => void): TemporaryServer {

@@ -1,6 +1,7 @@
 /** The node of a server, as its device sees it. */
 import { HostNames, type Guest } from '@barksim/processes';
-import type { Micros, RandomStream, RuntimeProbe } from '@barksim/sim-core';
+import type { Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
+import { watchedOf } from '../rules/watched-process.ts';
 
 export interface DeviceHost {
   readonly name: string;
@@ -11,6 +12,8 @@ export interface DeviceHost {
   wallMicros(): number;
   /** Returns the name of the node with this IP address. */
   nameOf(address: string): string | undefined;
+  /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
+  report(finding: RuleFinding): void;
 }
 
 export function hostOf(guest: Guest): DeviceHost {
@@ -22,5 +25,6 @@ export function hostOf(guest: Guest): DeviceHost {
     monotonicMicros: () => clock.monotonic(),
     wallMicros: () => guest.clock.startMillis * 1_000 + clock.wall(),
     nameOf: (address) => new HostNames(guest).nameOf(address),
+    report: (finding) => watchedOf(guest).report(finding),
   };
 }

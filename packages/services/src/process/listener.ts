@@ -10,7 +10,7 @@ import { stopBusyProcess } from '../rules/busy-loops.ts';
 import { checkStop } from '../rules/graceful-stop.ts';
 import { adviseLocalhost } from '../rules/localhost.ts';
 import { checkEnd } from '../rules/process-end.ts';
-import { WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
+import { watchedOf, WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
 import { WatchedSocket } from '../rules/watched-socket.ts';
 import { FaultEffects } from './fault-effects.ts';
 
@@ -77,6 +77,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onRequest(served) {
       effects.onRequest(served);
       const request = requests.add(served);
+      watchedOf(guest.machine.main.guest).stubCalls?.add(request);
       activity?.noteRequest(request);
       return requests.listenTo(request);
     },

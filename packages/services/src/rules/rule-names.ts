@@ -17,6 +17,7 @@ export const SERVICE_RULES = [
   'process/takes-part',
   'database/transactions-end',
   'database/locks-end',
+  'database/no-deadlock',
   'requests/succeed',
   'steps/succeed',
   'writes/succeed',

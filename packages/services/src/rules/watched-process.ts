@@ -2,6 +2,7 @@
 import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
 import type { Guest } from '@barksim/processes';
 import { MINUTE, type Rule, type RuleFinding } from '@barksim/sim-core';
+import type { StubCalls } from '../snapshots/stub-calls.ts';
 import { CallHistory } from './call-history.ts';
 import { CutResponses } from './cut-responses.ts';
 import { IncomingRequests } from './incoming-requests.ts';
@@ -19,6 +20,8 @@ export interface RuleOptions {
   readonly ownPackages?: readonly string[] | undefined;
   /** Whether the program is a server of barksim. Reports do not tell how it works inside. */
   readonly isReadyMade?: boolean;
+  /** Whether the requests that the program gets count as data in a snapshot. */
+  readonly isStub?: boolean;
   /** Whether the run cannot go on if the process starts again. */
   readonly isEssential?: boolean;
   /** Runs in place of the rules when the process has failed. */
@@ -41,6 +44,8 @@ export class WatchedProcess {
   readonly cutResponses = new CutResponses(this);
   /** The threads of a process share it, because a logger may print in a worker. */
   readonly lastOutput: LastOutput;
+  /** Set in the main process of a stub, if the run reads snapshots. */
+  stubCalls: StubCalls | undefined = undefined;
   /** Whether a rule has ended the process. */
   isStoppedByRule = false;
   /** The longest delay of its timers so far, up to the default time to recover. */

@@ -1,0 +1,200 @@
+/** Compares snapshots as multisets of rows, up to a renaming of generated values. */
+import { createHash } from 'node:crypto';
+import {
+  canonicalText,
+  groupBy,
+  isRecord,
+  listFields,
+  listRows,
+  listTables,
+  mapFields,
+  patternOfIgnore,
+  type TableRow,
+} from './fields.ts';
+import type { Cell, Row, Snapshot } from './snapshot.ts';
+
+export interface Noise {
+  /** The fields whose values come from the seed, the clock or a sequence. */
+  readonly generated: readonly string[];
+  /** The nodes, tables and fields that do not count. `*` stands for any text. */
+  readonly ignore: readonly string[];
+}
+
+export interface ChangedField {
+  /** Without the table. */
+  readonly name: string;
+  readonly seen: Cell;
+  readonly expected: Cell;
+}
+
+export interface RowDifference extends TableRow {
+  /** `reference`: the row is right by itself, but shares its generated values with the wrong rows. */
+  readonly kind: 'extra' | 'missing' | 'changed' | 'reference';
+  /** Empty if the row is extra or missing. */
+  readonly fields: readonly ChangedField[];
+  /** The columns that tell a reader little. */
+  readonly generated: readonly string[];
+}
+
+export interface Difference {
+  /** Sorted. */
+  readonly tables: readonly string[];
+  /** Empty if the snapshots are the same. */
+  readonly rows: readonly RowDifference[];
+}
+
+interface NamedRow extends TableRow {
+  /** The row with names in place of its generated values. */
+  readonly named: Row;
+  readonly text: string;
+}
+
+/** The number of references across which rows are told apart. */
+const NAMING_ROUNDS = 2;
+/** Times and short values are equal by chance, so they refer to nothing. */
+const TIME = /\b\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|^[12]\d{9}(?:\d{3}){0,2}(?:\.\d+)?$/;
+const MIN_ID_LENGTH = 6;
+/** Pairing takes quadratic time. */
+const MAX_PAIRED_ROWS = 200;
+
+/** Returns the fields that differ between two runs of the same requests, with other seeds, dates and ids. */
+export function learnGenerated(one: Snapshot, other: Snapshot): string[] {
+  const [left, right] = [valuesByField(one), valuesByField(other)];
+  return [...left.keys()].filter((field) => right.has(field) && left.get(field) !== right.get(field)).sort();
+}
+
+/** An object counts by its keys, so one with generated keys is generated as a whole. */
+function valuesByField(snapshot: Snapshot): Map<string, string> {
+  const groups = groupBy(listRows(snapshot).flatMap(listFields), ({ field }) => field);
+  return new Map(
+    [...groups].map(([field, uses]) => {
+      const texts = uses.map(({ cell }) => canonicalText(isRecord(cell) ? Object.keys(cell) : cell));
+      return [field, canonicalText([...new Set(texts)])];
+    }),
+  );
+}
+
+/** Returns the tables that differ between two moments of one run. */
+export function changedTables(before: Snapshot, after: Snapshot, ignore: readonly string[] = []): string[] {
+  return [...compareSnapshots(after, before, { generated: [], ignore }).tables];
+}
+
+/** Returns the entries of `ignore` that match nothing. The columns of an empty table are unknown. */
+export function unusedIgnores(snapshots: readonly Snapshot[], ignore: readonly string[]): string[] {
+  const fields = snapshots
+    .flatMap((snapshot) => listRows(snapshot))
+    .flatMap(listFields)
+    .map(({ field }) => field);
+  const names = [...snapshots.flatMap(listTables).map(([table]) => table), ...new Set(fields)];
+  return ignore.filter((entry) => !names.some((name) => patternOfIgnore(entry).test(name)));
+}
+
+/** A generated value counts only by whether it is null, and by the rows that share it. */
+export function compareSnapshots(seen: Snapshot, expected: Snapshot, noise: Noise): Difference {
+  const generated = new Set(noise.generated);
+  const start = (snapshot: Snapshot): NamedRow[] => nameRows(listRows(snapshot, noise.ignore), generated, new Map());
+  const refine = (named: NamedRow[]): NamedRow[] => nameRows(named, generated, nameReferences(named, generated));
+  let [left, right] = [start(seen), start(expected)];
+  let rows = findDifferences(left, right, generated);
+  for (let round = 0; round < NAMING_ROUNDS && rows.length === 0; round += 1) {
+    [left, right] = [refine(left), refine(right)];
+    rows = findDifferences(left, right, generated).flatMap((each) =>
+      each.kind === 'missing' ? [] : { ...each, kind: 'reference' },
+    );
+  }
+  return { tables: [...new Set(rows.map(({ table }) => table))].sort(), rows };
+}
+
+function nameRows(
+  rows: readonly TableRow[],
+  generated: ReadonlySet<string>,
+  names: ReadonlyMap<string, string>,
+): NamedRow[] {
+  const nameOf = (cell: Cell, field: string): Cell =>
+    cell === null || Array.isArray(cell) || !generated.has(field) ? cell : (names.get(idOf(cell)) ?? '*');
+  return rows.map(({ table, row }) => {
+    const named = mapFields({ table, row }, nameOf);
+    return { table, row, named, text: `${table} ${canonicalText(named)}` };
+  });
+}
+
+/** Returns an empty string if the cell cannot be an id. */
+function idOf(cell: Cell): string {
+  const text = typeof cell === 'object' ? '' : String(cell);
+  return text.length < MIN_ID_LENGTH || TIME.test(text) ? '' : text;
+}
+
+/** Names each generated value that is in several fields after the rows that have it. */
+function nameReferences(rows: readonly NamedRow[], generated: ReadonlySet<string>): Map<string, string> {
+  const uses = rows.flatMap((row) =>
+    listFields(row).flatMap(({ field, cell }) => (generated.has(field) ? { id: idOf(cell), field, row } : [])),
+  );
+  const names = new Map<string, string>();
+  for (const [id, group] of groupBy(uses, (use) => use.id)) {
+    if (id === '' || group.every(({ field }) => field === group[0]!.field)) continue;
+    const places = canonicalText(group.map(({ field, row }) => `${field} ${row.text}`));
+    names.set(id, createHash('sha256').update(places).digest('base64'));
+  }
+  return names;
+}
+
+function findDifferences(
+  seen: readonly NamedRow[],
+  expected: readonly NamedRow[],
+  generated: ReadonlySet<string>,
+): RowDifference[] {
+  const [extra, missing] = [new Set(subtract(seen, expected)), new Set(subtract(expected, seen))];
+  const create = (
+    kind: RowDifference['kind'],
+    { table, row }: TableRow,
+    fields: ChangedField[] = [],
+  ): RowDifference => {
+    return { kind, table, row, fields, generated: Object.keys(row).filter((key) => generated.has(`${table}.${key}`)) };
+  };
+  const changed: RowDifference[] = [];
+  for (const { left, right, fields } of listPairs([...extra], [...missing])) {
+    if (!extra.has(left) || !missing.has(right)) continue;
+    extra.delete(left);
+    missing.delete(right);
+    changed.push(create('changed', left, fields));
+  }
+  return [
+    ...changed,
+    ...[...extra].map((row) => create('extra', row)),
+    ...[...missing].map((row) => create('missing', row)),
+  ];
+}
+
+function subtract(rows: readonly NamedRow[], others: readonly NamedRow[]): NamedRow[] {
+  const unmatched = groupBy(others, ({ text }) => text);
+  return rows.filter(({ text }) => unmatched.get(text)?.pop() === undefined);
+}
+
+/** Returns the rows that may be two versions of one row, the most similar first. */
+function listPairs(
+  extra: readonly NamedRow[],
+  missing: readonly NamedRow[],
+): { left: NamedRow; right: NamedRow; fields: ChangedField[] }[] {
+  const pairs = extra.slice(0, MAX_PAIRED_ROWS).flatMap((left) =>
+    missing
+      .slice(0, MAX_PAIRED_ROWS)
+      .filter(({ table }) => table === left.table)
+      .map((right) => ({ left, right, fields: changedFields(left, right) })),
+  );
+  // The first column is usually the key.
+  const hasOtherKey = ({ left, right }: (typeof pairs)[number]): number =>
+    Number(Object.values(left.row)[0] !== Object.values(right.row)[0]);
+  return pairs.sort((a, b) => a.fields.length - b.fields.length || hasOtherKey(a) - hasOtherKey(b));
+}
+
+type Version = Pick<NamedRow, 'row' | 'named'>;
+
+function changedFields(left: Version, right: Version, prefix = ''): ChangedField[] {
+  return Object.keys({ ...left.named, ...right.named }).flatMap((key) => {
+    const [one, other] = [left.named[key], right.named[key]];
+    if (canonicalText(one) === canonicalText(other)) return [];
+    const [seen, expected] = [left.row[key] ?? null, right.row[key] ?? null];
+    if (!isRecord(one) || !isRecord(other)) return { name: prefix + key, seen, expected };
+    return changedFields({ row: seen as Row, named: one }, { row: expected as Row, named: other }, `${prefix}${key}.`);
+  });
+}

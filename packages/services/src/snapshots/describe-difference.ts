@@ -1,0 +1,81 @@
+/** Writes the difference of snapshots for a report. */
+import { isSecretName, maskText } from '@barksim/wire';
+import { compareSnapshots, type Difference, type Noise, type RowDifference } from './compare.ts';
+import type { Cell, Snapshot } from './snapshot.ts';
+
+const MAX_LINES = 8;
+const MAX_COLUMNS = 5;
+const MAX_VALUE_LENGTH = 80;
+const MASKED = '***';
+
+/** Returns a line for each row. */
+export function describeDifference({ rows }: Difference): string[] {
+  return listSome(rows, (each) => {
+    const [{ kind, fields }, row] = [each, describeRow(each)];
+    if (kind === 'extra') return `an extra row in ${row}`;
+    if (kind === 'missing') return `a missing row in ${row}`;
+    if (kind === 'reference')
+      return `${row}: linked to other rows by ${fields.map(({ name }) => name).join(', ') || 'its ids'}`;
+    return `${row}: ${fields.map(({ name, seen, expected }) => `${name} is ${show(name, seen)} instead of ${show(name, expected)}`).join(', ')}`;
+  });
+}
+
+/** Returns the changes from `before` to `seen`, and those that would lead from there to `complete`. */
+export function describePartialWrite(
+  { before, seen, complete }: Readonly<Record<'before' | 'seen' | 'complete', Snapshot>>,
+  noise: Noise,
+): { made: string[]; missing: string[] } {
+  return {
+    made: listSome(compareSnapshots(seen, before, noise).rows, describeChange),
+    missing: listSome(compareSnapshots(complete, seen, noise).rows, describeChange),
+  };
+}
+
+/** Returns the option with which the difference does not count. It keeps the entries of `ignored`. */
+export function proposeIgnore({ rows }: Difference, ignored: readonly string[] = []): string {
+  const whole = new Set(rows.flatMap(({ table, fields }) => (fields.length === 0 ? table : [])));
+  const names = rows.flatMap(({ table, fields }) =>
+    whole.has(table) ? table : fields.map(({ name }) => `${table}.${name}`),
+  );
+  const entries = new Set([...ignored, ...names.map((name) => name.slice(name.indexOf('.') + 1)).sort()]);
+  return `serialRuns: { ignore: [${[...entries].map(quote).join(', ')}] }`;
+}
+
+function describeChange(change: RowDifference): string {
+  const [{ kind, fields }, row] = [change, describeRow(change)];
+  if (kind === 'extra') return `a new row in ${row}`;
+  if (kind === 'missing') return `the removal of a row from ${row}`;
+  if (kind === 'reference') return `${row}: a link to other rows`;
+  return `${row}: ${fields.map(({ name, seen, expected }) => `${name} from ${show(name, expected)} to ${show(name, seen)}`).join(', ')}`;
+}
+
+function listSome(rows: readonly RowDifference[], describe: (row: RowDifference) => string): string[] {
+  const lines = rows.slice(0, MAX_LINES).map(describe);
+  return rows.length > MAX_LINES ? [...lines, `and ${rows.length - MAX_LINES} more`] : lines;
+}
+
+/** Returns such as `db.users (name 'Ada')`. Generated columns appear only if the row has no others. */
+function describeRow({ table, row, fields, generated }: RowDifference): string {
+  const same = Object.keys(row).filter(
+    (key) => row[key] !== null && !fields.some(({ name }) => `${name}.`.startsWith(`${key}.`)),
+  );
+  const given = same.filter((key) => !generated.includes(key));
+  const columns = (given.length > 0 ? given : same).map((key) => `${key} ${show(key, row[key]!)}`);
+  if (columns.length > MAX_COLUMNS) columns.splice(MAX_COLUMNS, Infinity, '…');
+  return columns.length === 0 ? table : `${table} (${columns.join(', ')})`;
+}
+
+/** Masks first, because a credential is only recognized while it is whole. */
+function show(name: string, cell: Cell): string {
+  if (cell !== null && name.split('.').some(isSecretName)) return MASKED;
+  const whole = maskText(
+    typeof cell === 'string' ? cell : JSON.stringify(cell, (key, value) => (isSecretName(key) ? MASKED : value)),
+  );
+  const text =
+    whole.length > MAX_VALUE_LENGTH ? `${whole.slice(0, MAX_VALUE_LENGTH).replace(/[\w+/=.-]+$/, '')}…` : whole;
+  return typeof cell === 'string' && !/^-?\d+(?:\.\d+)?$/.test(cell) ? quote(text.replaceAll(/\s+/g, ' ')) : text;
+}
+
+function quote(text: string): string {
+  return `'${text.replaceAll(/['\\]/g, String.raw`\$&`)}'`;
+}

@@ -1,0 +1,77 @@
+/**
+ * Names the parts of a snapshot: a table is `db.users`, and a field is `db.users.address.city`. The elements of an array
+ * have the name of the array.
+ */
+import type { Cell, Row, Snapshot } from './snapshot.ts';
+
+export interface TableRow {
+  readonly table: string;
+  readonly row: Row;
+}
+
+const isList = (cell: Cell): cell is readonly Cell[] => Array.isArray(cell);
+
+export function isRecord(cell: Cell | undefined): cell is Row {
+  return typeof cell === 'object' && cell !== null && !isList(cell);
+}
+
+export function listTables({ nodes }: Snapshot): [table: string, rows: readonly Row[]][] {
+  return Object.entries(nodes).flatMap(([node, tables]) =>
+    Object.entries(tables).map(([name, rows]): [string, readonly Row[]] => [`${node}.${name}`, rows]),
+  );
+}
+
+/** Returns all rows, without the ignored tables and fields. */
+export function listRows(snapshot: Snapshot, ignore: readonly string[] = []): TableRow[] {
+  const patterns = ignore.map(patternOfIgnore);
+  const counts = (name: string): boolean => !patterns.some((pattern) => pattern.test(name));
+  const keep = (cell: Cell, field: string): Cell | undefined => (counts(field) ? cell : undefined);
+  return listTables(snapshot)
+    .filter(([table]) => counts(table))
+    .flatMap(([table, rows]) => rows.map((row) => ({ table, row: mapFields({ table, row }, keep) })));
+}
+
+/** Returns the pattern for the names that an entry of `ignore` covers. The entry may leave out the node. */
+export function patternOfIgnore(entry: string): RegExp {
+  const parts = entry.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
+  return new RegExp(`^(?:[^.]+\\.)?${parts.join('.*')}(?:\\.|$)`);
+}
+
+/** Replaces each object and value in a row, the outer ones first. Undefined removes it. */
+export function mapFields({ table, row }: TableRow, replace: (cell: Cell, field: string) => Cell | undefined): Row {
+  const mapCell = (cell: Cell, field: string): Cell | undefined => {
+    const replaced = replace(cell, field);
+    if (replaced !== undefined && isList(replaced)) return replaced.map((each) => mapCell(each, field) ?? null);
+    return isRecord(replaced) ? mapFields({ table: field, row: replaced }, replace) : replaced;
+  };
+  const entries = Object.entries(row).map(([key, cell]) => [key, mapCell(cell, `${table}.${key}`)]);
+  return Object.fromEntries(entries.filter(([, cell]) => cell !== undefined));
+}
+
+/** Returns the objects and values in a row, at any depth. */
+export function listFields(row: TableRow): { readonly field: string; readonly cell: Cell }[] {
+  const fields: { field: string; cell: Cell }[] = [];
+  mapFields(row, (cell, field) => {
+    if (!isList(cell)) fields.push({ field, cell });
+    return cell;
+  });
+  return fields;
+}
+
+/** Returns the same text for cells that differ only in the order of keys and elements. */
+export function canonicalText(cell: Cell | undefined): string {
+  if (typeof cell !== 'object' || cell === null) return JSON.stringify(cell) ?? '';
+  if (isList(cell)) return `[${cell.map(canonicalText).sort().join()}]`;
+  const members = Object.entries(cell).map(([key, each]) => `${JSON.stringify(key)}:${canonicalText(each)}`);
+  return `{${members.sort().join()}}`;
+}
+
+export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (groups.has(key)) groups.get(key)!.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}

@@ -1,0 +1,34 @@
+/** The data of all nodes at one moment of a run, as JSON. */
+
+export type Cell = null | boolean | number | string | readonly Cell[] | { readonly [key: string]: Cell };
+export type Row = Readonly<Record<string, Cell>>;
+/** The order of rows does not count. A missing table is the same as an empty one. */
+export type Tables = Readonly<Record<string, readonly Row[]>>;
+
+export interface Snapshot {
+  /** By name. Only the nodes that keep data. */
+  readonly nodes: Readonly<Record<string, Tables>>;
+  /** The reason for each node whose data is unknown. A snapshot with such a node cannot be compared. */
+  readonly unreadable: Readonly<Record<string, string>>;
+}
+
+/** Selects the ids that databases give to new rows. The two variants have no such id in common. */
+export type IdVariant = 0 | 1;
+
+/** A server that keeps data. */
+export interface DataSource {
+  /** Returns the committed data, or the reason why it cannot be read now. JSON may stay text. */
+  readTables(): Tables | string;
+  /** Gives each sequence its own range, so that an id names one row. */
+  shiftIds?(variant: IdVariant): void;
+}
+
+/** Returns the object or the array that a text has as JSON, or else the text. */
+export function cellOfText(text: string): Cell {
+  if (!/^\s*[[{]/.test(text)) return text;
+  try {
+    return JSON.parse(text) as Cell;
+  } catch {
+    return text;
+  }
+}
