@@ -44,6 +44,7 @@ const SCENARIO: OptionNames<Options> = {
   workload: true,
   finalCheck: true,
   test: true,
+  serialRuns: true,
   duration: true,
   recoversWithin: true,
   checks: true,

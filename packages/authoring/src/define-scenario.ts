@@ -165,7 +165,7 @@ class Definition {
     return extend(typeof nodes === 'function' ? nodes(this.#drawRun(sampleStreams()).settings) : nodes, {
       test: this.#testDefinition,
       faults: this.#faults,
-      hasStartDate: this.#startDateMillis !== undefined,
+      startDateMillis: this.#startDateMillis,
       localhost: this.#options.localhost ?? {},
       clusterFor: this.#clusterFor,
       profile: () => this.#profile,

@@ -28,7 +28,8 @@ export interface ExtendedScenario {
   /** Undefined without `setup`, `workload` and `finalCheck`. */
   readonly test: TestDefinition | undefined;
   readonly faults: FaultPlan;
-  readonly hasStartDate: boolean;
+  /** Undefined without the option `startDate`. */
+  readonly startDateMillis: number | undefined;
   /** The names of nodes by port. */
   readonly localhost: Readonly<Record<number, string>>;
   readonly clusterFor: ClusterFor;

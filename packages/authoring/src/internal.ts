@@ -8,7 +8,7 @@ export type { Attempt, Step, TestContext, TestDefinition, TestFunctions } from '
 export type { ExtendedScenario, ExtendingProgram, ScenarioExtension, ScenarioTest } from './extension.ts';
 export type { FaultPlan, FaultSteering } from './faults.ts';
 export { LONG_PATIENCE_MICROS } from './recovery.ts';
-export { Rehearsal, type RehearsalSetup } from './rehearsal.ts';
+export { forward, Rehearsal, type RehearsalSetup } from './rehearsal.ts';
 export type { AimOptions } from './swarm/aim-at-calls.ts';
 export type { FaultTargets } from './swarm/fault-targets.ts';
 export type { ActivityProfile, RehearsedCall } from './swarm/profile.ts';

@@ -208,7 +208,7 @@ function observeTimers(host: Host, watchTimer: NonNullable<RuntimeProbe['watchTi
 }
 
 /** Returns an object with the methods of `target`, except for those that `replace` returns. It sees each use. */
-function forward<Target extends object>(target: Target, replace: (name: keyof Target) => unknown): Target {
+export function forward<Target extends object>(target: Target, replace: (name: keyof Target) => unknown): Target {
   return new Proxy(target, {
     get(_, name) {
       const member = replace(name as keyof Target) ?? target[name as keyof Target];

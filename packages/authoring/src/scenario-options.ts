@@ -31,6 +31,11 @@ export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctio
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
   /** The size of the `workload`, and the environment of the process `test`, which runs it. */
   readonly test?: TestOptions;
+  /**
+   * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave the
+   * data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`. Default: false.
+   */
+  readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
   /** Duration of a run. Default: as long as the workload needs, or else 10 s; and longer if the checks at the end need it. */
   readonly duration?: Duration;
   /**

@@ -76,6 +76,8 @@ export interface TestDefinition {
   readonly maxSteps: number;
   /** Undefined for the default. */
   readonly maxPauseMicros: Micros | undefined;
+  /** Undefined if the option is off. */
+  readonly serialRuns: { readonly ignore: readonly string[] } | undefined;
   /** The option `test.env`. */
   readonly env: Readonly<Record<string, string>>;
   /** The modules on the stack of the call of `defineScenario`, innermost first. */
@@ -87,11 +89,13 @@ export interface TestDefinition {
 interface Options extends TestFunctions {
   readonly name: string;
   readonly test?: TestOptions;
+  readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
 }
 
 /** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
 export function readTestDefinition(options: Options, locate: () => string | undefined): TestDefinition | undefined {
   checkWorkload(options);
+  const serialRuns = readSerialRuns(options);
   const { name, setup, workload, finalCheck, test: { clients = 3, steps = 30, pause, env } = {} } = options;
   if ((setup ?? workload ?? finalCheck) === undefined) {
     if (env === undefined) return undefined;
@@ -106,6 +110,7 @@ export function readTestDefinition(options: Options, locate: () => string | unde
     maxClients: clients,
     maxSteps: steps,
     maxPauseMicros: pause === undefined ? undefined : toMicros(pause, '`test.pause`'),
+    serialRuns,
     env: readEnv(env),
     callers: listCallers(readTestDefinition),
     locate,
@@ -132,6 +137,19 @@ function checkWorkload({ workload, test = {} }: Options): void {
     if (!Number.isInteger(count) || count < 1)
       throw new ContractError(`invalid \`test.${option}\` ${JSON.stringify(count)}: expected an integer from 1`);
   }
+}
+
+function readSerialRuns({ serialRuns = false, workload }: Options): TestDefinition['serialRuns'] {
+  if (serialRuns === false) return undefined;
+  if (workload === undefined) throw new ContractError('`serialRuns` has no requests to send: expected a `workload`');
+  const given = serialRuns === true ? {} : serialRuns;
+  const ignore = Object.prototype.toString.call(given) === '[object Object]' ? (given.ignore ?? []) : undefined;
+  if (!Array.isArray(ignore) || !ignore.every((name) => typeof name === 'string' && name !== ''))
+    throw new ContractError(
+      "invalid `serialRuns`: expected true, or tables and columns such as { ignore: ['audit_log', 'jobs.attempts'] }",
+    );
+  checkOptionNames(given, { ignore: true }, '`serialRuns`');
+  return { ignore };
 }
 
 function checkGenerators(options: Options): void {

@@ -8,6 +8,8 @@ import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
 import { SERVICE_RULES } from './rules/rule-names.ts';
 import { findIdleGroups, RUN_GAP_RULES } from './rules/run-gaps.ts';
+import { checkScript } from './serial-runs/script.ts';
+import { findUncompared, SerialTrials } from './serial-runs/serial-trials.ts';
 import { STEPS } from './workload/fewer-steps.ts';
 import { checkPlannedWorkload } from './planned-steps.ts';
 import { WorkloadTest } from './workload/workload-test.ts';
@@ -29,12 +31,13 @@ export function extendScenario(
   return {
     rules: SERVICE_RULES,
     runGapRules: RUN_GAP_RULES,
-    findCampaignGaps: findIdleGroups,
+    findCampaignGaps: (tested) => [...findIdleGroups(tested), ...findUncompared(tested)],
     faultKinds: SERVICE_FAULTS,
     steering,
-    planFields: { workload: checkPlannedWorkload, ...USUAL_FIELDS },
+    planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },
     test,
     work: test && STEPS,
+    trials: scenario.test?.serialRuns && new SerialTrials(scenario),
     rehearse: (setup) => relearnProfile(complete(setup), profileOf(scenario)),
     learn: (setup) => findProfile(complete(setup)),
     usualBehavior: () => profileOf(scenario).usual,

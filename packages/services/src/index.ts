@@ -9,3 +9,4 @@ import './faults/processes.ts';
 import './profile/usual-behavior.ts';
 import './rules/rule-names.ts';
 import './planned-steps.ts';
+import './serial-runs/script.ts';

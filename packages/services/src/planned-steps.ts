@@ -74,10 +74,14 @@ declare global {
 }
 
 const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
-const step = fields({ name: text, number: count, client: count, atMicros: count, seed: count }, { request: count });
+
+export const checkPlannedStep = fields(
+  { name: text, number: count, client: count, atMicros: count, seed: count },
+  { request: count },
+);
 
 /** Checks a `Workload` that comes from a file. */
 export const checkPlannedWorkload = fields(
-  { ports: anything, stepLimitMicros: count, steps: listOf(step) },
+  { ports: anything, stepLimitMicros: count, steps: listOf(checkPlannedStep) },
   { unreachedTimers: listOf(text), unreplayed: recordOf(listOf(count)), overlapsRequests: trueOrFalse },
 );

@@ -11,10 +11,20 @@ import type { RunOptions } from './run.ts';
 import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from './time.ts';
 import { checkMicros } from './validation/check-options.ts';
-import { ContractError } from './validation/contract-error.ts';
+import { ContractError, ScenarioError } from './validation/contract-error.ts';
 
 /** The seed that draws no faults. Campaigns run it first. */
 export const NO_FAULTS = 'no-faults';
+
+/** Returns the name under which the trial of a seed runs and is reported. */
+export function trialOfSeed(seed: string): string {
+  return `trial-${seed}`;
+}
+
+/** Returns `7` for `trial-7`, and any other seed as it is. */
+export function seedOfTrial(seed: string): string {
+  return seed.replace(/^trial-(?=\d+$)/, '');
+}
 
 /** The plan of a run. Creates any number of worlds from it. */
 export class WorldSource {
@@ -57,7 +67,7 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, liveness, reseed, tapes, focus } = this.plan;
+    const { faults, liveness, reseed, tapes, focus, trialSeed: seed = this.seed } = this.plan;
     const { accept, failOnWarnings } = this.scenario;
     const interventions = this.#interventions;
     const fromPlan = {
@@ -72,7 +82,7 @@ export class WorldSource {
       findings: { accept, failOnWarnings, focus, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };
-    return withGuards(() => new World(this.#spec, { faults, kinds: faultKindsOf(this.scenario) }, this.seed, all));
+    return withGuards(() => new World(this.#spec, { faults, kinds: faultKindsOf(this.scenario) }, seed, all));
   }
 }
 
@@ -82,6 +92,12 @@ export class WorldSource {
  */
 export function learnAndDraw(scenario: Scenario, seed: string, withLiveness = false): Plan {
   scenario.learning?.learn(seed !== NO_FAULTS);
+  const trials = seedOfTrial(seed) === seed ? undefined : scenario.extension?.trials;
+  if (trials !== undefined) {
+    const { report } = trials.run(scenario, Number(seedOfTrial(seed)));
+    if (report !== undefined) return report.plan;
+    throw new ScenarioError(`${scenario.name} has no ${seed}: expected a trial that \`fuzz\` has reported`, undefined);
+  }
   const streams = new SeededStreams(seed);
   if (seed === NO_FAULTS)
     return scenario.drawWithoutFaults?.(streams) ?? { settings: scenario.draw(streams).settings, faults: [] };

@@ -7,7 +7,7 @@
  * A failure file contains the plan. To change a run, edit the plan and replay it.
  */
 import type { Reseed, WorldSpec } from './engine/world-spec.ts';
-import type { AddedPlanFields } from './extension-types.ts';
+import type { AddedCounts, AddedPlanFields } from './extension-types.ts';
 import type { Fault } from './faults/fault.ts';
 import type { ProgramFaultKind } from './faults/program-faults.ts';
 import type { NodeId } from './ids.ts';
@@ -39,6 +39,8 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly focus?: string;
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
+  /** Set for a trial. It replaces the seed of the run, so that trials can be compared. Such a plan is not shrunk. */
+  readonly trialSeed?: string;
   /** Set for `barksim explore`, whose checks see states in no order. */
   readonly isExplored?: boolean;
   /** Liveness phase at the end of the run. Most runs have none. */
@@ -212,6 +214,23 @@ export interface Extension {
   /** Returns what none of the seeds of a campaign has tested. */
   findCampaignGaps(tested: Tested): readonly Gap[];
   readonly work?: PlannedWork | undefined;
+  readonly trials?: Trials | undefined;
+}
+
+/** Numbered experiments, each of which compares several runs. A campaign runs trial N after seed N. */
+export interface Trials {
+  /** The result depends only on the scenario and the number. */
+  run(scenario: Scenario, number: number, run?: RunPlan): TrialResult;
+  /** A plan keeps the results of other runs. Returns it with those of the current code. */
+  renew(scenario: Scenario, plan: Plan): Plan;
+}
+
+export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
+
+export interface TrialResult {
+  /** The run that shows the result by itself. Absent if there is no such trial. */
+  readonly report?: RunReport;
+  readonly counts: AddedCounts;
 }
 
 /** Returns the gaps of a run that had neither faults nor a violation. `runAgain` repeats it with further options. */

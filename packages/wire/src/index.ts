@@ -5,6 +5,7 @@ export type * from './call-records.ts';
 export * from './call.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
 export { isUpgradeResponse, readHeader } from './http/head.ts';
+export { MessageReader } from './http/message-reader.ts';
 export { Mask, maskText, maskVariable, realSecretsIn, spellingsOf } from './masks/mask.ts';
 export { findTokens, findValues } from './masks/places.ts';
 export { findJsonFrame, PayloadReader, type FindFrame, type Payload } from './payload-reader.ts';

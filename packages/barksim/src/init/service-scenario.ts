@@ -202,6 +202,12 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
     'workload: {',
     ...indented(steps),
     '},',
+    ...only(
+      recording && draft.servers.find(({ kind }) => kind === POSTGRES),
+      '',
+      '// Two requests at once, or one with a fault, must leave the same data as some run of them one after another.',
+      'serialRuns: true,',
+    ),
   ];
 }
 

@@ -18,7 +18,7 @@ import { counted, grouped, rate, span } from './numbers.ts';
 import { describeRemarks } from './remarks-text.ts';
 import { alignedRows, coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';
-import { describeFirstRun, describeGaps, describeTested } from './tested-text.ts';
+import { describeFirstRun, describeGaps, describeSerialRuns, describeTested } from './tested-text.ts';
 import { describeUnexpected } from './unexpected-text.ts';
 
 export const SHOWN_PER_TITLE = 3;
@@ -53,6 +53,7 @@ function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
   return [
     hasFailed && !showsDetails ? '' : describeTested(terminal, result),
+    describeSerialRuns(terminal, result.tested),
     ...(showsDetails ? details(terminal, result) : []),
     isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
   ];

@@ -63,6 +63,32 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
   ].join('\n');
 }
 
+/** Returns how many trials of the option `serialRuns` have run, and what they cannot see. Empty without trials. */
+export function describeSerialRuns(
+  { style, width }: Pick<Terminal, 'style' | 'width'>,
+  { serialRuns = {} }: Tested,
+): string {
+  const { planned, compared = {}, generated = {}, problems = {} } = serialRuns;
+  if (planned === undefined) return '';
+  const [pairs = 0, faults = 0] = ['pairs', 'faults'].map((kind) => Number(Object.keys(planned[kind]!)[0]));
+  const tried = [compared, problems].flatMap(Object.values).reduce((sum, count) => sum + count, 0);
+  const fields = Object.keys(generated).sort();
+  const lines = [
+    `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
+    ...(tried < pairs + faults
+      ? [`each seed runs one trial, so all of them need the seeds 0..${pairs + faults - 1}`]
+      : []),
+    ...Object.entries(problems)
+      .sort(byName)
+      .map(([reason, count]) => `${counted(count, 'trial')} compared nothing: ${reason}`),
+    ...(fields.length === 0 ? [] : [`generated, so a lost change cannot show: ${fields.join(', ')}`]),
+  ];
+  return [
+    style.strong('Compared with serial runs'),
+    ...lines.map((line) => wrapped(printable(line), width, '  ', '    ')),
+  ].join('\n');
+}
+
 function describeFaults(coverage: Counts): string {
   const kinds = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => coverage[`fault/${kind}`] !== undefined);
   const started = kinds.reduce((sum, kind) => sum + coverage[`fault/${kind}`]!, 0);

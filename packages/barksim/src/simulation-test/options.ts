@@ -1,7 +1,7 @@
 /** The options of a simulation test, and the environment variables that change its seeds. */
 import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
-import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
+import { NO_FAULTS, seedOfTrial, type Scenario } from '@barksim/sim-core';
 import { findBug } from '../catalog.ts';
 import { checkOptions, type Fields } from '../config/check-options.ts';
 import { isScenario } from '../config/scenario-files.ts';
@@ -112,9 +112,9 @@ export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: Simulation
     if (seeds !== '') throw new UsageError('BARKSIM_SEED and BARKSIM_SEEDS are both set; unset one of them');
     // Every campaign starts with this seed.
     if (seed === NO_FAULTS) return { ...limits, seeds: firstSeeds(1), variable: 'BARKSIM_SEED' };
-    if (!/^(0|[1-9]\d*)$/.test(seed))
+    if (!/^(0|[1-9]\d*)$/.test(seedOfTrial(seed)))
       throw new UsageError(`invalid BARKSIM_SEED ${JSON.stringify(seed)}: expected a seed such as 17`);
-    return { ...limits, seeds: { first: BigInt(seed), count: 1 }, variable: 'BARKSIM_SEED' };
+    return { ...limits, seeds: { first: BigInt(seedOfTrial(seed)), count: 1 }, variable: 'BARKSIM_SEED' };
   }
   if (seeds !== '') return { ...limits, seeds: parseValue('BARKSIM_SEEDS', seeds, asSeeds), variable: 'BARKSIM_SEEDS' };
   if (time !== '') return { ...limits, seeds: firstSeeds(undefined), variable: 'BARKSIM_TIME' };

@@ -3,6 +3,7 @@ import {
   addCounts,
   NO_FAULTS,
   NOTHING_TESTED,
+  seedOfTrial,
   type CodeCoverage,
   type Failure,
   type Gap,
@@ -95,7 +96,7 @@ export function keyOfFailure({ seed, title }: Pick<CampaignFailure, 'seed' | 'ti
 
 /** Returns the number of seeds that have a violation. The run without faults is not one of the seeds of a campaign. */
 export function countFailedSeeds(failures: readonly CampaignFailure[]): number {
-  return new Set(failures.map(({ seed }) => seed).filter((seed) => seed !== NO_FAULTS)).size;
+  return new Set(failures.map(({ seed }) => seedOfTrial(seed)).filter((seed) => seed !== NO_FAULTS)).size;
 }
 
 /** The fields that a batch and a shard share. */

@@ -55,14 +55,14 @@ export function replayFailure(
   failure: Failure,
   tracing: Pick<RunOptions, 'trace' | 'peek'> = {},
 ): Replay {
-  const { usable, fingerprint: earlier } = tryTapes(scenario, failure);
+  const { usable, fingerprint: earlier } = makeUsable(scenario, failure);
   const options = replayOptions(usable);
   const report = runSeed(scenario, failure.seed, { ...options, ...tracing, lastEvents: LAST_EVENTS_KEPT });
   const found = failureOf(scenario, report);
   const isSameRun = report.fingerprint === failure.fingerprint;
   // After a change of the code or of the file, the seed may pass by itself.
   const replayed = found && { ...found, ...(isSameRun && originOf(failure)) };
-  const replay = { report, failure: replayed, isSameRun, hasDroppedTapes: usable !== failure };
+  const replay = { report, failure: replayed, isSameRun, hasDroppedTapes: usable.plan.tapes !== failure.plan.tapes };
   const other = earlier ?? (isSameRun ? failure : runSeed(scenario, failure.seed, options)).fingerprint;
   if (other !== report.fingerprint)
     return { ...replay, outcome: 'nondeterministic', divergence: findDivergence(scenario, failure.seed, options) };
@@ -72,9 +72,21 @@ export function replayFailure(
 /**
  * Returns the failure without its tapes if the run leaves them. The installed servers may be of another version, and could
  * then not go on from there. Runs the failure if it has tapes. Leaves other errors to the next run.
+ * Renews the plan of a trial whose run has changed.
  */
 export function withUsableTapes(scenario: Scenario, failure: Failure): Failure {
-  return tryTapes(scenario, failure).usable;
+  return makeUsable(scenario, failure).usable;
+}
+
+/** The plan of a trial has the results of other runs. They are outdated if its own run has changed. */
+function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryTapes> {
+  const tried = tryTapes(scenario, failure);
+  const trials = scenario.extension?.trials;
+  if (trials === undefined || failure.plan.trialSeed === undefined) return tried;
+  const { fingerprint, violations } = runSeed(scenario, failure.seed, replayOptions(tried.usable));
+  if (fingerprint === failure.fingerprint && violations[0]?.seen === failure.violation.seen) return tried;
+  const plan = trials.renew(scenario, withoutTapes(failure.plan));
+  return { usable: { ...failure, plan, options: { ...failure.options, untilMicros: usualEndMicros(scenario, plan) } } };
 }
 
 /** Also returns the fingerprint of the run with tapes, if that has ended. */
@@ -136,6 +148,8 @@ export const OTHER_SEEDS = 20;
  * - other seeds with the same plan, because messages may arrive at other times now
  */
 export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun[] {
+  // Its replay has renewed the plan of a trial, and other seeds give the same run.
+  if (failure.plan.trialSeed !== undefined) return [];
   const recorded = replayOptions(failure);
   const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
   const options = { ...recorded, plan: withoutTapes(failure.plan), untilMicros };

@@ -41,6 +41,7 @@ const planFields = {
   nodeCounts: anything,
   faultsEndMicros: count,
   focus: text,
+  trialSeed: text,
   drawsNoFaults: trueOrFalse,
   isExplored: trueOrFalse,
   liveness,

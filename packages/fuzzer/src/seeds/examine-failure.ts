@@ -21,8 +21,8 @@ import { hasCostlyRuns } from './seed-sequence.ts';
  */
 const MAX_REPEATED_OVERTIME = 10_000;
 
-/** The facts about the first run that an examination needs. Plain data. */
-export interface FirstRun extends Pick<RunOptions, 'focus'> {
+/** The facts about the first run that an examination needs. Plain data. Only a trial has `plan`, which takes many runs to find. */
+export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
   readonly fingerprint: string;
   /** Only if the events after the violation do not run again. */
   readonly long?: LongRun;
@@ -41,9 +41,9 @@ export function firstRunOf(
   options: SeedOptions,
   violation: ReportedViolation,
 ): FirstRun {
-  const { fingerprint, events } = report;
+  const { fingerprint, events, plan } = report;
   const isLong = events - violation.eventIndex > (hasCostlyRuns(scenario) ? 0 : MAX_REPEATED_OVERTIME);
-  const first = { fingerprint, ...focusOn(violation) };
+  const first = { fingerprint, ...focusOn(violation), ...(plan.trialSeed !== undefined && { plan }) };
   const fingerprintAtViolation = report.fingerprintsAt?.[violation.eventIndex];
   if (!isLong || fingerprintAtViolation === undefined) return first;
   const failure = failureOf(scenario, { ...report, violations: [violation] }, options)!;
@@ -62,12 +62,13 @@ export function examineFailure(
   scenario: Scenario,
   seed: string,
   options: SeedOptions,
-  { fingerprint, long, focus }: FirstRun,
+  { fingerprint, long, focus, plan }: FirstRun,
 ): Examination {
   const short = long && { shortOvertime: { violation: long.failure.violation, laterEvents: 0 } };
   const report = runSeed(scenario, seed, {
     ...options,
     ...short,
+    ...(plan && { plan }),
     ...(focus !== undefined && { focus }),
     lastEvents: LAST_EVENTS_KEPT,
   });

@@ -13,13 +13,16 @@ import {
   ScenarioError,
   titleOf,
   trapModules,
+  trialOfSeed,
   withGuards,
   type CodeCoverage,
   type Profile,
   type RunOptions,
+  type RunPlan,
   type RunReport,
   type Scenario,
   type Tested,
+  type TrialResult,
 } from '@barksim/sim-core/internal';
 import { findRunGaps } from '../rules/run-gaps.ts';
 import type { SeedOptions } from '../seed-options.ts';
@@ -206,25 +209,22 @@ export function runBatch(
     tested.add(report.tested);
     codeCoverage?.add(report.codeCoverage ?? {});
     remarks = addRemarks(remarks, remarksOf(report));
-    const [violation] = judged.violations;
-    for (const each of judged.violations) {
-      const { property, seen, eventIndex } = each;
-      const isStrict = judged.strict;
-      const hasGoneOn = each.title !== undefined && judged.simulatedMicros >= judged.untilMicros;
-      failing.push({
-        seed,
-        property,
-        title: titleOf(each),
-        seen,
-        eventIndex,
-        isStrict,
-        hasGoneOn,
-        ...firstRunOf(scenario, judged, options, each),
-      });
-    }
-    if (violation === undefined && report.inconclusive.length > 0)
+    failing.push(...violationsOf(scenario, judged, options));
+    if (judged.violations.length === 0 && report.inconclusive.length > 0)
       undecided.push({ seed, reasons: report.inconclusive });
     if (bails(bail, { failing, nondeterministic })) break;
+    try {
+      const trial = runTrial(scenario, seed, options, (variant, plan) => run(variant, seed, { plan }, position));
+      if (trial === undefined) continue;
+      tested.add({ ...NOTHING_TESTED, ...trial.counts });
+      if (trial.report === undefined) continue;
+      const named = { ...trial.report, seed: trialOfSeed(seed) };
+      remarks = addRemarks(remarks, remarksOf(named));
+      failing.push(...violationsOf(scenario, named, options));
+    } catch (error) {
+      broken = brokenSeed(trialOfSeed(seed), error);
+    }
+    if (broken !== undefined || bails(bail, { failing, nondeterministic })) break;
   }
   const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
     run(scenario, seed, { ...options, handlers }, seeds.indexOf(seed));
@@ -250,6 +250,31 @@ export function runBatch(
     broken,
     wallMillis: performance.now() - startedAt,
   };
+}
+
+/** Trials have plans of their own, so options that change a run leave them out. */
+function runTrial(
+  scenario: Scenario,
+  seed: string,
+  options: BatchTask['options'],
+  run: RunPlan,
+): TrialResult | undefined {
+  const { plan, bug, untilMicros, strict } = options;
+  if (seed === NO_FAULTS || (plan ?? bug ?? untilMicros) !== undefined || strict === true) return undefined;
+  return scenario.extension?.trials?.run(scenario, Number(seed), run);
+}
+
+function violationsOf(scenario: Scenario, report: RunReport, options: SeedOptions): ViolatingSeed[] {
+  return report.violations.map((each) => ({
+    seed: report.seed,
+    property: each.property,
+    title: titleOf(each),
+    seen: each.seen,
+    eventIndex: each.eventIndex,
+    isStrict: report.strict,
+    hasGoneOn: each.title !== undefined && report.simulatedMicros >= report.untilMicros,
+    ...firstRunOf(scenario, report, options, each),
+  }));
 }
 
 interface RunsOfSeed {

@@ -46,7 +46,9 @@ export interface Strategy {
   maxEventsOf(candidate: Candidate, smallest: FailingRun): number;
 }
 
-export function chooseStrategy(scenario: Scenario, { inputs, schedule }: Plan): Strategy {
+export function chooseStrategy(scenario: Scenario, { inputs, schedule, trialSeed }: Plan): Strategy {
+  // The runs with which a trial is compared would not fit a changed plan.
+  if (trialSeed !== undefined) return { ...fewestFaults(undefined), rounds: [] };
   const kinds = nodeKindsOf(scenario);
   const isRecorded = (inputs ?? schedule) !== undefined;
   if (!isRecorded && kinds.some(({ features }) => features.includes('connections')))

@@ -40,7 +40,7 @@ export class ServiceFaults implements FaultSteering {
 
   findTargets(cluster: Cluster): ServiceTargets {
     if (!needsProfile(this.#faults, cluster)) return {};
-    const { hasStartDate } = this.#scenario;
+    const hasStartDate = this.#scenario.startDateMillis !== undefined;
     this.#targetFinder ??= new TargetFinder(this.#faults, profileOf(this.#scenario).traffic, hasStartDate);
     return this.#targetFinder.find(cluster);
   }

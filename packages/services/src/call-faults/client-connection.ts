@@ -75,6 +75,7 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     this.recorder?.onSent(readings, bytes.length);
     const { peer } = this.#connection.endpoints;
     if (peer === this.#guest.nodeId) return;
+    this.#watched.onWrite?.(this.#connection, bytes, readings);
     const name = this.#guest.options.hostNames[peer];
     const receiver = name === this.#watched.groupOf(peer) ? undefined : name;
     for (const call of calls) {

@@ -26,7 +26,7 @@ interface Entry {
 }
 
 /** Headers of the connection, and those that depend on the client's cache. */
-const DROPPED_HEADER =
+export const DROPPED_HEADER =
   /^(:.*|host|connection|keep-alive|upgrade|expect|te|content-length|(transfer|accept|content)-encoding|if-modified-since)$/;
 const ASSET_TYPE = /^(image|font|audio|video)\/|css|javascript|wasm/;
 const ASSET_PATH = /\.(m?js|css|map|ico|png|jpe?g|gif|svg|webp|woff2?)$/;

@@ -4,7 +4,7 @@ import type { HttpRequest } from './exchange.ts';
 import { mapSlots, type Slot } from './slots.ts';
 
 /** Returns such as `PUT /articles/*` or `POST /graphql mutation addUser`. The path of tRPC has the operation. */
-export function routeOf(request: HttpRequest, isParameter: (slot: Slot) => boolean): string {
+export function routeOf(request: HttpRequest, isParameter: (slot: Slot) => boolean = () => false): string {
   const { target } = mapSlots(request, (slot) => (slot.part === 'path' && isParameter(slot) ? '*' : slot.value));
   const operation = graphQlOperation(request.body);
   return httpKind('', `${request.method} ${target}`) + (operation === undefined ? '' : ` ${operation}`);

@@ -1,8 +1,9 @@
 /** One life of a process or a thread as the built-in rules see it: its records, and the means to report a finding. */
 import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
-import type { Guest } from '@barksim/processes';
+import type { Guest, TcpConnection } from '@barksim/processes';
 import { MINUTE, type Rule, type RuleFinding } from '@barksim/sim-core';
 import type { StubCalls } from '../snapshots/stub-calls.ts';
+import type { Reading } from '@barksim/wire';
 import { CallHistory } from './call-history.ts';
 import { CutResponses } from './cut-responses.ts';
 import { IncomingRequests } from './incoming-requests.ts';
@@ -50,6 +51,8 @@ export class WatchedProcess {
   isStoppedByRule = false;
   /** The longest delay of its timers so far, up to the default time to recover. */
   longestTimerMicros = 0;
+  /** Gets each write to a connection that the process has opened, before it is sent. */
+  onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => void) | undefined = undefined;
 
   constructor(guest: Guest, options: RuleOptions) {
     this.guest = guest;

@@ -29,6 +29,7 @@ import { titleOfError } from '../rules/error-title.ts';
 import { isServerError } from '../rules/incoming-requests.ts';
 import { watchedOf } from '../rules/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../planned-steps.ts';
+import { ScriptPlayer } from '../serial-runs/script-player.ts';
 import type { TesterOptions, TestProgress } from '../test-contract.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
@@ -106,8 +107,13 @@ export class TestRun {
     );
 
     for (const url of healthChecks) await this.#waitUntilReady(url);
+    const player = this.#createPlayer(workload);
     if (setup !== undefined) await this.#setUp(() => setup(this.#context));
     this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
+    if (player !== undefined) {
+      await player.play();
+      return this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
+    }
     this.#delayBy(this.#nowMicros);
     const clients = [...new Set(steps.map(({ client }) => client))];
     await Promise.all(clients.map((client) => this.#runClient(client, workload)));
@@ -117,6 +123,17 @@ export class TestRun {
     this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
+  }
+
+  /** A script leaves out steps and takes their requests away, so their errors mean nothing. */
+  #createPlayer(workload: Steps): ScriptPlayer | undefined {
+    const { script } = this.#options;
+    if (script === undefined) return undefined;
+    return new ScriptPlayer(this.#guest, script, {
+      run: (step) => this.#call(step, workload).catch(() => {}),
+      sleep: (micros) => this.#sleep(micros),
+      waitAtMost: (work, micros) => this.#waitAtMost(work, micros),
+    });
   }
 
   async #waitUntilReady(url: string): Promise<void> {

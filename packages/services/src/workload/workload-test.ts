@@ -30,6 +30,10 @@ import { drawSteps, type FaultNeeds, type WorkloadShape } from './draw-workload.
 import { afterRecordings, namesToDraw } from './recorded-steps.ts';
 import { recordedStepsIn } from '../recording/recorded-requests.ts';
 import { TEST_NODE, type Workload } from '../planned-steps.ts';
+import { RULE_OF_MODE } from '../serial-runs/judge.ts';
+import type { ScriptOptions } from '../serial-runs/script-player.ts';
+import type { Script } from '../serial-runs/script.ts';
+import { stubsOf } from '../serial-runs/serial-trials.ts';
 import { progressOf, type TesterOptions } from '../test-contract.ts';
 
 /** Faults go on for this long after the last step, while the system still works on it. */
@@ -165,6 +169,7 @@ export class WorkloadTest implements ScenarioTest {
       faultsEndMicros,
       patienceMicros: patience.limitMicros,
       repeatsFailedSteps: routesToRecover(run) !== undefined,
+      ...(plan.script && { script: this.#completeScript(plan.script, cluster, run) }),
     };
     const sinceMicros: Patience['sinceMicros'] = (view) => {
       const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
@@ -183,6 +188,12 @@ export class WorkloadTest implements ScenarioTest {
         each.patience === undefined ? each : { ...each, patience: { ...each.patience, sinceMicros } },
       ),
     };
+  }
+
+  #completeScript(script: Script, cluster: Cluster, run: RuleFacts): ScriptOptions {
+    const { serialRuns } = this.#scenario.test!;
+    const rules = serialRuns === undefined ? [] : Object.values(RULE_OF_MODE).filter((rule) => run.isOn(rule));
+    return { ...script, ignore: serialRuns?.ignore ?? [], stubs: stubsOf(cluster), rules };
   }
 
   #deadlinesOf(plan: Plan, { servers }: TesterOptions, patience: Patience): Deadline[] {
@@ -211,7 +222,7 @@ export class WorkloadTest implements ScenarioTest {
       applies: (view) => progressOf(view)?.readyMicros !== undefined,
       check: (view) => progressOf(view)!.problem ?? undefined,
     };
-    return this.#hasFinalCheck ? [finalCheckPasses, workloadEnds] : [workloadEnds];
+    return this.#hasFinalCheck && plan.script === undefined ? [finalCheckPasses, workloadEnds] : [workloadEnds];
   }
 }
 

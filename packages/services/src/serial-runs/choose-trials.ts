@@ -1,0 +1,67 @@
+/** Chooses the pairs of requests and the faults to try, and ranks them. */
+import { MILLISECOND, stopsCaller, type Micros } from '@barksim/sim-core';
+import { aimAt, mayWrite, type Aim, type AimedCall } from './run-script.ts';
+import type { Example } from './script.ts';
+import type { Candidate, Survey } from './survey.ts';
+
+const DOWN_MICROS: Micros = 500 * MILLISECOND;
+/** Later calls of the same kind are mostly a loop. */
+const MAX_OCCURRENCE = 2;
+
+export interface Trial {
+  /** In the order of their steps. A single one without a fault races with itself. */
+  readonly examples: readonly Example[];
+  readonly fault?: Aim;
+  /** Trials with a lower rank find more, and run first. */
+  readonly rank: number;
+}
+
+/** Returns one pair for each two routes and each pattern of equal arguments. */
+export function choosePairs(survey: Survey): Trial[] {
+  const pairs = new Map<string, Trial>();
+  const candidates = survey.candidates.filter(({ writes }) => writes || survey.usesReads);
+  for (const [at, one] of candidates.entries())
+    for (const other of candidates.slice(at)) {
+      const [first, second] = [one.example, other.example];
+      const isDependent = one !== other && (first.step === second.step || survey.needs(second.step, first.step));
+      if (isDependent || !(one.writes || other.writes)) continue;
+      const { pattern, rank } = relate(one, other);
+      const key = JSON.stringify([[first.route, second.route].sort(), pattern]);
+      if (!pairs.has(key)) pairs.set(key, { examples: [...new Set([first, second])], rank });
+    }
+  return [...pairs.values()];
+}
+
+function relate(one: Candidate, other: Candidate): { pattern: unknown; rank: number } {
+  if (one.example.route === other.example.route) {
+    const pattern = one.values.map((value, at) =>
+      other.values[at] === value ? 'same' : other.values.includes(value) ? 'moved' : 'other',
+    );
+    return { pattern, rank: one === other ? 0 : 1 };
+  }
+  const sharedIds = one.values.filter((value) => /\d/.test(value) && other.values.includes(value)).length;
+  const sharesTable = one.tables.some((table) => other.tables.includes(table));
+  return { pattern: sharedIds, rank: 4 - Number(sharedIds > 0) - Number(sharesTable) };
+}
+
+/** Returns faults at each write of each route, and of the background work after it. */
+export function chooseFaults({ candidates }: Survey): Trial[] {
+  const faults = new Map<string, Trial>();
+  for (const { example, calls } of candidates.filter(({ writes }) => writes)) {
+    const writes = calls.filter((call) => mayWrite(call) && call.occurrence <= MAX_OCCURRENCE);
+    for (const [at, call] of writes.entries())
+      for (const action of actionsFor(call)) {
+        const fault = aimAt(call, action, stopsCaller(action) ? DOWN_MICROS : 0);
+        const key = JSON.stringify([example.route, fault]);
+        const followsEffect = action === 'fail' && writes.slice(0, at).some(({ isCommit }) => isCommit !== false);
+        if (!faults.has(key)) faults.set(key, { examples: [example], fault, rank: followsEffect ? 1 : 3 });
+      }
+  }
+  return [...faults.values()];
+}
+
+/** Inside a transaction, a lost reply and a kill end like a failure. */
+function actionsFor({ medium, isCommit }: AimedCall): Aim['action'][] {
+  if (medium === 'file') return ['fail', 'kill'];
+  return isCommit === false ? ['fail'] : ['fail', 'lose-reply', 'kill'];
+}

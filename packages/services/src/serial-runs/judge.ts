@@ -1,0 +1,156 @@
+/** Decides whether a serial run explains the outcome of a trial, and describes the difference if none does. */
+import type { RuleFinding } from '@barksim/sim-core';
+import { compareSnapshots, type Difference, type Noise } from '../snapshots/compare.ts';
+import { describeDifference, describePartialWrite, proposeIgnore } from '../snapshots/describe-difference.ts';
+import type { Expectation, Outcome, Reply, Sending } from './script.ts';
+
+export const RULE_OF_MODE = { race: 'data/serializable', serial: 'data/serializable', fault: 'data/atomic' } as const;
+
+const EXPECTED = {
+  'data/serializable': 'two requests at once leave the same data as one after another',
+  'data/atomic': 'after a fault, a request is applied completely or not at all',
+} as const;
+
+interface Comparison {
+  readonly serial: Outcome;
+  readonly difference: Difference;
+}
+
+type Verdict = Pick<RuleFinding, 'subject' | 'seen' | 'isWarning'>;
+
+/** Returns the orders that may explain these replies, the likeliest first. Only an accepted request must be in each. */
+export function ordersFor(replies: readonly Reply[]): number[][] {
+  const orders = [replies, replies.toReversed(), ...replies.map((reply) => [reply]), []]
+    .filter((order) => replies.every((reply) => !reply.isAccepted || order.includes(reply)))
+    .map(orderOf);
+  return [...new Map(orders.map((order) => [order.join(), order])).values()];
+}
+
+export function orderOf(replies: readonly Reply[]): number[] {
+  return replies.map(({ example }) => example);
+}
+
+export function isRefusal({ status }: Reply): boolean {
+  return status >= 400 && status < 500;
+}
+
+/** Returns the comparisons with those serial runs that the replies allow, the closest first. */
+export function compareWithSerial({ replies, state }: Outcome, all: readonly Outcome[], noise: Noise): Comparison[] {
+  return ordersFor(replies)
+    .flatMap((order) => findOrder(all, order) ?? [])
+    .map((serial) => ({ serial, difference: compareSnapshots(state, serial.state, noise) }))
+    .sort((left, right) => left.difference.rows.length - right.difference.rows.length);
+}
+
+/** Returns undefined if a serial run explains the outcome. */
+export function judge(
+  sending: Sending,
+  outcome: Outcome,
+  expected: Expectation,
+  ignore: readonly string[],
+): RuleFinding | undefined {
+  const noise = { generated: expected.generated, ignore };
+  const routes = sending.order.map((at) => sending.examples[at]!.route);
+  const verdict = (sending.mode === 'fault' ? judgeFault : judgeRace)(routes, outcome, expected, noise);
+  const rule = RULE_OF_MODE[sending.mode];
+  return verdict && { rule, expected: EXPECTED[rule], ...verdict };
+}
+
+function judgeRace(
+  routes: readonly string[],
+  outcome: Outcome,
+  expected: Expectation,
+  noise: Noise,
+): Verdict | undefined {
+  const name = routes[0] === routes[1] ? `${routes[0]} twice at once` : `${routes.toSorted().join(' and ')} at once`;
+  const comparisons = compareWithSerial(outcome, expected.serial, noise);
+  const [closest] = comparisons;
+  if (closest === undefined) return undefined;
+  const inOrder = findOrder(expected.serial, orderOf(outcome.replies)) ?? closest.serial;
+  const statuses = `statuses together: ${statusesOf(outcome)}; one after another: ${statusesOf(inOrder)}`;
+  if (!isSame(closest)) {
+    const lines = [
+      `no order of ${routes.join(' and ')} leaves this data`,
+      expected.how,
+      statuses,
+      ...labeled('only together', describeDifference(closest.difference)),
+    ];
+    return violationOf(name, lines, closest.difference, noise);
+  }
+  const seen = `The data is right, but ${expected.how} (${statuses}).`;
+  if (hasError(outcome) && !expected.serial.some(hasError))
+    return { subject: `${name}: one fails`, seen, isWarning: true };
+  if (comparisons.some((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome)))
+    return undefined;
+  return { subject: `${name}: more succeed than one after another`, seen, isWarning: true };
+}
+
+function judgeFault(
+  [route]: readonly string[],
+  outcome: Outcome,
+  expected: Expectation,
+  noise: Noise,
+): Verdict | undefined {
+  const { replies, state, beforeRetry } = outcome;
+  const { serial, how } = expected;
+  const [closest] = compareWithSerial(outcome, serial, noise);
+  if (closest === undefined) return undefined;
+  if (isSame(closest)) {
+    const first = beforeRetry && { replies: replies.slice(0, 1), state: beforeRetry };
+    if (first === undefined || compareWithSerial(first, serial, noise).some(isSame)) return undefined;
+    return {
+      subject: `${route} is half applied until a retry`,
+      seen: `${how}. The data is wrong until the client retries.`,
+      isWarning: true,
+    };
+  }
+  // No run without faults takes this path, so nothing says what it should leave.
+  if (isRefusal(replies[0]!)) {
+    const seen = `${how}. The request gets ${statusesOf(outcome)}, and leaves ${describeDifference(closest.difference).join('; ')}.`;
+    return { subject: `${route} is refused after a fault, but changes data`, seen, isWarning: true };
+  }
+  const [before, complete] = [findOrder(serial, [])?.state, findOrder(serial, [0])?.state];
+  const partial = before && complete && describePartialWrite({ before, seen: state, complete }, noise);
+  const lines = [
+    `no run of ${route} without faults leaves this data`,
+    how,
+    `${replies.length > 1 ? 'statuses of the request and its retry' : 'status'}: ${statusesOf(outcome)}`,
+    ...labeled('written', partial?.made ?? []),
+    ...(partial?.missing.length
+      ? labeled('missing', partial.missing)
+      : labeled('only with the fault', describeDifference(closest.difference))),
+  ];
+  return violationOf(`${route} with a fault`, lines, closest.difference, noise);
+}
+
+/** The title has the tables, so that one bug of a route does not hide the next. */
+function violationOf(name: string, lines: readonly string[], difference: Difference, { ignore }: Noise): Verdict {
+  return {
+    subject: `${name} (${difference.tables.join(', ')})`,
+    seen: [...lines, `if this data may differ: ${proposeIgnore(difference, ignore)}`].join('\n'),
+  };
+}
+
+function findOrder(serial: readonly Outcome[], order: readonly number[]): Outcome | undefined {
+  return serial.find(({ replies }) => orderOf(replies).join() === order.join());
+}
+
+function isSame({ difference }: Comparison): boolean {
+  return difference.rows.length === 0;
+}
+
+function hasError({ replies }: Outcome): boolean {
+  return replies.some(({ status }) => status === 0 || status >= 500);
+}
+
+function countAccepted({ replies }: Outcome): number {
+  return replies.filter(({ isAccepted }) => isAccepted).length;
+}
+
+function statusesOf({ replies }: Outcome): string {
+  return replies.map(({ status }) => status || 'no reply').join(', ');
+}
+
+function labeled(label: string, lines: readonly string[]): string[] {
+  return lines.map((line) => `${label}: ${line}`);
+}

@@ -1,0 +1,119 @@
+/**
+ * Reads the HTTP/1 requests that the test process writes, with any client library, and can keep one from leaving. A trial
+ * thus gets a request with the tokens and ids of its own run, and sends it when it likes.
+ */
+import type { Guest, TcpConnection } from '@barksim/processes';
+import type { Micros, NodeId } from '@barksim/sim-core';
+import { MessageReader, readHeader, TLS_HELLO_START, type HttpState, type Reading } from '@barksim/wire';
+import { collectHeaders, type HttpReply, type HttpRequest } from '../recording/exchange.ts';
+import { DROPPED_HEADER } from '../recording/read-har.ts';
+import { watchedOf } from '../rules/watched-process.ts';
+import type { Example } from './script.ts';
+
+/** Marks the requests that always pass. */
+const OWN_HEADER = 'x-barksim-trial';
+
+type Position = Pick<Example, 'method' | 'index'>;
+
+export interface WrittenRequest extends Position {
+  readonly origin: string;
+  readonly request: HttpRequest;
+  readonly http: HttpState;
+  readonly atMicros: Micros;
+}
+
+export class RequestGate {
+  /** The complete requests of steps, oldest first. */
+  readonly written: WrittenRequest[] = [];
+  readonly #guest: Guest;
+  readonly #readers = new WeakMap<TcpConnection, MessageReader>();
+  readonly #withTls = new WeakSet<TcpConnection>();
+  /** The methods of the requests of the current step. */
+  #methods: string[] = [];
+  #wanted: (Position & { readonly resolve: (caught: WrittenRequest) => void }) | undefined;
+  #isClosed = false;
+
+  /** Requests to `stubs` pass unseen. */
+  constructor(guest: Guest, stubs: readonly NodeId[]) {
+    this.#guest = guest;
+    watchedOf(guest).onWrite = (connection, bytes, readings) => {
+      if (!stubs.includes(connection.endpoints.peer)) this.#onWrite(connection, bytes, readings);
+    };
+  }
+
+  /** Call this before each step. */
+  open(): void {
+    this.#methods = [];
+    this.#wanted = undefined;
+    this.#isClosed = false;
+  }
+
+  /** Keeps all further requests of steps from leaving, such as retries. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  /** Closes the gate at this request of the next step, and returns the request. */
+  catch({ method, index }: Position): Promise<WrittenRequest> {
+    this.open();
+    return new Promise((resolve) => (this.#wanted = { method, index, resolve }));
+  }
+
+  async send({
+    origin,
+    request: { method, target, headers, body, encoding },
+  }: WrittenRequest): Promise<Omit<HttpReply, 'headers'>> {
+    const response = await this.#guest.globals!.fetch(origin + target, {
+      method,
+      headers: { ...headers, [OWN_HEADER]: '1' },
+      redirect: 'manual',
+      ...(body !== '' && { body: Buffer.from(body, encoding) }),
+    });
+    return { status: response.status, body: await response.text() };
+  }
+
+  #onWrite(connection: TcpConnection, bytes: string, readings: readonly Reading[]): void {
+    if (bytes.startsWith(TLS_HELLO_START)) this.#withTls.add(connection);
+    const [http] = readings
+      .flatMap(({ protocol, events }) => (protocol?.isMultiplexed === true ? [] : events))
+      .flatMap((event) => (event.type === 'call' && event.call.http) || []);
+    if (http !== undefined && readHeader(bytes, OWN_HEADER) === undefined)
+      this.#begin(connection, bytes.split(' ', 1)[0]!, http);
+    this.#readers.get(connection)?.read(bytes);
+  }
+
+  #begin(connection: TcpConnection, method: string, http: HttpState): void {
+    const index = this.#methods.filter((each) => each === method).length;
+    this.#methods.push(method);
+    const wanted = this.#wanted?.method === method && this.#wanted.index === index ? this.#wanted : undefined;
+    if (wanted !== undefined) this.close();
+    if (this.#isClosed) connection.holdSending(true);
+    const atMicros = this.#guest.clock.eventMicros;
+    const reader = readRequest((request) => {
+      this.#readers.delete(connection);
+      const origin = `${this.#withTls.has(connection) ? 'https' : 'http'}://${http.host}`;
+      const written = { method, index, origin, request, http, atMicros };
+      this.written.push(written);
+      wanted?.resolve(written);
+    });
+    this.#readers.set(connection, reader);
+  }
+}
+
+function readRequest(onComplete: (request: HttpRequest) => void): MessageReader {
+  let [head, body] = ['', ''];
+  return new MessageReader('request', {
+    onHead(_status, text) {
+      head = text;
+      return true;
+    },
+    onBody: (bytes) => void (body += bytes),
+    onComplete() {
+      const [first = '', ...lines] = head.split('\r\n');
+      const [method = '', target = ''] = first.split(' ');
+      const fields = lines.map((line) => line.split(/:\s*(.*)/, 2) as [string, string]);
+      const headers = collectHeaders(fields.filter(([name]) => !DROPPED_HEADER.test(name.toLowerCase())));
+      onComplete({ method, target, headers, body, encoding: 'latin1' });
+    },
+  });
+}

@@ -1,0 +1,131 @@
+/** Runs a script as an ordinary plan, and watches its result and the calls of the services. */
+import { forward } from '@barksim/authoring/internal';
+import {
+  SECOND,
+  withWrappedHost,
+  type Call,
+  type CallFault,
+  type Fault,
+  type Micros,
+  type NodeId,
+  type NodeSpec,
+  type Plan,
+  type RunPlan,
+  type RunReport,
+  type RuntimeProbe,
+  type Scenario,
+} from '@barksim/sim-core';
+import { SETTLE_MICROS, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
+
+/** The runs of variant 1 start later by a day, an hour, a minute and a second. */
+const OTHER_DATE_MILLIS = 90_061_001;
+
+/** What all scripts of a scenario share. */
+export interface Stage {
+  readonly scenario: Scenario;
+  /** Has the settings and the ports. */
+  readonly base: Plan;
+  /** The nodes of each group of the user's services. */
+  readonly services: readonly (readonly NodeId[])[];
+  readonly startDateMillis: number;
+  readonly ignore: readonly string[];
+  readonly run: RunPlan;
+}
+
+export interface SeenCall extends Pick<Call, 'kind' | 'medium'> {
+  /** The group of the caller. */
+  readonly nodes: readonly NodeId[];
+  readonly atMicros: Micros;
+  readonly isRead: boolean;
+  readonly isCommit: boolean | undefined;
+}
+
+export interface AimedCall extends SeenCall {
+  readonly occurrence: number;
+}
+
+/** A fault that starts with the first request after the prefix. */
+export type Aim = Omit<CallFault, 'at' | 'until'>;
+
+export interface ScriptRun extends ScriptResult {
+  readonly report: RunReport;
+  readonly calls: readonly SeenCall[];
+}
+
+/** Says why a trial cannot compare anything. */
+export class NoResult extends Error {
+  readonly report: RunReport;
+
+  constructor(reason: string, report: RunReport) {
+    super(reason);
+    this.report = report;
+  }
+}
+
+/** `startMicros` comes from an earlier run with the same prefix. A fault needs it. */
+export function planOf({ base, startDateMillis }: Stage, script: Script, startMicros?: Micros, aim?: Aim): Plan {
+  const faults: Fault[] = [];
+  if (script.variant === 1) faults.push({ kind: 'start-date', at: 0, dateMillis: startDateMillis + OTHER_DATE_MILLIS });
+  if (aim !== undefined) faults.push({ ...aim, at: startMicros! - 1, until: startMicros! + SETTLE_MICROS + SECOND });
+  return {
+    settings: base.settings,
+    faults,
+    workload: { ...base.workload!, steps: [] },
+    faultsEndMicros: startMicros === undefined ? 0 : startMicros + 2 * script.sending!.waitMicros,
+    trialSeed: String(script.variant),
+    script,
+  };
+}
+
+/** Throws NoResult if the script does not end, or if a check of the scenario fails. */
+export function runScript({ scenario, services, run }: Stage, plan: Plan): ScriptRun {
+  const calls: SeenCall[] = [];
+  let result = 'the steps do not end' as ScriptResult | string;
+  const watch = (node: NodeSpec, id: NodeId): NodeSpec => {
+    const nodes = services.find((group) => group.includes(id));
+    const program = withWrappedHost(node.program, ({ probe, clock }) => {
+      const added: Partial<ScriptProbe> = {
+        watchScript: (seen) => void (result = seen),
+        beginCall(call) {
+          const { kind, medium, isCommit, isRead } = call;
+          if (nodes !== undefined)
+            calls.push({ kind, medium, isCommit, isRead: isRead?.() ?? false, nodes, atMicros: clock.monotonic() });
+          return (probe as RuntimeProbe).beginCall(call);
+        },
+      };
+      return { probe: forward(probe as ScriptProbe, (name) => added[name]) };
+    });
+    return { ...node, program };
+  };
+  const build: Scenario['build'] = (...args) => {
+    const spec = scenario.build(...args);
+    return { ...spec, nodes: spec.nodes.map(watch) };
+  };
+  const report = run({ ...scenario, build }, plan);
+  const stopping = report.violations.find(({ title }) => title === undefined);
+  if (stopping !== undefined) throw new NoResult(`a run violates '${stopping.property}'`, report);
+  if (typeof result === 'string') throw new NoResult(result, report);
+  return { ...result, report, calls };
+}
+
+/** Counts the calls as a fault does that starts at `fromMicros`. */
+export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicros: Micros): AimedCall[] {
+  const counts = new Map<string, number>();
+  return calls
+    .filter(({ atMicros }) => atMicros >= fromMicros && atMicros < untilMicros)
+    .map((call) => {
+      const key = `${call.nodes[0]} ${call.kind}`;
+      counts.set(key, (counts.get(key) ?? 0) + 1);
+      return { ...call, occurrence: counts.get(key)! };
+    });
+}
+
+/** A guess, which only chooses the calls at which trials aim. */
+export function mayWrite({ kind, isRead, isCommit }: SeenCall): boolean {
+  const isOfSession = isCommit === false && /^(BEGIN|START|COMMIT|ROLLBACK|SET|SHOW)\b/.test(kind);
+  return !isRead && !isOfSession && !/^(PREPARE|login)\b/.test(kind);
+}
+
+export function aimAt({ nodes, kind, occurrence }: AimedCall, action: Aim['action'], durationMicros: Micros): Aim {
+  return { kind: 'call-fault', nodes, call: kind, occurrence, action, ...(durationMicros > 0 && { durationMicros }) };
+}

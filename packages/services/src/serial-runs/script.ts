@@ -1,0 +1,133 @@
+/**
+ * The part of a plan that the test process carries out in place of the workload. A script selects the requests of steps.
+ * It has none of their text, so a failure file cannot choose what a real server gets.
+ */
+import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/sim-core';
+import { json } from '@barksim/sim-core/internal';
+import { checkPlannedStep, type PlannedStep } from '../planned-steps.ts';
+import type { HttpRequest } from '../recording/exchange.ts';
+import type { Snapshot } from '../snapshots/snapshot.ts';
+
+/** The background work of a request gets this much time. */
+export const SETTLE_MICROS: Micros = 3 * SECOND;
+
+/** One request of a step. */
+export interface Example {
+  readonly step: PlannedStep;
+  readonly method: string;
+  /** The number of earlier requests of the step with this method. */
+  readonly index: number;
+  readonly route: string;
+}
+
+export interface Script {
+  /** With 1, sequences have other values. */
+  readonly variant: 0 | 1;
+  readonly shiftsIds: boolean;
+  /** These steps run first, one after another. */
+  readonly prefix: readonly PlannedStep[];
+  /** Without it, the run is a survey of the prefix. */
+  readonly sending?: Sending;
+  /** Without it, the run does not judge its outcome. */
+  readonly expected?: Expectation;
+}
+
+export interface Sending {
+  /** `fault` sends the second request only if the first has no result. */
+  readonly mode: 'serial' | 'race' | 'fault';
+  readonly examples: readonly Example[];
+  /** At most two positions in `examples`. */
+  readonly order: readonly number[];
+  /** The second request starts after this time, and the state is read after twice this time. */
+  readonly waitMicros: Micros;
+  /** In a race, the second request starts after this time instead. */
+  readonly leadMicros?: Micros;
+  /** Set if the replies to reads count as state: to these, and to those of the prefix. */
+  readonly reads?: readonly Example[];
+}
+
+export interface Reply {
+  /** The position in `examples`. */
+  readonly example: number;
+  /** 0 without a complete reply. */
+  readonly status: number;
+  readonly isAccepted: boolean;
+}
+
+export interface Outcome {
+  readonly replies: readonly Reply[];
+  readonly state: Snapshot;
+  readonly beforeRetry?: Snapshot;
+}
+
+export interface Expectation {
+  readonly serial: readonly Outcome[];
+  readonly generated: readonly string[];
+  /** Describes the schedule or the fault, for the report. */
+  readonly how: string;
+}
+
+/** A request that a step has sent in a survey. */
+export interface SurveyedRequest extends Omit<Example, 'route'> {
+  readonly request: HttpRequest;
+  readonly isAccepted: boolean;
+  readonly atMicros: Micros;
+  /** The tables that its step has changed. */
+  readonly tables: readonly string[];
+}
+
+/** What the test process has seen. */
+export interface ScriptResult extends Outcome {
+  readonly surveyed: readonly SurveyedRequest[];
+  /** When the first request after the prefix has started, and how long it has taken. */
+  readonly startMicros: Micros;
+  readonly firstMicros: Micros;
+}
+
+export interface ScriptProbe extends RuntimeProbe {
+  /** Only set while a trial looks for a failing run. A string says why there is no result. */
+  watchScript?(result: ScriptResult | string): void;
+}
+
+/** Facts are keys, so that the counts of seeds add up. */
+export interface SerialRunCounts {
+  /** By kind (`pairs`, `faults`), and then by the number of all such trials. */
+  readonly planned?: Readonly<Record<string, Counts>>;
+  /** The trials that have compared data, by kind. */
+  readonly compared?: Counts;
+  readonly generated?: Counts;
+  /** The reasons why trials have compared nothing. */
+  readonly problems?: Counts;
+}
+
+declare global {
+  namespace Barksim {
+    interface PlanFields {
+      /** Only for a run of the option `serialRuns`. */
+      readonly script?: Script;
+    }
+    interface Counts {
+      /** Only in a campaign with the option `serialRuns`. */
+      readonly serialRuns?: SerialRunCounts;
+    }
+  }
+}
+
+const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
+const examples = listOf(fields({ step: checkPlannedStep, method: text, index: count, route: text }));
+const outcome = fields({
+  replies: listOf(fields({ example: count, status: count, isAccepted: trueOrFalse })),
+  state: fields({ nodes: recordOf(recordOf(listOf(recordOf(anything)))), unreadable: recordOf(text) }),
+});
+
+/** Checks a `Script` that comes from a file. */
+export const checkScript = fields(
+  { variant: count, shiftsIds: trueOrFalse, prefix: listOf(checkPlannedStep) },
+  {
+    sending: fields(
+      { mode: text, examples, order: listOf(count), waitMicros: count },
+      { leadMicros: count, reads: examples },
+    ),
+    expected: fields({ serial: listOf(outcome), generated: listOf(text), how: text }),
+  },
+);

@@ -1,0 +1,151 @@
+/**
+ * The option `serialRuns`: checks a service against its own serial runs, as Line-Up does (Burckhardt et al., PLDI 2010).
+ *
+ *     survey → ranked trials → for each: schedules and serial runs → one plan that judges its own outcome
+ */
+import type { Cluster, ExtendedScenario } from '@barksim/authoring/internal';
+import { DEFAULT_START_MILLIS } from '@barksim/processes';
+import {
+  isRuleOn,
+  runSeed,
+  SeededStreams,
+  withGuards,
+  type Counts,
+  type Gap,
+  type NodeId,
+  type Plan,
+  type RunPlan,
+  type RunReport,
+  type Scenario,
+  type Tested,
+  type TrialResult,
+  type Trials,
+} from '@barksim/sim-core/internal';
+import { recordedStepsIn } from '../recording/recorded-requests.ts';
+import { chooseFaults, choosePairs, type Trial } from './choose-trials.ts';
+import { NoResult, type ScriptRun, type Stage } from './run-script.ts';
+import type { SerialRunCounts } from './script.ts';
+import { Survey } from './survey.ts';
+import { TrialSearch } from './trial-search.ts';
+
+const runPlan: RunPlan = (scenario, plan) => runSeed(scenario, plan.trialSeed!, { plan });
+
+interface Agenda {
+  readonly survey: Survey;
+  readonly trials: readonly Trial[];
+}
+
+export class SerialTrials implements Trials {
+  readonly #extended: ExtendedScenario;
+  readonly #serialRuns = new Map<string, ScriptRun>();
+  #base: Plan | undefined;
+  #agenda: Agenda | NoResult | undefined;
+
+  /** The scenario must have the option. */
+  constructor(extended: ExtendedScenario) {
+    this.#extended = extended;
+  }
+
+  run(scenario: Scenario, number: number, run = runPlan): TrialResult {
+    const stage = this.#stageOf(scenario, run);
+    const agenda = (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
+    if (agenda instanceof NoResult) return { counts: { serialRuns: { problems: { [agenda.message]: 1 } } } };
+    const { survey, trials } = agenda;
+    const faults = trials.filter(({ fault }) => fault !== undefined).length;
+    const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
+    const trial = trials[number];
+    if (trial === undefined) return { counts: { serialRuns: { planned } } };
+    const { report, ...counts } = this.#try(stage, survey, trial);
+    return { report, counts: { serialRuns: { planned, ...counts } } };
+  }
+
+  renew(scenario: Scenario, plan: Plan): Plan {
+    const { prefix, shiftsIds, sending, expected } = plan.script ?? {};
+    if (sending === undefined || expected === undefined) return plan;
+    const { examples, reads, ...timing } = sending;
+    const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
+    const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, expected.generated);
+    const aim = plan.faults.find((fault) => fault.kind === 'call-fault');
+    const renewed = orNoResult(() => search.planWithVerdict({ ...timing, aim, how: expected.how }));
+    return renewed instanceof NoResult
+      ? { ...plan, script: { ...plan.script!, expected: { ...expected, serial: [] } } }
+      : renewed;
+  }
+
+  #try(stage: Stage, survey: Survey, { examples, fault }: Trial): SerialRunCounts & { report: RunReport } {
+    const prefix = survey.prefixOf(examples);
+    const subject = {
+      prefix,
+      shiftsIds: survey.shiftsIds,
+      examples,
+      ...(survey.usesReads && { reads: survey.readsAfter(prefix) }),
+    };
+    const search = new TrialSearch(stage, subject, survey.generated, this.#serialRuns);
+    const cluster = this.#extended.clusterFor(stage.base);
+    const report = orNoResult(() =>
+      fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race(),
+    );
+    if (report instanceof NoResult) return { report: report.report, problems: { [report.message]: 1 } };
+    const generated: Counts = Object.fromEntries(search.generated.map((field) => [field, 1]));
+    return { report, generated, compared: { [fault ? 'faults' : 'pairs']: 1 } };
+  }
+
+  #makeAgenda(stage: Stage): Agenda {
+    const { test, faults, clusterFor } = this.#extended;
+    const cluster = clusterFor(stage.base);
+    const stubs = stubsOf(cluster).map((node) => cluster.roster.names[node]!);
+    const survey = new Survey(stage, recordedStepsIn(test!.functions.workload), stubs);
+    if (!survey.candidates.some(({ writes }) => writes))
+      throw new NoResult('no step sends a write over HTTP/1 that succeeds', survey.report);
+    const { disabledRules } = stage.scenario;
+    const hasPairs = test!.maxClients > 1 && isRuleOn(disabledRules, 'data/serializable');
+    const hasFaults = faults.draws('call-fault') && isRuleOn(disabledRules, 'data/atomic');
+    const targets = cluster.serversByGroup(faults.on).flat();
+    const trials = [
+      ...(hasPairs ? choosePairs(survey) : []),
+      ...(hasFaults ? chooseFaults(survey) : []).filter(({ fault }) => targets.includes(fault!.nodes[0] as NodeId)),
+    ];
+    if (trials.length === 0)
+      throw new NoResult('`test.clients`, `faults` and `rules` leave no pair and no fault to try', survey.report);
+    return { survey, trials: trials.sort((left, right) => left.rank - right.rank) };
+  }
+
+  #stageOf(scenario: Scenario, run: RunPlan): Stage {
+    const { test, clusterFor, startDateMillis = DEFAULT_START_MILLIS } = this.#extended;
+    const base = (this.#base ??= withGuards(() => {
+      scenario.learning!.learn(false);
+      return scenario.drawWithoutFaults!(new SeededStreams('0'));
+    }));
+    const { serverGroups = [], readyMadeGroups, roster } = clusterFor(base);
+    const services = serverGroups
+      .filter((group) => !readyMadeGroups.includes(group))
+      .map((group) => roster.groups[group]!);
+    return { scenario, base, services, startDateMillis, ignore: test!.serialRuns!.ignore, run };
+  }
+}
+
+/** Returns the nodes that are no servers. */
+export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster): NodeId[] {
+  return faultableGroups.filter((group) => !serverGroups.includes(group)).flatMap((group) => roster.groups[group]!);
+}
+
+/** Returns a gap if trials were due, and none has compared any data. */
+export function findUncompared({ serialRuns: { compared, problems } = {} }: Tested): Gap[] {
+  if (compared !== undefined || problems === undefined) return [];
+  const reasons = Object.keys(problems).sort().join('; ');
+  return [
+    {
+      rule: 'data/compared',
+      text: `\`serialRuns\` has compared no data: ${reasons}. It needs a step that writes, and a database, a stub or a step that reads.`,
+    },
+  ];
+}
+
+function orNoResult<Result>(work: () => Result): Result | NoResult {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof NoResult) return error;
+    throw error;
+  }
+}

@@ -1,0 +1,196 @@
+/** Runs the schedules of one trial, and as many serial runs as it takes to explain them. */
+import {
+  describeCallFault,
+  MILLISECOND,
+  SECOND,
+  type Micros,
+  type Plan,
+  type RuleFinding,
+  type RunReport,
+} from '@barksim/sim-core';
+import { compareSnapshots, learnGenerated } from '../snapshots/compare.ts';
+import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
+import {
+  aimAt,
+  callsBetween,
+  mayWrite,
+  NoResult,
+  planOf,
+  runScript,
+  type Aim,
+  type ScriptRun,
+  type Stage,
+} from './run-script.ts';
+import { SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
+
+const HOLD_MICROS: Micros = 400 * MILLISECOND;
+/** A request with more writes is held only at this many at each end. */
+const HOLDS_PER_END = 3;
+const RECOVER_MICROS: Micros = 8 * SECOND;
+/** A difference counts only if it lasts with this wait. A lease or a sweeper may repair it. */
+const CONFIRM_MICROS: Micros = 64 * SECOND;
+const MAX_CACHED_RUNS = 64;
+
+/** What all runs of a trial share. */
+export type Subject = Pick<Script, 'prefix' | 'shiftsIds'> & Pick<Sending, 'examples' | 'reads'>;
+
+export interface Schedule
+  extends Pick<Sending, 'mode' | 'order' | 'waitMicros' | 'leadMicros'>, Pick<Expectation, 'how'> {
+  readonly aim?: Aim | undefined;
+}
+
+interface Attempt {
+  readonly schedule: Schedule;
+  readonly run: ScriptRun;
+  readonly finding: RuleFinding | undefined;
+}
+
+/** The methods throw NoResult. */
+export class TrialSearch {
+  /** Grows if a serial run shows further generated fields. */
+  generated: readonly string[];
+  readonly #stage: Stage;
+  readonly #subject: Subject;
+  readonly #cache: Map<string, ScriptRun>;
+
+  /** `cache` keeps serial runs for other trials. */
+  constructor(stage: Stage, subject: Subject, generated: readonly string[], cache = new Map<string, ScriptRun>()) {
+    this.#stage = stage;
+    this.#subject = subject;
+    this.generated = generated;
+    this.#cache = cache;
+  }
+
+  /** Holds each request before each of its writes while the other runs. Then starts both at once. */
+  race(): RunReport {
+    const order = [0, this.#subject.examples.length - 1];
+    this.#checkEffect(order, SETTLE_MICROS);
+    const holds = (order[1] === 0 ? [order] : [order, order.toReversed()]).flatMap((each) => this.#holdsOf(each));
+    return this.#search([
+      ...holds,
+      { mode: 'race', order, waitMicros: SETTLE_MICROS, leadMicros: 0, how: 'both start at the same time' },
+    ]);
+  }
+
+  disturb(aim: Aim, caller: string): RunReport {
+    const { calls } = this.#checkEffect([0], RECOVER_MICROS);
+    const { action, call: kind = '', durationMicros = 0 } = aim;
+    const medium = calls.find((call) => call.kind === kind)?.medium ?? 'stream';
+    const how = `${caller} ${describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind })}`;
+    const report = this.#search([{ mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, aim, how }]);
+    if (report.affectedCalls.length === 0)
+      throw new NoResult('the call at which a fault aims is not made again', report);
+    return report;
+  }
+
+  /** Returns a plan that judges its own outcome. */
+  planWithVerdict(schedule: Schedule): Plan {
+    return this.#withVerdict(this.#attempt(schedule));
+  }
+
+  /** Returns the serial run. Requests without a visible effect would pass empty. */
+  #checkEffect(order: readonly number[], waitMicros: Micros): ScriptRun {
+    const run = this.#serial(order, waitMicros);
+    const { examples, reads } = this.#subject;
+    const routes = [...new Set(examples.map(({ route }) => route))].join(' and ');
+    if (!run.replies.some(({ isAccepted }) => isAccepted))
+      throw new NoResult(`${routes} cannot be repeated`, run.report);
+    const noise = { generated: [], ignore: this.#stage.ignore };
+    if (reads !== undefined && compareSnapshots(run.state, this.#serial([], waitMicros).state, noise).rows.length === 0)
+      throw new NoResult(`no database, stub or read shows an effect of ${routes}`, run.report);
+    return run;
+  }
+
+  /** A request without writes is held at the reply to its last read. That finds stale caches. */
+  #holdsOf(order: readonly number[]): Schedule[] {
+    const run = this.#serial(order, SETTLE_MICROS);
+    const { startMicros, firstMicros } = run;
+    const calls = callsBetween(run, startMicros, startMicros + firstMicros).filter(({ medium }) => medium !== 'file');
+    const writes = calls
+      .filter(mayWrite)
+      .filter((_, at, { length }) => at < HOLDS_PER_END || at >= length - HOLDS_PER_END);
+    const [action, where] = writes.length > 0 ? (['delay', 'before'] as const) : (['delay-reply', 'after'] as const);
+    return (writes.length > 0 ? writes : calls.slice(-1)).map((call) => ({
+      mode: 'race',
+      order,
+      waitMicros: SETTLE_MICROS,
+      leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
+      aim: aimAt(call, action, HOLD_MICROS + firstMicros),
+      how: `the first waits ${where} ${call.kind} while the second runs`,
+    }));
+  }
+
+  /** Returns the run with the gravest result: wrong data, another violation, a warning, or none. */
+  #search(schedules: readonly Schedule[]): RunReport {
+    const attempts: Attempt[] = [];
+    for (const schedule of schedules) {
+      const first = this.#attempt(schedule);
+      attempts.push(hasWrongData(first) ? this.#attempt({ ...schedule, waitMicros: CONFIRM_MICROS }) : first);
+      if (hasWrongData(attempts.at(-1)!)) break;
+    }
+    const gravest =
+      attempts.find(hasWrongData) ??
+      attempts.find(({ run }) => run.report.violations.length > 0) ??
+      attempts.find(({ finding, run }) => finding !== undefined || run.report.remarks.length > 0) ??
+      attempts[0]!;
+    return gravest.finding === undefined
+      ? gravest.run.report
+      : this.#stage.run(this.#stage.scenario, this.#withVerdict(gravest));
+  }
+
+  #attempt(schedule: Schedule): Attempt {
+    const { mode, order, waitMicros, aim, how } = schedule;
+    const { ignore } = this.#stage;
+    const script = this.#scriptOf(schedule);
+    const { startMicros } = this.#serial(mode === 'fault' ? [0] : order, waitMicros);
+    const run = runScript(this.#stage, planOf(this.#stage, script, startMicros, aim));
+    const serial: ScriptRun[] = [];
+    const find = (): RuleFinding | undefined =>
+      judge(script.sending!, run, { serial, generated: this.generated, how }, ignore);
+    for (const each of ordersToRun(schedule, run)) {
+      serial.push(this.#serial(each, waitMicros));
+      if (find() === undefined) return { schedule, run, finding: undefined };
+    }
+    // The survey may never have filled the field that differs.
+    for (const {
+      serial: { replies, state },
+    } of compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2)) {
+      const learned = learnGenerated(state, this.#serial(orderOf(replies), waitMicros, 1).state);
+      this.generated = [...new Set([...this.generated, ...learned])].sort();
+    }
+    return { schedule, run, finding: find() };
+  }
+
+  #withVerdict({ schedule, run }: Attempt): Plan {
+    const serial = ordersToRun(schedule, run)
+      .map((order) => this.#serial(order, schedule.waitMicros))
+      .map(({ replies, state }) => ({ replies, state }));
+    const { plan } = run.report;
+    return { ...plan, script: { ...plan.script!, expected: { serial, generated: this.generated, how: schedule.how } } };
+  }
+
+  #serial(order: readonly number[], waitMicros: Micros, variant: Script['variant'] = 0): ScriptRun {
+    const script = { ...this.#scriptOf({ mode: 'serial', order, waitMicros, how: '' }), variant };
+    const key = JSON.stringify(script);
+    const run = this.#cache.get(key) ?? runScript(this.#stage, planOf(this.#stage, script));
+    this.#cache.delete(key);
+    this.#cache.set(key, run);
+    if (this.#cache.size > MAX_CACHED_RUNS) this.#cache.delete(this.#cache.keys().next().value!);
+    return run;
+  }
+
+  #scriptOf({ aim: _aim, how: _how, ...timing }: Schedule): Script {
+    const { prefix, shiftsIds, ...requests } = this.#subject;
+    return { variant: 0, shiftsIds, prefix, sending: { ...requests, ...timing } };
+  }
+}
+
+/** The report of a fault also needs the state without the request. */
+function ordersToRun({ mode }: Schedule, { replies }: ScriptRun): number[][] {
+  const orders = ordersFor(replies);
+  return mode === 'fault' ? [[0], [], ...orders.filter(({ length }) => length > 1)] : orders;
+}
+
+function hasWrongData({ finding }: Attempt): boolean {
+  return finding !== undefined && finding.isWarning !== true;
+}
