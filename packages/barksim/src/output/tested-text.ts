@@ -68,7 +68,7 @@ export function describeSerialRuns(
   { style, width }: Pick<Terminal, 'style' | 'width'>,
   { serialRuns = {} }: Tested,
 ): string {
-  const { planned, compared = {}, generated = {}, problems = {} } = serialRuns;
+  const { planned, compared = {}, generated = {}, problems = {}, unusedIgnores = {} } = serialRuns;
   if (planned === undefined) return '';
   const [pairs = 0, faults = 0] = ['pairs', 'faults'].map((kind) => Number(Object.keys(planned[kind]!)[0]));
   const tried = [compared, problems].flatMap(Object.values).reduce((sum, count) => sum + count, 0);
@@ -82,6 +82,7 @@ export function describeSerialRuns(
       .sort(byName)
       .map(([reason, count]) => `${counted(count, 'trial')} compared nothing: ${reason}`),
     ...(fields.length === 0 ? [] : [`generated, so a lost change cannot show: ${fields.join(', ')}`]),
+    ...describeNames('in `ignore`, but not in the data without faults', '', unusedIgnores),
   ];
   return [
     style.strong('Compared with serial runs'),

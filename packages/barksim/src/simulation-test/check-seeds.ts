@@ -16,7 +16,7 @@ import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
 import { describeRemarks, describeUnknownSteps, findUnseen } from '../output/remarks-text.ts';
 import { describeOtherViolations } from '../output/run-text.ts';
-import { describeFirstRun, describeGaps } from '../output/tested-text.ts';
+import { describeFirstRun, describeGaps, describeSerialRuns } from '../output/tested-text.ts';
 import { runCampaign } from '../runs.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
@@ -134,6 +134,7 @@ function checkExpectations({ scenario, options, choice, result }: FinishedTest):
     throw new SimulationError(`${ran}, but none reached these names of mustCover:${names.join('')}`);
   }
   const notes = [
+    ...[describeSerialRuns(OUTPUT, result.tested)].filter((text) => text !== ''),
     ...describeUnknownSteps(OUTPUT, result.tested),
     ...describeRemarks(OUTPUT, result.remarks, findUnseen(scenario, result)),
   ];

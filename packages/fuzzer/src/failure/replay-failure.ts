@@ -55,7 +55,7 @@ export function replayFailure(
   failure: Failure,
   tracing: Pick<RunOptions, 'trace' | 'peek'> = {},
 ): Replay {
-  const { usable, fingerprint: earlier } = makeUsable(scenario, failure);
+  const { usable, earlier } = makeUsable(scenario, failure);
   const options = replayOptions(usable);
   const report = runSeed(scenario, failure.seed, { ...options, ...tracing, lastEvents: LAST_EVENTS_KEPT });
   const found = failureOf(scenario, report);
@@ -63,7 +63,7 @@ export function replayFailure(
   // After a change of the code or of the file, the seed may pass by itself.
   const replayed = found && { ...found, ...(isSameRun && originOf(failure)) };
   const replay = { report, failure: replayed, isSameRun, hasDroppedTapes: usable.plan.tapes !== failure.plan.tapes };
-  const other = earlier ?? (isSameRun ? failure : runSeed(scenario, failure.seed, options)).fingerprint;
+  const other = (earlier ?? (isSameRun ? failure : runSeed(scenario, failure.seed, options))).fingerprint;
   if (other !== report.fingerprint)
     return { ...replay, outcome: 'nondeterministic', divergence: findDivergence(scenario, failure.seed, options) };
   return { ...replay, outcome: outcomeOf(scenario, usable, report), divergence: undefined };
@@ -83,18 +83,18 @@ function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof try
   const tried = tryTapes(scenario, failure);
   const trials = scenario.extension?.trials;
   if (trials === undefined || failure.plan.trialSeed === undefined) return tried;
-  const { fingerprint, violations } = runSeed(scenario, failure.seed, replayOptions(tried.usable));
+  const { fingerprint, violations } = tried.earlier ?? runSeed(scenario, failure.seed, replayOptions(tried.usable));
   if (fingerprint === failure.fingerprint && violations[0]?.seen === failure.violation.seen) return tried;
   const plan = trials.renew(scenario, withoutTapes(failure.plan));
   return { usable: { ...failure, plan, options: { ...failure.options, untilMicros: usualEndMicros(scenario, plan) } } };
 }
 
-/** Also returns the fingerprint of the run with tapes, if that has ended. */
-function tryTapes(scenario: Scenario, failure: Failure): { usable: Failure; fingerprint?: string } {
+/** Also returns the report of the run with tapes, if that has ended. */
+function tryTapes(scenario: Scenario, failure: Failure): { usable: Failure; earlier?: RunReport } {
   if (failure.plan.tapes === undefined) return { usable: failure };
   try {
-    const { hasLeftTapes, fingerprint } = runSeed(scenario, failure.seed, replayOptions(failure));
-    if (hasLeftTapes !== true) return { usable: failure, fingerprint };
+    const earlier = runSeed(scenario, failure.seed, replayOptions(failure));
+    if (earlier.hasLeftTapes !== true) return { usable: failure, earlier };
     return { usable: { ...failure, plan: withoutTapes(failure.plan) } };
   } catch (error) {
     return { usable: error instanceof StaleTapeError ? { ...failure, plan: withoutTapes(failure.plan) } : failure };

@@ -90,6 +90,12 @@ export class ConnectionRecorder implements Delivery {
     return (this.#newest.find((each) => each.kind === kind) ?? this.#newest[0])?.call;
   }
 
+  /** Ends a call that a trial takes from its step. That its client gives up later means nothing. */
+  withdraw(call: Call): void {
+    this.#records.get(call)?.end('kept for the trial', false);
+    this.#records.delete(call);
+  }
+
   noteArrival(length: number): void {
     this.#arrivedBytes += length;
     while (this.#inFlight.length > 0 && this.#inFlight[0]!.offset < this.#arrivedBytes)

@@ -75,7 +75,8 @@ export class ClientConnection implements ConnectionEvents, Interceptor {
     this.recorder?.onSent(readings, bytes.length);
     const { peer } = this.#connection.endpoints;
     if (peer === this.#guest.nodeId) return;
-    this.#watched.onWrite?.(this.#connection, bytes, readings);
+    const kept = this.#watched.onWrite?.(this.#connection, bytes, readings);
+    if (kept !== undefined) return this.recorder?.withdraw(kept);
     const name = this.#guest.options.hostNames[peer];
     const receiver = name === this.#watched.groupOf(peer) ? undefined : name;
     for (const call of calls) {

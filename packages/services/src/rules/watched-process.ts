@@ -3,7 +3,7 @@ import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
 import type { Guest, TcpConnection } from '@barksim/processes';
 import { MINUTE, type Rule, type RuleFinding } from '@barksim/sim-core';
 import type { StubCalls } from '../snapshots/stub-calls.ts';
-import type { Reading } from '@barksim/wire';
+import type { Call, Reading } from '@barksim/wire';
 import { CallHistory } from './call-history.ts';
 import { CutResponses } from './cut-responses.ts';
 import { IncomingRequests } from './incoming-requests.ts';
@@ -51,8 +51,9 @@ export class WatchedProcess {
   isStoppedByRule = false;
   /** The longest delay of its timers so far, up to the default time to recover. */
   longestTimerMicros = 0;
-  /** Gets each write to a connection that the process has opened, before it is sent. */
-  onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => void) | undefined = undefined;
+  /** Gets each write to a connection that the process has opened, before it is sent. Returns a call that it keeps. */
+  onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => Call | undefined) | undefined =
+    undefined;
 
   constructor(guest: Guest, options: RuleOptions) {
     this.guest = guest;

@@ -70,7 +70,7 @@ function judgeRace(
   const statuses = `statuses together: ${statusesOf(outcome)}; one after another: ${statusesOf(inOrder)}`;
   if (!isSame(closest)) {
     const lines = [
-      `no order of ${routes.join(' and ')} leaves this data`,
+      `${name}: no order of the two requests leaves this data`,
       expected.how,
       statuses,
       ...labeled('only together', describeDifference(closest.difference)),

@@ -4,7 +4,7 @@
  */
 import type { Guest, TcpConnection } from '@barksim/processes';
 import type { Micros, NodeId } from '@barksim/sim-core';
-import { MessageReader, readHeader, TLS_HELLO_START, type HttpState, type Reading } from '@barksim/wire';
+import { MessageReader, readHeader, TLS_HELLO_START, type Call, type HttpState, type Reading } from '@barksim/wire';
 import { collectHeaders, type HttpReply, type HttpRequest } from '../recording/exchange.ts';
 import { DROPPED_HEADER } from '../recording/read-har.ts';
 import { watchedOf } from '../rules/watched-process.ts';
@@ -36,9 +36,8 @@ export class RequestGate {
   /** Requests to `stubs` pass unseen. */
   constructor(guest: Guest, stubs: readonly NodeId[]) {
     this.#guest = guest;
-    watchedOf(guest).onWrite = (connection, bytes, readings) => {
-      if (!stubs.includes(connection.endpoints.peer)) this.#onWrite(connection, bytes, readings);
-    };
+    watchedOf(guest).onWrite = (connection, bytes, readings) =>
+      stubs.includes(connection.endpoints.peer) ? undefined : this.#onWrite(connection, bytes, readings);
   }
 
   /** Call this before each step. */
@@ -72,14 +71,15 @@ export class RequestGate {
     return { status: response.status, body: await response.text() };
   }
 
-  #onWrite(connection: TcpConnection, bytes: string, readings: readonly Reading[]): void {
+  #onWrite(connection: TcpConnection, bytes: string, readings: readonly Reading[]): Call | undefined {
     if (bytes.startsWith(TLS_HELLO_START)) this.#withTls.add(connection);
-    const [http] = readings
+    const [call] = readings
       .flatMap(({ protocol, events }) => (protocol?.isMultiplexed === true ? [] : events))
-      .flatMap((event) => (event.type === 'call' && event.call.http) || []);
-    if (http !== undefined && readHeader(bytes, OWN_HEADER) === undefined)
-      this.#begin(connection, bytes.split(' ', 1)[0]!, http);
+      .flatMap((event) => (event.type === 'call' ? event.call : []));
+    const isOfStep = call?.http !== undefined && readHeader(bytes, OWN_HEADER) === undefined;
+    if (isOfStep) this.#begin(connection, bytes.split(' ', 1)[0]!, call.http);
     this.#readers.get(connection)?.read(bytes);
+    return isOfStep && this.#isClosed ? call : undefined;
   }
 
   #begin(connection: TcpConnection, method: string, http: HttpState): void {

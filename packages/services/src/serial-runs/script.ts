@@ -96,6 +96,8 @@ export interface SerialRunCounts {
   /** The trials that have compared data, by kind. */
   readonly compared?: Counts;
   readonly generated?: Counts;
+  /** The entries of `ignore` that match nothing in the survey. */
+  readonly unusedIgnores?: Counts;
   /** The reasons why trials have compared nothing. */
   readonly problems?: Counts;
 }

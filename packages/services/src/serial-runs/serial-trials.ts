@@ -86,8 +86,12 @@ export class SerialTrials implements Trials {
       fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race(),
     );
     if (report instanceof NoResult) return { report: report.report, problems: { [report.message]: 1 } };
-    const generated: Counts = Object.fromEntries(search.generated.map((field) => [field, 1]));
-    return { report, generated, compared: { [fault ? 'faults' : 'pairs']: 1 } };
+    return {
+      report,
+      generated: countsOf(search.generated),
+      unusedIgnores: countsOf(survey.unusedIgnores),
+      compared: { [fault ? 'faults' : 'pairs']: 1 },
+    };
   }
 
   #makeAgenda(stage: Stage): Agenda {
@@ -139,6 +143,10 @@ export function findUncompared({ serialRuns: { compared, problems } = {} }: Test
       text: `\`serialRuns\` has compared no data: ${reasons}. It needs a step that writes, and a database, a stub or a step that reads.`,
     },
   ];
+}
+
+function countsOf(names: readonly string[]): Counts {
+  return Object.fromEntries(names.map((name) => [name, 1]));
 }
 
 function orNoResult<Result>(work: () => Result): Result | NoResult {

@@ -4,7 +4,7 @@ import { isFromMail, type LinkedExchange } from '../recording/link.ts';
 import type { RecordedStep } from '../recording/recorded-requests.ts';
 import { isWriteRoute, routeOf } from '../recording/routes.ts';
 import { slotsOf } from '../recording/slots.ts';
-import { learnGenerated } from '../snapshots/compare.ts';
+import { learnGenerated, unusedIgnores } from '../snapshots/compare.ts';
 import { callsBetween, NoResult, planOf, runScript, type AimedCall, type ScriptRun, type Stage } from './run-script.ts';
 import { SETTLE_MICROS, type Example } from './script.ts';
 
@@ -24,6 +24,7 @@ export interface Candidate {
 export class Survey {
   readonly candidates: readonly Candidate[];
   readonly generated: readonly string[];
+  readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
   /** Whether the replies to reads count as state, because no request changes a database. */
   readonly usesReads: boolean;
@@ -48,6 +49,8 @@ export class Survey {
     this.usesReads = run.surveyed.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),
     );
+    // The survey has no replies among its tables.
+    this.unusedIgnores = this.usesReads ? [] : unusedIgnores([run.state], stage.ignore);
     this.candidates = run.surveyed.flatMap(({ step, method, index, request, isAccepted, tables, atMicros }, at) => {
       if (!isAccepted) return [];
       const route = this.#exchangeOf(step)?.route ?? routeOf(request);

@@ -1,0 +1,61 @@
+import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
+import { callFromEventLoop, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { beforeAll, describe, expect, it } from 'vitest';
+import * as bank from './serial-runs/bank.sim.ts';
+
+const fuzz = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
+const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSeed(scenario, seed));
+
+describe('a lost update without a check', () => {
+  let result: CampaignResult;
+  let failure: Failure;
+  const replay = (scenario: Scenario) =>
+    callFromEventLoop(() => replayFailure(scenario, adaptFailure(scenario, failure)));
+  beforeAll(async () => {
+    result = await fuzz(bank.racy);
+    failure = JSON.parse(JSON.stringify(result.failures[0]!.failure));
+  }, 120_000);
+
+  it('fails a trial, which names the overlap and the wrong value', () => {
+    expect(result.failures).toMatchObject([{ seed: 'trial-0', title: bank.RACE }]);
+    expect(failure.violation.seen).toContain('the first waits before POST ledger/entries');
+    expect(failure.violation.seen).toContain('5 instead of 10');
+  });
+
+  it('is the same run from its file and from its name', async () => {
+    expect(await replay(bank.racy)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
+    expect((await run(bank.racy, 'trial-0')).fingerprint).toBe(failure.fingerprint);
+  });
+
+  it('is compared with new serial runs after the data has changed its form', async () => {
+    expect((await replay(bank.racyWithField)).outcome).toBe('reproduced');
+    expect((await replay(bank.fixed)).outcome).toBe('gone');
+  });
+
+  it('can be ignored by its field, or accepted by its title', async () => {
+    expect((await replay(bank.ignoring)).outcome).toBe('gone');
+    expect((await replay(bank.accepting)).report.remarks).toMatchObject([{ kind: 'accepted', title: bank.RACE }]);
+  });
+});
+
+describe('serialRuns', () => {
+  it('passes a correct service, and counts its trials and generated fields', async () => {
+    const result = await fuzz(bank.fixed);
+    expect(verdictOf(result)).toBe('pass');
+    expect(result.tested.serialRuns).toMatchObject({
+      planned: { pairs: { 2: 1 }, faults: { 0: 1 } },
+      compared: { pairs: 1 },
+      generated: { 'replies.GET /account.body.changedAt': 1 },
+    });
+  });
+
+  it('finds a call that a lost reply repeats, unless it has an idempotency key', async () => {
+    const { violations } = await run(bank.withoutKey, 'trial-1');
+    expect(violations).toMatchObject([{ title: 'data/atomic: POST /deposits with a fault (ledger.POST /entries)' }]);
+    expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
+  });
+
+  it('is not tested if no request writes', async () => {
+    expect((await fuzz(bank.onlyReading)).gaps).toMatchObject([{ rule: 'data/compared' }]);
+  });
+});

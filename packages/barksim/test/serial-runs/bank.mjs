@@ -1,0 +1,36 @@
+// Keeps a balance in memory, and tells a ledger about each deposit. The variable BUG plants a bug.
+import { randomUUID } from 'node:crypto';
+import http from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+const { BUG, EXTRA_FIELD } = process.env;
+const token = randomUUID();
+const account = { balance: 0, changedAt: null, extra: EXTRA_FIELD };
+
+/** Repeats a request until it has a reply. */
+async function book(key) {
+  const sent = new Promise((resolve, reject) => {
+    const options = { method: 'POST', headers: BUG === 'no key' ? {} : { 'idempotency-key': key } };
+    http
+      .request('http://ledger/entries', options, (reply) => resolve(reply.resume()))
+      .on('error', reject)
+      .end();
+  });
+  await sent.catch(() => sleep(100).then(() => book(key)));
+}
+
+async function deposit() {
+  const { balance } = account;
+  await book(randomUUID());
+  account.balance = (BUG === 'lost update' ? balance : account.balance) + 5;
+  account.changedAt = new Date();
+}
+
+http
+  .createServer(async ({ method, url, headers }, response) => {
+    if (url === '/token') return void response.end(token);
+    if (headers.authorization !== token) return void response.writeHead(401).end();
+    if (method === 'POST') await deposit();
+    response.end(JSON.stringify(account));
+  })
+  .listen(80);

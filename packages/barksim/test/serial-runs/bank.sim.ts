@@ -1,0 +1,32 @@
+import { defineScenario } from '@barksim/authoring';
+import { nodeProcess, stub } from '@barksim/services';
+
+const headers = { authorization: '' };
+const send = async (method: string, path: string) => (await fetch(`http://bank${path}`, { method, headers })).text();
+const read = () => send('GET', '/account');
+
+function bank(name: string, env: Record<string, string>, options: object = {}) {
+  return defineScenario({
+    name,
+    nodes: { bank: nodeProcess('./test/serial-runs/bank.mjs', { env }), ledger: stub('./test/serial-runs/ledger.mjs') },
+    faults: [],
+    test: { steps: 2 },
+    setup: async () => (headers.authorization = await send('GET', '/token')),
+    workload: { deposit: () => send('POST', '/deposits'), read },
+    serialRuns: true,
+    ...options,
+  });
+}
+
+const LOST_UPDATE = { BUG: 'lost update' };
+const ONLY_FAULTS = { faults: ['call-fault'], test: { steps: 2, clients: 1 } };
+
+export const RACE = 'data/serializable: POST /deposits twice at once (replies.GET /account)';
+export const racy = bank('racy', LOST_UPDATE);
+export const racyWithField = bank('racy-with-field', { ...LOST_UPDATE, EXTRA_FIELD: 'new' });
+export const fixed = bank('fixed', { EXTRA_FIELD: 'new' });
+export const ignoring = bank('ignoring', LOST_UPDATE, { serialRuns: { ignore: ['*.balance'] } });
+export const accepting = bank('accepting', LOST_UPDATE, { rules: { accept: { [RACE]: 'rare' } } });
+export const withoutKey = bank('without-key', { BUG: 'no key' }, ONLY_FAULTS);
+export const withKey = bank('with-key', {}, ONLY_FAULTS);
+export const onlyReading = bank('only-reading', {}, { workload: { read }, rules: { disable: ['process/takes-part'] } });
