@@ -114,11 +114,11 @@ export class PostgresProtocol implements Protocol {
   }
 
   /** The tables of other databases than that of the options have its name in front. */
-  readTables(): Tables | string {
+  readTables(variant: IdVariant): Tables | string {
     this.#deadlocks.reportWithoutRetry();
     const tables: Record<string, readonly Row[]> = {};
     for (const database of this.#listDatabases()) {
-      const found = readTables(this.#monitorOf(database));
+      const found = readTables(this.#monitorOf(database), variant);
       if (typeof found === 'string') return found;
       const prefix = database === this.server.database ? '' : `${database}.`;
       for (const [name, rows] of Object.entries(found)) tables[prefix + name] = rows;

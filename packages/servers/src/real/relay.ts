@@ -96,8 +96,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return this.#tape.branch((exchange) => this.protocol.query(this.#link.branch(exchange), text));
   }
 
-  readTables(): Tables | string {
-    return this.protocol.readTables();
+  readTables(variant: IdVariant): Tables | string {
+    return this.protocol.readTables(variant);
   }
 
   shiftIds(variant: IdVariant): void {

@@ -10,8 +10,9 @@ import { stopBusyProcess } from '../rules/busy-loops.ts';
 import { checkStop } from '../rules/graceful-stop.ts';
 import { adviseLocalhost } from '../rules/localhost.ts';
 import { checkEnd } from '../rules/process-end.ts';
-import { watchedOf, WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
+import { WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
 import { WatchedSocket } from '../rules/watched-socket.ts';
+import { stubCalls } from '../snapshots/stub-calls.ts';
 import { FaultEffects } from './fault-effects.ts';
 
 export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
@@ -77,7 +78,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onRequest(served) {
       effects.onRequest(served);
       const request = requests.add(served);
-      watchedOf(guest.machine.main.guest).stubCalls?.add(request);
+      stubCalls.get(guest.machine)?.add(request);
       activity?.noteRequest(request);
       return requests.listenTo(request);
     },

@@ -2,7 +2,6 @@
 import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
 import type { Guest } from '@barksim/processes';
 import { MINUTE, type Rule, type RuleFinding } from '@barksim/sim-core';
-import type { StubCalls } from '../snapshots/stub-calls.ts';
 import { CallHistory } from './call-history.ts';
 import { CutResponses } from './cut-responses.ts';
 import { IncomingRequests } from './incoming-requests.ts';
@@ -44,8 +43,6 @@ export class WatchedProcess {
   readonly cutResponses = new CutResponses(this);
   /** The threads of a process share it, because a logger may print in a worker. */
   readonly lastOutput: LastOutput;
-  /** Set in the main process of a stub, if the run reads snapshots. */
-  stubCalls: StubCalls | undefined = undefined;
   /** Whether a rule has ended the process. */
   isStoppedByRule = false;
   /** The longest delay of its timers so far, up to the default time to recover. */

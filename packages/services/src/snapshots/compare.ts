@@ -51,9 +51,9 @@ interface NamedRow extends TableRow {
 
 /** The number of references across which rows are told apart. */
 const NAMING_ROUNDS = 2;
-/** Times and short values are equal by chance, so they refer to nothing. */
+/** Times and short values are equal by chance, so they refer to nothing. A rowid of SQLite has a `#`. */
 const TIME = /\b\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|^[12]\d{9}(?:\d{3}){0,2}(?:\.\d+)?$/;
-const MIN_ID_LENGTH = 6;
+const SHORT = /^[^#]{0,5}$/;
 /** Pairing takes quadratic time. */
 const MAX_PAIRED_ROWS = 200;
 
@@ -121,7 +121,7 @@ function nameRows(
 /** Returns an empty string if the cell cannot be an id. */
 function idOf(cell: Cell): string {
   const text = typeof cell === 'object' ? '' : String(cell);
-  return text.length < MIN_ID_LENGTH || TIME.test(text) ? '' : text;
+  return SHORT.test(text) || TIME.test(text) ? '' : text;
 }
 
 /** Names each generated value that is in several fields after the rows that have it. */

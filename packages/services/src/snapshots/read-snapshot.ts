@@ -7,7 +7,7 @@ import { watchedOf } from '../rules/watched-process.ts';
 import { mapFields } from './fields.ts';
 import { cellOfText, type Cell, type DataSource, type IdVariant, type Snapshot, type Tables } from './snapshot.ts';
 import { readSqlite } from './sqlite-tables.ts';
-import { StubCalls } from './stub-calls.ts';
+import { stubCalls, StubCalls } from './stub-calls.ts';
 
 interface Reading {
   readonly variant: IdVariant;
@@ -26,8 +26,7 @@ export function prepareSnapshots(
   readings.set(tester, { variant, withData });
   for (const [name, machine] of listMachines(tester)) {
     if (machine === undefined) continue;
-    const watched = watchedOf(machine.main.guest);
-    if (watched.options.isStub === true) watched.stubCalls = new StubCalls();
+    if (watchedOf(machine.main.guest).options.isStub === true) stubCalls.set(machine, new StubCalls());
     const source = findSource(machine);
     if (shiftsIds) asHarness(tester, () => source?.shiftIds?.(variant));
     if ((source ?? readSqlite(tester, machine, variant)) !== undefined) withData.add(name);
@@ -57,12 +56,14 @@ function withParsedJson(tables: Tables): Tables {
 
 function readMachine(tester: Guest, machine: Machine, variant: IdVariant): Tables | string | undefined {
   const source = findSource(machine);
-  return source === undefined ? readSqlite(tester, machine, variant) : asHarness(tester, () => source.readTables());
+  return source === undefined
+    ? readSqlite(tester, machine, variant)
+    : asHarness(tester, () => source.readTables(variant));
 }
 
 function findSource({ main: { guest } }: Machine): DataSource | undefined {
   if (guest.device !== undefined && 'readTables' in guest.device) return guest.device as DataSource;
-  return Reflect.get(guest.process, Symbol.for('barksim.data')) ?? watchedOf(guest).stubCalls;
+  return Reflect.get(guest.process, Symbol.for('barksim.data')) ?? stubCalls.get(guest.machine);
 }
 
 /** Returns the other nodes. One that is down has no machine. */

@@ -18,7 +18,7 @@ export type IdVariant = 0 | 1;
 /** A server that keeps data. */
 export interface DataSource {
   /** Returns the committed data, or the reason why it cannot be read now. JSON may stay text. */
-  readTables(): Tables | string;
+  readTables(variant: IdVariant): Tables | string;
   /** Gives each sequence its own range, so that an id names one row. */
   shiftIds?(variant: IdVariant): void;
 }

@@ -1,10 +1,14 @@
 /** The HTTP requests that a stub has got, as a table for each route. */
 import type { IncomingMessage } from 'node:http';
+import type { Guest } from '@barksim/processes';
 import { graphQlOperation } from '@barksim/wire';
 import { isWrite } from '../recording/routes.ts';
 import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import { canonicalText } from './fields.ts';
 import { cellOfText, type Cell, type DataSource, type Row, type Tables } from './snapshot.ts';
+
+/** Only has the stubs of runs that read snapshots. */
+export const stubCalls: WeakMap<Guest['machine'], StubCalls> = new WeakMap();
 
 export class StubCalls implements DataSource {
   readonly #calls: { readonly request: IncomingRequest; readonly chunks: Buffer[] }[] = [];
