@@ -1,7 +1,6 @@
 /** The data that a scenario and its test process exchange. */
 import type { Micros, Plan, WorldView } from '@barksim/sim-core';
 import type { Workload } from './planned-steps.ts';
-import type { ScriptOptions } from './serial-runs/script-player.ts';
 
 /** The options that the test process gets at its start. Plain data. */
 export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
@@ -18,8 +17,6 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
   readonly patienceMicros: Micros;
   /** Whether the rule `process/recovers` needs requests after the workload. */
   readonly repeatsFailedSteps: boolean;
-  /** Replaces the steps and the final check. */
-  readonly script?: ScriptOptions;
 }
 
 /** How far the test process has come. It exposes this as `progress`. */

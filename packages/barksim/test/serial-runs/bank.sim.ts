@@ -14,6 +14,8 @@ function bank(name: string, env: Record<string, string>, options: object = {}) {
     setup: async () => (headers.authorization = await send('GET', '/token')),
     workload: { deposit: () => send('POST', '/deposits'), read },
     serialRuns: true,
+    // A single seed may only read.
+    rules: { disable: ['process/takes-part'] },
     ...options,
   });
 }
@@ -29,4 +31,4 @@ export const ignoring = bank('ignoring', LOST_UPDATE, { serialRuns: { ignore: ['
 export const accepting = bank('accepting', LOST_UPDATE, { rules: { accept: { [RACE]: 'rare' } } });
 export const withoutKey = bank('without-key', { BUG: 'no key' }, ONLY_FAULTS);
 export const withKey = bank('with-key', {}, ONLY_FAULTS);
-export const onlyReading = bank('only-reading', {}, { workload: { read }, rules: { disable: ['process/takes-part'] } });
+export const onlyReading = bank('only-reading', {}, { workload: { read } });

@@ -2,6 +2,7 @@
 import type { RuleFinding } from '@barksim/sim-core';
 import { compareSnapshots, type Difference, type Noise } from '../snapshots/compare.ts';
 import { describeDifference, describePartialWrite, proposeIgnore } from '../snapshots/describe-difference.ts';
+import type { Snapshot } from '../snapshots/snapshot.ts';
 import type { Expectation, Outcome, Reply, Sending } from './script.ts';
 
 export const RULE_OF_MODE = { race: 'data/serializable', serial: 'data/serializable', fault: 'data/atomic' } as const;
@@ -109,18 +110,22 @@ function judgeFault(
     const seen = `${how}. The request gets ${statusesOf(outcome)}, and leaves ${describeDifference(closest.difference).join('; ')}.`;
     return { subject: `${route} is refused after a fault, but changes data`, seen, isWarning: true };
   }
-  const [before, complete] = [findOrder(serial, [])?.state, findOrder(serial, [0])?.state];
-  const partial = before && complete && describePartialWrite({ before, seen: state, complete }, noise);
   const lines = [
     `no run of ${route} without faults leaves this data`,
     how,
     `${replies.length > 1 ? 'statuses of the request and its retry' : 'status'}: ${statusesOf(outcome)}`,
-    ...labeled('written', partial?.made ?? []),
-    ...(partial?.missing.length
-      ? labeled('missing', partial.missing)
-      : labeled('only with the fault', describeDifference(closest.difference))),
+    ...describeFirstTry(replies.length > 1 ? beforeRetry : state, serial, noise),
+    ...labeled('in the end', describeDifference(closest.difference)),
   ];
   return violationOf(`${route} with a fault`, lines, closest.difference, noise);
+}
+
+/** Returns no lines unless the request is half applied. */
+function describeFirstTry(seen: Snapshot | undefined, serial: readonly Outcome[], noise: Noise): string[] {
+  const [before, complete] = [findOrder(serial, [])?.state, findOrder(serial, [0])?.state];
+  if (seen === undefined || before === undefined || complete === undefined) return [];
+  const { made, missing } = describePartialWrite({ before, seen, complete }, noise);
+  return made.length === 0 || missing.length === 0 ? [] : [...labeled('written', made), ...labeled('missing', missing)];
 }
 
 /** The title has the tables, so that one bug of a route does not hide the next. */

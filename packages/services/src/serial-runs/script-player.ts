@@ -7,6 +7,7 @@ import { isWriteRoute, routeOf } from '../recording/routes.ts';
 import { changedTables } from '../snapshots/compare.ts';
 import { prepareSnapshots, readSnapshot } from '../snapshots/read-snapshot.ts';
 import { cellOfText, type Row, type Snapshot } from '../snapshots/snapshot.ts';
+import type { TesterOptions } from '../test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
 import { RequestGate, type WrittenRequest } from './request-gate.ts';
 import {
@@ -32,6 +33,11 @@ export interface ScriptOptions extends Script {
   readonly stubs: readonly NodeId[];
   /** The rules of serial runs that are on. */
   readonly rules: readonly Rule[];
+}
+
+export interface ScriptedTesterOptions extends TesterOptions {
+  /** Replaces the steps and the final check. */
+  readonly script?: ScriptOptions;
 }
 
 export interface StepRunner {
@@ -187,17 +193,17 @@ export class ScriptPlayer {
         status: reply.status,
         body: isSuccess(reply) ? cellOfText(reply.body) : null,
       };
-      (replies[routeOf(read.request)] ??= []).push(this.#guest.mask(row));
+      (replies[routeOf(read.request)] ??= []).push(row);
     }
     return reads.length === 0 ? state : { ...state, nodes: { ...state.nodes, replies } };
   }
 
-  /** Masks credentials, because failure files keep snapshots. */
+  /** Does not mask. Runs learn different credentials, and a verdict must not depend on that. */
   async #readNodes(): Promise<Snapshot> {
     for (let retries = 0; ; retries += 1) {
       const state = readSnapshot(this.#guest);
       const [unreadable] = Object.entries(state.unreadable);
-      if (unreadable === undefined) return this.#guest.mask(state);
+      if (unreadable === undefined) return state;
       if (retries === READ_RETRIES) throw new ScriptProblem(`cannot read the data of ${unreadable.join(': ')}`);
       await this.#steps.sleep(SECOND);
     }

@@ -29,7 +29,7 @@ import { titleOfError } from '../rules/error-title.ts';
 import { isServerError } from '../rules/incoming-requests.ts';
 import { watchedOf } from '../rules/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../planned-steps.ts';
-import { ScriptPlayer } from '../serial-runs/script-player.ts';
+import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
 import type { TesterOptions, TestProgress } from '../test-contract.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
@@ -70,7 +70,7 @@ function noteOf(title: string, found: Problem): Omit<PlacedNote, 'type'> {
 
 export class TestRun {
   readonly #guest: Guest;
-  readonly #options: TesterOptions;
+  readonly #options: ScriptedTesterOptions;
   readonly #unknown: UnknownOutcomes;
   readonly #refuse: (problem: string) => never;
   readonly #context: TestContext;

@@ -31,7 +31,7 @@ import { afterRecordings, namesToDraw } from './recorded-steps.ts';
 import { recordedStepsIn } from '../recording/recorded-requests.ts';
 import { TEST_NODE, type Workload } from '../planned-steps.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
-import type { ScriptOptions } from '../serial-runs/script-player.ts';
+import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
 import type { Script } from '../serial-runs/script.ts';
 import { stubsOf } from '../serial-runs/serial-trials.ts';
 import { progressOf, type TesterOptions } from '../test-contract.ts';
@@ -157,7 +157,7 @@ export class WorkloadTest implements ScenarioTest {
         return conditions.map(({ port, path }: Ready) => ({ server: `${names[id]}:${port}`, path }));
       });
     });
-    const options: TesterOptions = {
+    const options: ScriptedTesterOptions = {
       ...workload,
       // A failure file may be older than the removal of a step.
       steps: workload.steps.filter(({ name }) => this.#shape.names.includes(name)),
