@@ -22,6 +22,10 @@ describe('a lost update without a check', () => {
     expect(failure.violation.seen).toContain('5 instead of 10');
   });
 
+  it('says that the data in its file has a credential', () => {
+    expect(failure.tapesWithCredentials).toEqual(['test']);
+  });
+
   it('is the same run from its file and from its name', async () => {
     expect(await replay(bank.racy)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
     expect((await run(bank.racy, 'trial-0')).fingerprint).toBe(failure.fingerprint);

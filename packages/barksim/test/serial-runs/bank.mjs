@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const { BUG, EXTRA_FIELD } = process.env;
 const token = randomUUID();
-const account = { balance: 0, changedAt: null, extra: EXTRA_FIELD };
+const account = { balance: 0, changedAt: null, extra: EXTRA_FIELD, key: process.env.API_KEY };
 
 /** Repeats a request until it has a reply. */
 async function book(key) {
@@ -26,11 +26,11 @@ async function deposit() {
   account.changedAt = new Date();
 }
 
-http
-  .createServer(async ({ method, url, headers }, response) => {
-    if (url === '/token') return void response.end(token);
-    if (headers.authorization !== token) return void response.writeHead(401).end();
-    if (method === 'POST') await deposit();
-    response.end(JSON.stringify(account));
-  })
-  .listen(80);
+async function handle({ method, url, headers }, response) {
+  if (url === '/token') return void response.end(token);
+  if (headers.authorization !== token) return void response.writeHead(401).end();
+  if (method === 'POST') await deposit();
+  response.end(JSON.stringify(account));
+}
+
+http.createServer((request, response) => void handle(request, response)).listen(80);

@@ -20,7 +20,7 @@ function bank(name: string, env: Record<string, string>, options: object = {}) {
   });
 }
 
-const LOST_UPDATE = { BUG: 'lost update' };
+const LOST_UPDATE = { BUG: 'lost update', API_KEY: 'k3y-0f-the-b4nk-7781' };
 const ONLY_FAULTS = { faults: ['call-fault'], test: { steps: 2, clients: 1 } };
 
 export const RACE = 'data/serializable: POST /deposits twice at once (replies.GET /account)';

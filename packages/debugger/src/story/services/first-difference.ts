@@ -31,6 +31,8 @@ export interface Difference {
 /** Runs the seed of a timeline without its faults and interventions. Returns undefined if a real server is missing for that. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
   const { interventions: _interventions, ...plan } = timeline.plan;
+  // A trial is compared with its serial runs. Without its fault, its requests may still overlap.
+  if (plan.trialSeed !== undefined) return undefined;
   let originCount = 0;
   const recorder = new ActivityRecorder(undefined, () => (originCount += 1) <= FREE_ORIGINS);
   try {
