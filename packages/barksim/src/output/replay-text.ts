@@ -70,6 +70,7 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
     case 'gone':
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but does not fail this scenario.`;
+      if (recorded.plan.trialSeed !== undefined) return describeGone(recorded, ', compared with new serial runs');
       return describeGone(
         recorded,
         isSameRun ? ', in the same run' : `, also not with the same faults and ${OTHER_SEEDS} other seeds`,
