@@ -5,11 +5,11 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Mail } from '../mail.ts';
 import { restoreImage, type Image } from '../real/image.ts';
 import type { Launch } from '../real/scheduled-server.ts';
 import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
 import { ServerError } from '../real/server-error.ts';
-import type { Mail } from '../smtp/contract.ts';
 
 export interface TemporaryServer {
   /** Takes over a connection from the process `pid`. */
