@@ -1,7 +1,9 @@
+import { withStory } from '@barksim/debugger';
 import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
-import { callFromEventLoop, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import * as bank from './serial-runs/bank.sim.ts';
+import * as club from './serial-runs/club.sim.ts';
 
 const fuzz = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
 const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSeed(scenario, seed));
@@ -22,8 +24,14 @@ describe('a lost update without a check', () => {
     expect(failure.violation.seen).toContain('5 instead of 10');
   });
 
-  it('says that the data in its file has a credential', () => {
-    expect(failure.tapesWithCredentials).toEqual(['test']);
+  it('has no credential in its file', () => {
+    expect(JSON.stringify(failure)).not.toContain('k3y-0f');
+    expect(failure.tapesWithCredentials).toBeUndefined();
+    expect(failure.violation.seen).toContain("ignore: ['GET /account.body.balance']");
+  });
+
+  it('is not gone if the requests are now refused', async () => {
+    expect((await replay(bank.refusing)).outcome).toBe('inconclusive');
   });
 
   it('is the same run from its file and from its name', async () => {
@@ -58,6 +66,32 @@ describe('serialRuns', () => {
     expect(violations).toMatchObject([{ title: 'data/atomic: POST /deposits with a fault (ledger.POST /entries)' }]);
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
   });
+
+  it('only warns if a reply differs', async () => {
+    expect(await run(bank.staleReply, 'trial-0')).toMatchObject({
+      violations: [],
+      remarks: [{ title: 'data/serializable: POST /deposits twice at once: a reply differs' }],
+    });
+  });
+
+  it('finds a write that a power loss undoes after the reply', async () => {
+    const { violations } = await run(bank.unsynced, 'trial-0');
+    expect(violations[0]!.seen).toContain('bank loses power right after its reply');
+  });
+
+  it('fails a written check, even if the data may differ', async () => {
+    expect((await run(bank.checked, 'trial-0')).violations).toMatchObject([{ property: 'no deposit comes between' }]);
+  });
+
+  it('finds a race of two instances in SQLite, Redis and mails, and gives its lines', async () => {
+    const report = await run(club.double, 'trial-0');
+    const { violation, story } = await callFromEventLoop(() => withStory(club.double, failureOf(club.double, report)!));
+    expect(violation.title).toContain('mutation join twice at once (club.members, mail.mails, redis.joins:*)');
+    expect(story!.overlap!.join('\n')).toMatch(
+      /^the first: EXISTS.*club.mjs:\d+.*\nthe second: EXISTS.*INCR.*\nthe first: INCR/,
+    );
+    expect(JSON.stringify(report.plan)).not.toContain('correct-horse');
+  }, 120_000);
 
   it('is not tested if no request writes', async () => {
     expect((await fuzz(bank.onlyReading)).gaps).toMatchObject([{ rule: 'data/compared' }]);

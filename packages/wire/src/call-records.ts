@@ -12,6 +12,8 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
   readonly replies?: Protocol['replies'];
   /** Whether the target is a database of SQL. */
   readonly isSql?: boolean;
+  /** Whether a trial has taken the request from its step, to send it later. */
+  readonly isWithdrawn?: boolean;
   /** Whether the call stays within its node. */
   readonly isLocal?: boolean;
   /** The node that is called. For a file, it is the caller. For SQLite, it is the name of the database. */

@@ -12,7 +12,7 @@ export { findJsonFrame, PayloadReader, type FindFrame, type Payload } from './pa
 export type { Protocol } from './protocol.ts';
 export { namePacket, summarizePacket } from './protocols.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';
-export { isSecretName } from './secret-names.ts';
+export { isSecretColumn, isSecretName } from './secret-names.ts';
 export { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply } from './shown.ts';
 export { withNumberedParameters } from './sql/numbered-parameters.ts';
 export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.ts';

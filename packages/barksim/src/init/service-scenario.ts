@@ -185,7 +185,7 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
           ? []
           : [
               '// TODO: Make this write succeed, with a real path, body and login.',
-              "// If the service only reads, delete this step, and add 'writes/succeed' to `rules: { disable: [] }`.",
+              "// If the service only reads, delete this step and `serialRuns`, and add 'writes/succeed' to `rules.disable`.",
               ...stepLines(baseUrl, openWrite),
             ]),
       ];
@@ -202,12 +202,9 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
     'workload: {',
     ...indented(steps),
     '},',
-    ...only(
-      recording && draft.servers.find(({ kind }) => kind === POSTGRES),
-      '',
-      '// Two requests at once, or one with a fault, must leave the same data as some run of them one after another.',
-      'serialRuns: true,',
-    ),
+    '',
+    '// Two requests at once, or one with a fault, must leave the same data as some run of them one after another.',
+    'serialRuns: true,',
   ];
 }
 

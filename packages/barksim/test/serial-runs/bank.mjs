@@ -1,11 +1,14 @@
 // Keeps a balance in memory, and tells a ledger about each deposit. The variable BUG plants a bug.
 import { randomUUID } from 'node:crypto';
+import fs from 'node:fs';
 import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { always } from 'barksim/inside';
 
-const { BUG, EXTRA_FIELD } = process.env;
-const token = randomUUID();
+const { BUG, CHECKS, EXTRA_FIELD, FILE } = process.env;
+const token = FILE ? 'lasting' : randomUUID();
 const account = { balance: 0, changedAt: null, extra: EXTRA_FIELD, key: process.env.API_KEY };
+if (FILE && fs.existsSync(FILE)) account.balance = Number(fs.readFileSync(FILE));
 
 /** Repeats a request until it has a reply. */
 async function book(key) {
@@ -22,15 +25,18 @@ async function book(key) {
 async function deposit() {
   const { balance } = account;
   await book(randomUUID());
+  if (CHECKS) always(balance === account.balance, 'no deposit comes between');
   account.balance = (BUG === 'lost update' ? balance : account.balance) + 5;
   account.changedAt = new Date();
+  if (FILE) fs.writeFileSync(FILE, String(account.balance));
+  return BUG === 'stale reply' ? { balance: balance + 5 } : account;
 }
 
 async function handle({ method, url, headers }, response) {
   if (url === '/token') return void response.end(token);
   if (headers.authorization !== token) return void response.writeHead(401).end();
-  if (method === 'POST') await deposit();
-  response.end(JSON.stringify(account));
+  if (BUG === 'refuses') return void response.writeHead(503).end();
+  response.end(JSON.stringify(method === 'POST' ? await deposit() : account));
 }
 
 http.createServer((request, response) => void handle(request, response)).listen(80);

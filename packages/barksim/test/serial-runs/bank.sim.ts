@@ -24,11 +24,15 @@ const LOST_UPDATE = { BUG: 'lost update', API_KEY: 'k3y-0f-the-b4nk-7781' };
 const ONLY_FAULTS = { faults: ['call-fault'], test: { steps: 2, clients: 1 } };
 
 export const RACE = 'data/serializable: POST /deposits twice at once (replies.GET /account)';
-export const racy = bank('racy', LOST_UPDATE);
+export const racy = bank('racy-bank', LOST_UPDATE);
 export const racyWithField = bank('racy-with-field', { ...LOST_UPDATE, EXTRA_FIELD: 'new' });
 export const fixed = bank('fixed', { EXTRA_FIELD: 'new' });
 export const ignoring = bank('ignoring', LOST_UPDATE, { serialRuns: { ignore: ['*.balance'] } });
 export const accepting = bank('accepting', LOST_UPDATE, { rules: { accept: { [RACE]: 'rare' } } });
 export const withoutKey = bank('without-key', { BUG: 'no key' }, ONLY_FAULTS);
 export const withKey = bank('with-key', {}, ONLY_FAULTS);
+export const refusing = bank('refusing', { BUG: 'refuses' });
+export const staleReply = bank('stale-reply', { BUG: 'stale reply' });
+export const unsynced = bank('unsynced', { FILE: 'balance' }, { ...ONLY_FAULTS, faults: ['crash'] });
+export const checked = bank('checked', { ...LOST_UPDATE, CHECKS: 'yes' }, { serialRuns: { ignore: ['*.balance'] } });
 export const onlyReading = bank('only-reading', {}, { workload: { read } });

@@ -1,5 +1,5 @@
 /** Reads the facts of trace lines and violations. No code of the debugger reads the words that come with them. */
-import type { EngineFact, ReportedViolation, TraceFact } from '@barksim/sim-core';
+import type { EngineFact, Micros, ReportedViolation, TraceFact } from '@barksim/sim-core';
 import type { QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
@@ -36,6 +36,11 @@ export function isNamedBy(violation: ReportedViolation, { target, title }: RunCa
 /** Whether a violation says that its node waits for a call like this one. */
 export function isAwaitedIn(violation: ReportedViolation, { node, kind }: RunCall): boolean {
   return violation.nodes.includes(node) && subjectsOf(violation, 'waiting-call').some((named) => named.kind === kind);
+}
+
+/** Returns undefined unless a violation is about a race of two requests. */
+export function startOfRace(violation: Pick<ReportedViolation, 'about'>): Micros | undefined {
+  return subjectsOf(violation, 'race')[0]?.startMicros;
 }
 
 export function sessionFactOf(line: WithFact): SessionFact | undefined {

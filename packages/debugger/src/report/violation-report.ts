@@ -47,6 +47,7 @@ export function describeFailure(
     ...given.violation.seen
       .split('\n')
       .map((line, place) => labelled(place === 0 ? 'seen' : '', printable(line), width)),
+    ...(story?.overlap ?? []).map((line, place) => labelled(place === 0 ? 'overlap' : '', line, width)),
     ...(violation.title === undefined ? [] : [`  ${'title'.padEnd(LABEL_WIDTH)}${violation.title}`]),
     labelled('at', at, width),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),

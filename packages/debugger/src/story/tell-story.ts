@@ -35,12 +35,12 @@ export interface LinkedStory extends Story {
 
 /** Adds the story to a failure, unless there is nothing to tell. */
 export function withStory(scenario: Scenario, failure: Failure): Failure {
-  const { lines, nodes } = orProblem(
+  const { lines, ...rest } = orProblem(
     failure.violation,
     () => tellStory(modelForStory(scenario, failure), failure).story,
     failure.options.strict,
   );
-  const story = { lines: lines.map(({ eventIndex, atMicros, text }) => ({ eventIndex, atMicros, text })), nodes };
+  const story = { lines: lines.map(({ eventIndex, atMicros, text }) => ({ eventIndex, atMicros, text })), ...rest };
   return lines.length === 0 ? failure : { ...failure, story };
 }
 
@@ -90,7 +90,12 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
   const { eventIndex } = model.violation!;
   const narration = model.narrate(eventIndex - maxEvents, eventIndex);
   const tell = isAboutServices(model, narration) ? tellOfServices : tellOfProtocol;
-  const { lines, involved, shorten = (text) => text } = tell({ model, narration, isShrunk: foundIn !== undefined });
+  const {
+    lines,
+    involved,
+    overlap,
+    shorten = (text) => text,
+  } = tell({ model, narration, isShrunk: foundIn !== undefined });
   const story: LinkedStory = {
     lines: lines.map(toStoryLine),
     nodes: involved
@@ -100,6 +105,7 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
         return { name, text: shorten(text) };
       })
       .filter(({ text }) => text !== ''),
+    ...(overlap && { overlap }),
   };
   const sentences = lines.flatMap((line): readonly PlacedSentence[] => line.members ?? [line]);
   return {
@@ -130,7 +136,7 @@ interface FailedRun {
   readonly isShrunk: boolean;
 }
 
-interface Telling {
+interface Telling extends Pick<Story, 'overlap'> {
   readonly lines: readonly StorySentence[];
   /** The ids of the nodes whose states are told. */
   readonly involved: readonly number[];
@@ -153,7 +159,7 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
   const faultCount = facts.filter(({ kind }) => kind === 'fault').length;
   // Among many faults, the first difference is rarely the cause.
   const compares = faultCount > 0 && (isShrunk || faultCount === 1);
-  const { lines, followed } = tellServices({
+  const { lines, followed, overlap } = tellServices({
     facts,
     activity,
     endMicros: timeline.endMicros,
@@ -169,6 +175,7 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
     // The story tells crashes, and a client that has finished is not worth a line.
     involved: [...nodes.names.keys()].filter((id) => narration.ending.isUp[id]),
     shorten: (state) => excerpt(state, STATE_WIDTH, followed),
+    ...(overlap && { overlap }),
   };
 }
 

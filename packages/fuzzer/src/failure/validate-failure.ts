@@ -24,10 +24,13 @@ const traceLine = fields(
   { node: text, from: text, to: text, type: text, data: anything, fact },
 );
 
-const story = fields({
-  lines: listOf(fields({ eventIndex: count, atMicros: count, text })),
-  nodes: listOf(fields({ name: text, text })),
-});
+const story = fields(
+  {
+    lines: listOf(fields({ eventIndex: count, atMicros: count, text })),
+    nodes: listOf(fields({ name: text, text })),
+  },
+  { overlap: listOf(text) },
+);
 
 const nodeNumbers = listOf(count);
 const core = fields({ members: nodeNumbers, clients: nodeNumbers });

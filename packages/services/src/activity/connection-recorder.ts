@@ -92,7 +92,8 @@ export class ConnectionRecorder implements Delivery {
 
   /** Ends a call that a trial takes from its step. That its client gives up later means nothing. */
   withdraw(call: Call): void {
-    this.#records.get(call)?.end('kept for the trial', false);
+    this.#records.get(call)?.update({ isWithdrawn: true });
+    this.#records.get(call)?.end('not sent: the trial sends it later', false);
     this.#records.delete(call);
   }
 

@@ -1,10 +1,9 @@
 /** Chooses the pairs of requests and the faults to try, and ranks them. */
-import { MILLISECOND, stopsCaller, type Micros } from '@barksim/sim-core';
-import { aimAt, mayWrite, type Aim, type AimedCall } from './run-script.ts';
+import { stopsCaller } from '@barksim/sim-core';
+import { aimAt, DOWN_MICROS, mayWrite, type Aim, type AimedCall, type CallAim } from './run-script.ts';
 import type { Example } from './script.ts';
 import type { Candidate, Survey } from './survey.ts';
 
-const DOWN_MICROS: Micros = 500 * MILLISECOND;
 /** Later calls of the same kind are mostly a loop. */
 const MAX_OCCURRENCE = 2;
 
@@ -39,7 +38,7 @@ function relate(one: Candidate, other: Candidate): { pattern: unknown; rank: num
     );
     return { pattern, rank: one === other ? 0 : 1 };
   }
-  const sharedIds = one.values.filter((value) => /\d/.test(value) && other.values.includes(value)).length;
+  const sharedIds = one.values.slice(1).filter((value) => /\d/.test(value) && other.values.includes(value)).length;
   const sharesTable = one.tables.some((table) => other.tables.includes(table));
   return { pattern: sharedIds, rank: 4 - Number(sharedIds > 0) - Number(sharesTable) };
 }
@@ -60,8 +59,19 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
   return [...faults.values()];
 }
 
+/** Returns a power loss after the reply for each route that writes files, if there is no database. */
+export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
+  const losses = new Map<string, Trial>();
+  for (const { example, calls } of candidates.filter(({ writes }) => writes && usesReads))
+    for (const { nodes } of calls.filter(({ medium }) => medium === 'file')) {
+      const key = JSON.stringify([example.route, nodes]);
+      if (!losses.has(key)) losses.set(key, { examples: [example], fault: { kind: 'crash', nodes }, rank: 1 });
+    }
+  return [...losses.values()];
+}
+
 /** Inside a transaction, a lost reply and a kill end like a failure. */
-function actionsFor({ medium, isCommit }: AimedCall): Aim['action'][] {
+function actionsFor({ medium, isCommit }: AimedCall): CallAim['action'][] {
   if (medium === 'file') return ['fail', 'kill'];
   return isCommit === false ? ['fail'] : ['fail', 'lose-reply', 'kill'];
 }

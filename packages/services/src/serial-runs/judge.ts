@@ -81,9 +81,22 @@ function judgeRace(
   const seen = `The data is right, but ${expected.how} (${statuses}).`;
   if (hasError(outcome) && !expected.serial.some(hasError))
     return { subject: `${name}: one fails`, seen, isWarning: true };
-  if (comparisons.some((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome)))
-    return undefined;
-  return { subject: `${name}: more succeed than one after another`, seen, isWarning: true };
+  const alike = comparisons.filter((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome));
+  if (alike.length === 0) return { subject: `${name}: more succeed than one after another`, seen, isWarning: true };
+  const bodies = alike.map(({ serial }) => describeBodies(outcome, serial, noise));
+  if (bodies.some((lines) => lines.length === 0)) return undefined;
+  return {
+    subject: `${name}: a reply differs`,
+    seen: `${seen} Only together: ${bodies[0]!.join('; ')}.`,
+    isWarning: true,
+  };
+}
+
+/** Returns no lines if the accepted requests get the same bodies as in the serial run. */
+function describeBodies({ bodies }: Outcome, serial: Outcome, noise: Noise): string[] {
+  if (bodies === undefined || serial.bodies === undefined) return [];
+  const { tables, rows } = compareSnapshots(bodies, serial.bodies, noise);
+  return describeDifference({ tables, rows: rows.filter(({ kind }) => kind === 'changed') });
 }
 
 function judgeFault(
@@ -153,7 +166,13 @@ function countAccepted({ replies }: Outcome): number {
 }
 
 function statusesOf({ replies }: Outcome): string {
-  return replies.map(({ status }) => status || 'no reply').join(', ');
+  return replies.map(describeStatus).join(', ');
+}
+
+/** GraphQL refuses a request with status 200. */
+function describeStatus({ status, isAccepted }: Reply): string {
+  if (status === 0) return 'no reply';
+  return isAccepted || status >= 400 ? String(status) : `${status} with errors`;
 }
 
 function labeled(label: string, lines: readonly string[]): string[] {

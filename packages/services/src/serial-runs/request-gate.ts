@@ -2,6 +2,9 @@
  * Reads the HTTP/1 requests that the test process writes, with any client library, and can keep one from leaving. A trial
  * thus gets a request with the tokens and ids of its own run, and sends it when it likes.
  */
+import type https from 'node:https';
+import type { IncomingMessage } from 'node:http';
+import { text as readText } from 'node:stream/consumers';
 import type { Guest, TcpConnection } from '@barksim/processes';
 import type { Micros, NodeId } from '@barksim/sim-core';
 import { MessageReader, readHeader, TLS_HELLO_START, type Call, type HttpState, type Reading } from '@barksim/wire';
@@ -58,17 +61,34 @@ export class RequestGate {
     return new Promise((resolve) => (this.#wanted = { method, index, resolve }));
   }
 
-  async send({
-    origin,
-    request: { method, target, headers, body, encoding },
-  }: WrittenRequest): Promise<Omit<HttpReply, 'headers'>> {
-    const response = await this.#guest.globals!.fetch(origin + target, {
+  /** If the host is a group, `instance` selects its node. A lock in one process must not hide a race. */
+  async send({ origin, request, http }: WrittenRequest, instance = 0): Promise<Omit<HttpReply, 'headers'>> {
+    const { method, target, headers, body, encoding } = request;
+    const { protocol, hostname } = new URL(origin);
+    const { groups = {}, hostNames } = this.#guest.options;
+    const members = groups[hostname] ?? [];
+    const client = (this.#guest.process as unknown as NodeJS.Process).getBuiltinModule(
+      protocol.slice(0, -1),
+    ) as typeof https;
+    const bytes = Buffer.from(body, encoding);
+    const sent = client.request(origin, {
+      ...(members.length > 1 && { hostname: hostNames[members[instance % members.length]!] }),
       method,
-      headers: { ...headers, [OWN_HEADER]: '1' },
-      redirect: 'manual',
-      ...(body !== '' && { body: Buffer.from(body, encoding) }),
+      path: target,
+      headers: {
+        ...headers,
+        host: http.host,
+        [OWN_HEADER]: '1',
+        ...(body !== '' && { 'content-length': bytes.length }),
+      },
+      agent: false,
+      // The client of the step has already accepted the certificate.
+      rejectUnauthorized: false,
     });
-    return { status: response.status, body: await response.text() };
+    const response = await new Promise<IncomingMessage>((resolve, reject) =>
+      sent.on('response', resolve).on('error', reject).end(bytes),
+    );
+    return { status: response.statusCode!, body: await readText(response) };
   }
 
   #onWrite(connection: TcpConnection, bytes: string, readings: readonly Reading[]): Call | undefined {

@@ -1,6 +1,7 @@
 /** Runs a script as an ordinary plan, and watches its result and the calls of the services. */
 import { forward } from '@barksim/authoring/internal';
 import {
+  MILLISECOND,
   SECOND,
   withWrappedHost,
   type Call,
@@ -19,6 +20,8 @@ import { SETTLE_MICROS, type Script, type ScriptProbe, type ScriptResult } from 
 
 /** The runs of variant 1 start later by a day, an hour, a minute and a second. */
 const OTHER_DATE_MILLIS = 90_061_001;
+
+export const DOWN_MICROS: Micros = 500 * MILLISECOND;
 
 /** What all scripts of a scenario share. */
 export interface Stage {
@@ -45,7 +48,10 @@ export interface AimedCall extends SeenCall {
 }
 
 /** A fault that starts with the first request after the prefix. */
-export type Aim = Omit<CallFault, 'at' | 'until'>;
+export type CallAim = Omit<CallFault, 'at' | 'until'>;
+
+/** `crash` is a power loss right after the first reply. */
+export type Aim = CallAim | Pick<Extract<Fault, { kind: 'crash' }>, 'kind' | 'nodes'>;
 
 export interface ScriptRun extends ScriptResult {
   readonly report: RunReport;
@@ -62,19 +68,25 @@ export class NoResult extends Error {
   }
 }
 
-/** `startMicros` comes from an earlier run with the same prefix. A fault needs it. */
-export function planOf({ base, startDateMillis }: Stage, script: Script, startMicros?: Micros, aim?: Aim): Plan {
+/** `earlier` is a serial run with the same prefix. A fault needs its times. */
+export function planOf({ base, startDateMillis }: Stage, script: Script, earlier?: ScriptResult, aim?: Aim): Plan {
   const faults: Fault[] = [];
   if (script.variant === 1) faults.push({ kind: 'start-date', at: 0, dateMillis: startDateMillis + OTHER_DATE_MILLIS });
-  if (aim !== undefined) faults.push({ ...aim, at: startMicros! - 1, until: startMicros! + SETTLE_MICROS + SECOND });
+  if (aim !== undefined) faults.push(faultOf(aim, earlier!));
   return {
     settings: base.settings,
     faults,
     workload: { ...base.workload!, steps: [] },
-    faultsEndMicros: startMicros === undefined ? 0 : startMicros + 2 * script.sending!.waitMicros,
+    faultsEndMicros: earlier === undefined ? 0 : earlier.startMicros + 2 * script.sending!.waitMicros,
     trialSeed: String(script.variant),
     script,
   };
+}
+
+function faultOf(aim: Aim, { startMicros, firstMicros }: ScriptResult): Fault {
+  if (aim.kind === 'call-fault') return { ...aim, at: startMicros - 1, until: startMicros + SETTLE_MICROS + SECOND };
+  const at = startMicros + firstMicros + 1;
+  return { ...aim, at, until: at + DOWN_MICROS };
 }
 
 /** Throws NoResult if the script does not end, or if a check of the scenario fails. */
@@ -126,6 +138,10 @@ export function mayWrite({ kind, isRead, isCommit }: SeenCall): boolean {
   return !isRead && !isOfSession && !/^(PREPARE|login)\b/.test(kind);
 }
 
-export function aimAt({ nodes, kind, occurrence }: AimedCall, action: Aim['action'], durationMicros: Micros): Aim {
+export function aimAt(
+  { nodes, kind, occurrence }: AimedCall,
+  action: CallAim['action'],
+  durationMicros: Micros,
+): CallAim {
   return { kind: 'call-fault', nodes, call: kind, occurrence, action, ...(durationMicros > 0 && { durationMicros }) };
 }

@@ -6,12 +6,16 @@ import { isSuccess } from '../recording/exchange.ts';
 import { isWriteRoute, routeOf } from '../recording/routes.ts';
 import { changedTables } from '../snapshots/compare.ts';
 import { prepareSnapshots, readSnapshot } from '../snapshots/read-snapshot.ts';
+import { findSecretCells, restoreCells } from '../snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from '../snapshots/snapshot.ts';
 import type { TesterOptions } from '../test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
 import { RequestGate, type WrittenRequest } from './request-gate.ts';
 import {
+  BODIES,
+  mapSnapshots,
   SETTLE_MICROS,
+  snapshotsOf,
   type Example,
   type Reply,
   type Script,
@@ -76,8 +80,11 @@ export class ScriptPlayer {
     if (sending === undefined || expected === undefined || !rules.includes(RULE_OF_MODE[sending.mode])) return;
     if (typeof result === 'string') return probe.giveUp(RULE_OF_MODE[sending.mode], result);
     if (expected.serial.length === 0) return probe.giveUp(RULE_OF_MODE[sending.mode], 'the serial runs have no result');
-    const finding = judge(sending, result, expected, ignore);
-    if (finding !== undefined) probe.report(finding);
+    const restore = (snapshot: Snapshot): Snapshot => restoreCells(snapshot, snapshotsOf(result));
+    const serial = expected.serial.map((each) => mapSnapshots(each, restore));
+    const finding = judge(sending, result, { ...expected, serial }, ignore);
+    const about = sending.mode === 'race' ? [{ type: 'race', startMicros: result.startMicros }] : undefined;
+    if (finding !== undefined) probe.report({ ...finding, about });
   }
 
   async #survey(): Promise<ScriptResult> {
@@ -92,21 +99,10 @@ export class ScriptPlayer {
       }
       const tables = state === before ? [] : changedTables(before, state, ignore);
       for (const {
-        method,
-        index,
-        request,
-        atMicros,
         http: { status },
+        ...request
       } of written)
-        surveyed.push({
-          step,
-          method,
-          index,
-          request,
-          atMicros,
-          tables,
-          isAccepted: status !== undefined && status < 400,
-        });
+        surveyed.push({ ...request, step, tables, isAccepted: status !== undefined && status < 400 });
     }
     return { surveyed, state, replies: [], startMicros: this.#nowMicros, firstMicros: 0 };
   }
@@ -117,12 +113,17 @@ export class ScriptPlayer {
     const startMicros = Math.ceil((this.#nowMicros + SETTLE_MICROS) / SECOND) * SECOND;
     const until = (micros: Micros): Promise<void> => this.#steps.sleep(startMicros + micros - this.#nowMicros);
     const replies: Reply[] = [];
+    const bodies: Record<string, Row[]> = {};
     let firstMicros = waitMicros;
     const send = async (example: number | undefined): Promise<void> => {
       if (example === undefined) return;
       const at = replies.push({ example, status: 0, isAccepted: false }) - 1;
-      const reply = await this.#gate.send(requests[example]!).catch(() => undefined);
+      const reply = await this.#gate
+        .send(requests[example]!, requests.length > 1 ? example : at)
+        .catch(() => undefined);
       if (reply !== undefined) replies[at] = { example, status: reply.status, isAccepted: isSuccess(reply) };
+      if (replies[at]!.isAccepted)
+        (bodies[sending.examples[example]!.route] ??= []).push({ body: cellOfText(reply!.body) });
       if (at === 0) firstMicros = this.#nowMicros - startMicros;
     };
     await until(0);
@@ -136,12 +137,15 @@ export class ScriptPlayer {
     await until(2 * waitMicros);
     const known = {
       replies: [...replies],
+      bodies: { nodes: { [BODIES]: { ...bodies } }, unreadable: {} },
       surveyed: [],
       startMicros,
       firstMicros,
       ...(beforeRetry && { beforeRetry }),
     };
-    return { ...known, state: await this.#readState(reads) };
+    const result = { ...known, state: await this.#readState(reads) };
+    if (mode !== 'serial') return result;
+    return { ...result, secrets: snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask)) };
   }
 
   /** Runs the prefix, and then the steps of the examples up to their requests. */

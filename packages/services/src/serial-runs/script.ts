@@ -6,10 +6,13 @@ import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/si
 import { json } from '@barksim/sim-core/internal';
 import { checkPlannedStep, type PlannedStep } from '../planned-steps.ts';
 import type { HttpRequest } from '../recording/exchange.ts';
+import type { SecretCell } from '../snapshots/secret-cells.ts';
 import type { Snapshot } from '../snapshots/snapshot.ts';
 
 /** The background work of a request gets this much time. */
 export const SETTLE_MICROS: Micros = 3 * SECOND;
+
+export const BODIES = 'reply';
 
 /** One request of a step. */
 export interface Example {
@@ -58,9 +61,21 @@ export interface Outcome {
   readonly replies: readonly Reply[];
   readonly state: Snapshot;
   readonly beforeRetry?: Snapshot;
+  /** The bodies of the accepted replies, as the node `BODIES`. */
+  readonly bodies?: Snapshot;
+}
+
+export function snapshotsOf({ state, beforeRetry, bodies }: Outcome): Snapshot[] {
+  return [state, beforeRetry, bodies].filter((each) => each !== undefined);
+}
+
+/** Returns what a plan keeps of a serial run, with each snapshot replaced. */
+export function mapSnapshots({ replies, state, bodies }: Outcome, replace: (each: Snapshot) => Snapshot): Outcome {
+  return { replies, state: replace(state), ...(bodies && { bodies: replace(bodies) }) };
 }
 
 export interface Expectation {
+  /** In a plan, their credentials are masked. */
   readonly serial: readonly Outcome[];
   readonly generated: readonly string[];
   /** Describes the schedule or the fault, for the report. */
@@ -69,6 +84,7 @@ export interface Expectation {
 
 /** A request that a step has sent in a survey. */
 export interface SurveyedRequest extends Omit<Example, 'route'> {
+  readonly origin: string;
   readonly request: HttpRequest;
   readonly isAccepted: boolean;
   readonly atMicros: Micros;
@@ -82,6 +98,8 @@ export interface ScriptResult extends Outcome {
   /** When the first request after the prefix has started, and how long it has taken. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
+  /** Only for a serial run. */
+  readonly secrets?: readonly SecretCell[];
 }
 
 export interface ScriptProbe extends RuntimeProbe {
@@ -117,10 +135,11 @@ declare global {
 
 const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
 const examples = listOf(fields({ step: checkPlannedStep, method: text, index: count, route: text }));
-const outcome = fields({
-  replies: listOf(fields({ example: count, status: count, isAccepted: trueOrFalse })),
-  state: fields({ nodes: recordOf(recordOf(listOf(recordOf(anything)))), unreadable: recordOf(text) }),
-});
+const snapshot = fields({ nodes: recordOf(recordOf(listOf(recordOf(anything)))), unreadable: recordOf(text) });
+const outcome = fields(
+  { replies: listOf(fields({ example: count, status: count, isAccepted: trueOrFalse })), state: snapshot },
+  { bodies: snapshot },
+);
 
 /** Checks a `Script` that comes from a file. */
 export const checkScript = fields(

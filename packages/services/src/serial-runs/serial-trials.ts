@@ -22,9 +22,9 @@ import {
   type Trials,
 } from '@barksim/sim-core/internal';
 import { recordedStepsIn } from '../recording/recorded-requests.ts';
-import { chooseFaults, choosePairs, type Trial } from './choose-trials.ts';
+import { chooseFaults, choosePairs, choosePowerLosses, type Trial } from './choose-trials.ts';
 import { NoResult, type ScriptRun, type Stage } from './run-script.ts';
-import type { SerialRunCounts } from './script.ts';
+import { BODIES, type SerialRunCounts } from './script.ts';
 import { Survey } from './survey.ts';
 import { TrialSearch } from './trial-search.ts';
 
@@ -49,7 +49,13 @@ export class SerialTrials implements Trials {
   run(scenario: Scenario, number: number, run = runPlan): TrialResult {
     const stage = this.#stageOf(scenario, run);
     const agenda = (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
-    if (agenda instanceof NoResult) return { counts: { serialRuns: { problems: { [agenda.message]: 1 } } } };
+    if (agenda instanceof NoResult) {
+      const { report, message } = agenda;
+      return {
+        ...(report.violations.length > 0 && { report }),
+        counts: { serialRuns: { problems: { [message]: 1 } } },
+      };
+    }
     const { survey, trials } = agenda;
     const faults = trials.filter(({ fault }) => fault !== undefined).length;
     const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
@@ -65,7 +71,7 @@ export class SerialTrials implements Trials {
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
     const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, expected.generated);
-    const aim = plan.faults.find((fault) => fault.kind === 'call-fault');
+    const aim = plan.faults.find((fault) => fault.kind === 'call-fault' || fault.kind === 'crash');
     const renewed = orNoResult(() => search.planWithVerdict({ ...timing, aim, how: expected.how }));
     return renewed instanceof NoResult
       ? { ...plan, script: { ...plan.script!, expected: { ...expected, serial: [] } } }
@@ -88,7 +94,7 @@ export class SerialTrials implements Trials {
     if (report instanceof NoResult) return { report: report.report, problems: { [report.message]: 1 } };
     return {
       report,
-      generated: countsOf(search.generated),
+      generated: countsOf(search.generated.filter((field) => !field.startsWith(`${BODIES}.`))),
       unusedIgnores: countsOf(survey.unusedIgnores),
       compared: { [fault ? 'faults' : 'pairs']: 1 },
     };
@@ -97,17 +103,19 @@ export class SerialTrials implements Trials {
   #makeAgenda(stage: Stage): Agenda {
     const { test, faults, clusterFor } = this.#extended;
     const cluster = clusterFor(stage.base);
-    const stubs = stubsOf(cluster).map((node) => cluster.roster.names[node]!);
+    const stubs = stubsOf(cluster).map((node) => cluster.groupOf(node));
     const survey = new Survey(stage, recordedStepsIn(test!.functions.workload), stubs);
     if (!survey.candidates.some(({ writes }) => writes))
       throw new NoResult('no step sends a write over HTTP/1 that succeeds', survey.report);
     const { disabledRules } = stage.scenario;
     const hasPairs = test!.maxClients > 1 && isRuleOn(disabledRules, 'data/serializable');
-    const hasFaults = faults.draws('call-fault') && isRuleOn(disabledRules, 'data/atomic');
+    const hasFaults = isRuleOn(disabledRules, 'data/atomic');
     const targets = cluster.serversByGroup(faults.on).flat();
     const trials = [
       ...(hasPairs ? choosePairs(survey) : []),
-      ...(hasFaults ? chooseFaults(survey) : []).filter(({ fault }) => targets.includes(fault!.nodes[0] as NodeId)),
+      ...(hasFaults ? [...chooseFaults(survey), ...choosePowerLosses(survey)] : []).filter(
+        ({ fault }) => faults.draws(fault!.kind) && targets.includes(fault!.nodes[0] as NodeId),
+      ),
     ];
     if (trials.length === 0)
       throw new NoResult('`test.clients`, `faults` and `rules` leave no pair and no fault to try', survey.report);
@@ -140,7 +148,7 @@ export function findUncompared({ serialRuns: { compared, problems } = {} }: Test
   return [
     {
       rule: 'data/compared',
-      text: `\`serialRuns\` has compared no data: ${reasons}. It needs a step that writes, and a database, a stub or a step that reads.`,
+      text: `\`serialRuns\` has compared no data: ${reasons}. It needs a step that writes, and a database, a stub or a step that reads. If your service keeps no data, remove the option.`,
     },
   ];
 }

@@ -14,7 +14,7 @@ const MAX_LATER_READS = 8;
 export interface Candidate {
   readonly example: Example;
   readonly writes: boolean;
-  /** Its caller and its arguments. */
+  /** Its host, its caller and its arguments. */
   readonly values: readonly string[];
   readonly tables: readonly string[];
   /** With those of the background work after it. */
@@ -32,7 +32,7 @@ export class Survey {
   readonly #steps: readonly PlannedStep[];
   readonly #recorded: ReadonlyMap<string, RecordedStep>;
 
-  /** `stubs` has the names of nodes. Throws NoResult. */
+  /** `stubs` has the names of groups. Throws NoResult. */
   constructor(stage: Stage, recorded: ReadonlyMap<string, RecordedStep>, stubs: readonly string[]) {
     this.#recorded = recorded;
     this.#steps = stage.base.workload!.steps.filter(
@@ -51,18 +51,20 @@ export class Survey {
     );
     // The survey has no replies among its tables.
     this.unusedIgnores = this.usesReads ? [] : unusedIgnores([run.state], stage.ignore);
-    this.candidates = run.surveyed.flatMap(({ step, method, index, request, isAccepted, tables, atMicros }, at) => {
-      if (!isAccepted) return [];
-      const route = this.#exchangeOf(step)?.route ?? routeOf(request);
-      const untilMicros = Math.min(run.surveyed[at + 1]?.atMicros ?? Infinity, atMicros + SETTLE_MICROS);
-      return {
-        example: { step, method, index, route },
-        writes: isWriteRoute(route) && (this.usesReads || tables.length > 0),
-        values: slotsOf(request).map(({ value }) => value),
-        tables,
-        calls: callsBetween(run, atMicros, untilMicros),
-      };
-    });
+    this.candidates = run.surveyed.flatMap(
+      ({ step, method, index, origin, request, isAccepted, tables, atMicros }, at) => {
+        if (!isAccepted) return [];
+        const route = this.#exchangeOf(step)?.route ?? routeOf(request);
+        const untilMicros = Math.min(run.surveyed[at + 1]?.atMicros ?? Infinity, atMicros + SETTLE_MICROS);
+        return {
+          example: { step, method, index, route },
+          writes: isWriteRoute(route) && (this.usesReads || tables.length > 0),
+          values: [origin, ...slotsOf(request).map(({ value }) => value)],
+          tables,
+          calls: callsBetween(run, atMicros, untilMicros),
+        };
+      },
+    );
   }
 
   /** Whether a step needs a value from an earlier one. This is known only for recordings. */

@@ -9,6 +9,7 @@ import {
   type RunReport,
 } from '@barksim/sim-core';
 import { compareSnapshots, learnGenerated } from '../snapshots/compare.ts';
+import { maskCells } from '../snapshots/secret-cells.ts';
 import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
 import {
   aimAt,
@@ -21,7 +22,7 @@ import {
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import { SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
+import { mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
 
 const HOLD_MICROS: Micros = 400 * MILLISECOND;
 /** A request with more writes is held only at this many at each end. */
@@ -74,17 +75,16 @@ export class TrialSearch {
 
   disturb(aim: Aim, caller: string): RunReport {
     const { calls } = this.#checkEffect([0], RECOVER_MICROS);
-    const { action, call: kind = '', durationMicros = 0 } = aim;
-    const medium = calls.find((call) => call.kind === kind)?.medium ?? 'stream';
-    const how = `${caller} ${describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind })}`;
+    const how = `${caller} ${describeAim(aim, calls)}`;
     const report = this.#search([{ mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, aim, how }]);
-    if (report.affectedCalls.length === 0)
+    if (aim.kind === 'call-fault' && report.affectedCalls.length === 0)
       throw new NoResult('the call at which a fault aims is not made again', report);
     return report;
   }
 
   /** Returns a plan that judges its own outcome. */
   planWithVerdict(schedule: Schedule): Plan {
+    this.#checkEffect(schedule.mode === 'fault' ? [0] : schedule.order, schedule.waitMicros);
     return this.#withVerdict(this.#attempt(schedule));
   }
 
@@ -142,8 +142,8 @@ export class TrialSearch {
     const { mode, order, waitMicros, aim, how } = schedule;
     const { ignore } = this.#stage;
     const script = this.#scriptOf(schedule);
-    const { startMicros } = this.#serial(mode === 'fault' ? [0] : order, waitMicros);
-    const run = runScript(this.#stage, planOf(this.#stage, script, startMicros, aim));
+    const earlier = this.#serial(mode === 'fault' ? [0] : order, waitMicros);
+    const run = runScript(this.#stage, planOf(this.#stage, script, earlier, aim));
     const serial: ScriptRun[] = [];
     const find = (): RuleFinding | undefined =>
       judge(script.sending!, run, { serial, generated: this.generated, how }, ignore);
@@ -153,18 +153,19 @@ export class TrialSearch {
     }
     // The survey may never have filled the field that differs.
     for (const {
-      serial: { replies, state },
+      serial: { replies, state, bodies },
     } of compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2)) {
-      const learned = learnGenerated(state, this.#serial(orderOf(replies), waitMicros, 1).state);
+      const other = this.#serial(orderOf(replies), waitMicros, 1);
+      const learned = [...learnGenerated(state, other.state), ...learnGenerated(bodies!, other.bodies!)];
       this.generated = [...new Set([...this.generated, ...learned])].sort();
     }
     return { schedule, run, finding: find() };
   }
 
   #withVerdict({ schedule, run }: Attempt): Plan {
-    const serial = ordersToRun(schedule, run)
-      .map((order) => this.#serial(order, schedule.waitMicros))
-      .map(({ replies, state }) => ({ replies, state }));
+    const runs = ordersToRun(schedule, run).map((order) => this.#serial(order, schedule.waitMicros));
+    const secrets = new Map(runs.flatMap((each) => each.secrets!));
+    const serial = runs.map((each) => mapSnapshots(each, (snapshot) => maskCells(snapshot, secrets)));
     const { plan } = run.report;
     return { ...plan, script: { ...plan.script!, expected: { serial, generated: this.generated, how: schedule.how } } };
   }
@@ -183,6 +184,13 @@ export class TrialSearch {
     const { prefix, shiftsIds, ...requests } = this.#subject;
     return { variant: 0, shiftsIds, prefix, sending: { ...requests, ...timing } };
   }
+}
+
+function describeAim(aim: Aim, calls: ScriptRun['calls']): string {
+  if (aim.kind === 'crash') return 'loses power right after its reply';
+  const { action, call: kind = '', durationMicros = 0 } = aim;
+  const medium = calls.find((call) => call.kind === kind)?.medium ?? 'stream';
+  return describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind });
 }
 
 /** The report of a fault also needs the state without the request. */

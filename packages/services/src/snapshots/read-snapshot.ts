@@ -40,11 +40,19 @@ export function readSnapshot(tester: Guest): Snapshot {
   for (const [name, machine] of listMachines(tester)) {
     const found = machine && readMachine(tester, machine, variant);
     if (found !== undefined) withData.add(name);
-    if (typeof found === 'object') nodes[name] = withParsedJson(found);
+    const group = watchedOf(tester).groupOf(tester.options.hostNames.indexOf(name));
+    if (typeof found === 'object') nodes[group] = joinTables(nodes[group], withParsedJson(found));
     else if (withData.has(name))
       unreadable[name] = found ?? (machine ? 'it has restarted without its data' : 'it is down');
   }
   return { nodes, unreadable };
+}
+
+/** It does not count which instance of a group has a row. */
+function joinTables(earlier: Tables | undefined, added: Tables): Tables {
+  const tables = new Map(Object.entries(earlier ?? {}));
+  for (const [name, rows] of Object.entries(added)) tables.set(name, [...(tables.get(name) ?? []), ...rows]);
+  return Object.fromEntries(tables);
 }
 
 function withParsedJson(tables: Tables): Tables {

@@ -6,7 +6,7 @@ export type Row = Readonly<Record<string, Cell>>;
 export type Tables = Readonly<Record<string, readonly Row[]>>;
 
 export interface Snapshot {
-  /** By name. Only the nodes that keep data. */
+  /** By group. Only the nodes that keep data. */
   readonly nodes: Readonly<Record<string, Tables>>;
   /** The reason for each node whose data is unknown. A snapshot with such a node cannot be compared. */
   readonly unreadable: Readonly<Record<string, string>>;

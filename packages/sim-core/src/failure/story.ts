@@ -5,6 +5,8 @@ export interface Story {
   readonly lines: readonly StoryLine[];
   /** At the time of the violation. */
   readonly nodes: readonly NodeSummary[];
+  /** For a race of two requests: the calls at which they take turns, with their lines. */
+  readonly overlap?: readonly string[];
 }
 
 export interface StoryLine {

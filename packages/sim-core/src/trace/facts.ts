@@ -11,6 +11,12 @@ export interface TraceFact {
   readonly type: string;
 }
 
+/** A violation is about the first two requests that the workload sends from this time on. */
+export interface RaceSubject {
+  readonly type: 'race';
+  readonly startMicros: Micros;
+}
+
 /** The fact of a `note`: a `call-fault` affects a call of the node. */
 export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'> {
   readonly type: 'call-fault';
@@ -71,7 +77,14 @@ export interface EntryFact {
   readonly node?: string;
 }
 
-export type EngineFact = CallFaultFact | LostWritesFact | PlacedNote | ProgramEndFact | RequestFact | WaitingCallFact;
+export type EngineFact =
+  | CallFaultFact
+  | LostWritesFact
+  | PlacedNote
+  | ProgramEndFact
+  | RequestFact
+  | WaitingCallFact
+  | RaceSubject;
 
 /** Returns the `about` of a finding that names this request. */
 export function aboutRequest(title: string): RequestFact[] {

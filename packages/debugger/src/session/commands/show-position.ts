@@ -69,7 +69,7 @@ export function describeViolation(violation: ReportedViolation, { cursor, style 
   return [
     `${palette.error(`VIOLATION of ${violation.property}`)}${nodes} (${when})`,
     `       expected  ${violation.expected}`,
-    `       seen      ${violation.seen}`,
+    ...violation.seen.split('\n').map((line, place) => `       ${place === 0 ? 'seen' : '    '}      ${line}`),
     ...(violation.evidence === undefined
       ? []
       : [`       evidence  event ${violation.evidence} (see why ${violation.evidence})`]),

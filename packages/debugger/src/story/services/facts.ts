@@ -194,7 +194,7 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
   for (const call of withOwnPlaces(activity.calls)) {
     const { node, start } = call;
     const at = momentOf(start);
-    if (at === undefined) continue;
+    if (at === undefined || call.isWithdrawn === true) continue;
     const end = momentOf(call.end);
     const arrival = call.arrival?.eventIndex === start.eventIndex ? at : momentOf(call.arrival);
     const death = end

@@ -1,14 +1,15 @@
 /** Tells the failure of services from their calls, their output and their crashes. */
-import { formatMicros, SECOND, type Micros, type ReportedViolation } from '@barksim/sim-core';
+import { formatMicros, SECOND, type Micros, type ReportedViolation, type Story } from '@barksim/sim-core';
 import type { RunActivity, RunCall } from '../../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
-import { transactionsOf } from '../../model/trace-facts.ts';
+import { startOfRace, transactionsOf } from '../../model/trace-facts.ts';
 import { describeAftermath } from './aftermath.ts';
 import { chooseStatements } from './choose-statements.ts';
 import { isCall, isFault, patternOf, type CallFact, type Fact } from './facts.ts';
 import { describeOmission, findFirstDifference } from './first-difference.ts';
 import { Identifiers } from './identifiers.ts';
 import { describeLostConnections, findLastLosses } from './lost-connections.ts';
+import { findOverlap } from './overlap.ts';
 import { ESSENTIAL, Ratings, type Rated } from './rate-facts.ts';
 import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './stuck-nodes.ts';
 import { describeReply, type ToldLine } from './tell-calls.ts';
@@ -37,7 +38,7 @@ export interface ServiceRun extends Rated {
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
 
-export interface ServiceStory {
+export interface ServiceStory extends Pick<Story, 'overlap'> {
   readonly lines: readonly PlacedSentence[];
   /** The identifiers that the story follows, the most important first. */
   readonly followed: readonly string[];
@@ -91,7 +92,12 @@ export function tellServices(run: ServiceRun): ServiceStory {
       ? !isToldByTarget(fact.call) || waitsInVain(fact, facts, violation)
       : fact.kind !== 'statement' || transactionsOf(fact.step).length === 0,
   );
-  addBestFacts(chosen, tellable, ratings, (told) => teller.tell(told).length + extra.length);
+  const overlap = findOverlap(facts, violation, run.tester);
+  const racing = new Set(overlap?.calls.map(({ call }) => call));
+  for (const fact of tellable) if (isCall(fact) && racing.has(fact.call)) chosen.add(fact);
+  for (const fact of facts) if (fact.kind === 'statement' && fact.sentAs && racing.has(fact.sentAs)) chosen.add(fact);
+  const sinceStart = tellable.filter(({ at }) => at.atMicros >= (startOfRace(violation) ?? 0));
+  addBestFacts(chosen, sinceStart, ratings, (told) => teller.tell(told).length + extra.length);
   const lines = [...teller.tell(chosen), ...extra].sort((a, b) => a.at.order - b.at.order);
   const { eventIndex, atMicros } = violation;
   const omission = healthyCalls && describeOmission(facts, healthyCalls, identifiers);
@@ -110,6 +116,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
       ...closing.map((sentence) => ({ ...sentence, eventIndex, atMicros })),
     ],
     followed: identifiers.followed,
+    ...(overlap && { overlap: overlap.lines }),
   };
 }
 

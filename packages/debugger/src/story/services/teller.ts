@@ -1,5 +1,6 @@
 /** Turns the chosen facts into the lines of a story. */
 import {
+  describeCallFault,
   formatDuration,
   formatMicros,
   MILLISECOND,
@@ -9,7 +10,7 @@ import {
 } from '@barksim/sim-core';
 import { describeSessionFact, nameSession } from '@barksim/wire';
 import { inWords, type EventSentence } from '../../model/run-event.ts';
-import { firstLineOf, transactionsOf } from '../../model/trace-facts.ts';
+import { firstLineOf, startOfRace, transactionsOf } from '../../model/trace-facts.ts';
 import type { ChosenStatements } from './choose-statements.ts';
 import { excerpt } from './excerpts.ts';
 import {
@@ -122,12 +123,15 @@ export class Teller {
       this.#repeats.get(fact) === this.#repeats.get(other) &&
       remarksOf(fact) === remarksOf(other) &&
       !overlaps &&
+      startOfRace(this.#violation) === undefined &&
       fact.kind !== 'statement' &&
       fact.kind !== 'life'
     );
   }
 
   #sentenceOf(fact: Exclude<Fact, CallFact>): EventSentence {
+    if (fact.kind === 'fault' && fact.fault.type === 'call-fault' && startOfRace(this.#violation) !== undefined)
+      return { text: `To make the requests overlap, ${fact.node} ${describeCallFault(fact.fault)}`, isFault: true };
     if (fact.kind === 'fault') return tellFault(fact, this.#nodeNames);
     if (fact.kind === 'life') return tellLife(fact);
     if (fact.kind === 'statement') return tellStatement(fact, this.#statements);

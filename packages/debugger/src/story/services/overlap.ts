@@ -1,0 +1,80 @@
+/** Finds the calls at which the two requests of a race take turns. */
+import { textAt, type ReportedViolation } from '@barksim/sim-core';
+import { startOfRace } from '../../model/trace-facts.ts';
+import { isCall, placeOf, type CallFact, type Fact } from './facts.ts';
+
+const MAX_TURNS = 4;
+const NAMES = ['the first', 'the second'];
+/** These calls touch no data. */
+const OF_SESSION = /^(BEGIN|START|COMMIT|ROLLBACK|SET|SHOW|login)\b.* to /;
+
+export interface Overlap {
+  /** The two requests, and the calls that `lines` names. */
+  readonly calls: readonly CallFact[];
+  /** One for each turn. */
+  readonly lines: readonly string[];
+}
+
+interface Turn {
+  /** The position of the request. */
+  readonly owner: number;
+  readonly calls: CallFact[];
+}
+
+/** Returns undefined unless the violation is about a race. */
+export function findOverlap(
+  facts: readonly Fact[],
+  violation: ReportedViolation,
+  tester?: string,
+): Overlap | undefined {
+  const startMicros = startOfRace(violation);
+  if (startMicros === undefined) return undefined;
+  const calls = facts.filter(isCall).filter(({ at, call }) => at.atMicros >= startMicros && call.isHandshake !== true);
+  const requests = calls.filter(({ node }) => node === tester).slice(0, NAMES.length);
+  const held = calls.find(({ call }) => call.fault !== undefined);
+  const made = calls.filter((fact) => fact.node !== tester && (fact === held || !OF_SESSION.test(fact.call.kind)));
+  const turns = listTurns(made, requests, held)
+    .slice(0, MAX_TURNS)
+    .map((turn) => ({ ...turn, calls: chooseCalls(turn.calls, held) }));
+  return {
+    calls: [...requests, ...turns.flatMap((turn) => turn.calls)],
+    lines: turns.length === 0 ? requests.map(describeHandler) : turns.map((turn) => describeTurn(turn, held)),
+  };
+}
+
+/** Groups the calls of the requests, in the order in which they take effect. */
+function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], held: CallFact | undefined): Turn[] {
+  const byId = new Map(calls.map((fact) => [fact.call.id, fact]));
+  const ownerOf = ({ call: { parent = '' } }: CallFact): number =>
+    byId.has(parent) ? ownerOf(byId.get(parent)!) : requests.findIndex(({ call }) => call.id === parent);
+  // A draft knows no parents, and neither does a run with a proxy. While the first is held, the second makes the calls.
+  const latestAt = ({ at }: CallFact): number =>
+    requests.findLastIndex((each) => each.at.order < at.order && at.order < (each.end?.order ?? Infinity));
+  const findOwner = held !== undefined && ownerOf(held) < 0 ? latestAt : ownerOf;
+  const orderOf = ({ arrival, at }: CallFact): number => (arrival ?? at).order;
+  const turns: Turn[] = [];
+  for (const fact of calls.toSorted((left, right) => orderOf(left) - orderOf(right))) {
+    const owner = findOwner(fact);
+    if (owner === turns.at(-1)?.owner) turns.at(-1)!.calls.push(fact);
+    else if (owner >= 0) turns.push({ owner, calls: [fact] });
+  }
+  return turns;
+}
+
+/** Returns the call that competes with the held one, or else the last write, after the read before it. */
+function chooseCalls(calls: readonly CallFact[], held: CallFact | undefined): CallFact[] {
+  const competing = calls.find(({ call }) => call.kind === held?.call.kind);
+  const write = competing ?? calls.findLast(({ call }) => call.isRead !== true);
+  const read = calls.slice(0, competing && calls.indexOf(competing)).findLast(({ call }) => call.isRead === true);
+  return calls.filter((fact) => fact === read || fact === write);
+}
+
+function describeTurn({ owner, calls }: Turn, held: CallFact | undefined): string {
+  const texts = calls.map((fact) => `${fact.call.kind}${placeOf(fact.call)}${fact === held ? ' [delayed]' : ''}`);
+  return `${NAMES[owner]}: ${texts.join(', ')}`;
+}
+
+/** A race in memory has no calls. */
+function describeHandler({ call }: CallFact, owner: number): string {
+  return textAt(`${NAMES[owner]}: ${call.title}`, call.handlerPlaces?.[0]);
+}
