@@ -59,6 +59,12 @@ describe('serialRuns', () => {
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
   });
 
+  it('runs each trial once, wherever the seeds start', async () => {
+    const seeds = { first: 1001n, count: 3 };
+    const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });
+    expect(tested.serialRuns?.compared).toEqual({ pairs: 2 });
+  });
+
   it('is not tested if no request writes', async () => {
     expect((await fuzz(bank.onlyReading)).gaps).toMatchObject([{ rule: 'data/compared' }]);
   });

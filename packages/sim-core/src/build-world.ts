@@ -94,7 +94,7 @@ export function learnAndDraw(scenario: Scenario, seed: string, withLiveness = fa
   scenario.learning?.learn(seed !== NO_FAULTS);
   const trials = seedOfTrial(seed) === seed ? undefined : scenario.extension?.trials;
   if (trials !== undefined) {
-    const { report } = trials.run(scenario, Number(seedOfTrial(seed)));
+    const { report } = trials.run(scenario, BigInt(seedOfTrial(seed)));
     if (report !== undefined) return report.plan;
     throw new ScenarioError(`${scenario.name} has no ${seed}: expected a trial that \`fuzz\` has reported`, undefined);
   }

@@ -217,10 +217,13 @@ export interface Extension {
   readonly trials?: Trials | undefined;
 }
 
-/** Numbered experiments, each of which compares several runs. A campaign runs trial N after seed N. */
+/** Numbered experiments, each of which compares several runs. A campaign runs one after each of its first seeds. */
 export interface Trials {
-  /** The result depends only on the scenario and the number. */
-  run(scenario: Scenario, number: number, run?: RunPlan): TrialResult;
+  /**
+   * Runs the trial of a seed. Consecutive seeds take turns through all trials. Runs none if the seed has such a late
+   * `position` in its campaign that an earlier seed has had this trial.
+   */
+  run(scenario: Scenario, seed: bigint, position?: number, run?: RunPlan): TrialResult;
   /** A plan keeps the results of other runs. Returns it with those of the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
 }
@@ -228,7 +231,7 @@ export interface Trials {
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
 export interface TrialResult {
-  /** The run that shows the result by itself. Absent if there is no such trial. */
+  /** The run that shows the result by itself. Absent if no trial has run. */
   readonly report?: RunReport;
   readonly counts: AddedCounts;
 }

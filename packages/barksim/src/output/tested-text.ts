@@ -75,9 +75,7 @@ export function describeSerialRuns(
   const fields = Object.keys(generated).sort();
   const lines = [
     `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
-    ...(tried < pairs + faults
-      ? [`each seed runs one trial, so all of them need the seeds 0..${pairs + faults - 1}`]
-      : []),
+    ...(tried < pairs + faults ? [`each seed runs one trial, so all of them need ${pairs + faults} seeds`] : []),
     ...Object.entries(problems)
       .sort(byName)
       .map(([reason, count]) => `${counted(count, 'trial')} compared nothing: ${reason}`),

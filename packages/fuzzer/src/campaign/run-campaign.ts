@@ -194,7 +194,16 @@ class Campaign {
     const { scenario, run = {}, bail = false, checksSample = true, codeCoverage = false } = this.#options;
     const { learning } = scenario;
     const first = seeds.filter((seed) => isAmongFirst(scenario, this.#options.seeds, seed));
-    const task = { scenario: scenario.name, seeds, options: run, bail, codeCoverage, profile: learning?.profile };
+    const firstSeed = String(this.#options.seeds.firstOfAll ?? this.#options.seeds.first);
+    const task = {
+      scenario: scenario.name,
+      seeds,
+      firstSeed,
+      options: run,
+      bail,
+      codeCoverage,
+      profile: learning?.profile,
+    };
     const sample = checksSample && { sample: { first, coldRun: this.#coldRun } };
     try {
       const result = await this.#runner.run({ ...task, ...sample, ...(throughImmer && { throughImmer }) });

@@ -45,6 +45,8 @@ const MAX_FIRST_WORK = 12_000;
 export interface BatchTask {
   readonly scenario: string;
   readonly seeds: readonly string[];
+  /** The first seed of the whole campaign. Default: 0. */
+  readonly firstSeed?: string;
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
   readonly bail: boolean | string;
@@ -170,6 +172,12 @@ export function runBatch(
   let seedsRun = 0;
   let events = 0;
   let simulatedMicros = 0;
+  const addFindings = (report: RunReport, judged = report): void => {
+    remarks = addRemarks(remarks, remarksOf(report));
+    failing.push(...violationsOf(scenario, judged, options));
+    if (judged.violations.length === 0 && report.inconclusive.length > 0)
+      undecided.push({ seed: report.seed, reasons: report.inconclusive });
+  };
   for (const [position, seed] of seeds.entries()) {
     let runs: RunsOfSeed;
     try {
@@ -208,19 +216,13 @@ export function runBatch(
     faults.addRun(report);
     tested.add(report.tested);
     codeCoverage?.add(report.codeCoverage ?? {});
-    remarks = addRemarks(remarks, remarksOf(report));
-    failing.push(...violationsOf(scenario, judged, options));
-    if (judged.violations.length === 0 && report.inconclusive.length > 0)
-      undecided.push({ seed, reasons: report.inconclusive });
+    addFindings(report, judged);
     if (bails(bail, { failing, nondeterministic })) break;
     try {
-      const trial = runTrial(scenario, seed, options, (variant, plan) => run(variant, seed, { plan }, position));
+      const trial = runTrial(scenario, seed, task, (variant, plan) => run(variant, seed, { plan }, position));
       if (trial === undefined) continue;
       tested.add({ ...NOTHING_TESTED, ...trial.counts });
-      if (trial.report === undefined) continue;
-      const named = { ...trial.report, seed: trialOfSeed(seed) };
-      remarks = addRemarks(remarks, remarksOf(named));
-      failing.push(...violationsOf(scenario, named, options));
+      if (trial.report !== undefined) addFindings({ ...trial.report, seed: trialOfSeed(seed) });
     } catch (error) {
       broken = brokenSeed(trialOfSeed(seed), error);
     }
@@ -256,12 +258,12 @@ export function runBatch(
 function runTrial(
   scenario: Scenario,
   seed: string,
-  options: BatchTask['options'],
+  { options, firstSeed = '0' }: Pick<BatchTask, 'options' | 'firstSeed'>,
   run: RunPlan,
 ): TrialResult | undefined {
   const { plan, bug, untilMicros, strict } = options;
   if (seed === NO_FAULTS || (plan ?? bug ?? untilMicros) !== undefined || strict === true) return undefined;
-  return scenario.extension?.trials?.run(scenario, Number(seed), run);
+  return scenario.extension?.trials?.run(scenario, BigInt(seed), Number(BigInt(seed) - BigInt(firstSeed)), run);
 }
 
 function violationsOf(scenario: Scenario, report: RunReport, options: SeedOptions): ViolatingSeed[] {

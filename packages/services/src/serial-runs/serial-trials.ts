@@ -46,15 +46,15 @@ export class SerialTrials implements Trials {
     this.#extended = extended;
   }
 
-  run(scenario: Scenario, number: number, run = runPlan): TrialResult {
+  run(scenario: Scenario, seed: bigint, position = 0, run = runPlan): TrialResult {
     const stage = this.#stageOf(scenario, run);
     const agenda = (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
     if (agenda instanceof NoResult) return { counts: { serialRuns: { problems: { [agenda.message]: 1 } } } };
     const { survey, trials } = agenda;
     const faults = trials.filter(({ fault }) => fault !== undefined).length;
     const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
-    const trial = trials[number];
-    if (trial === undefined) return { counts: { serialRuns: { planned } } };
+    if (position >= trials.length) return { counts: { serialRuns: { planned } } };
+    const trial = trials[Number(seed % BigInt(trials.length))]!;
     const { report, ...counts } = this.#try(stage, survey, trial);
     return { report, counts: { serialRuns: { planned, ...counts } } };
   }
