@@ -36,6 +36,12 @@ describe('a lost update without a check', () => {
     expect((await replay(bank.fixed)).outcome).toBe('gone');
   });
 
+  it('is not gone just because its call is renamed, its requests are refused, or the option is off', async () => {
+    expect((await replay(bank.renamed)).outcome).toBe('reproduced');
+    expect((await replay(bank.refusing)).outcome).toBe('inconclusive');
+    expect((await replay(bank.turnedOff)).outcome).toBe('unchecked');
+  });
+
   it('can be ignored by its field, or accepted by its title', async () => {
     expect((await replay(bank.ignoring)).outcome).toBe('gone');
     expect((await replay(bank.accepting)).report.remarks).toMatchObject([{ kind: 'accepted', title: bank.RACE }]);

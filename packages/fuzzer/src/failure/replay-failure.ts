@@ -110,6 +110,7 @@ function outcomeOf(scenario: Scenario, failure: Failure, report: RunReport): Rep
 }
 
 function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport): boolean {
+  if (failure.plan.trialSeed !== undefined && scenario.extension?.trials === undefined) return false;
   const { property, nodes } = failure.violation;
   const [group] =
     Object.entries(report.tested.nodes).find(([, members]) => nodes.some((node) => node in members)) ?? [];

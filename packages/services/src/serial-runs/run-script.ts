@@ -62,6 +62,15 @@ export class NoResult extends Error {
   }
 }
 
+export function orNoResult<Result>(work: () => Result): Result | NoResult {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof NoResult) return error;
+    throw error;
+  }
+}
+
 /** `startMicros` comes from an earlier run with the same prefix. A fault needs it. */
 export function planOf({ base, startDateMillis }: Stage, script: Script, startMicros?: Micros, aim?: Aim): Plan {
   const faults: Fault[] = [];

@@ -10,6 +10,7 @@ import {
   runSeed,
   SeededStreams,
   withGuards,
+  withoutTapes,
   type Counts,
   type Gap,
   type NodeId,
@@ -23,7 +24,7 @@ import {
 } from '@barksim/sim-core/internal';
 import { recordedStepsIn } from '../recording/recorded-requests.ts';
 import { chooseFaults, choosePairs, type Trial } from './choose-trials.ts';
-import { NoResult, type ScriptRun, type Stage } from './run-script.ts';
+import { NoResult, orNoResult, type ScriptRun, type Stage } from './run-script.ts';
 import type { SerialRunCounts } from './script.ts';
 import { Survey } from './survey.ts';
 import { TrialSearch } from './trial-search.ts';
@@ -61,15 +62,17 @@ export class SerialTrials implements Trials {
 
   renew(scenario: Scenario, plan: Plan): Plan {
     const { prefix, shiftsIds, sending, expected } = plan.script ?? {};
-    if (sending === undefined || expected === undefined) return plan;
+    if (sending === undefined || sending.mode === 'serial') return plan;
+    const { generated = [], how = 'the schedule is that of the file' } = expected ?? {};
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
-    const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, expected.generated);
+    const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, generated);
     const aim = plan.faults.find((fault) => fault.kind === 'call-fault');
-    const renewed = orNoResult(() => search.planWithVerdict({ ...timing, aim, how: expected.how }));
-    return renewed instanceof NoResult
-      ? { ...plan, script: { ...plan.script!, expected: { ...expected, serial: [] } } }
-      : renewed;
+    const result = orNoResult(() => search.repeat({ ...timing, aim, how }));
+    const report = result instanceof NoResult ? result.report : result;
+    if (result instanceof NoResult && report.violations.length === 0)
+      return { ...plan, script: { ...plan.script!, expected: { serial: [], generated, how } } };
+    return { ...withoutTapes(report.plan), ...(plan.focus !== undefined && { focus: plan.focus }) };
   }
 
   #try(stage: Stage, survey: Survey, { examples, fault }: Trial): SerialRunCounts & { report: RunReport } {
@@ -147,13 +150,4 @@ export function findUncompared({ serialRuns: { compared, problems } = {} }: Test
 
 function countsOf(names: readonly string[]): Counts {
   return Object.fromEntries(names.map((name) => [name, 1]));
-}
-
-function orNoResult<Result>(work: () => Result): Result | NoResult {
-  try {
-    return work();
-  } catch (error) {
-    if (error instanceof NoResult) return error;
-    throw error;
-  }
 }

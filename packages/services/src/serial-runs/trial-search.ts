@@ -83,9 +83,26 @@ export class TrialSearch {
     return report;
   }
 
-  /** Returns a plan that judges its own outcome. */
-  planWithVerdict(schedule: Schedule): Plan {
-    return this.#withVerdict(this.#attempt(schedule));
+  /** Runs a schedule from a file. The code may make other calls now, so its pass alone says little. */
+  repeat(schedule: Schedule): RunReport {
+    const recorded = this.#search([schedule]);
+    if (recorded.violations.length > 0) return recorded;
+    const other = schedule.mode === 'race' ? this.race() : this.#moveFault(schedule, recorded);
+    return other.violations.length > 0 ? other : recorded;
+  }
+
+  /** If the call of a fault is not made any more, tries the fault at each write of the request. */
+  #moveFault({ aim, ...schedule }: Schedule, recorded: RunReport): RunReport {
+    const run = this.#checkEffect([0], schedule.waitMicros);
+    if (aim === undefined || recorded.affectedCalls.length > 0) return recorded;
+    const schedules = callsBetween(run, run.startMicros, run.startMicros + SETTLE_MICROS)
+      .filter(mayWrite)
+      .map((call) => ({
+        ...schedule,
+        aim: aimAt(call, aim.action, aim.durationMicros ?? 0),
+        how: `the fault of the file (${aim.action}) is now at ${call.kind}`,
+      }));
+    return schedules.length === 0 ? recorded : this.#search(schedules);
   }
 
   /** Returns the serial run. Requests without a visible effect would pass empty. */
