@@ -137,22 +137,31 @@ export class TrialSearch {
     }));
   }
 
-  /** Returns the run with the gravest result: wrong data, another violation, a warning, or none. */
+  /** Returns the run with the gravest result: wrong data, another violation, a remark about the data, another one, or none. */
   #search(schedules: readonly Schedule[]): RunReport {
     const attempts: Attempt[] = [];
     for (const schedule of schedules) {
       const first = this.#attempt(schedule);
-      attempts.push(hasWrongData(first) ? this.#attempt({ ...schedule, waitMicros: CONFIRM_MICROS }) : first);
-      if (hasWrongData(attempts.at(-1)!)) break;
+      const mayHeal = hasWrongData(first) && schedule.waitMicros < CONFIRM_MICROS;
+      const attempt = mayHeal ? this.#attempt({ ...schedule, waitMicros: CONFIRM_MICROS }) : first;
+      attempts.push(attempt);
+      if (!hasWrongData(attempt)) continue;
+      // An accepted finding must not hide that of a later schedule.
+      const report = this.#reportOf(attempt);
+      if (report.violations.length > 0) return report;
     }
-    const gravest =
-      attempts.find(hasWrongData) ??
+    return this.#reportOf(
       attempts.find(({ run }) => run.report.violations.length > 0) ??
-      attempts.find(({ finding, run }) => finding !== undefined || run.report.remarks.length > 0) ??
-      attempts[0]!;
-    return gravest.finding === undefined
-      ? gravest.run.report
-      : this.#stage.run(this.#stage.scenario, this.#withVerdict(gravest));
+        attempts.find(hasWrongData) ??
+        attempts.find(({ finding }) => finding !== undefined) ??
+        attempts.find(({ run }) => run.report.remarks.length > 0) ??
+        attempts[0]!,
+    );
+  }
+
+  #reportOf(attempt: Attempt): RunReport {
+    const { run, scenario } = this.#stage;
+    return attempt.finding === undefined ? attempt.run.report : run(scenario, this.#withVerdict(attempt));
   }
 
   #attempt(schedule: Schedule): Attempt {
