@@ -65,6 +65,10 @@ describe('serialRuns', () => {
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
   });
 
+  it('does not take a balance for generated because deposits are refused on the next day', async () => {
+    expect((await run(bank.closing, 'trial-0')).violations[0]?.seen).toContain('5 instead of 10');
+  });
+
   it('runs each trial once, wherever the seeds start', async () => {
     const seeds = { first: 1001n, count: 3 };
     const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const { BUG, EXTRA_FIELD, LEDGER_PATH = '/entries' } = process.env;
+const { BUG, EXTRA_FIELD, CLOSES_ON, LEDGER_PATH = '/entries' } = process.env;
 const token = randomUUID();
 const account = { balance: 0, changedAt: null, extra: EXTRA_FIELD, key: process.env.API_KEY };
 
@@ -29,7 +29,7 @@ async function deposit() {
 async function handle({ method, url, headers }, response) {
   if (url === '/token') return void response.end(token);
   if (headers.authorization !== token) return void response.writeHead(401).end();
-  if (method === 'POST' && BUG === 'refuses') return void response.writeHead(403).end();
+  if (method === 'POST' && Date.now() > Date.parse(CLOSES_ON)) return void response.writeHead(403).end();
   if (method === 'POST') await deposit();
   response.end(JSON.stringify(account));
 }

@@ -15,6 +15,7 @@ import {
   type RuntimeProbe,
   type Scenario,
 } from '@barksim/sim-core';
+import { learnGenerated } from '../snapshots/compare.ts';
 import { SETTLE_MICROS, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
 
 /** The runs of variant 1 start later by a day, an hour, a minute and a second. */
@@ -115,6 +116,18 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
   if (stopping !== undefined) throw new NoResult(`a run violates '${stopping.property}'`, report);
   if (typeof result === 'string') throw new NoResult(result, report);
   return { ...result, report, calls };
+}
+
+/**
+ * Returns the fields that differ in variant 1 of a run. Returns none if other requests succeed there, as with a token that
+ * has expired by its date. All that they write would count as generated.
+ */
+export function findGenerated(run: ScriptRun, runVariant: () => ScriptRun): string[] {
+  const successesOf = ({ surveyed, replies }: ScriptRun): string =>
+    [...surveyed, ...replies].map(({ isAccepted }) => isAccepted).join();
+  const other = orNoResult(runVariant);
+  if (other instanceof NoResult || successesOf(other) !== successesOf(run)) return [];
+  return learnGenerated(run.state, other.state);
 }
 
 /** Counts the calls as a fault does that starts at `fromMicros`. */

@@ -4,8 +4,8 @@ import { isFromMail, type LinkedExchange } from '../recording/link.ts';
 import type { RecordedStep } from '../recording/recorded-requests.ts';
 import { isWriteRoute, routeOf } from '../recording/routes.ts';
 import { slotsOf } from '../recording/slots.ts';
-import { learnGenerated, unusedIgnores } from '../snapshots/compare.ts';
-import { callsBetween, NoResult, planOf, runScript, type AimedCall, type ScriptRun, type Stage } from './run-script.ts';
+import { unusedIgnores } from '../snapshots/compare.ts';
+import { callsBetween, findGenerated, NoResult, orNoResult, planOf, runScript, type AimedCall, type ScriptRun, type Stage } from './run-script.ts';
 import { SETTLE_MICROS, type Example } from './script.ts';
 
 const MAX_LATER_READS = 8;
@@ -45,7 +45,7 @@ export class Survey {
     const run = shifted ?? plain;
     this.report = run.report;
     this.shiftsIds = shifted !== undefined;
-    this.generated = learnGenerated(run.state, play(1, this.shiftsIds).state);
+    this.generated = findGenerated(run, () => play(1, this.shiftsIds));
     this.usesReads = run.surveyed.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),
     );
@@ -111,11 +111,6 @@ export class Survey {
 function unlessWorse(play: () => ScriptRun, plain: ScriptRun): ScriptRun | undefined {
   const effectOf = ({ surveyed }: ScriptRun): number =>
     surveyed.reduce((sum, { isAccepted, tables }) => sum + Number(isAccepted) + tables.length, 0);
-  try {
-    const run = play();
-    return effectOf(run) >= effectOf(plain) ? run : undefined;
-  } catch (error) {
-    if (error instanceof NoResult) return undefined;
-    throw error;
-  }
+  const run = orNoResult(play);
+  return run instanceof NoResult || effectOf(run) < effectOf(plain) ? undefined : run;
 }

@@ -8,11 +8,12 @@ import {
   type RuleFinding,
   type RunReport,
 } from '@barksim/sim-core';
-import { compareSnapshots, learnGenerated } from '../snapshots/compare.ts';
+import { compareSnapshots } from '../snapshots/compare.ts';
 import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
 import {
   aimAt,
   callsBetween,
+  findGenerated,
   mayWrite,
   NoResult,
   planOf,
@@ -178,13 +179,14 @@ export class TrialSearch {
       if (find() === undefined) return { schedule, run, finding: undefined };
     }
     // The survey may never have filled the field that differs.
-    for (const {
-      serial: { replies, state },
-    } of compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2)) {
-      const learned = learnGenerated(state, this.#serial(orderOf(replies), waitMicros, 1).state);
-      this.generated = [...new Set([...this.generated, ...learned])].sort();
-    }
+    const closest = compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2);
+    for (const each of closest) this.#learnFrom(orderOf(each.serial.replies), waitMicros);
     return { schedule, run, finding: find() };
+  }
+
+  #learnFrom(order: readonly number[], waitMicros: Micros): void {
+    const learned = findGenerated(this.#serial(order, waitMicros), () => this.#serial(order, waitMicros, 1));
+    this.generated = [...new Set([...this.generated, ...learned])].sort();
   }
 
   #withVerdict({ schedule, run }: Attempt): Plan {
