@@ -69,6 +69,10 @@ describe('serialRuns', () => {
     expect((await run(bank.closing, 'trial-0')).violations[0]?.seen).toContain('5 instead of 10');
   });
 
+  it('finds the race of a request that takes seconds', async () => {
+    expect((await run(bank.slow, 'trial-0')).violations).toMatchObject([{ title: bank.RACE }]);
+  });
+
   it('runs each trial once, wherever the seeds start', async () => {
     const seeds = { first: 1001n, count: 3 };
     const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const { BUG, EXTRA_FIELD, CLOSES_ON, LEDGER_PATH = '/entries' } = process.env;
+const { BUG, EXTRA_FIELD, CLOSES_ON, IS_SLOW, LEDGER_PATH = '/entries' } = process.env;
 const token = randomUUID();
 const account = { balance: 0, changedAt: null, extra: EXTRA_FIELD, key: process.env.API_KEY };
 
@@ -21,6 +21,7 @@ async function book(key) {
 
 async function deposit() {
   const { balance } = account;
+  if (IS_SLOW) await sleep(4_000);
   await book(randomUUID());
   account.balance = (BUG === 'lost update' ? balance : account.balance) + 5;
   account.changedAt = new Date();

@@ -76,7 +76,8 @@ export function orNoResult<Result>(work: () => Result): Result | NoResult {
 export function planOf({ base, startDateMillis }: Stage, script: Script, startMicros?: Micros, aim?: Aim): Plan {
   const faults: Fault[] = [];
   if (script.variant === 1) faults.push({ kind: 'start-date', at: 0, dateMillis: startDateMillis + OTHER_DATE_MILLIS });
-  if (aim !== undefined) faults.push({ ...aim, at: startMicros! - 1, until: startMicros! + SETTLE_MICROS + SECOND });
+  const aimMicros = Math.max(SETTLE_MICROS, script.sending?.leadMicros ?? 0) + SECOND;
+  if (aim !== undefined) faults.push({ ...aim, at: startMicros! - 1, until: startMicros! + aimMicros });
   return {
     settings: base.settings,
     faults,

@@ -65,11 +65,14 @@ export class TrialSearch {
   /** Holds each request before each of its writes while the other runs. Then starts both at once. */
   race(): RunReport {
     const order = [0, this.#subject.examples.length - 1];
-    this.#checkEffect(order, SETTLE_MICROS);
-    const holds = (order[1] === 0 ? [order] : [order, order.toReversed()]).flatMap((each) => this.#holdsOf(each));
+    const orders = order[1] === 0 ? [order] : [order, order.toReversed()];
+    // A slow request would overlap with the next one in a serial run too.
+    const isSlow = orders.some((each) => this.#serial(each, SETTLE_MICROS).firstMicros >= SETTLE_MICROS);
+    const waitMicros = isSlow ? CONFIRM_MICROS : SETTLE_MICROS;
+    this.#checkEffect(order, waitMicros);
     return this.#search([
-      ...holds,
-      { mode: 'race', order, waitMicros: SETTLE_MICROS, leadMicros: 0, how: 'both start at the same time' },
+      ...orders.flatMap((each) => this.#holdsOf(each, waitMicros)),
+      { mode: 'race', order, waitMicros, leadMicros: 0, how: 'both start at the same time' },
     ]);
   }
 
@@ -120,8 +123,8 @@ export class TrialSearch {
   }
 
   /** A request without writes is held at the reply to its last read. That finds stale caches. */
-  #holdsOf(order: readonly number[]): Schedule[] {
-    const run = this.#serial(order, SETTLE_MICROS);
+  #holdsOf(order: readonly number[], waitMicros: Micros): Schedule[] {
+    const run = this.#serial(order, waitMicros);
     const { startMicros, firstMicros } = run;
     const calls = callsBetween(run, startMicros, startMicros + firstMicros).filter(({ medium }) => medium !== 'file');
     const writes = calls
@@ -131,7 +134,7 @@ export class TrialSearch {
     return (writes.length > 0 ? writes : calls.slice(-1)).map((call) => ({
       mode: 'race',
       order,
-      waitMicros: SETTLE_MICROS,
+      waitMicros,
       leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
       aim: aimAt(call, action, HOLD_MICROS + firstMicros),
       how: `the first waits ${where} ${call.kind} while the second runs`,
