@@ -5,6 +5,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { currentGuest } from '@barksim/processes';
 import {
   nodeProcess,
+  noteFailedRace,
   prepareSnapshots,
   readSnapshot,
   stub,
@@ -24,6 +25,7 @@ const taken: Snapshot[] = [];
 
 const reader = {
   prepare: (variant: IdVariant = 0) => prepareSnapshots(currentGuest(), { variant }),
+  failRace: () => noteFailedRace(currentGuest()),
   snapshot: () => taken.push(readSnapshot(currentGuest())),
 };
 
@@ -87,21 +89,20 @@ describe('PostgreSQL', () => {
   });
 
   it.each([
-    [1, ['database/no-deadlock']],
-    [2, []],
-  ])('after a deadlock with %i tries, has the violations %j', async (tries, violations) => {
+    [true, ['database/no-deadlock']],
+    [false, []],
+  ])('after a deadlock (a request fails: %s), has the violations %j', async (fails, violations) => {
     const { report } = await read(
       bank(),
       `prepare();
       await Promise.all([1, 2].map(async (id) => {
         const session = await connect();
-        for (let left = ${tries}; left > 0; left -= 1) {
-          await ask(session, 'begin; update account set balance = 0 where id = ' + id);
-          await sleep(200);
-          if (await ask(session, 'update account set balance = 0') === 'ok') return ask(session, 'commit');
-          await ask(session, 'rollback');
-        }
-      }))`,
+        await ask(session, 'begin; update account set balance = 0 where id = ' + id);
+        await sleep(200);
+        await ask(session, 'update account set balance = 0');
+        await ask(session, 'rollback');
+      }));
+      if (${fails}) Map.reader.failRace()`,
     );
     expect(report.violations.map(({ property }) => property)).toEqual(violations);
     expect(report.remarks).toMatchObject([{ title: expect.stringContaining('db has a deadlock at UPDATE account') }]);

@@ -9,4 +9,4 @@ export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/databases.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';
 export type { DataSource, IdVariant, Row, Snapshot, Tables } from './snapshots/snapshot.ts';
-export { prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';
+export { noteFailedRace, prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';

@@ -115,7 +115,6 @@ export class PostgresProtocol implements Protocol {
 
   /** The tables of other databases than that of the options have its name in front. */
   readTables(variant: IdVariant): Tables | string {
-    this.#deadlocks.reportWithoutRetry();
     const tables: Record<string, readonly Row[]> = {};
     for (const database of this.#listDatabases()) {
       const found = readTables(this.#monitorOf(database), variant);
@@ -128,6 +127,10 @@ export class PostgresProtocol implements Protocol {
 
   shiftIds(variant: IdVariant): void {
     for (const database of this.#listDatabases()) shiftSequences(this.#monitorOf(database), variant);
+  }
+
+  noteFailedRace(): void {
+    this.#deadlocks.noteFailedRace();
   }
 
   #listDatabases(): Set<string> {

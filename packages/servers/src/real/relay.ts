@@ -104,6 +104,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.protocol.shiftIds?.(variant);
   }
 
+  noteFailedRace(): void {
+    this.protocol.noteFailedRace?.();
+  }
+
   #carryOut(input: RelayInput): void {
     const link = this.#link;
     switch (input.type) {

@@ -5,7 +5,7 @@ import type { PlannedStep } from '../planned-steps.ts';
 import { isSuccess } from '../recording/exchange.ts';
 import { isWriteRoute, routeOf } from '../recording/routes.ts';
 import { changedTables } from '../snapshots/compare.ts';
-import { prepareSnapshots, readSnapshot } from '../snapshots/read-snapshot.ts';
+import { noteFailedRace, prepareSnapshots, readSnapshot } from '../snapshots/read-snapshot.ts';
 import { cellOfText, type Row, type Snapshot } from '../snapshots/snapshot.ts';
 import type { TesterOptions } from '../test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
@@ -134,6 +134,7 @@ export class ScriptPlayer {
     const beforeRetry = retries && sending.reads === undefined ? await this.#readNodes() : undefined;
     if (mode !== 'fault' || retries) void send(order[1]);
     await until(2 * waitMicros);
+    if (mode === 'race' && replies.some(({ status }) => status >= 500)) noteFailedRace(this.#guest);
     const known = {
       replies: [...replies],
       surveyed: [],

@@ -47,6 +47,12 @@ export function readSnapshot(tester: Guest): Snapshot {
   return { nodes, unreadable };
 }
 
+/** See `DataSource.noteFailedRace`. */
+export function noteFailedRace(tester: Guest): void {
+  for (const [, machine] of listMachines(tester))
+    if (machine !== undefined) asHarness(tester, () => findSource(machine)?.noteFailedRace?.());
+}
+
 function withParsedJson(tables: Tables): Tables {
   const parse = (cell: Cell): Cell => (typeof cell === 'string' ? cellOfText(cell) : cell);
   return Object.fromEntries(

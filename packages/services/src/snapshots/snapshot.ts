@@ -21,6 +21,8 @@ export interface DataSource {
   readTables(variant: IdVariant): Tables | string;
   /** Gives each sequence its own range, so that an id names one row. */
   shiftIds?(variant: IdVariant): void;
+  /** One of two requests at once has got a 5xx. The server reports the causes that it knows. */
+  noteFailedRace?(): void;
 }
 
 /** Returns the object or the array that a text has as JSON, or else the text. */
