@@ -29,7 +29,11 @@ export const racyWithField = bank('racy-with-field', { ...LOST_UPDATE, EXTRA_FIE
 export const fixed = bank('fixed', { EXTRA_FIELD: 'new' });
 export const renamed = bank('renamed', { ...LOST_UPDATE, LEDGER_PATH: '/bookings' });
 export const refusing = bank('refusing', { CLOSES_ON: '2000-01-01' });
-export const closing = bank('closing', { ...LOST_UPDATE, CLOSES_ON: '2030-01-02' }, { startDate: '2030-01-01T00:00:00Z' });
+export const closing = bank(
+  'closing',
+  { ...LOST_UPDATE, CLOSES_ON: '2030-01-02' },
+  { startDate: '2030-01-01T00:00:00Z' },
+);
 export const slow = bank('slow', { ...LOST_UPDATE, IS_SLOW: '1' });
 export const turnedOff = bank('turned-off', LOST_UPDATE, { serialRuns: false });
 export const ignoring = bank('ignoring', LOST_UPDATE, { serialRuns: { ignore: ['*.balance'] } });

@@ -5,7 +5,17 @@ import type { RecordedStep } from '../recording/recorded-requests.ts';
 import { isWriteRoute, routeOf } from '../recording/routes.ts';
 import { slotsOf } from '../recording/slots.ts';
 import { unusedIgnores } from '../snapshots/compare.ts';
-import { callsBetween, findGenerated, NoResult, orNoResult, planOf, runScript, type AimedCall, type ScriptRun, type Stage } from './run-script.ts';
+import {
+  callsBetween,
+  findGenerated,
+  NoResult,
+  orNoResult,
+  planOf,
+  runScript,
+  type AimedCall,
+  type ScriptRun,
+  type Stage,
+} from './run-script.ts';
 import { SETTLE_MICROS, type Example } from './script.ts';
 
 const MAX_LATER_READS = 8;
