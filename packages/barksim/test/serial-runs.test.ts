@@ -30,8 +30,8 @@ describe('a lost update without a check', () => {
     expect(failure.violation.seen).toContain("ignore: ['GET /account.body.balance']");
   });
 
-  it('is not gone if the requests are now refused', async () => {
-    expect((await replay(bank.refusing)).outcome).toBe('inconclusive');
+  it('is not gone if its step now sends another request', async () => {
+    expect((await replay(bank.shifted)).outcome).toBe('inconclusive');
   });
 
   it('is the same run from its file and from its name', async () => {
@@ -42,6 +42,12 @@ describe('a lost update without a check', () => {
   it('is compared with new serial runs after the data has changed its form', async () => {
     expect((await replay(bank.racyWithField)).outcome).toBe('reproduced');
     expect((await replay(bank.fixed)).outcome).toBe('gone');
+  });
+
+  it('is not gone just because its call is renamed, its requests are refused, or the option is off', async () => {
+    expect((await replay(bank.renamed)).outcome).toBe('reproduced');
+    expect((await replay(bank.refusing)).outcome).toBe('inconclusive');
+    expect((await replay(bank.turnedOff)).outcome).toBe('unchecked');
   });
 
   it('can be ignored by its field, or accepted by its title', async () => {
@@ -92,6 +98,20 @@ describe('serialRuns', () => {
     );
     expect(JSON.stringify(report.plan)).not.toContain('correct-horse');
   }, 120_000);
+
+  it('does not take a balance for generated because deposits are refused on the next day', async () => {
+    expect((await run(bank.closing, 'trial-0')).violations[0]?.seen).toContain('5 instead of 10');
+  });
+
+  it('finds the race of a request that takes seconds', async () => {
+    expect((await run(bank.slow, 'trial-0')).violations).toMatchObject([{ title: bank.RACE }]);
+  });
+
+  it('runs each trial once, wherever the seeds start', async () => {
+    const seeds = { first: 1001n, count: 3 };
+    const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });
+    expect(tested.serialRuns?.compared).toEqual({ pairs: 2 });
+  });
 
   it('is not tested if no request writes', async () => {
     expect((await fuzz(bank.onlyReading)).gaps).toMatchObject([{ rule: 'data/compared' }]);

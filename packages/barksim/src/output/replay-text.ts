@@ -64,7 +64,7 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
     case 'unchecked':
       return describeUnchecked(recorded);
     case 'inconclusive':
-      return `Inconclusive: ${property} does not fail, but a check could not be decided: ${report.inconclusive.join('; ')}`;
+      return `Inconclusive: ${property} does not fail, but a check could not be decided: ${report.inconclusive.join('; ')}.`;
     case 'nondeterministic':
       return 'Nondeterministic: two replays of the same file differ.';
     case 'gone':

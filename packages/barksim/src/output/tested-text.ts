@@ -72,12 +72,11 @@ export function describeSerialRuns(
   if (planned === undefined) return '';
   const [pairs = 0, faults = 0] = ['pairs', 'faults'].map((kind) => Number(Object.keys(planned[kind]!)[0]));
   const tried = [compared, problems].flatMap(Object.values).reduce((sum, count) => sum + count, 0);
-  const fields = Object.keys(generated).sort();
+  const fields = summarizeFields(Object.keys(generated).sort());
   const lines = [
     `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
-    ...(tried < pairs + faults
-      ? [`each seed runs one trial, so all of them need the seeds 0..${pairs + faults - 1}`]
-      : []),
+    ...(tried < pairs + faults ? [`each seed runs one trial, so all of them need ${pairs + faults} seeds`] : []),
+    ...(faults === 0 ? ['a fault needs `call-fault` in `faults`, and a write to another node or to a file'] : []),
     ...Object.entries(problems)
       .sort(byName)
       .map(([reason, count]) => `${counted(count, 'trial')} compared nothing: ${reason}`),
@@ -88,6 +87,17 @@ export function describeSerialRuns(
     style.strong('Compared with serial runs'),
     ...lines.map((line) => wrapped(printable(line), width, '  ', '    ')),
   ].join('\n');
+}
+
+/** Names a column of three or more tables once, so that `id` and `created_at` do not bury a `password_hash`. */
+function summarizeFields(fields: readonly string[]): string[] {
+  const columns = fields.map((field) => field.slice(field.lastIndexOf('.') + 1));
+  const countOf = (column: string): number => columns.filter((each) => each === column).length;
+  const common = [...new Set(columns)].filter((column) => countOf(column) >= 3);
+  return [
+    ...fields.filter((_, at) => !common.includes(columns[at]!)),
+    ...common.map((column) => `${column} in ${countOf(column)} places`),
+  ];
 }
 
 function describeFaults(coverage: Counts): string {

@@ -5,7 +5,7 @@ import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { always } from 'barksim/inside';
 
-const { BUG, CHECKS, EXTRA_FIELD, FILE } = process.env;
+const { BUG, CHECKS, FILE, EXTRA_FIELD, CLOSES_ON, IS_SLOW, LEDGER_PATH = '/entries' } = process.env;
 const token = FILE ? 'lasting' : randomUUID();
 const account = { balance: 0, changedAt: null, extra: EXTRA_FIELD, key: process.env.API_KEY };
 if (FILE && fs.existsSync(FILE)) account.balance = Number(fs.readFileSync(FILE));
@@ -15,7 +15,7 @@ async function book(key) {
   const sent = new Promise((resolve, reject) => {
     const options = { method: 'POST', headers: BUG === 'no key' ? {} : { 'idempotency-key': key } };
     http
-      .request('http://ledger/entries', options, (reply) => resolve(reply.resume()))
+      .request(`http://ledger${LEDGER_PATH}`, options, (reply) => resolve(reply.resume()))
       .on('error', reject)
       .end();
   });
@@ -24,6 +24,7 @@ async function book(key) {
 
 async function deposit() {
   const { balance } = account;
+  if (IS_SLOW) await sleep(4_000);
   await book(randomUUID());
   if (CHECKS) always(balance === account.balance, 'no deposit comes between');
   account.balance = (BUG === 'lost update' ? balance : account.balance) + 5;
@@ -35,7 +36,7 @@ async function deposit() {
 async function handle({ method, url, headers }, response) {
   if (url === '/token') return void response.end(token);
   if (headers.authorization !== token) return void response.writeHead(401).end();
-  if (BUG === 'refuses') return void response.writeHead(503).end();
+  if (method === 'POST' && Date.now() > Date.parse(CLOSES_ON)) return void response.writeHead(403).end();
   response.end(JSON.stringify(method === 'POST' ? await deposit() : account));
 }
 

@@ -78,7 +78,7 @@ function judgeRace(
     ];
     return violationOf(name, lines, closest.difference, noise);
   }
-  const seen = `The data is right, but ${expected.how} (${statuses}).`;
+  const seen = `This happens if ${expected.how} (${statuses}). The data is right.`;
   if (hasError(outcome) && !expected.serial.some(hasError))
     return { subject: `${name}: one fails`, seen, isWarning: true };
   const alike = comparisons.filter((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome));

@@ -16,7 +16,8 @@ import {
   type RuntimeProbe,
   type Scenario,
 } from '@barksim/sim-core';
-import { SETTLE_MICROS, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
+import { learnGenerated } from '../snapshots/compare.ts';
+import { SETTLE_MICROS, snapshotsOf, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
 
 /** The runs of variant 1 start later by a day, an hour, a minute and a second. */
 const OTHER_DATE_MILLIS = 90_061_001;
@@ -68,11 +69,20 @@ export class NoResult extends Error {
   }
 }
 
+export function orNoResult<Result>(work: () => Result): Result | NoResult {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof NoResult) return error;
+    throw error;
+  }
+}
+
 /** `earlier` is a serial run with the same prefix. A fault needs its times. */
 export function planOf({ base, startDateMillis }: Stage, script: Script, earlier?: ScriptResult, aim?: Aim): Plan {
   const faults: Fault[] = [];
   if (script.variant === 1) faults.push({ kind: 'start-date', at: 0, dateMillis: startDateMillis + OTHER_DATE_MILLIS });
-  if (aim !== undefined) faults.push(faultOf(aim, earlier!));
+  if (aim !== undefined) faults.push(faultOf(aim, earlier!, script.sending?.leadMicros));
   return {
     settings: base.settings,
     faults,
@@ -83,8 +93,8 @@ export function planOf({ base, startDateMillis }: Stage, script: Script, earlier
   };
 }
 
-function faultOf(aim: Aim, { startMicros, firstMicros }: ScriptResult): Fault {
-  if (aim.kind === 'call-fault') return { ...aim, at: startMicros - 1, until: startMicros + SETTLE_MICROS + SECOND };
+function faultOf(aim: Aim, { startMicros, firstMicros }: ScriptResult, leadMicros = 0): Fault {
+  if (aim.kind === 'call-fault') return { ...aim, at: startMicros - 1, until: startMicros + Math.max(SETTLE_MICROS, leadMicros) + SECOND };
   const at = startMicros + firstMicros + 1;
   return { ...aim, at, until: at + DOWN_MICROS };
 }
@@ -118,6 +128,18 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
   if (stopping !== undefined) throw new NoResult(`a run violates '${stopping.property}'`, report);
   if (typeof result === 'string') throw new NoResult(result, report);
   return { ...result, report, calls };
+}
+
+/**
+ * Returns the fields that differ in variant 1 of a run. Returns none if other requests succeed there, as with a token that
+ * has expired by its date. All that they write would count as generated.
+ */
+export function findGenerated(run: ScriptRun, runVariant: () => ScriptRun): string[] {
+  const successesOf = ({ surveyed, replies }: ScriptRun): string =>
+    [...surveyed, ...replies].map(({ isAccepted }) => isAccepted).join();
+  const other = orNoResult(runVariant);
+  if (other instanceof NoResult || successesOf(other) !== successesOf(run)) return [];
+  return snapshotsOf(run).flatMap((snapshot, at) => learnGenerated(snapshot, snapshotsOf(other)[at]!));
 }
 
 /** Counts the calls as a fault does that starts at `fromMicros`. */

@@ -5,7 +5,7 @@ import type { PlannedStep } from '../planned-steps.ts';
 import { isSuccess } from '../recording/exchange.ts';
 import { isWriteRoute, routeOf } from '../recording/routes.ts';
 import { changedTables } from '../snapshots/compare.ts';
-import { prepareSnapshots, readSnapshot } from '../snapshots/read-snapshot.ts';
+import { noteFailedRace, prepareSnapshots, readSnapshot } from '../snapshots/read-snapshot.ts';
 import { findSecretCells, restoreCells } from '../snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from '../snapshots/snapshot.ts';
 import type { TesterOptions } from '../test-contract.ts';
@@ -79,7 +79,7 @@ export class ScriptPlayer {
     probe.watchScript?.(result);
     if (sending === undefined || expected === undefined || !rules.includes(RULE_OF_MODE[sending.mode])) return;
     if (typeof result === 'string') return probe.giveUp(RULE_OF_MODE[sending.mode], result);
-    if (expected.serial.length === 0) return probe.giveUp(RULE_OF_MODE[sending.mode], 'the serial runs have no result');
+    if (expected.serial.length === 0) return probe.giveUp(RULE_OF_MODE[sending.mode], expected.how);
     const restore = (snapshot: Snapshot): Snapshot => restoreCells(snapshot, snapshotsOf(result));
     const serial = expected.serial.map((each) => mapSnapshots(each, restore));
     const finding = judge(sending, result, { ...expected, serial }, ignore);
@@ -104,7 +104,7 @@ export class ScriptPlayer {
       } of written)
         surveyed.push({ ...request, step, tables, isAccepted: status !== undefined && status < 400 });
     }
-    return { surveyed, state, replies: [], startMicros: this.#nowMicros, firstMicros: 0 };
+    return { surveyed, state, replies: [], routes: [], startMicros: this.#nowMicros, firstMicros: 0 };
   }
 
   async #try(sending: Sending): Promise<ScriptResult> {
@@ -135,9 +135,11 @@ export class ScriptPlayer {
     const beforeRetry = retries && sending.reads === undefined ? await this.#readNodes() : undefined;
     if (mode !== 'fault' || retries) void send(order[1]);
     await until(2 * waitMicros);
+    if (mode === 'race' && replies.some(({ status }) => status >= 500)) noteFailedRace(this.#guest);
     const known = {
       replies: [...replies],
       bodies: { nodes: { [BODIES]: { ...bodies } }, unreadable: {} },
+      routes: this.#guest.mask(requests.map(({ request }) => routeOf(request))),
       surveyed: [],
       startMicros,
       firstMicros,

@@ -78,7 +78,9 @@ export interface Expectation {
   /** In a plan, their credentials are masked. */
   readonly serial: readonly Outcome[];
   readonly generated: readonly string[];
-  /** Describes the schedule or the fault, for the report. */
+  /** As in `ScriptResult`. */
+  readonly routes?: readonly string[];
+  /** Describes the schedule or the fault, for the report. Without serial runs, says why there are none. */
   readonly how: string;
 }
 
@@ -98,6 +100,8 @@ export interface ScriptResult extends Outcome {
   /** When the first request after the prefix has started, and how long it has taken. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
+  /** The routes that the steps of the examples have really sent. */
+  readonly routes: readonly string[];
   /** Only for a serial run. */
   readonly secrets?: readonly SecretCell[];
 }
@@ -149,6 +153,6 @@ export const checkScript = fields(
       { mode: text, examples, order: listOf(count), waitMicros: count },
       { leadMicros: count, reads: examples },
     ),
-    expected: fields({ serial: listOf(outcome), generated: listOf(text), how: text }),
+    expected: fields({ serial: listOf(outcome), generated: listOf(text), how: text }, { routes: listOf(text) }),
   },
 );

@@ -10,6 +10,7 @@ import {
   runSeed,
   SeededStreams,
   withGuards,
+  withoutTapes,
   type Counts,
   type Gap,
   type NodeId,
@@ -23,7 +24,7 @@ import {
 } from '@barksim/sim-core/internal';
 import { recordedStepsIn } from '../recording/recorded-requests.ts';
 import { chooseFaults, choosePairs, choosePowerLosses, type Trial } from './choose-trials.ts';
-import { NoResult, type ScriptRun, type Stage } from './run-script.ts';
+import { NoResult, orNoResult, type ScriptRun, type Stage } from './run-script.ts';
 import { BODIES, type SerialRunCounts } from './script.ts';
 import { Survey } from './survey.ts';
 import { TrialSearch } from './trial-search.ts';
@@ -46,7 +47,7 @@ export class SerialTrials implements Trials {
     this.#extended = extended;
   }
 
-  run(scenario: Scenario, number: number, run = runPlan): TrialResult {
+  run(scenario: Scenario, seed: bigint, position = 0, run = runPlan): TrialResult {
     const stage = this.#stageOf(scenario, run);
     const agenda = (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
     if (agenda instanceof NoResult) {
@@ -59,23 +60,25 @@ export class SerialTrials implements Trials {
     const { survey, trials } = agenda;
     const faults = trials.filter(({ fault }) => fault !== undefined).length;
     const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
-    const trial = trials[number];
-    if (trial === undefined) return { counts: { serialRuns: { planned } } };
+    if (position >= trials.length) return { counts: { serialRuns: { planned } } };
+    const trial = trials[Number(seed % BigInt(trials.length))]!;
     const { report, ...counts } = this.#try(stage, survey, trial);
     return { report, counts: { serialRuns: { planned, ...counts } } };
   }
 
   renew(scenario: Scenario, plan: Plan): Plan {
     const { prefix, shiftsIds, sending, expected } = plan.script ?? {};
-    if (sending === undefined || expected === undefined) return plan;
+    if (sending === undefined || sending.mode === 'serial') return plan;
+    const { generated = [], how = 'the schedule is that of the file' } = expected ?? {};
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
-    const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, expected.generated);
+    const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, generated);
     const aim = plan.faults.find((fault) => fault.kind === 'call-fault' || fault.kind === 'crash');
-    const renewed = orNoResult(() => search.planWithVerdict({ ...timing, aim, how: expected.how }));
-    return renewed instanceof NoResult
-      ? { ...plan, script: { ...plan.script!, expected: { ...expected, serial: [] } } }
-      : renewed;
+    const result = orNoResult(() => search.repeat({ ...timing, aim, how }, expected?.routes));
+    const report = result instanceof NoResult ? result.report : result;
+    if (result instanceof NoResult && report.violations.length === 0)
+      return { ...plan, script: { ...plan.script!, expected: { serial: [], generated, how: result.message } } };
+    return { ...withoutTapes(report.plan), ...(plan.focus !== undefined && { focus: plan.focus }) };
   }
 
   #try(stage: Stage, survey: Survey, { examples, fault }: Trial): SerialRunCounts & { report: RunReport } {
@@ -155,13 +158,4 @@ export function findUncompared({ serialRuns: { compared, problems } = {} }: Test
 
 function countsOf(names: readonly string[]): Counts {
   return Object.fromEntries(names.map((name) => [name, 1]));
-}
-
-function orNoResult<Result>(work: () => Result): Result | NoResult {
-  try {
-    return work();
-  } catch (error) {
-    if (error instanceof NoResult) return error;
-    throw error;
-  }
 }

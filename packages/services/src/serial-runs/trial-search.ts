@@ -8,12 +8,13 @@ import {
   type RuleFinding,
   type RunReport,
 } from '@barksim/sim-core';
-import { compareSnapshots, learnGenerated } from '../snapshots/compare.ts';
+import { compareSnapshots } from '../snapshots/compare.ts';
 import { maskCells } from '../snapshots/secret-cells.ts';
 import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
 import {
   aimAt,
   callsBetween,
+  findGenerated,
   mayWrite,
   NoResult,
   planOf,
@@ -65,11 +66,14 @@ export class TrialSearch {
   /** Holds each request before each of its writes while the other runs. Then starts both at once. */
   race(): RunReport {
     const order = [0, this.#subject.examples.length - 1];
-    this.#checkEffect(order, SETTLE_MICROS);
-    const holds = (order[1] === 0 ? [order] : [order, order.toReversed()]).flatMap((each) => this.#holdsOf(each));
+    const orders = order[1] === 0 ? [order] : [order, order.toReversed()];
+    // A slow request would overlap with the next one in a serial run too.
+    const isSlow = orders.some((each) => this.#serial(each, SETTLE_MICROS).firstMicros >= SETTLE_MICROS);
+    const waitMicros = isSlow ? CONFIRM_MICROS : SETTLE_MICROS;
+    this.#checkEffect(order, waitMicros);
     return this.#search([
-      ...holds,
-      { mode: 'race', order, waitMicros: SETTLE_MICROS, leadMicros: 0, how: 'both start at the same time' },
+      ...orders.flatMap((each) => this.#holdsOf(each, waitMicros)),
+      { mode: 'race', order, waitMicros, leadMicros: 0, how: 'both start at the same time' },
     ]);
   }
 
@@ -82,10 +86,30 @@ export class TrialSearch {
     return report;
   }
 
-  /** Returns a plan that judges its own outcome. */
-  planWithVerdict(schedule: Schedule): Plan {
-    this.#checkEffect(schedule.mode === 'fault' ? [0] : schedule.order, schedule.waitMicros);
-    return this.#withVerdict(this.#attempt(schedule));
+  /** Runs a schedule from a file. The code may make other calls now, so its pass alone says little. */
+  repeat(schedule: Schedule, routes: readonly string[] = []): RunReport {
+    const recorded = this.#search([schedule]);
+    if (recorded.violations.length > 0) return recorded;
+    const other = schedule.mode === 'race' ? this.race() : this.#moveFault(schedule, recorded);
+    if (other.violations.length > 0) return other;
+    const sent = this.#serial(schedule.mode === 'fault' ? [0] : schedule.order, schedule.waitMicros).routes;
+    if (routes.some((route, at) => route !== sent[at]))
+      throw new NoResult(`the steps now send ${sent.join(' and ')} in place of ${routes.join(' and ')}`, recorded);
+    return recorded;
+  }
+
+  /** If the call of a fault is not made any more, tries the fault at each write of the request. */
+  #moveFault({ aim, ...schedule }: Schedule, recorded: RunReport): RunReport {
+    const run = this.#checkEffect([0], schedule.waitMicros);
+    if (aim?.kind !== 'call-fault' || recorded.affectedCalls.length > 0) return recorded;
+    const schedules = callsBetween(run, run.startMicros, run.startMicros + SETTLE_MICROS)
+      .filter(mayWrite)
+      .map((call) => ({
+        ...schedule,
+        aim: aimAt(call, aim.action, aim.durationMicros ?? 0),
+        how: `the fault of the file (${aim.action}) is now at ${call.kind}`,
+      }));
+    return schedules.length === 0 ? recorded : this.#search(schedules);
   }
 
   /** Returns the serial run. Requests without a visible effect would pass empty. */
@@ -96,14 +120,15 @@ export class TrialSearch {
     if (!run.replies.some(({ isAccepted }) => isAccepted))
       throw new NoResult(`${routes} cannot be repeated`, run.report);
     const noise = { generated: [], ignore: this.#stage.ignore };
+    const scope = noise.ignore.length === 0 ? '' : ' outside of `ignore`';
     if (reads !== undefined && compareSnapshots(run.state, this.#serial([], waitMicros).state, noise).rows.length === 0)
-      throw new NoResult(`no database, stub or read shows an effect of ${routes}`, run.report);
+      throw new NoResult(`no database, stub or read shows an effect of ${routes}${scope}`, run.report);
     return run;
   }
 
   /** A request without writes is held at the reply to its last read. That finds stale caches. */
-  #holdsOf(order: readonly number[]): Schedule[] {
-    const run = this.#serial(order, SETTLE_MICROS);
+  #holdsOf(order: readonly number[], waitMicros: Micros): Schedule[] {
+    const run = this.#serial(order, waitMicros);
     const { startMicros, firstMicros } = run;
     const calls = callsBetween(run, startMicros, startMicros + firstMicros).filter(({ medium }) => medium !== 'file');
     const writes = calls
@@ -113,29 +138,38 @@ export class TrialSearch {
     return (writes.length > 0 ? writes : calls.slice(-1)).map((call) => ({
       mode: 'race',
       order,
-      waitMicros: SETTLE_MICROS,
+      waitMicros,
       leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
       aim: aimAt(call, action, HOLD_MICROS + firstMicros),
       how: `the first waits ${where} ${call.kind} while the second runs`,
     }));
   }
 
-  /** Returns the run with the gravest result: wrong data, another violation, a warning, or none. */
+  /** Returns the run with the gravest result: wrong data, another violation, a remark about the data, another one, or none. */
   #search(schedules: readonly Schedule[]): RunReport {
     const attempts: Attempt[] = [];
     for (const schedule of schedules) {
       const first = this.#attempt(schedule);
-      attempts.push(hasWrongData(first) ? this.#attempt({ ...schedule, waitMicros: CONFIRM_MICROS }) : first);
-      if (hasWrongData(attempts.at(-1)!)) break;
+      const mayHeal = hasWrongData(first) && schedule.waitMicros < CONFIRM_MICROS;
+      const attempt = mayHeal ? this.#attempt({ ...schedule, waitMicros: CONFIRM_MICROS }) : first;
+      attempts.push(attempt);
+      if (!hasWrongData(attempt)) continue;
+      // An accepted finding must not hide that of a later schedule.
+      const report = this.#reportOf(attempt);
+      if (report.violations.length > 0) return report;
     }
-    const gravest =
-      attempts.find(hasWrongData) ??
+    return this.#reportOf(
       attempts.find(({ run }) => run.report.violations.length > 0) ??
-      attempts.find(({ finding, run }) => finding !== undefined || run.report.remarks.length > 0) ??
-      attempts[0]!;
-    return gravest.finding === undefined
-      ? gravest.run.report
-      : this.#stage.run(this.#stage.scenario, this.#withVerdict(gravest));
+        attempts.find(hasWrongData) ??
+        attempts.find(({ finding }) => finding !== undefined) ??
+        attempts.find(({ run }) => run.report.remarks.length > 0) ??
+        attempts[0]!,
+    );
+  }
+
+  #reportOf(attempt: Attempt): RunReport {
+    const { run, scenario } = this.#stage;
+    return attempt.finding === undefined ? attempt.run.report : run(scenario, this.#withVerdict(attempt));
   }
 
   #attempt(schedule: Schedule): Attempt {
@@ -152,14 +186,14 @@ export class TrialSearch {
       if (find() === undefined) return { schedule, run, finding: undefined };
     }
     // The survey may never have filled the field that differs.
-    for (const {
-      serial: { replies, state, bodies },
-    } of compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2)) {
-      const other = this.#serial(orderOf(replies), waitMicros, 1);
-      const learned = [...learnGenerated(state, other.state), ...learnGenerated(bodies!, other.bodies!)];
-      this.generated = [...new Set([...this.generated, ...learned])].sort();
-    }
+    const closest = compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2);
+    for (const each of closest) this.#learnFrom(orderOf(each.serial.replies), waitMicros);
     return { schedule, run, finding: find() };
+  }
+
+  #learnFrom(order: readonly number[], waitMicros: Micros): void {
+    const learned = findGenerated(this.#serial(order, waitMicros), () => this.#serial(order, waitMicros, 1));
+    this.generated = [...new Set([...this.generated, ...learned])].sort();
   }
 
   #withVerdict({ schedule, run }: Attempt): Plan {
@@ -167,7 +201,8 @@ export class TrialSearch {
     const secrets = new Map(runs.flatMap((each) => each.secrets!));
     const serial = runs.map((each) => mapSnapshots(each, (snapshot) => maskCells(snapshot, secrets)));
     const { plan } = run.report;
-    return { ...plan, script: { ...plan.script!, expected: { serial, generated: this.generated, how: schedule.how } } };
+    const expected = { serial, generated: this.generated, routes: run.routes, how: schedule.how };
+    return { ...plan, script: { ...plan.script!, expected } };
   }
 
   #serial(order: readonly number[], waitMicros: Micros, variant: Script['variant'] = 0): ScriptRun {

@@ -48,6 +48,12 @@ export function readSnapshot(tester: Guest): Snapshot {
   return { nodes, unreadable };
 }
 
+/** See `DataSource.noteFailedRace`. */
+export function noteFailedRace(tester: Guest): void {
+  for (const [, machine] of listMachines(tester))
+    if (machine !== undefined) asHarness(tester, () => findSource(machine)?.noteFailedRace?.());
+}
+
 /** It does not count which instance of a group has a row. */
 function joinTables(earlier: Tables | undefined, added: Tables): Tables {
   const tables = new Map(Object.entries(earlier ?? {}));
