@@ -114,6 +114,6 @@ describe('serialRuns', () => {
   });
 
   it('is not tested if no request writes', async () => {
-    expect((await fuzz(bank.onlyReading)).gaps).toMatchObject([{ rule: 'data/compared' }]);
+    expect((await fuzz(bank.onlyReading)).gaps.map(({ rule }) => rule)).toContain('data/compared');
   });
 });

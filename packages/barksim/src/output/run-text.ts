@@ -31,6 +31,7 @@ export function describeRun(
   return [
     `${style.strong(verdict)}  ${scenario}, seed ${seed}${bug === undefined ? '' : `, bug ${bug} planted`}`,
     ...(inconclusive.length === 0 ? [] : undecided),
+    ...describeTrial(report),
     `  ${grouped(events)} events in ${times}`,
     `  fingerprint ${fingerprint}${strict ? ' (strict)' : ''}`,
     ...(gaps.length === 0 ? [] : ['', describeGaps(terminal, gaps)]),
@@ -39,6 +40,15 @@ export function describeRun(
     ...describeRemarks(terminal, report.remarks).flatMap((text) => ['', text]),
     ...(showsDetails ? ['', style.strong('Coverage'), coverageTable(coverage, width)] : []),
   ].join('\n');
+}
+
+/** Returns no line for an ordinary seed. */
+function describeTrial({ plan }: FinishedRun['report']): string[] {
+  const { mode, examples = [], order = [] } = plan.script?.sending ?? {};
+  const routes = order.map((at) => printable(examples[at]!.route));
+  if (mode === 'serial') return ['  the trial has compared nothing; `fuzz` says why'];
+  if (mode === 'fault') return [`  the trial sends ${routes[0]} with a fault`];
+  return mode === 'race' ? [`  the trial sends ${routes.join(' and ')} at once`] : [];
 }
 
 /** Lists the violations of a run that its report does not show in full. Returns no paragraph if there are none. */

@@ -26,7 +26,7 @@ async function deposit() {
   const { balance } = account;
   if (IS_SLOW) await sleep(4_000);
   await book(randomUUID());
-  if (CHECKS) always(balance === account.balance, 'no deposit comes between');
+  always(!CHECKS || balance === account.balance, 'no deposit comes between');
   account.balance = (BUG === 'lost update' ? balance : account.balance) + 5;
   account.changedAt = new Date();
   if (FILE) fs.writeFileSync(FILE, String(account.balance));

@@ -15,7 +15,7 @@ function bank(name: string, env: Record<string, string>, options: object = {}) {
     workload: { deposit: () => send('POST', '/deposits'), read },
     serialRuns: true,
     // A single seed may only read.
-    rules: { disable: ['process/takes-part'] },
+    rules: { disable: ['process/takes-part', 'checks/run'] },
     ...options,
   });
 }

@@ -6,7 +6,7 @@ import net from 'node:net';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
 
-const Database = createRequire(new URL('../../../processes/', import.meta.url))('better-sqlite3');
+const Database = createRequire(import.meta.url)(process.env.SQLITE);
 const db = new Database('club.db').exec('create table if not exists members (id integer primary key, name, password)');
 let queue = Promise.resolve();
 

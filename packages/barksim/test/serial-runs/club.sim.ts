@@ -1,7 +1,9 @@
+import { createRequire } from 'node:module';
 import { defineScenario } from '@barksim/authoring';
 import { redisServer, smtpServer } from '@barksim/servers';
 import { nodeProcess } from '@barksim/services';
 
+const SQLITE = createRequire(new URL('../../../processes/', import.meta.url)).resolve('better-sqlite3');
 const post = async (url: string, body: object) =>
   (await fetch(url, { method: 'POST', body: JSON.stringify(body) })).text();
 const query = 'mutation join($name: String!) { join(name: $name) }';
@@ -12,7 +14,7 @@ function club(name: string, instances: number, options: object = {}) {
     nodes: {
       redis: redisServer(),
       mail: smtpServer({ port: 25 }),
-      club: [instances, nodeProcess('./test/serial-runs/club.mjs')],
+      club: [instances, nodeProcess('./test/serial-runs/club.mjs', { env: { SQLITE } })],
     },
     faults: [],
     test: { steps: 2 },

@@ -23,7 +23,9 @@ export function choosePairs(survey: Survey): Trial[] {
     for (const other of candidates.slice(at)) {
       const [first, second] = [one.example, other.example];
       const isDependent = one !== other && (first.step === second.step || survey.needs(second.step, first.step));
-      if (isDependent || !(one.writes || other.writes)) continue;
+      // A recorded step sends another form only because its first one collides with an earlier request.
+      const mayCollide = one !== other && first.route === second.route && second.step.request !== undefined && second.index > 0;
+      if (isDependent || mayCollide || !(one.writes || other.writes)) continue;
       const { pattern, rank } = relate(one, other);
       const key = JSON.stringify([[first.route, second.route].sort(), pattern]);
       if (!pairs.has(key)) pairs.set(key, { examples: [...new Set([first, second])], rank });

@@ -17,6 +17,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { learnGenerated } from '../snapshots/compare.ts';
+import { findOnlySeeded } from '../snapshots/seed-data.ts';
 import { SETTLE_MICROS, snapshotsOf, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
 
 /** The runs of variant 1 start later by a day, an hour, a minute and a second. */
@@ -58,6 +59,9 @@ export interface ScriptRun extends ScriptResult {
   readonly report: RunReport;
   readonly calls: readonly SeenCall[];
 }
+
+/** The generated fields, by the mode of a trial. Random seed data is the same in all races, but a restart may renew it. */
+export type Generated = Readonly<Record<'race' | 'fault', readonly string[]>>;
 
 /** Says why a trial cannot compare anything. */
 export class NoResult extends Error {
@@ -134,12 +138,14 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
  * Returns the fields that differ in variant 1 of a run. Returns none if other requests succeed there, as with a token that
  * has expired by its date. All that they write would count as generated.
  */
-export function findGenerated(run: ScriptRun, runVariant: () => ScriptRun): string[] {
+export function findGenerated(run: ScriptRun, runVariant: () => ScriptRun): Generated {
   const successesOf = ({ surveyed, replies }: ScriptRun): string =>
     [...surveyed, ...replies].map(({ isAccepted }) => isAccepted).join();
   const other = orNoResult(runVariant);
-  if (other instanceof NoResult || successesOf(other) !== successesOf(run)) return [];
-  return snapshotsOf(run).flatMap((snapshot, at) => learnGenerated(snapshot, snapshotsOf(other)[at]!));
+  if (other instanceof NoResult || successesOf(other) !== successesOf(run)) return { race: [], fault: [] };
+  const all = snapshotsOf(run).flatMap((snapshot, at) => learnGenerated(snapshot, snapshotsOf(other)[at]!));
+  const seeded = findOnlySeeded(run, other);
+  return { race: all.filter((field) => !seeded.includes(field)), fault: all };
 }
 
 /** Counts the calls as a fault does that starts at `fromMicros`. */

@@ -90,7 +90,8 @@ export class ScriptPlayer {
   async #survey(): Promise<ScriptResult> {
     const { prefix, ignore } = this.#script;
     const surveyed: SurveyedRequest[] = [];
-    let state = await this.#readNodes();
+    const initial = await this.#readNodes();
+    let state = initial;
     for (const step of prefix) {
       const [before, written] = [state, await this.#runStep(step)];
       if (written.some(writes)) {
@@ -104,11 +105,13 @@ export class ScriptPlayer {
       } of written)
         surveyed.push({ ...request, step, tables, isAccepted: status !== undefined && status < 400 });
     }
-    return { surveyed, state, replies: [], routes: [], startMicros: this.#nowMicros, firstMicros: 0 };
+    return { surveyed, initial, state, replies: [], routes: [], startMicros: this.#nowMicros, firstMicros: 0 };
   }
 
   async #try(sending: Sending): Promise<ScriptResult> {
     const { mode, order, waitMicros, leadMicros = waitMicros } = sending;
+    // All modes read it, because the queries are a part of the run.
+    const initial = readSnapshot(this.#guest);
     const { requests, reads } = await this.#prepare(sending);
     const startMicros = Math.ceil((this.#nowMicros + SETTLE_MICROS) / SECOND) * SECOND;
     const until = (micros: Micros): Promise<void> => this.#steps.sleep(startMicros + micros - this.#nowMicros);
@@ -147,7 +150,7 @@ export class ScriptPlayer {
     };
     const result = { ...known, state: await this.#readState(reads) };
     if (mode !== 'serial') return result;
-    return { ...result, secrets: snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask)) };
+    return { ...result, initial, secrets: snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask)) };
   }
 
   /** Runs the prefix, and then the steps of the examples up to their requests. */

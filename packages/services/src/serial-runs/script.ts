@@ -102,6 +102,8 @@ export interface ScriptResult extends Outcome {
   readonly firstMicros: Micros;
   /** The routes that the steps of the examples have really sent. */
   readonly routes: readonly string[];
+  /** The data before the prefix. Only for a survey and a serial run. */
+  readonly initial?: Snapshot;
   /** Only for a serial run. */
   readonly secrets?: readonly SecretCell[];
 }

@@ -89,7 +89,7 @@ export class SerialTrials implements Trials {
       examples,
       ...(survey.usesReads && { reads: survey.readsAfter(prefix) }),
     };
-    const search = new TrialSearch(stage, subject, survey.generated, this.#serialRuns);
+    const search = new TrialSearch(stage, subject, survey.generated[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);
     const report = orNoResult(() =>
       fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race(),

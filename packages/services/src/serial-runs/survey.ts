@@ -13,6 +13,7 @@ import {
   planOf,
   runScript,
   type AimedCall,
+  type Generated,
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
@@ -33,7 +34,7 @@ export interface Candidate {
 
 export class Survey {
   readonly candidates: readonly Candidate[];
-  readonly generated: readonly string[];
+  readonly generated: Generated;
   readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
   /** Whether the replies to reads count as state, because no request changes a database. */

@@ -187,13 +187,13 @@ export class TrialSearch {
     }
     // The survey may never have filled the field that differs.
     const closest = compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2);
-    for (const each of closest) this.#learnFrom(orderOf(each.serial.replies), waitMicros);
+    for (const each of closest) this.#learnFrom(orderOf(each.serial.replies), schedule);
     return { schedule, run, finding: find() };
   }
 
-  #learnFrom(order: readonly number[], waitMicros: Micros): void {
+  #learnFrom(order: readonly number[], { mode, waitMicros }: Schedule): void {
     const learned = findGenerated(this.#serial(order, waitMicros), () => this.#serial(order, waitMicros, 1));
-    this.generated = [...new Set([...this.generated, ...learned])].sort();
+    this.generated = [...new Set([...this.generated, ...learned[mode === 'fault' ? mode : 'race']])].sort();
   }
 
   #withVerdict({ schedule, run }: Attempt): Plan {

@@ -1,0 +1,32 @@
+/** Tells the random values of seed data from those that requests generate. */
+import { learnGenerated } from './compare.ts';
+import { canonicalText, listFields, listRows } from './fields.ts';
+import type { Snapshot } from './snapshot.ts';
+
+/** The data before and after the requests of a run. */
+interface Change {
+  readonly initial?: Snapshot;
+  readonly state: Snapshot;
+}
+
+/** Returns the fields that differ between two variants only in rows that no request changes or refers to. */
+export function findOnlySeeded(one: Change, other: Change): string[] {
+  const written = writtenBy(one);
+  const generated = new Set(learnGenerated(written, writtenBy(other)));
+  const fieldsOf = (snapshot: Snapshot): ReturnType<typeof listFields> => listRows(snapshot).flatMap(listFields);
+  const values = new Set(fieldsOf(written).flatMap(({ field, cell }) => (generated.has(field) ? [cell] : [])));
+  for (const { field, cell } of fieldsOf(one.state)) if (cell !== null && values.has(cell)) generated.add(field);
+  return learnGenerated(one.state, other.state).filter((field) => !generated.has(field));
+}
+
+/** Returns the rows that are new or changed. */
+function writtenBy({ initial, state }: Change): Snapshot {
+  const nodes = Object.entries(state.nodes).map(([node, tables]) => {
+    const written = Object.entries(tables).map(([table, rows]) => {
+      const old = new Set(initial?.nodes[node]?.[table]?.map(canonicalText));
+      return [table, rows.filter((row) => !old.has(canonicalText(row)))];
+    });
+    return [node, Object.fromEntries(written)];
+  });
+  return { ...state, nodes: Object.fromEntries(nodes) };
+}
