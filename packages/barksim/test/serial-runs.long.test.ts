@@ -20,7 +20,7 @@ beforeEach(() => {
     const text = fs
       .readFileSync(new URL(`serial-runs/${name}`, import.meta.url), 'utf8')
       .replaceAll(/@barksim\/(authoring|services)|@barksim/g, 'barksim')
-      .replace("'better-sqlite3'", JSON.stringify(SQLITE));
+      .replace(/'[^']*better-sqlite3'/, JSON.stringify(SQLITE));
     fs.writeFileSync(path.join(folder, name), text);
   }
 });

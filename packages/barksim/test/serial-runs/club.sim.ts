@@ -1,9 +1,9 @@
-import { createRequire } from 'node:module';
+import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { redisServer, smtpServer } from '@barksim/servers';
 import { nodeProcess } from '@barksim/services';
 
-const SQLITE = createRequire(new URL('../../../processes/', import.meta.url)).resolve('better-sqlite3');
+const SQLITE = path.resolve('../processes/node_modules/better-sqlite3');
 const post = async (url: string, body: object) =>
   (await fetch(url, { method: 'POST', body: JSON.stringify(body) })).text();
 const query = 'mutation join($name: String!) { join(name: $name) }';
