@@ -1,6 +1,6 @@
 import { withStory } from '@barksim/debugger';
 import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
-import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, failureOf, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import * as bank from './serial-runs/bank.sim.ts';
 import * as club from './serial-runs/club.sim.ts';
@@ -105,6 +105,12 @@ describe('serialRuns', () => {
 
   it('finds the race of a request that takes seconds', async () => {
     expect((await run(bank.slow, 'trial-0')).violations).toMatchObject([{ title: bank.RACE }]);
+  });
+
+  it('moves the fault of a file to the new call if its own is not made any more', async () => {
+    const failure = failureOf(bank.withoutKey, await run(bank.withoutKey, 'trial-1'))!;
+    const { report } = await callFromEventLoop(() => replayFailure(bank.renamedWithoutKey, failure));
+    expect(report.violations).toMatchObject([{ property: 'data/atomic' }]);
   });
 
   it('runs each trial once, wherever the seeds start', async () => {

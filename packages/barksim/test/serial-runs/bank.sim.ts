@@ -39,6 +39,7 @@ export const turnedOff = bank('turned-off', LOST_UPDATE, { serialRuns: false });
 export const ignoring = bank('ignoring', LOST_UPDATE, { serialRuns: { ignore: ['*.balance'] } });
 export const accepting = bank('accepting', LOST_UPDATE, { rules: { accept: { [RACE]: 'rare' } } });
 export const withoutKey = bank('without-key', { BUG: 'no key' }, ONLY_FAULTS);
+export const renamedWithoutKey = bank('renamed-without-key', { BUG: 'no key', LEDGER_PATH: '/bookings' }, ONLY_FAULTS);
 export const withKey = bank('with-key', {}, ONLY_FAULTS);
 export const shifted = bank('shifted', {}, { workload: { deposit: () => send('POST', '/gifts'), read } });
 export const staleReply = bank('stale-reply', { BUG: 'stale reply' });

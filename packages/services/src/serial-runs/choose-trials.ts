@@ -63,7 +63,7 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
 export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
   const losses = new Map<string, Trial>();
   for (const { example, calls } of candidates.filter(({ writes }) => writes && usesReads))
-    for (const { nodes } of calls.filter(({ medium }) => medium === 'file')) {
+    for (const { nodes } of calls.filter((call) => call.medium === 'file' && mayWrite(call))) {
       const key = JSON.stringify([example.route, nodes]);
       if (!losses.has(key)) losses.set(key, { examples: [example], fault: { kind: 'crash', nodes }, rank: 1 });
     }

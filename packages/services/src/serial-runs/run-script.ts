@@ -94,7 +94,8 @@ export function planOf({ base, startDateMillis }: Stage, script: Script, earlier
 }
 
 function faultOf(aim: Aim, { startMicros, firstMicros }: ScriptResult, leadMicros = 0): Fault {
-  if (aim.kind === 'call-fault') return { ...aim, at: startMicros - 1, until: startMicros + Math.max(SETTLE_MICROS, leadMicros) + SECOND };
+  if (aim.kind === 'call-fault')
+    return { ...aim, at: startMicros - 1, until: startMicros + Math.max(SETTLE_MICROS, leadMicros) + SECOND };
   const at = startMicros + firstMicros + 1;
   return { ...aim, at, until: at + DOWN_MICROS };
 }

@@ -12,6 +12,7 @@ import type { Snapshot } from '../snapshots/snapshot.ts';
 /** The background work of a request gets this much time. */
 export const SETTLE_MICROS: Micros = 3 * SECOND;
 
+/** The name of the node in `Outcome.bodies`. */
 export const BODIES = 'reply';
 
 /** One request of a step. */

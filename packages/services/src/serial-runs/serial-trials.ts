@@ -51,9 +51,10 @@ export class SerialTrials implements Trials {
     const stage = this.#stageOf(scenario, run);
     const agenda = (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
     if (agenda instanceof NoResult) {
+      // All seeds share the survey, so only the first one reports its violation.
       const { report, message } = agenda;
       return {
-        ...(report.violations.length > 0 && { report }),
+        ...(position === 0 && report.violations.length > 0 && { report }),
         counts: { serialRuns: { problems: { [message]: 1 } } },
       };
     }
