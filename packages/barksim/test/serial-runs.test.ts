@@ -1,6 +1,6 @@
 import { withStory } from '@barksim/debugger';
 import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
-import { callFromEventLoop, failureOf, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import * as bank from './serial-runs/bank.sim.ts';
 import * as club from './serial-runs/club.sim.ts';
