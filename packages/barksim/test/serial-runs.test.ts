@@ -107,6 +107,12 @@ describe('serialRuns', () => {
     expect((await run(bank.slow, 'trial-0')).violations).toMatchObject([{ title: bank.RACE }]);
   });
 
+  it('moves the fault of a file to the new call if its own is not made any more', async () => {
+    const failure = failureOf(bank.withoutKey, await run(bank.withoutKey, 'trial-1'))!;
+    const { report } = await callFromEventLoop(() => replayFailure(bank.renamedWithoutKey, failure));
+    expect(report.violations).toMatchObject([{ property: 'data/atomic' }]);
+  });
+
   it('runs each trial once, wherever the seeds start', async () => {
     const seeds = { first: 1001n, count: 3 };
     const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });
