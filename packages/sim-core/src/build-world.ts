@@ -2,7 +2,7 @@
 import type { WorldSpec } from './engine/world-spec.ts';
 import { World, type WorldOptions } from './engine/world.ts';
 import { faultKindsOf } from './faults/fault.ts';
-import { withGuards } from './guards/guards.ts';
+import { withGuards, withoutGuards } from './guards/guards.ts';
 import { trapModules } from './guards/traps.ts';
 import { checkPlainData } from './plain-data.ts';
 import { SeededStreams } from './random/seeded-streams.ts';
@@ -94,7 +94,8 @@ export function learnAndDraw(scenario: Scenario, seed: string, withLiveness = fa
   scenario.learning?.learn(seed !== NO_FAULTS);
   const trials = seedOfTrial(seed) === seed ? undefined : scenario.extension?.trials;
   if (trials !== undefined) {
-    const { report } = trials.run(scenario, BigInt(seedOfTrial(seed)));
+    // As in a campaign, only the runs of a trial have guards, and not the search between them.
+    const { report } = withoutGuards(() => trials.run(scenario, BigInt(seedOfTrial(seed))));
     if (report !== undefined) return report.plan;
     throw new ScenarioError(`${scenario.name} has no ${seed}: expected a trial that \`fuzz\` has reported`, undefined);
   }

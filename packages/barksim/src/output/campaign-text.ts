@@ -162,10 +162,13 @@ function describeGroup(
     `event ${grouped(each.eventIndex)}`,
     report.files.get(keyOfFailure(each)) ?? '',
   ]);
-  const [seen] = first.failure?.violation.seen.split('\n') ?? [];
+  const { violation, story, plan } = first.failure ?? {};
+  const lines = [...(violation?.seen.split('\n') ?? []), ...(story?.overlap ?? [])];
+  // The later lines of an assertion are a long diff. Those of a trial have the rows that differ.
+  const seen = plan?.trialSeed === undefined ? lines.slice(0, 1) : lines;
   return [
     `${style.bad(printable(first.title))}${first.title === first.property ? ':' : ','} ${counted(failures.length, 'seed')}`,
-    ...(isReported || seen === undefined ? [] : [wrapped(printable(seen), width, '  ', '  ')]),
+    ...(isReported ? [] : seen.map((line) => wrapped(printable(line), width, '  ', '  '))),
     alignedRows(rows),
     ...(failures.length > shown.length ? [`  and ${counted(failures.length - shown.length, 'more seed')}`] : []),
     `  ${style.strong('Replay:')} ${reproduceLine(terminal, report, first)}`,

@@ -1,5 +1,6 @@
 /** Chooses the pairs of requests and the faults to try, and ranks them. */
 import { stopsCaller } from '@barksim/sim-core';
+import { groupBy } from '../snapshots/fields.ts';
 import { aimAt, DOWN_MICROS, mayWrite, type Aim, type AimedCall, type CallAim } from './run-script.ts';
 import type { Example } from './script.ts';
 import type { Candidate, Survey } from './survey.ts';
@@ -15,6 +16,14 @@ export interface Trial {
   readonly rank: number;
 }
 
+/** Sorts by rank. Within a rank, pairs and faults take turns, so that a short campaign has both. */
+export function inOrder(trials: readonly Trial[]): Trial[] {
+  return [...groupBy(trials, ({ rank, fault }) => `${rank} ${fault === undefined}`).values()]
+    .flatMap((alike) => alike.map((trial, turn) => ({ trial, turn })))
+    .sort((left, right) => left.trial.rank - right.trial.rank || left.turn - right.turn)
+    .map(({ trial }) => trial);
+}
+
 /** Returns one pair for each two routes and each pattern of equal arguments. */
 export function choosePairs(survey: Survey): Trial[] {
   const pairs = new Map<string, Trial>();
@@ -24,7 +33,8 @@ export function choosePairs(survey: Survey): Trial[] {
       const [first, second] = [one.example, other.example];
       const isDependent = one !== other && (first.step === second.step || survey.needs(second.step, first.step));
       // A recorded step sends another form only because its first one collides with an earlier request.
-      const mayCollide = one !== other && first.route === second.route && second.step.request !== undefined && second.index > 0;
+      const mayCollide =
+        one !== other && first.route === second.route && second.step.request !== undefined && second.index > 0;
       if (isDependent || mayCollide || !(one.writes || other.writes)) continue;
       const { pattern, rank } = relate(one, other);
       const key = JSON.stringify([[first.route, second.route].sort(), pattern]);
@@ -55,7 +65,7 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
         const fault = aimAt(call, action, stopsCaller(action) ? DOWN_MICROS : 0);
         const key = JSON.stringify([example.route, fault]);
         const followsEffect = action === 'fail' && writes.slice(0, at).some(({ isCommit }) => isCommit !== false);
-        if (!faults.has(key)) faults.set(key, { examples: [example], fault, rank: followsEffect ? 1 : 3 });
+        if (!faults.has(key)) faults.set(key, { examples: [example], fault, rank: followsEffect ? 0 : 3 });
       }
   }
   return [...faults.values()];

@@ -23,7 +23,7 @@ import {
   type Trials,
 } from '@barksim/sim-core/internal';
 import { recordedStepsIn } from '../recording/recorded-requests.ts';
-import { chooseFaults, choosePairs, choosePowerLosses, type Trial } from './choose-trials.ts';
+import { chooseFaults, choosePairs, choosePowerLosses, inOrder, type Trial } from './choose-trials.ts';
 import { NoResult, orNoResult, type ScriptRun, type Stage } from './run-script.ts';
 import { BODIES, type SerialRunCounts } from './script.ts';
 import { Survey } from './survey.ts';
@@ -123,7 +123,7 @@ export class SerialTrials implements Trials {
     ];
     if (trials.length === 0)
       throw new NoResult('`test.clients`, `faults` and `rules` leave no pair and no fault to try', survey.report);
-    return { survey, trials: trials.sort((left, right) => left.rank - right.rank) };
+    return { survey, trials: inOrder(trials) };
   }
 
   #stageOf(scenario: Scenario, run: RunPlan): Stage {
