@@ -24,7 +24,8 @@ export function choosePairs(survey: Survey): Trial[] {
       const [first, second] = [one.example, other.example];
       const isDependent = one !== other && (first.step === second.step || survey.needs(second.step, first.step));
       // A recorded step sends another form only because its first one collides with an earlier request.
-      const mayCollide = one !== other && first.route === second.route && second.step.request !== undefined && second.index > 0;
+      const mayCollide =
+        one !== other && first.route === second.route && second.step.request !== undefined && second.index > 0;
       if (isDependent || mayCollide || !(one.writes || other.writes)) continue;
       const { pattern, rank } = relate(one, other);
       const key = JSON.stringify([[first.route, second.route].sort(), pattern]);

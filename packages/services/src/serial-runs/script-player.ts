@@ -150,7 +150,11 @@ export class ScriptPlayer {
     };
     const result = { ...known, state: await this.#readState(reads) };
     if (mode !== 'serial') return result;
-    return { ...result, initial, secrets: snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask)) };
+    return {
+      ...result,
+      initial,
+      secrets: snapshotsOf(result).flatMap((each) => findSecretCells(each, this.#guest.mask)),
+    };
   }
 
   /** Runs the prefix, and then the steps of the examples up to their requests. */
