@@ -61,12 +61,13 @@ function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], he
   return turns;
 }
 
-/** Returns the call that competes with the held one, or else the last write, after the read before it. */
+/** Returns the call that competes with the held one, the read before it, and the last write to its target. */
 function chooseCalls(calls: readonly CallFact[], held: CallFact | undefined): CallFact[] {
   const competing = calls.find(({ call }) => call.kind === held?.call.kind);
-  const write = competing ?? calls.findLast(({ call }) => call.isRead !== true);
+  const target = competing?.call.isRead === true ? undefined : competing?.call.target;
+  const write = calls.findLast(({ call }) => call.isRead !== true && call.target === (target ?? call.target));
   const read = calls.slice(0, competing && calls.indexOf(competing)).findLast(({ call }) => call.isRead === true);
-  return calls.filter((fact) => fact === read || fact === write);
+  return calls.filter((fact) => [read, competing, write].includes(fact));
 }
 
 function describeTurn({ owner, calls }: Turn, held: CallFact | undefined): string {
