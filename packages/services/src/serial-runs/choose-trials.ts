@@ -65,7 +65,9 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
         const fault = aimAt(call, action, stopsCaller(action) ? DOWN_MICROS : 0);
         const key = JSON.stringify([example.route, fault]);
         const followsEffect = action === 'fail' && writes.slice(0, at).some(({ isCommit }) => isCommit !== false);
-        if (!faults.has(key)) faults.set(key, { examples: [example], fault, rank: followsEffect ? 0 : 3 });
+        const rank = followsEffect ? 0 : 3;
+        if (!faults.has(key))
+          faults.set(key, { examples: [example], fault, rank: isWithinDialog(writes, at) ? 5 : rank });
       }
   }
   return [...faults.values()];
@@ -80,6 +82,15 @@ export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
       if (!losses.has(key)) losses.set(key, { examples: [example], fault: { kind: 'crash', nodes }, rank: 1 });
     }
   return [...losses.values()];
+}
+
+/** A mail or a commit to a file takes many calls. A fault in their middle mostly ends like one at the first. */
+function isWithinDialog(writes: readonly AimedCall[], at: number): boolean {
+  const [before, own, after] = [writes[at - 1], writes[at], writes[at + 1]].map((call) => {
+    if (call === undefined || call.isCommit !== undefined) return undefined;
+    return call.medium === 'file' ? '' : / to (\S+)$/.exec(call.kind)?.[1];
+  });
+  return own !== undefined && before === own && after === own;
 }
 
 /** Inside a transaction, a lost reply and a kill end like a failure. */

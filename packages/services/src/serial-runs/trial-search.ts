@@ -82,7 +82,7 @@ export class TrialSearch {
     const how = `${caller} ${describeAim(aim, calls)}`;
     const report = this.#search([{ mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, aim, how }]);
     if (aim.kind === 'call-fault' && report.affectedCalls.length === 0)
-      throw new NoResult('the call at which a fault aims is not made again', report);
+      throw new NoResult(`${this.#subject.examples[0]!.route} does not make the call ${aim.call} again`, report);
     return report;
   }
 
