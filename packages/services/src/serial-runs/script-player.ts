@@ -90,6 +90,8 @@ export class ScriptPlayer {
   async #survey(): Promise<ScriptResult> {
     const { prefix, ignore } = this.#script;
     const surveyed: SurveyedRequest[] = [];
+    // The calls that a service makes after its start must not count as those of the first request.
+    await this.#steps.sleep(SETTLE_MICROS);
     const initial = await this.#readNodes();
     let state = initial;
     for (const step of prefix) {

@@ -154,8 +154,10 @@ export class Mask {
   maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
     const spans = [...findPlaces(text), ...findTokens(text)];
+    // A password such as `email-server-password` starts with the name of a node.
+    const isNoNode = (span: Span): boolean => !this.#environments.has(text.slice(...span));
     for (const value of this.#candidatesFor(text))
-      if (!this.#isCommon(value)) spans.push(...findValue(text, value, isOpen));
+      if (!this.#isCommon(value)) spans.push(...findValue(text, value, isOpen).filter(isNoNode));
     return spans.length === 0 ? text : withStars(text, spans);
   }
 

@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest';
+import { Mask } from '../src/index.ts';
+
+it('keeps the name of a node with which a password starts', () => {
+  const mask = new Mask();
+  mask.watch('email-server', { SMTP_PASSWORD: 'email-server-x1' });
+  mask.refresh();
+  expect(mask.maskText('email-server.mails has email-server-x1')).toBe('email-server.mails has ***************');
+});
