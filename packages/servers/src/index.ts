@@ -25,7 +25,8 @@ import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './smtp/contract
 import type { TemporarySetup } from './temporary/temporary-server.ts';
 
 export type { KafkaFailures } from './kafka/server.ts';
-export type { Migration, PostgresOptions, SqlChecks } from './postgres/options.ts';
+export type { DatabaseOptions, Migration, SqlChecks, SqlOptions } from './database/options.ts';
+export type { PostgresOptions } from './postgres/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
 export type { InstallationOptions, Persistence, ServerFailures, SmtpOptions };
 

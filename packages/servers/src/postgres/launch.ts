@@ -8,11 +8,12 @@ type Settings = NonNullable<PostgresOptions['settings']>;
 
 export const POSTGRES: Product = {
   name: 'PostgreSQL',
-  program: 'postgres',
+  programs: ['postgres'],
   variable: 'BARKSIM_POSTGRES',
-  packages: { apt: 'postgresql', dnf: 'postgresql-server postgresql-contrib' },
+  packages: { apt: 'postgresql', dnf: 'postgresql-server postgresql-contrib', conda: 'postgresql' },
   versions: [15, 16, 17, 18],
   foldersOf: (version) => [`/usr/lib/postgresql/${version}/bin`, `/usr/pgsql-${version}/bin`],
+  readVersion: (output) => /PostgreSQL\) \d[\w.]*/.exec(output)?.[0].replace(')', ''),
 };
 
 /** The simulation depends on these. */

@@ -1,7 +1,8 @@
 import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
-import { baseDirectoryOf, findFile } from '@barksim/processes';
+import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { looksLikeSql } from '@barksim/wire';
+import { findDatabaseFiles } from '../database/options.ts';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
 import type { TemporarySetup } from '../temporary/temporary-server.ts';
@@ -33,9 +34,7 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     checkPostgresOptions(options);
     checkInstallationOptions(POSTGRES, options);
     checkSettings(options.settings);
-    for (const name of [options.sql ?? []].flat()) findFile('SQL file', name, base);
-    for (const name of options.migrate?.inputs ?? []) findFile('input of the migration:', name, base);
-    if (options.migrate?.cwd !== undefined) findFile('directory of the migration:', options.migrate.cwd, base);
+    findDatabaseFiles(options, base);
   });
   const { port = 5432, failures = {}, database = 'postgres', always = {}, eventually = {} } = options;
   const watched: CheckedServer = { database, always, eventually, locate };

@@ -1,25 +1,20 @@
 /** Builds the image of a PostgreSQL server: `initdb`, then the user's migration and SQL files. */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import v8 from 'node:v8';
-import { digestOf } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
-import { cached } from '../real/cache.ts';
-import { captureImage, nameOfImage, packImage, unpackImage, type Image } from '../real/image.ts';
-import { findInstallation, type Installation } from '../real/installation.ts';
+import { describeDatabase, type ImageRecipe } from '../database/database-image.ts';
+import { MIGRATION_PORT, type MigrationStep } from '../database/migration.ts';
+import { listSqlFiles, readUpSection, withIncludes } from '../database/sql-files.ts';
+import { captureImage, type Image } from '../real/image.ts';
+import type { Installation } from '../real/installation.ts';
 import { copyLibrary } from '../real/library.ts';
 import { runSelfTest } from '../real/self-test.ts';
 import { SERVER_ENVIRONMENT, SERVER_USER, withServerDirectory } from '../real/server-directory.ts';
-import { ServerError } from '../real/server-error.ts';
 import type { ServerSetup } from '../real/server-tape.ts';
 import { launchOf, POSTGRES } from './launch.ts';
-import type { MigrationJob, MigrationResult, MigrationStep } from './migration.ts';
 import type { PostgresOptions } from './options.ts';
-import { listFiles, listSqlFiles, readUpSection, withIncludes } from './sql-files.ts';
 
 const SELF_TEST =
   encodeLogin({ user: 'postgres' }) +
@@ -28,31 +23,31 @@ const SELF_TEST =
 
 /** `base` is the directory that the paths of the options are relative to. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
-  const { version, binary, user, database, migrate, settings, port = 5432 } = options;
   const sqlFiles = [options.sql ?? []].flat().flatMap((each) => listSqlFiles(base, each));
-  const inputs = [...(migrate?.inputs ?? []).flatMap((each) => listFiles(base, each)), ...withIncludes(base, sqlFiles)];
-  const contents = inputs.map((file) => [
-    file,
-    fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
-  ]);
-  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd, port];
-  const digest = digestOf('postgres', version, binary, user, database, command, settings, contents);
+  const recipe: ImageRecipe = {
+    product: POSTGRES,
+    builder: new URL('../../dist/postgres/main.js', import.meta.url),
+    port: options.port ?? 5432,
+    variables: variablesOf(options),
+    files: withIncludes(base, sqlFiles),
+    launchOf: (installation) => launchOf(installation, options.settings),
+    initialize,
+    listSteps: (installation, migration) => listSteps(installation, options, { migration, sqlFiles, base }),
+  };
+  return describeDatabase(recipe, options, base);
+}
+
+function variablesOf({ user = 'postgres', database = 'postgres' }: PostgresOptions): Record<string, string> {
+  const [userName, databaseName] = [user, database].map(encodeURIComponent);
   return {
-    digest,
-    prepare() {
-      const installation = findInstallation(POSTGRES, {
-        ...options,
-        ...(binary && { binary: path.resolve(base, binary) }),
-      });
-      const launch = launchOf(installation, settings);
-      const name = (...parts: unknown[]): string => nameOfImage('postgres', installation, parts);
-      const packed = cached(name(digest, launch.args), () => {
-        const emptyImage = cached(name(), () => initialize(installation));
-        const steps = listSteps(installation, options, sqlFiles, base);
-        return runMigration({ launch, emptyImage, directory: base, port, user, database, steps });
-      });
-      return { launch, image: unpackImage(packed), imageDigest: createHash('sha256').update(packed).digest('hex') };
-    },
+    DATABASE_URL: `postgresql://${userName}@127.0.0.1:${MIGRATION_PORT}/${databaseName}`,
+    PGHOST: '127.0.0.1',
+    PGPORT: MIGRATION_PORT,
+    PGUSER: user,
+    PGDATABASE: database,
+    // Some clients require TLS by default.
+    PGSSLMODE: 'disable',
+    PGCLIENTENCODING: 'UTF8',
   };
 }
 
@@ -61,8 +56,7 @@ export function toolOf({ binary }: Installation, name: string): string {
   return path.join(path.dirname(fs.realpathSync(binary)), name);
 }
 
-/** Returns the packed image of an empty server. */
-function initialize(installation: Installation): Buffer {
+function initialize(installation: Installation): Image {
   const image = withServerDirectory((directory): Image => {
     // The library gives a name to a user who has none.
     copyLibrary(path.join(directory, 'lockstep.so'));
@@ -92,7 +86,7 @@ function initialize(installation: Installation): Buffer {
     return captureImage(path.join(directory, 'data'));
   });
   runSelfTest(launchOf(installation), image, SELF_TEST);
-  return packImage(image);
+  return image;
 }
 
 export function quoteName(name: string): string {
@@ -101,11 +95,9 @@ export function quoteName(name: string): string {
 
 function listSteps(
   installation: Installation,
-  options: PostgresOptions,
-  sqlFiles: readonly string[],
-  base: string,
+  { user = 'postgres', database = 'postgres' }: PostgresOptions,
+  { migration, sqlFiles, base }: { migration: readonly MigrationStep[]; sqlFiles: readonly string[]; base: string },
 ): MigrationStep[] {
-  const { user = 'postgres', database = 'postgres', migrate } = options;
   const psql = [toolOf(installation, 'psql'), '--no-psqlrc', '--quiet', '--output=/dev/null', '--set=ON_ERROR_STOP=1'];
   const asAdministrator = (sql: string): MigrationStep => ({
     name: sql,
@@ -116,18 +108,7 @@ function listSteps(
     ...(database === 'postgres'
       ? []
       : [asAdministrator(`create database ${quoteName(database)} owner ${quoteName(user)}`)]),
-    ...(migrate === undefined
-      ? []
-      : [
-          {
-            name: `\`${migrate.command}\``,
-            args: ['/bin/sh', '-c', migrate.command],
-            cwd: migrate.cwd,
-            env: migrate.env,
-            isShown: true,
-            stopAfter: migrate.stopAfter,
-          },
-        ]),
+    ...migration,
     ...sqlFiles.map((file): MigrationStep => {
       const up = readUpSection(base, file);
       return up === undefined
@@ -137,19 +118,4 @@ function listSteps(
     // The log that `initdb` writes depends on the locales of the machine. Runs must not.
     asAdministrator('select pg_switch_wal()'),
   ];
-}
-
-/** Returns the packed image. A migration command is asynchronous, so it runs beside the server in another process. */
-function runMigration(job: MigrationJob): Buffer {
-  const program = fileURLToPath(new URL('../../dist/postgres/main.js', import.meta.url));
-  const { status, signal, output } = spawnSync(process.execPath, [program], {
-    input: v8.serialize(job),
-    // Modules of NODE_OPTIONS may print, so the result has a pipe of its own.
-    stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
-    maxBuffer: Infinity,
-  });
-  if (status !== 0) throw new ScenarioError(`the setup of the database has ended with ${signal ?? status}`, undefined);
-  const result = v8.deserialize(output[3]!) as MigrationResult;
-  if ('image' in result) return result.image;
-  throw result.isServerError ? new ServerError(result.problem) : new ScenarioError(result.problem, undefined);
 }

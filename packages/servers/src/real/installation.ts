@@ -1,20 +1,23 @@
 /** Finds the program of a real server on this machine. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { ContractError, ScenarioError } from '@barksim/sim-core';
 
-/** The names of a package for the package managers of Debian and Fedora. */
+/** The names of a package in Debian, Fedora and conda-forge. A missing name means that there is no such package. */
 interface PackageNames {
-  readonly apt: string;
-  readonly dnf: string;
+  readonly apt?: string;
+  readonly dnf?: string;
+  readonly conda: string;
 }
 
 /** How to find a server. */
 export interface Product {
   /** Such as `PostgreSQL`. */
   readonly name: string;
-  readonly program: string;
+  /** The names of its program, in the order of preference. */
+  readonly programs: readonly string[];
   /** The environment variable with the path of the program. */
   readonly variable: string;
   readonly packages: PackageNames;
@@ -22,13 +25,15 @@ export interface Product {
   readonly versions: readonly number[];
   /** Returns the folders in which distributions install a version, if they are not on the PATH. */
   foldersOf(version: number): readonly string[];
+  /** Returns the name and the version in the output of `--version`, such as `PostgreSQL 16.4`. */
+  readVersion(output: string): string | undefined;
 }
 
 /** Chooses among the installed programs of a server. */
 export interface InstallationOptions {
   /** The major version. Default: the one on the PATH, or else the newest one in the usual folders. */
   readonly version?: number;
-  /** The path of the server's program. Default: `BARKSIM_POSTGRES` or `BARKSIM_REDIS`, or else barksim searches. */
+  /** The path of the server's program. Default: a variable such as `BARKSIM_POSTGRES`, or else barksim searches. */
   readonly binary?: string;
 }
 
@@ -41,6 +46,9 @@ export interface Installation {
   readonly identity: string;
 }
 
+/** In the home folder. It has an environment for each server from conda-forge. */
+const CONDA_FOLDER = '.barksim';
+
 /** Throws ContractError if an option is invalid. */
 export function checkInstallationOptions({ name, versions }: Product, { version, binary }: InstallationOptions): void {
   if (version !== undefined && !versions.includes(version))
@@ -52,7 +60,8 @@ export function checkInstallationOptions({ name, versions }: Product, { version,
 
 /** Throws ScenarioError if no suitable program is installed. */
 export function findInstallation(product: Product, options: InstallationOptions): Installation {
-  const { name, program, variable, packages } = product;
+  const { name, variable, packages } = product;
+  const program = product.programs.join(' or ');
   if (process.platform !== 'linux')
     refuse(
       `the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` writes its file`,
@@ -61,9 +70,11 @@ export function findInstallation(product: Product, options: InstallationOptions)
   const wanted = `${name} ${versions.length === 1 ? versions[0] : `${versions[0]} to ${versions.at(-1)}`}`;
   const given = options.binary ?? (process.env[variable] || undefined);
   const onPath = (process.env['PATH'] ?? '').split(path.delimiter);
-  const folders = [...onPath, ...versions.toReversed().flatMap((version) => product.foldersOf(version))];
+  const usual = versions.toReversed().flatMap((version) => product.foldersOf(version));
+  const ofConda = [path.join(os.homedir(), CONDA_FOLDER), '/opt'].map((each) => path.join(each, packages.conda, 'bin'));
+  const folders = new Set([...onPath, ...usual, ...ofConda]);
   const others = new Set<string>();
-  for (const file of given === undefined ? folders.map((folder) => path.join(folder, program)) : [given]) {
+  for (const file of (given === undefined ? [...folders] : [given]).flatMap((each) => listPrograms(product, each))) {
     const found = examine(product, file);
     if (found !== undefined && versions.includes(found.major)) return found;
     if (found !== undefined) others.add(found.name);
@@ -73,31 +84,37 @@ export function findInstallation(product: Product, options: InstallationOptions)
     const source = options.binary === undefined ? variable : 'the option `binary`';
     refuse(`${source} is ${given}, which is not ${wanted}${but}: expected the path of the program ${program}`);
   }
-  const how = others.size === 0 ? installCommand(packages) : 'its makers and conda-forge have all versions';
+  const how = others.size === 0 ? installCommand(packages) : condaCommand(packages.conda, options.version);
   const remedy = `Install it: ${how}. If it is in another place, set ${variable} to the path of ${program}`;
   return refuse(`the scenario needs ${wanted}, which is not installed${but && `${but} is`}. ${remedy}`);
 }
 
-export function installCommand({ apt, dnf }: PackageNames): string {
-  return fs.existsSync('/usr/bin/dnf') ? `sudo dnf install ${dnf}` : `sudo apt-get install ${apt}`;
+export function installCommand({ apt, dnf, conda }: PackageNames): string {
+  const [manager, names] = fs.existsSync('/usr/bin/dnf') ? ['dnf', dnf] : ['apt-get', apt];
+  return names === undefined ? condaCommand(conda) : `sudo ${manager} install ${names}`;
+}
+
+/** The command installs the server where `findInstallation` looks for it. */
+function condaCommand(name: string, version?: number): string {
+  // Servers of root run as the user nobody, who cannot enter the home folder of root.
+  const folder = process.getuid?.() === 0 ? '/opt' : `~/${CONDA_FOLDER}`;
+  return `micromamba create -c conda-forge -p ${folder}/${name} ${name}${version === undefined ? '' : `=${version}`}`;
+}
+
+/** `place` is a program, or a folder with programs. */
+function listPrograms({ programs }: Product, place: string): string[] {
+  // `statSync` throws for a folder on the PATH that this user may not enter.
+  const isFile = (file: string): boolean => fs.existsSync(file) && fs.statSync(file).isFile();
+  return [place, ...programs.map((program) => path.join(place, program))].filter(isFile);
 }
 
 function examine(product: Product, file: string): Installation | undefined {
-  // `statSync` throws for a folder on the PATH that this user may not enter.
-  const status = fs.existsSync(file) ? fs.statSync(file) : undefined;
-  if (status?.isDirectory() === true) return examine(product, path.join(file, product.program));
-  if (status === undefined) return undefined;
   const binary = path.resolve(file);
   const { stdout } = spawnSync(binary, ['--version'], { encoding: 'utf8', env: {} });
-  const [, version, major] = /(?:\(PostgreSQL\) |server v=)((\d+)[\w.]*)/.exec(stdout ?? '') ?? [];
-  if (version === undefined) return undefined;
-  return {
-    // Some distributions install Valkey as `redis-server`.
-    name: `${stdout.startsWith('Valkey') ? 'Valkey' : product.name} ${version}`,
-    major: Number(major),
-    binary,
-    identity: `${binary} ${status.size} ${stdout}`,
-  };
+  const name = product.readVersion(stdout ?? '');
+  if (name === undefined) return undefined;
+  const major = Number.parseInt(name.split(' ').at(-1)!);
+  return { name, major, binary, identity: `${binary} ${fs.statSync(binary).size} ${stdout}` };
 }
 
 function refuse(problem: string): never {

@@ -75,7 +75,7 @@ function compile(directory: string, file: string): void {
   if (status === 0) return;
   const problem =
     error === undefined ? `${compiler} has failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
-  const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc' });
+  const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc', conda: 'gcc' });
   throw new ScenarioError(
     `real servers need a small C library, which barksim compiles once, but ${problem}Install a compiler: ${command}`,
     undefined,

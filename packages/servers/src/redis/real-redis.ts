@@ -23,11 +23,13 @@ import { tablesOfKeys } from './tables.ts';
 
 export const REDIS: Product = {
   name: 'Redis',
-  program: 'redis-server',
+  programs: ['redis-server'],
   variable: 'BARKSIM_REDIS',
-  packages: { apt: 'redis-server', dnf: 'redis' },
+  packages: { apt: 'redis-server', dnf: 'redis', conda: 'redis-server' },
   versions: [7, 8],
   foldersOf: () => [],
+  // Some distributions install Valkey as `redis-server`.
+  readVersion: (output) => /\w+ server v=\d[\w.]*/.exec(output)?.[0].replace('server v=', ''),
 };
 
 const SOCKET = '../redis';

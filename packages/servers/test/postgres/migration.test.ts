@@ -6,10 +6,10 @@ import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { nodeProcess } from '@barksim/services';
 import { postgresServer } from '../../src/index.ts';
-import { describeOutput, describeWait } from '../../src/postgres/command-output.ts';
-import { describeMissingText } from '../../src/postgres/migration.ts';
+import { describeOutput, describeWait } from '../../src/database/command-output.ts';
+import { describeMissingText } from '../../src/database/migration.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';
-import { listSqlFiles, readUpSection } from '../../src/postgres/sql-files.ts';
+import { listSqlFiles, readUpSection } from '../../src/database/sql-files.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { printedBy, scenarioOf, writeFiles } from './run-sql.ts';
 

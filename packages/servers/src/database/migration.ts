@@ -7,17 +7,17 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
-import { HOUR, MILLISECOND, type Micros } from '@barksim/sim-core';
-import { DEFAULT_START_MILLIS } from '@barksim/processes';
-import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
+import { buffer } from 'node:stream/consumers';
+import v8 from 'node:v8';
 import { packImage, unpackImage } from '../real/image.ts';
-import { ScheduledServer, type Launch, type ServerReply, type ServerRequest } from '../real/scheduled-server.ts';
+import { ScheduledServer, type Launch } from '../real/scheduled-server.ts';
 import { inheritedVariables } from '../real/server-directory.ts';
-import { ServerLink } from '../real/server-link.ts';
-import { describeBatch } from './client-session.ts';
+import { ServerError } from '../real/server-error.ts';
 import { describeOutput, describeWait } from './command-output.ts';
+import type { ExplainFailure, MigrationProtocol } from './migration-protocol.ts';
+import { MigrationRelay } from './migration-relay.ts';
 
-export interface MigrationJob {
+export interface MigrationJob<Data = unknown> {
   readonly launch: Launch;
   /** Packed. */
   readonly emptyImage: Buffer;
@@ -25,8 +25,9 @@ export interface MigrationJob {
   readonly directory: string;
   /** The port of the server in the scenario. */
   readonly port: number;
-  readonly user: string | undefined;
-  readonly database: string | undefined;
+  /** They tell the commands where the server is. */
+  readonly variables: Readonly<Record<string, string>>;
+  readonly data: Data;
   readonly steps: readonly MigrationStep[];
 }
 
@@ -51,7 +52,9 @@ export interface MigrationStep {
 }
 
 /** `native/migration.c` redirects it to the server. */
-const MIGRATION_PORT = '1';
+export const MIGRATION_PORT = '1';
+const PARENT_CHECK_MILLIS = 500;
+const RESULT_FD = 3;
 /** In wall-clock time. A command that forgets to close its pool never ends. */
 const MAX_IDLE_SECONDS = 40;
 /** For a command that is not connected, such as a compiler, or whose statement waits. */
@@ -62,17 +65,28 @@ const MAX_SERVICE_SECONDS = 300;
 const NOTICE_SECONDS = 20;
 /** The exit status of a shell that does not find a program. */
 const NOT_FOUND = 127;
-/** The option that creates what a login misses, by the code of its error. */
-const MISSING: Readonly<Record<string, string>> = { '28000': 'user', '3D000': 'database' };
+
+/** The whole program that builds an image. It reads its job from the standard input, and writes its result to a pipe. */
+export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
+  // A signal may end barksim alone. The server ends with this process.
+  const parent = process.ppid;
+  setInterval(() => process.ppid === parent || process.exit(1), PARENT_CHECK_MILLIS).unref();
+  const result = await migrate(v8.deserialize(await buffer(process.stdin)) as MigrationJob<Data>, protocol).then(
+    (image): MigrationResult => ({ image }),
+    (error: Error): MigrationResult => ({ problem: error.message, isServerError: error instanceof ServerError }),
+  );
+  fs.writeFileSync(RESULT_FD, v8.serialize(result));
+}
 
 /** Returns the packed image. Rejects with a message for the user. */
-export async function migrate(job: MigrationJob): Promise<Buffer> {
+async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtocol<Data>): Promise<Buffer> {
   const server = new ScheduledServer(job.launch, unpackImage(job.emptyImage));
   // The path of a socket has at most 107 bytes, and that of the directory may be longer.
   const socket = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}/migration`;
   const listener = net.createServer();
   try {
-    const relay = new MigrationRelay(server);
+    const relay = new MigrationRelay(server, protocol.follow);
+    protocol.begin?.(relay, job.data);
     await once(listener.on('connection', (client) => relay.serve(client)).listen(socket), 'listening');
     for (const step of job.steps) {
       const cwd = path.resolve(job.directory, step.cwd ?? '.');
@@ -89,7 +103,8 @@ export async function migrate(job: MigrationJob): Promise<Buffer> {
       };
       await runStep(step, relay, { cwd, env });
     }
-    relay.shutDown();
+    protocol.end?.(relay, job.data);
+    relay.shutDown(protocol.stopSignal);
     return packImage(server.captureImage());
   } finally {
     listener.close();
@@ -97,23 +112,9 @@ export async function migrate(job: MigrationJob): Promise<Buffer> {
   }
 }
 
-function environmentOf(
-  { user = 'postgres', database = 'postgres' }: MigrationJob,
-  directory: string,
-): NodeJS.ProcessEnv {
-  const [userName, databaseName] = [user, database].map(encodeURIComponent);
-  return {
-    ...inheritedVariables(),
-    PATH: [...listProgramFolders(directory), process.env['PATH']].join(path.delimiter),
-    DATABASE_URL: `postgresql://${userName}@127.0.0.1:${MIGRATION_PORT}/${databaseName}`,
-    PGHOST: '127.0.0.1',
-    PGPORT: MIGRATION_PORT,
-    PGUSER: user,
-    PGDATABASE: database,
-    // Some clients require TLS by default.
-    PGSSLMODE: 'disable',
-    PGCLIENTENCODING: 'UTF8',
-  };
+function environmentOf({ variables }: MigrationJob, directory: string): NodeJS.ProcessEnv {
+  const folders = [...listProgramFolders(directory), process.env['PATH']];
+  return { ...inheritedVariables(), PATH: folders.join(path.delimiter), ...variables };
 }
 
 /** The folders that `npm run` adds to the PATH. A workspace installs its tools above the package. */
@@ -138,7 +139,8 @@ async function runStep(
     killTree(child.pid!);
   };
   let [output, silentSeconds, seconds] = ['', 0, 0];
-  let [stall, lastFailure]: [string?, SqlBatch?] = [];
+  let stall: string | undefined;
+  let explainLastFailure: ExplainFailure | undefined;
   const watch = setInterval(() => {
     silentSeconds += 1;
     seconds += 1;
@@ -153,9 +155,9 @@ async function runStep(
       if (isDone()) stop();
     });
   const earlierConnections = relay.connectionCount;
-  relay.onBatch = (batch) => {
+  relay.onReply = (explain) => {
     silentSeconds = 0;
-    if (batch.error !== undefined) lastFailure = batch;
+    if (explain !== undefined) explainLastFailure = explain;
   };
   relay.onError = stop;
   const [status, signal] = await once(child, 'close').finally(() => clearInterval(watch));
@@ -163,7 +165,7 @@ async function runStep(
   const hasConnected = relay.connectionCount > earlierConnections;
   if ((status === 0 || isDone()) && hasConnected) return;
   const shownOutput = describeOutput(output);
-  const details = describeFailure(lastFailure, shownOutput) + shownOutput;
+  const details = (explainLastFailure?.(shownOutput) ?? '') + shownOutput;
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
   const outcome = status === 0 || isDone() ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
@@ -183,25 +185,13 @@ function describeStall({ running, isConnected }: MigrationRelay, silentSeconds: 
     return `has not used its connections for ${silentSeconds} s, but does not end. It may have to close its pool. For a service, set \`stopAfter\` to a text that it prints when it has migrated`;
   if (silentSeconds < MAX_SILENT_SECONDS) return undefined;
   if (running === undefined) return `has been silent for ${silentSeconds} s, but does not end`;
-  return `has waited ${silentSeconds} s for the reply to: ${describeBatch({ ...running, results: [] })}`;
+  return `has waited ${silentSeconds} s for the reply to: ${running}`;
 }
 
 /** Returns why a service that has not printed the text of `stopAfter` has to be killed, or undefined. */
 export function describeMissingText(stopAfter: string, seconds: number): string | undefined {
   if (seconds < MAX_SERVICE_SECONDS) return undefined;
   return `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s. Set \`stopAfter\` to a text that it prints when it has migrated`;
-}
-
-/** Some tools fail without printing the error of the server. */
-function describeFailure(batch: SqlBatch | undefined, output: string): string {
-  if (batch?.error === undefined) return '';
-  const { code, message } = batch.error;
-  if (code in MISSING) return ` The ${message}: name it in the option \`${MISSING[code]}\` of postgresServer().`;
-  if (/^role .* does not exist/.test(message))
-    return ' A dump needs no roles with `pg_dump --no-owner --no-privileges`.';
-  if (message.startsWith('unrecognized configuration'))
-    return ' It may be for a newer server: set the option `version`.';
-  return output.includes(message) ? '' : ` The last statement that has failed: ${describeBatch(batch)}.`;
 }
 
 /** Kills a process and its descendants. A process group of its own would not get the Ctrl-C of the terminal. */
@@ -213,105 +203,5 @@ function killTree(pid: number): void {
     for (const child of children.match(/\d+/g) ?? []) killTree(Number(child));
   } catch {
     // The process has ended.
-  }
-}
-
-/** Serves real clients. The clock of the server moves only with their statements, and while one of them waits. */
-class MigrationRelay {
-  onBatch: ((batch: SqlBatch) => void) | undefined = undefined;
-  onError: (() => void) | undefined = undefined;
-  /** Set once the server does not work any more. */
-  error: unknown = undefined;
-  /** Includes the closed connections. */
-  connectionCount = 0;
-  readonly #link: ServerLink;
-  readonly #conversations = new Set<PostgresConversation>();
-  #nowMicros: Micros = 0;
-  #timer: NodeJS.Timeout | undefined = undefined;
-
-  constructor(server: ScheduledServer) {
-    const startMicros = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
-    this.#link = new ServerLink(
-      (request) => this.#exchange(server, request),
-      () => ({ monotonicMicros: this.#nowMicros, wallMicros: startMicros + this.#nowMicros, syncMicros: 0 }),
-    );
-    this.#link.boot(0);
-    if (this.error !== undefined) throw this.error;
-  }
-
-  get isConnected(): boolean {
-    return this.#conversations.size > 0;
-  }
-
-  /** A batch that the server has not ended. */
-  get running(): SqlBatch | undefined {
-    return [...this.#conversations].flatMap(({ pending }) => pending)[0];
-  }
-
-  serve(client: net.Socket): void {
-    const conversation = new PostgresConversation({
-      onBatch: (batch) => {
-        this.#nowMicros += MILLISECOND;
-        this.onBatch?.(batch);
-      },
-    });
-    this.#conversations.add(conversation);
-    this.connectionCount += 1;
-    const connection = this.#link.connect({
-      onData(bytes) {
-        conversation.fromServer(bytes);
-        client.write(bytes, 'latin1');
-      },
-      onClose: () => {
-        // After a fatal error, the server does not end the batch.
-        for (const batch of conversation.pending) this.onBatch?.(batch);
-        client.end();
-      },
-    });
-    client.unref().setEncoding('latin1');
-    client.on('error', () => {});
-    client.on('data', (bytes: string) => {
-      conversation.fromClient(bytes);
-      this.#link.send(connection, bytes);
-      this.#passTime();
-    });
-    client.on('close', () => {
-      this.#conversations.delete(conversation);
-      this.#link.close(connection);
-    });
-  }
-
-  shutDown(): void {
-    clearTimeout(this.#timer);
-    this.#link.signal('SIGINT');
-    while (!this.#link.hasExited) this.#wake();
-    if (this.error !== undefined) throw this.error;
-  }
-
-  /** Keeps an error for later, because nobody could catch it in the listener of a socket. */
-  #exchange(server: ScheduledServer, request: ServerRequest): ServerReply {
-    try {
-      return server.exchange(request);
-    } catch (error) {
-      this.error = error;
-      this.onError?.();
-      return { outputs: [], wakeMicros: null, hasExited: true, hasSynced: false };
-    }
-  }
-
-  #passTime(): void {
-    clearTimeout(this.#timer);
-    const { wakeMicros } = this.#link;
-    if (wakeMicros === null || this.running === undefined) return;
-    const wakeLater = (): void => {
-      this.#wake();
-      this.#passTime();
-    };
-    this.#timer = setTimeout(wakeLater, Math.max(1, (wakeMicros - this.#nowMicros) / MILLISECOND)).unref();
-  }
-
-  #wake(): void {
-    this.#nowMicros = Math.max(this.#nowMicros, this.#link.wakeMicros ?? 0);
-    this.#link.tick();
   }
 }

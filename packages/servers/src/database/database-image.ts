@@ -1,0 +1,86 @@
+/** Builds the image of a database: an empty server, then the user's migration and files. */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import v8 from 'node:v8';
+import { digestOf } from '@barksim/services/internal';
+import { ScenarioError } from '@barksim/sim-core';
+import { cached } from '../real/cache.ts';
+import { nameOfImage, packImage, unpackImage, type Image } from '../real/image.ts';
+import { findInstallation, type Installation, type Product } from '../real/installation.ts';
+import type { Launch } from '../real/scheduled-server.ts';
+import { ServerError } from '../real/server-error.ts';
+import type { ServerSetup } from '../real/server-tape.ts';
+import type { MigrationJob, MigrationResult, MigrationStep } from './migration.ts';
+import type { DatabaseOptions, Migration } from './options.ts';
+import { listFiles } from './sql-files.ts';
+
+/** How to build the image of one server of a scenario. */
+export interface ImageRecipe {
+  readonly product: Product;
+  /** The program that calls `buildImage`. */
+  readonly builder: URL;
+  /** The port of the server in the scenario. */
+  readonly port: number;
+  /** For the steps, such as `DATABASE_URL`. They name the host 127.0.0.1 and `MIGRATION_PORT`. */
+  readonly variables: Readonly<Record<string, string>>;
+  /** The files on which the image depends, besides the inputs of `migrate`. */
+  readonly files: Iterable<string>;
+  /** Plain data on which the image depends, besides `DatabaseOptions`. The builder's `MigrationProtocol` gets it. */
+  readonly data?: unknown;
+  launchOf(installation: Installation): Launch;
+  /** Returns the image of an empty server. All scenarios share it, so it must not depend on their options. */
+  initialize(installation: Installation): Image;
+  /** Returns all steps. `migration` has that of the option `migrate`, if it is set. */
+  listSteps(installation: Installation, migration: readonly MigrationStep[]): readonly MigrationStep[];
+}
+
+/** `base` is the directory that the paths of the recipe and the options are relative to. */
+export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, base: string): ServerSetup {
+  const { product, port, variables, data } = recipe;
+  const { version, binary, user, database, migrate, settings } = options;
+  const inputs = [...(migrate?.inputs ?? []).flatMap((each) => listFiles(base, each)), ...recipe.files];
+  const contents = inputs.map((file) => [
+    file,
+    fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
+  ]);
+  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd, port];
+  const digest = digestOf(product.name, version, binary, user, database, command, settings, contents, data);
+  return {
+    digest,
+    prepare() {
+      const installation = findInstallation(product, {
+        ...options,
+        ...(binary && { binary: path.resolve(base, binary) }),
+      });
+      const launch = recipe.launchOf(installation);
+      const name = (...parts: unknown[]): string => nameOfImage(product.programs[0]!, installation, parts);
+      const packed = cached(name(digest, launch.args), () => {
+        const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
+        const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate)]);
+        return runMigration(recipe.builder, { launch, emptyImage, directory: base, port, variables, data, steps });
+      });
+      return { launch, image: unpackImage(packed), imageDigest: createHash('sha256').update(packed).digest('hex') };
+    },
+  };
+}
+
+function stepOf({ command, cwd, env, stopAfter }: Migration): MigrationStep {
+  return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], cwd, env, isShown: true, stopAfter };
+}
+
+/** Returns the packed image. A migration command is asynchronous, so it runs beside the server in another process. */
+function runMigration(builder: URL, job: MigrationJob): Buffer {
+  const { status, signal, output } = spawnSync(process.execPath, [fileURLToPath(builder)], {
+    input: v8.serialize(job),
+    // Modules of NODE_OPTIONS may print, so the result has a pipe of its own.
+    stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
+    maxBuffer: Infinity,
+  });
+  if (status !== 0) throw new ScenarioError(`the setup of the database has ended with ${signal ?? status}`, undefined);
+  const result = v8.deserialize(output[3]!) as MigrationResult;
+  if ('image' in result) return result.image;
+  throw result.isServerError ? new ServerError(result.problem) : new ScenarioError(result.problem, undefined);
+}
