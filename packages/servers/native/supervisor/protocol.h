@@ -1,0 +1,90 @@
+/*
+ * The protocol between barksim and the supervisor. src/real/ is the other end.
+ *
+ *   supervisor [--patience MILLIS] [--trace FILE] DIRECTORY PROGRAM ARGUMENTS...
+ *
+ * DIRECTORY/data is the server's /data and its working directory. DIRECTORY/machine belongs to the supervisor. The
+ * server gets the environment, the standard output and the standard error of the supervisor. PROGRAM is an absolute
+ * path. `--trace` appends a line for each call to FILE. `--patience` is for RECORD_SPINS, and 20,000 by default.
+ *
+ * When the pipe of the requests closes, the supervisor kills the server and removes DIRECTORY.
+ */
+#pragma once
+
+#include <stdint.h>
+
+enum { REQUESTS_FD = 3, REPLIES_FD = 4 };
+
+/* barksim numbers its connections below this. The server's own count up from it, in each boot. */
+enum { FIRST_OUTBOUND_CONNECTION = 1 << 30 };
+
+/* A request for a connection that has closed, or for a server that does not run, only moves the clock. */
+enum operation {
+  /* First kills a server that still runs. `argument` is the seed. The bytes are "ADDRESS NAME\n" and /etc/hosts. */
+  REQUEST_BOOT,
+  REQUEST_KILL,
+  REQUEST_TICK,
+  /* The bytes are "PEER_ADDRESS PEER_PORT PORT". Without a listener, the reply has RECORD_CLOSED. */
+  REQUEST_OPEN,
+  REQUEST_SEND,
+  /* Ends the input, or resets the connection if `argument` is 1. Refuses a connection that is still connecting. */
+  REQUEST_CLOSE,
+  /* `argument` goes to the process that has last read the connection, or to the main process if that is -1. */
+  REQUEST_SIGNAL,
+  /* Accepts the connection of a RECORD_CONNECTS. */
+  REQUEST_CONNECTED,
+};
+
+/* `length` bytes follow it. */
+struct request {
+  int32_t operation;
+  int32_t connection;
+  uint32_t argument;
+  uint32_t length;
+  int64_t monotonic_micros;
+  /* Since 1970. */
+  int64_t wall_micros;
+  /* A sync that starts in this request ends at `monotonic_micros` plus this. With 0, it ends at once. */
+  int64_t sync_micros;
+};
+
+/* A reply is a list of records. It ends with RECORD_DONE, or with a fatal record, after which the supervisor exits. */
+enum record_kind {
+  /* `value` is a connection. Its bytes follow. */
+  RECORD_DATA,
+  /* The server sends nothing more on the connection `value`. */
+  RECORD_CLOSED,
+  /* The main process has ended, and all others are killed. `value` is its status, as from waitpid. */
+  RECORD_EXITED,
+  /* A sync has started. */
+  RECORD_SYNCED,
+  /* The request takes long. It comes four times in a second of wall-clock time, so that barksim can be interrupted. */
+  RECORD_BUSY,
+  /* Fatal: the real disk is full. */
+  RECORD_DISK_FULL,
+  /* `value` is the monotonic time at which the server needs a tick, or -1. */
+  RECORD_DONE,
+  /* The server opens the connection `value` to "ADDRESS PORT". Its connections to itself have no records. */
+  RECORD_CONNECTS,
+  /* `value` is a TCP port. It comes once for each listening socket, whatever its address. */
+  RECORD_LISTENS,
+  /* `value` is a hash of all calls of this boot, with 48 bits. It comes before each RECORD_DONE. */
+  RECORD_HISTORY,
+  /* The bytes name a call that has failed with ENOSYS, because it is not supported. It comes once in a boot. */
+  RECORD_REFUSED,
+  /* Fatal: the server has used `value` milliseconds of processor time without waiting. The bytes say where it is. */
+  RECORD_SPINS,
+  /* Fatal: the machine forbids what the bytes name, such as "ptrace (Operation not permitted)". */
+  RECORD_FORBIDDEN,
+  /* Fatal: the bytes say why, such as "a process of the server was killed from outside". */
+  RECORD_FAILED,
+  /* A process has died of a fault of its own. `value` is the signal, such as SIGSEGV or SIGABRT. */
+  RECORD_CRASHED,
+};
+
+/* `length` bytes follow it. */
+struct record {
+  int32_t kind;
+  uint32_t length;
+  int64_t value;
+};
