@@ -29,9 +29,10 @@ import type { PerRun } from './per-run.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
 import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
 import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
+import { drawFailovers, FAILOVER_KINDS, failoverMicrosFor } from './swarm/failovers.ts';
 import type { FaultTargets } from './swarm/fault-targets.ts';
 import { isFutile } from './swarm/futile-kinds.ts';
-import { mixOf } from './swarm/run-mix.ts';
+import { mixOf, type RunMix } from './swarm/run-mix.ts';
 
 /** Kinds of faults to draw, faults that every run has, `common` for the default ones, or `all` for the whole swarm. */
 export type FaultChoice<Name extends string = string, Views = any, Settings = any> =
@@ -261,12 +262,27 @@ export class FaultPlan {
     return { ...cluster.faultTargets(on), ...this.#extension()?.steering.findTargets(cluster) };
   }
 
+  /** Returns the sources of faults that a seed has. */
+  mixOf(seed: string, { replicated = [] }: Pick<FaultTargets, 'replicated'>): RunMix {
+    return mixOf(seed, replicated.length > 0 && this.#failoverKinds.length > 0);
+  }
+
+  get #failoverKinds() {
+    return FAILOVER_KINDS.filter((kind) => this.draws(kind));
+  }
+
+  /** The time that the faults of a run with failovers need. A rehearsal cannot see the timeouts of a real server. */
+  get failoverMicros(): Micros {
+    return failoverMicrosFor(this.#timeouts ?? []);
+  }
+
   draw(streams: RandomStreams, targets: FaultTargets, profile: ActivityProfile): Fault[] {
     const steering = this.#extension()?.steering;
     const options = this.#aimOptions(targets, profile);
     const aimer = this.draws('call-fault') ? new CallAimer(options) : undefined;
-    const mix = mixOf(streams.seed);
+    const mix = this.mixOf(streams.seed, targets);
     const random = streams.stream('faults/aims');
+    if (mix.sort === 'failovers') return drawFailovers(random, mix.place, this.#failoverKinds, targets);
     let aimed: Fault[] = [];
     if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
     if (mix.sort === 'focus') aimed = steering?.drawFocusedRun(random, mix.place, options) ?? [];

@@ -8,6 +8,8 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly hasCapacity: boolean;
   /** The nodes of each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
+  /** The sets of nodes that take over from each other. Each has one of `servers`. Only an extension finds them. */
+  readonly replicated?: readonly (readonly NodeId[])[];
   /** The duration of a run. No timeout counts as longer. */
   readonly durationMicros: Micros;
 }

@@ -1,17 +1,23 @@
 /** Decides from the seed alone which sources of faults a run has. Campaigns therefore share nothing between runs. */
 import { SeededStreams } from '@barksim/sim-core';
 
-/** `turn` counts the runs with aims, and `place` those with a focus, from 0. Only an extension draws a focus. */
+/** `turn` counts the runs with aims, and `place` those of its sort, from 0. Only an extension draws a focus. */
 export type RunMix =
   | { readonly sort: 'swarm' }
   | { readonly sort: 'aims' | 'aims-and-swarm'; readonly turn: bigint }
-  | { readonly sort: 'focus'; readonly place: number };
+  | { readonly sort: 'focus' | 'failovers'; readonly place: number };
 
 /** Consecutive seeds take these in turn. Every other `swarm` has a focus instead. */
 const SORTS = ['swarm', 'aims', 'aims-and-swarm', 'focus', 'aims', 'aims-and-swarm'] as const;
 
-export function mixOf(seed: string): RunMix {
+/** With failovers, the odd seeds have those, and the even seeds take the other sorts in turn. */
+export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   const number = BigInt(/^\d+$/.test(seed) ? seed : new SeededStreams(seed).stream('faults/mix').next() >>> 0);
+  if (!hasFailovers) return mixAt(number);
+  return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
+}
+
+function mixAt(number: bigint): RunMix {
   const sort = SORTS[Number(number % 6n)]!;
   if (number % 12n === 0n) return { sort: 'swarm' };
   // Both sorts with aims work through the same rounds.

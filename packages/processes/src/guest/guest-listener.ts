@@ -58,7 +58,7 @@ export interface GuestListener {
   /** Whether the name that the program looks up has IPv6 addresses too. */
   findsIpv6?(): boolean;
   /** The program has begun to connect. `stack` is that of its call. */
-  onConnect?(connection: TcpConnection, stack: string): SocketListener;
+  onConnect?(connection: TcpConnection, stack: string): SocketListener | undefined;
   /** The result gets each accepted connection. `stack` is empty for a connection that another process hands over. */
   onListen?(stack: string): AcceptListener;
   /** The program uses a name or an address that no node has. */

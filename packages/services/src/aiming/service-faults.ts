@@ -1,6 +1,5 @@
 /** Steers the drawn faults of a scenario towards the bugs of services. */
 import {
-  mixOf,
   type AimOptions,
   type Cluster,
   type ExtendedScenario,
@@ -16,7 +15,7 @@ import {
   type RandomStream,
   type RandomStreams,
 } from '@barksim/sim-core';
-import { needsProfile, TargetFinder, type ServiceTargets } from '../profile/fault-targets.ts';
+import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from '../profile/fault-targets.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import type { FaultNeeds } from '../workload/draw-workload.ts';
 import { drawFocusedRun, focusAt } from './focused-runs.ts';
@@ -39,10 +38,12 @@ export class ServiceFaults implements FaultSteering {
   }
 
   findTargets(cluster: Cluster): ServiceTargets {
-    if (!needsProfile(this.#faults, cluster)) return {};
+    const { traffic } = profileOf(this.#scenario);
+    const replicated = findFailoverTargets(this.#faults, traffic, cluster);
+    if (!needsProfile(this.#faults, cluster)) return { replicated };
     const hasStartDate = this.#scenario.startDateMillis !== undefined;
-    this.#targetFinder ??= new TargetFinder(this.#faults, profileOf(this.#scenario).traffic, hasStartDate);
-    return this.#targetFinder.find(cluster);
+    this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
+    return { ...this.#targetFinder.find(cluster), replicated };
   }
 
   drawFocusedRun(random: RandomStream, place: number, options: Targets & AimOptions): Fault[] {
@@ -63,26 +64,30 @@ export class ServiceFaults implements FaultSteering {
   /** Returns what the faults of a run need from its workload. */
   needsOf(plan: Plan, { seed }: RandomStreams): FaultNeeds {
     if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
+    const targets = this.findTargets(this.#scenario.clusterFor(plan));
+    const { affordableMicros } = profileOf(this.#scenario).longTimers!;
     return {
       timeouts: this.#faults.timeoutsOf(this.#scenario.profile()),
       load: 'usual',
-      ...this.#needsOfFocus(plan, seed),
+      // Replicated servers exchange heartbeats, so a pause between two steps is not free.
+      ...(targets.replicated!.length > 0 && { affordableMicros }),
+      ...this.#needsOfMix(targets, seed),
     };
   }
 
-  #needsOfFocus(plan: Plan, seed: string): Partial<FaultNeeds> {
-    const mix = mixOf(seed);
+  #needsOfMix(targets: ServiceTargets, seed: string): Partial<FaultNeeds> {
+    const mix = this.#faults.mixOf(seed, targets);
+    if (mix.sort === 'failovers') return { load: 'spread', minMicros: this.#faults.failoverMicros };
     const focus = mix.sort === 'focus' ? focusAt(mix.place).focus : undefined;
     if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#faults.draws('call-fault'))
       return { load: 'busy' };
-    if (focus === 'long-outage' && this.#hasOutages(plan)) return { load: 'long' };
-    if (focus !== 'lasting-outage' || !this.#hasOutages(plan)) return {};
+    if (focus === 'long-outage' && this.#hasOutages(targets)) return { load: 'long' };
+    if (focus !== 'lasting-outage' || !this.#hasOutages(targets)) return {};
     const longTimers = profileOf(this.#scenario).longTimers!;
     return { minMicros: planOutages(longTimers).at(-1)!.until, unreachedTimers: longTimers.unreached };
   }
 
-  #hasOutages(plan: Plan): boolean {
-    const { dependencies = [] } = this.findTargets(this.#scenario.clusterFor(plan));
+  #hasOutages({ dependencies = [] }: ServiceTargets): boolean {
     return this.#faults.draws('refused-connections') && dependencies.length > 0;
   }
 

@@ -52,6 +52,8 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     readDelayMicros: () => effects.readDelayMicros(),
     findsIpv6: () => effects.findsIpv6(),
     onConnect(connection, stack) {
+      // The replication and the heartbeats of a real server are not calls: no rule, aimed fault or story is about them.
+      if (guest.options.createDevice !== undefined) return undefined;
       const { peer, remotePort } = connection.endpoints;
       const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));
       const client = new ClientConnection(watched, activity, socket.record, () => effects.onTransfer(connection));

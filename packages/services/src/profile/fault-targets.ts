@@ -2,7 +2,7 @@
 import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/internal';
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { TEST_NODE } from '../planned-steps.ts';
-import { groupsWith, withoutReadyMade, type Traffic } from './traffic.ts';
+import { findReplicated, groupsWith, withoutReadyMade, type Traffic } from './traffic.ts';
 
 /** A group of processes to which others connect. */
 export interface Dependency {
@@ -11,7 +11,10 @@ export interface Dependency {
 }
 
 /** The cluster, as far as the faults of services depend on it. */
-export interface ServiceTargets extends Pick<FaultTargets, 'deployed' | 'paths' | 'dateReaders' | 'dateChanges'> {
+export interface ServiceTargets extends Pick<
+  FaultTargets,
+  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'replicated'
+> {
   /** Whether `dateChanges` has those of another time zone than UTC. */
   readonly usesLocalTime?: boolean;
   /** The groups to which the user's programs connect. */
@@ -32,6 +35,12 @@ const OBSERVED_KINDS: readonly FaultKind[] = [
 export function needsProfile(faults: FaultPlan, cluster: Cluster): boolean {
   const hasProcesses = groupsWith('signals', cluster).length > 0;
   return faults.isDefault || (hasProcesses && OBSERVED_KINDS.some((kind) => faults.allows(kind)));
+}
+
+/** Returns the sets of replicated servers of which faults may take a member away. */
+export function findFailoverTargets({ on }: FaultPlan, traffic: Traffic, cluster: Cluster): NodeId[][] {
+  const servers = cluster.serversByGroup(on).flat();
+  return findReplicated(traffic, cluster).filter((members) => members.some((node) => servers.includes(node)));
 }
 
 /** Remembers groups and not nodes, because the settings of a run may change their sizes. */

@@ -19,7 +19,7 @@ import { progressOf, type TesterOptions } from '../test-contract.ts';
 import { LongTimerWatch, type LongTimers } from './long-timers.ts';
 import { PortWatch } from './ports.ts';
 import type { RehearsingProbe } from './service-status.ts';
-import { learnTraffic, type Traffic } from './traffic.ts';
+import { findReplicated, learnTraffic, type Traffic } from './traffic.ts';
 import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 
 /** Plain JSON. With a test, the times of its calls count from the end of the setup, and end with the steps. */
@@ -148,7 +148,7 @@ function rehearse<Result>(
         ...call,
         times: call.times.filter((time) => time < test.untilMicros).map((time) => time - test.replayedMicros),
       }));
-      const longTimers = timers.conclude(run, test.fromMicros);
+      const longTimers = timers.conclude(run, test.fromMicros, findReplicated(traffic, setup.cluster).length > 0);
       return { ...activity, calls, pace: test.pace, longTimers, usual, traffic };
     });
   } finally {

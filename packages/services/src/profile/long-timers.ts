@@ -28,12 +28,16 @@ export class LongTimerWatch {
       this.#timers.push({ site, timer, dueMicros: nowMicros + timer.delayMicros });
   }
 
-  /** Call this when the test has ended. The run goes on a little. */
-  conclude(run: OpenRun, fromMicros: Micros): LongTimers {
-    const { nowMicros, events } = run;
+  /**
+   * Call this when the test has ended. The run goes on a little. `hasBusyServers`: the work of real servers counts as
+   * events too, because they do more than wake up.
+   */
+  conclude(run: OpenRun, fromMicros: Micros, hasBusyServers: boolean): LongTimers {
+    const { nowMicros, events, extraWork } = run;
     const isFull = (): boolean => run.events >= events + SAMPLE.events;
     run.runUntil(nowMicros + SAMPLE.micros, isFull);
-    const microsPerEvent = (isFull() ? run.nowMicros - nowMicros : SAMPLE.micros) / Math.max(1, run.events - events);
+    const work = run.events - events + (hasBusyServers ? run.extraWork - extraWork : 0);
+    const microsPerEvent = (isFull() ? run.nowMicros - nowMicros : SAMPLE.micros) / Math.max(1, work);
     const affordableMicros = Math.min(Math.round(AFFORDABLE_EVENTS * microsPerEvent), LONGEST_MICROS);
     const firsts = new Map<string, { readonly site: string; readonly due: Micros }>();
     for (const { site, timer, dueMicros } of this.#timers) {

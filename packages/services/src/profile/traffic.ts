@@ -1,6 +1,13 @@
 /** Learns which groups connect to which, and which of them read the date. */
 import type { Cluster } from '@barksim/authoring/internal';
-import { IDLE_LIMITS, SECOND, type Micros, type NodeFeature, type OpenRun } from '@barksim/sim-core/internal';
+import {
+  IDLE_LIMITS,
+  SECOND,
+  type Micros,
+  type NodeFeature,
+  type NodeId,
+  type OpenRun,
+} from '@barksim/sim-core/internal';
 
 /** The names of the group that opens connections, and of the one that accepts them. */
 export type GroupPath = readonly [from: string, to: string];
@@ -40,6 +47,16 @@ export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boo
 /** Leaves out servers such as Redis. Their originals send probes or pings, or close idle connections. */
 export function withoutReadyMade(paths: readonly GroupPath[], { readyMadeGroups }: Cluster): GroupPath[] {
   return paths.filter((path) => !path.some((group) => readyMadeGroups.includes(group)));
+}
+
+/** Returns the sets of ready-made servers that connect to each other, such as a primary, its replicas and their watchers. */
+export function findReplicated({ paths }: Traffic, { readyMadeGroups, roster }: Cluster): NodeId[][] {
+  let sets: string[][] = [];
+  for (const path of paths.filter((each) => each.every((group) => readyMadeGroups.includes(group)))) {
+    const joined = sets.filter((groups) => path.some((group) => groups.includes(group)));
+    sets = [...sets.filter((groups) => !joined.includes(groups)), [...new Set([...joined.flat(), ...path])]];
+  }
+  return sets.map((groups) => groups.flatMap((group) => roster.groups[group]!)).filter((nodes) => nodes.length > 1);
 }
 
 /** A heartbeat may be rarer than a run is long, so only a longer run shows that there is none. */

@@ -17,8 +17,13 @@ export interface WorkloadShape {
 export interface FaultNeeds {
   /** Many faults last about as long as one of these. */
   readonly timeouts: readonly Micros[];
-  /** `long` has the longest pauses, so that a fault can last. `busy` has all clients, all steps and short pauses. */
-  readonly load: 'usual' | 'long' | 'busy';
+  /**
+   * `long` has the longest pauses, so that a fault can last. `busy` has all clients, all steps and short pauses. `spread` has
+   * all clients and all steps, over about `minMicros`.
+   */
+  readonly load: 'usual' | 'long' | 'busy' | 'spread';
+  /** Longer pauses than the default stretch the steps to about this time at most. */
+  readonly affordableMicros?: Micros;
   /** The faults last at least this long, even if the steps end earlier. */
   readonly minMicros?: Micros;
   /** See `Workload.unreachedTimers`. */
@@ -44,10 +49,11 @@ const WEIGHTS = [1, 1, 2, 4];
 export function drawSteps(random: RandomStream, shape: WorkloadShape, needs?: FaultNeeds): PlannedStep[] {
   const { names, maxClients, maxSteps, stepMicros } = shape;
   if (names.length === 0) return [];
-  const isBusy = needs?.load === 'busy';
-  const drawCount = (least: number, most: number): number => (isBusy ? most : random.int(least, most));
+  const isFull = needs?.load === 'busy' || needs?.load === 'spread';
+  const drawCount = (least: number, most: number): number => (isFull ? most : random.int(least, most));
   const clientCount = needs === undefined ? 1 : Math.max(drawCount(1, maxClients), drawCount(1, maxClients));
-  const maxPauseMicros = shape.maxPauseMicros ?? drawMaxPause(random, needs);
+  const pauseCount = maxSteps * (clientCount === 1 ? 1 : 1 - OVERLAP_PPM / 1_000_000);
+  const maxPauseMicros = shape.maxPauseMicros ?? fitMaxPause(drawMaxPause(random, needs), pauseCount, needs);
   const weighted = names.flatMap((name) => Array.from({ length: random.pick(WEIGHTS) }, () => name));
   const steps: PlannedStep[] = [];
   const add = (name: string, client: number, afterMicros: Micros): void => {
@@ -78,4 +84,12 @@ function drawMaxPause(random: RandomStream, needs: FaultNeeds | undefined): Micr
   if (load !== 'usual') return load === 'long' ? MAX_PAUSE_MICROS : BUSY_PAUSE_MICROS;
   if (timeouts.length === 0 || !random.chance(STRETCHED_PPM)) return DEFAULT_PAUSE_MICROS;
   return Math.min(Math.max(random.pick(timeouts), DEFAULT_PAUSE_MICROS), MAX_PAUSE_MICROS);
+}
+
+/** Fits the longest pause to the time that all pauses should take. The mean pause is a quarter of the longest. */
+function fitMaxPause(drawnMicros: Micros, pauseCount: number, needs: FaultNeeds | undefined): Micros {
+  const { load, minMicros = 0, affordableMicros = Infinity } = needs ?? {};
+  const toFill = (totalMicros: Micros): Micros => Math.ceil((4 * totalMicros) / pauseCount);
+  if (load === 'spread') return toFill(minMicros);
+  return Math.min(drawnMicros, Math.max(DEFAULT_PAUSE_MICROS, toFill(affordableMicros)));
 }
