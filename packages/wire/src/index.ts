@@ -14,6 +14,7 @@ export { namePacket, summarizePacket } from './protocols.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';
 export { isSecretColumn, isSecretName } from './secret-names.ts';
 export { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply } from './shown.ts';
+export type * from './sql/conversation.ts';
 export { withNumberedParameters } from './sql/numbered-parameters.ts';
 export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.ts';
 export * from './sql/session-facts.ts';

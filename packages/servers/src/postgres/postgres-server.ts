@@ -5,13 +5,14 @@ import { looksLikeSql } from '@barksim/wire';
 import { findDatabaseFiles } from '../database/options.ts';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
+import { withDatabaseProperties } from '../sessions/properties.ts';
+import { checkQueriesOf } from '../sql/sql-checks.ts';
+import { SqlProtocol } from '../sql/sql-protocol.ts';
 import type { TemporarySetup } from '../temporary/temporary-server.ts';
+import { POSTGRES_DIALECT } from './dialect.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
 import { checkPostgresOptions, type PostgresOptions } from './options.ts';
-import { PostgresProtocol } from './postgres-protocol.ts';
-import { CHECKS_SEE_CLIENTS, DATABASE_RULES, checkOfQuery } from './properties.ts';
 import { describePostgres } from './setup.ts';
-import type { CheckedServer } from './sql-checks.ts';
 import { TemporaryPostgres } from './temporary-postgres.ts';
 
 /**
@@ -36,17 +37,18 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     checkSettings(options.settings);
     findDatabaseFiles(options, base);
   });
-  const { port = 5432, failures = {}, database = 'postgres', always = {}, eventually = {} } = options;
-  const watched: CheckedServer = { database, always, eventually, locate };
+  const { port = 5432, failures = {}, database = 'postgres', always, eventually } = options;
+  const watched = { database, always: checkQueriesOf(always), eventually: checkQueriesOf(eventually), locate };
   const server = realServer(
     looksLikeSql,
     { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     () => withoutGuards(() => describePostgres(options, base)),
-    { create: (link, host, previous) => new PostgresProtocol(watched, link, host, previous), options: watched },
+    {
+      create: (link, host, previous) =>
+        new SqlProtocol({ ...watched, dialect: POSTGRES_DIALECT }, link, host, previous),
+      options: watched,
+    },
   );
-  const ofQueries = Object.entries(eventually).map(([name, sql]) => checkOfQuery(name, sql));
-  if (Object.keys({ ...always, ...eventually }).length > 0) ofQueries.unshift(CHECKS_SEE_CLIENTS);
   const temporary: TemporarySetup = { port, start: ({ rowsFile }) => TemporaryPostgres.start(options, base, rowsFile) };
-  // An open transaction is the cause if requests wait for it, so these rules come first.
-  return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], checks: ofQueries, temporary });
+  return Object.assign(withDatabaseProperties(server, watched), { temporary });
 }

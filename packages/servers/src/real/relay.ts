@@ -28,7 +28,7 @@ export interface Protocol extends DataSource {
   openSession?(client: string): Session;
   /** Replaces commands of a client that would leave the simulation. */
   adaptInput?(bytes: string): string;
-  terminateSession(connection: number): void;
+  terminateSession(connection: number, session?: Session): void;
   /** Runs after each input, and may use the link. Returns the monotonic time at which it must run again. */
   afterInput?(isTick: boolean): Micros | undefined;
   /** Returns the lines of the result. */
@@ -124,7 +124,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
         for (const client of this.#clients.values()) {
           if (client === 'refused') continue;
           this.#host.probe.sometimes('effect/terminated-sessions');
-          this.protocol.terminateSession(client.connection);
+          this.protocol.terminateSession(client.connection, client.session);
         }
         return;
       case 'data': {

@@ -1,35 +1,13 @@
 /** Follows a connection to PostgreSQL: the statements that its client sends, and their results. */
-import { SqlStatement, type SqlError, type SqlResult, type SqlValue } from '../sql/statement.ts';
+import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql/conversation.ts';
+import { SqlStatement, type SqlError, type SqlValue } from '../sql/statement.ts';
 import { BodyReader, isLogin, MessageSplitter, type PostgresMessage } from './messages.ts';
 import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
 
-/** The statements up to the point at which the server is ready again. Outside of a transaction, they commit together. */
-export interface SqlBatch {
-  /** Identifies it among those of a server's life. Client and server get the same id. */
-  readonly id: string;
-  /** Empty for the login. */
-  readonly statements: SqlStatement[];
-  /** In the order of the statements. */
-  readonly results: SqlResult[];
-  /** The server skips all statements after an error. */
-  error?: SqlError;
-}
-
-/** `failed`: the transaction has had an error, and can only roll back. */
-export type TransactionStatus = 'idle' | 'open' | 'failed';
-
 const STATUSES: Readonly<Record<string, TransactionStatus>> = { I: 'idle', T: 'open', E: 'failed' };
 
-export interface ConversationEvents {
-  onStatement?(statement: SqlStatement, batch: SqlBatch): void;
-  /** The server has ended a batch. `status` of the conversation is the one after it. */
-  onBatch?(batch: SqlBatch): void;
-  onNotification?(channel: string, payload: string): void;
-  /** A statement or a row has this value for a column with a secret name. */
-  onSecret?(value: string): void;
-}
-
-export class PostgresConversation {
+export class PostgresConversation implements SqlConversation {
+  readonly isAutocommit = true;
   status: TransactionStatus = 'idle';
   /** The process that serves the session. Undefined until the login has succeeded. */
   pid: number | undefined = undefined;
@@ -58,10 +36,18 @@ export class PostgresConversation {
     this.#events = events;
   }
 
+  get isClientsTurn(): boolean {
+    return this.pending.length === 0;
+  }
+
   /** Returns the messages that end in these bytes. */
   fromClient(bytes: string): readonly PostgresMessage[] {
     const messages = this.#fromClient.add(bytes);
     for (const message of messages) this.#onClientMessage(message);
+    const has = (...types: readonly string[]): boolean => messages.some(({ type }) => types.includes(type));
+    if (messages.some(isLogin)) this.#events.onLogin?.(this.pending[0]!);
+    else if (has('')) this.#events.onPreparation?.('login', 'ask for encryption, or cancel a statement');
+    else if (has('P') && !has('Q', 'E')) this.#events.onPreparation?.('PREPARE', 'prepare a statement');
     return messages;
   }
 

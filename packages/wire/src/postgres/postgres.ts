@@ -1,9 +1,9 @@
 /** PostgreSQL. Each statement is a call, and so is the login. */
 import type { Protocol } from '../protocol.ts';
+import { SqlReader } from '../sql/sql-reader.ts';
 import { describeResult, describeSqlError, describeStatement } from '../sql/statement-text.ts';
 import { PostgresConversation } from './conversation.ts';
 import { BodyReader, encodeLogin, encodeMessage, isPostgresStart } from './messages.ts';
-import { PostgresReader } from './postgres-reader.ts';
 
 /** The type of a message of PostgreSQL, and the start of its length. */
 const POSTGRES_MESSAGE = /^[A-Za-z123]\0\0/;
@@ -14,7 +14,7 @@ export const POSTGRES: Protocol = {
   isSql: true,
   timeoutAdvice: 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg',
   isStart: isPostgresStart,
-  createReader: (connection) => new PostgresReader(connection),
+  createReader: (connection) => new SqlReader(connection, (events) => new PostgresConversation(events)),
   summarize: (bytes, to) => (to === 'server' ? summarizeRequest(bytes) : summarizeReply(bytes)),
 };
 

@@ -2,14 +2,8 @@
 import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
 import {
-  accessOf,
-  describeResult,
-  describeSqlError,
   describeSessionFact,
-  describeStatement,
-  firstRowsOf,
   nameSession,
-  readsCatalog,
   type LockHolder,
   type SentBatch,
   type SessionFact,
@@ -17,19 +11,18 @@ import {
   type SqlSession,
   type StatementFact,
 } from '@barksim/wire';
-import { PostgresConversation, type SqlBatch } from '@barksim/wire/postgres';
-import type { Session } from '../real/relay.ts';
 
 /** A statement outside of BEGIN and COMMIT is a transaction of its own. */
 export interface Transaction {
-  /** Counts the transactions of all clients in the run, from 1. Not the id that PostgreSQL gives it. */
+  /** Counts the transactions of all clients in the run, from 1. Not the id that the server gives it. */
   readonly number: number;
   /** On the monotonic clock of the server. */
   readonly startedAtMicros: Micros;
   /** Whether it has more than one batch. */
   isExplicit: boolean;
   hasWrites: boolean;
-  lastBatch: SqlBatch;
+  /** Undefined until a batch has ended. */
+  lastFact?: () => StatementFact;
   /** The explicit transactions that have committed writes since it began. */
   readonly overlapping: SqlSession[];
 }
@@ -41,11 +34,21 @@ export interface TransactionEnd {
   readonly about: readonly SessionSubject[];
 }
 
+/** The end of a batch: the statements or the command that get one reply. */
+export interface BatchEnd {
+  /** Whether the session has no open transaction afterwards. */
+  readonly isOver: boolean;
+  /** Whether it is an explicit commit, and has succeeded. */
+  readonly isCommit: boolean;
+  readonly isFailed: boolean;
+  readonly hasWrites: boolean;
+  /** Whether stories leave it out, because drivers send it by themselves. */
+  readonly isDetail: boolean;
+  describe(): Pick<StatementFact, 'result' | 'returned' | 'accesses' | 'hasEffect'>;
+}
+
 export interface SessionEvents {
   nextTransactionNumber(): number;
-  onStatement(text: string, database: string): void;
-  /** The session still has the transaction and the blockers of the batch. */
-  onBatch(session: ClientSession, batch: SqlBatch): void;
   /** Only for explicit transactions. */
   onCommitOfWrites(session: SqlSession): void;
   onTransactionEnd(describe: () => TransactionEnd): void;
@@ -54,7 +57,8 @@ export interface SessionEvents {
 
 const MAX_OVERLAPPING = 2;
 
-export class ClientSession implements Session {
+/** A subclass reads the protocol, and calls `beginBatch`, `endBatch` and `close`. */
+export abstract class ClientSession<Batch extends object = object> {
   /** The name of the client's node. */
   readonly client: string;
   /** Undefined while the session is idle. */
@@ -65,13 +69,7 @@ export class ClientSession implements Session {
   readonly untold: { readonly rank: number; readonly fact: () => SessionFact; readonly isDetail: boolean }[] = [];
   readonly #host: DeviceHost;
   readonly #events: SessionEvents;
-  readonly #arrivalMicros = new WeakMap<SqlBatch, Micros>();
-  readonly #conversation = new PostgresConversation({
-    onStatement: ({ text }, batch) => this.#onStatement(text, batch),
-    onBatch: (batch) => this.#onBatch(batch),
-    // The packet with a row is traced before the client reads it.
-    onSecret: (value) => this.#host.probe.noteSecret(value),
-  });
+  readonly #arrivalMicros = new WeakMap<object, Micros>();
 
   constructor(client: string, host: DeviceHost, events: SessionEvents) {
     this.client = client;
@@ -79,15 +77,10 @@ export class ClientSession implements Session {
     this.#events = events;
   }
 
-  get pid(): number | undefined {
-    return this.#conversation.pid;
-  }
-
   /** The batch that the server is working on. */
-  get running(): SqlBatch | undefined {
-    const [batch] = this.#conversation.pending;
-    return batch !== undefined && batch.statements.length > 0 ? batch : undefined;
-  }
+  abstract get running(): Batch | undefined;
+
+  abstract asSent(batch: Batch): SentBatch;
 
   get subject(): SqlSession {
     const { client, transaction } = this;
@@ -96,30 +89,20 @@ export class ClientSession implements Session {
 
   get asHolder(): LockHolder {
     const { subject, running } = this;
-    return running === undefined || subject.transaction !== undefined ? subject : { ...subject, sql: sqlOf(running) };
-  }
-
-  onInput(bytes: string): void {
-    this.#conversation.fromClient(bytes);
-  }
-
-  onData(bytes: string): void {
-    this.#conversation.fromServer(bytes);
+    return running === undefined || subject.transaction !== undefined
+      ? subject
+      : { ...subject, sql: this.asSent(running).sql };
   }
 
   tellBatches(): void {
     for (const { fact, isDetail } of this.untold.splice(0)) tell(this.#host, fact, isDetail);
   }
 
-  onClose(): void {
+  /** `error` is the reason that the server has given. */
+  close(error?: string): void {
     this.tellBatches();
     const { subject: session, transaction } = this;
-    const error = this.#conversation.pending[0]?.error;
-    const fact = (): SessionFact => ({
-      type: 'session-end',
-      session,
-      ...(error && { error: describeSqlError(error) }),
-    });
+    const fact = (): SessionFact => ({ type: 'session-end', session, ...(error !== undefined && { error }) });
     if (transaction !== undefined || error !== undefined) tell(this.#host, fact);
     this.#events.onClose(this);
     this.#events.onTransactionEnd(() => describeEnd(fact()));
@@ -129,7 +112,7 @@ export class ClientSession implements Session {
   tellCrash(host: DeviceHost): void {
     const { subject: session, transaction, running } = this;
     if (running !== undefined || transaction !== undefined)
-      tell(host, () => ({ type: 'session-lost', session, ...(running && { batch: asSent(running) }) }));
+      tell(host, () => ({ type: 'session-lost', session, ...(running && { batch: this.asSent(running) }) }));
   }
 
   /** Tells that the running batch has begun to wait for these sessions. */
@@ -139,46 +122,48 @@ export class ClientSession implements Session {
     tell(this.#host, () => ({
       type: 'lock-wait',
       session,
-      batch: asSent(running),
+      batch: this.asSent(running),
       holders: blockers.map(({ asHolder }) => asHolder),
     }));
   }
 
-  #onStatement(text: string, batch: SqlBatch): void {
-    this.#events.onStatement(text, this.#conversation.database!);
+  /** A further call for the same batch has no effect. */
+  beginBatch(batch: Batch): void {
     if (!this.#arrivalMicros.has(batch)) this.#arrivalMicros.set(batch, this.#host.monotonicMicros());
-    this.transaction ??= this.#begin(batch);
+    this.transaction ??= this.#begin();
   }
 
-  #begin(batch: SqlBatch): Transaction {
+  #begin(): Transaction {
     const [number, startedAtMicros] = [this.#events.nextTransactionNumber(), this.#host.monotonicMicros()];
-    return { number, startedAtMicros, isExplicit: false, hasWrites: false, lastBatch: batch, overlapping: [] };
+    return { number, startedAtMicros, isExplicit: false, hasWrites: false, overlapping: [] };
   }
 
-  #onBatch(batch: SqlBatch): void {
-    if (batch.statements.length > 0 && this.transaction !== undefined) this.#events.onBatch(this, batch);
+  endBatch(batch: Batch, end: BatchEnd): void {
+    const { isOver, isFailed, isDetail } = end;
     const hasWaited = this.blockers.length > 0;
     this.blockers = [];
-    if (batch.statements.length === 0) return;
-    const isOver = this.#conversation.status === 'idle';
-    const transaction = (this.transaction ??= this.#begin(batch));
-    transaction.lastBatch = batch;
+    const transaction = (this.transaction ??= this.#begin());
     transaction.isExplicit ||= !isOver;
-    transaction.hasWrites ||= batch.statements.some(({ kind }) => kind.isWrite);
+    transaction.hasWrites ||= end.hasWrites;
     const { subject: session } = this;
     const nowMicros = this.#host.monotonicMicros();
     const tookMicros = nowMicros - (this.#arrivalMicros.get(batch) ?? nowMicros);
-    const fact = (): StatementFact => factOfBatch(session, batch, tookMicros);
-    // One end can unblock other sessions at the same instant. The replies arrive in the order of the connections.
-    const freesLocks = isOver || batch.error !== undefined;
-    this.untold.push({
-      rank: !hasWaited ? 0 : freesLocks ? 1 : 2,
-      fact,
-      isDetail: isSessionSetup(batch),
+    const fact = (): StatementFact => ({
+      type: 'statement',
+      session,
+      batch: this.asSent(batch),
+      ...end.describe(),
+      isFailed,
+      // A faster statement has not waited for a lock or a sync.
+      tookMicros: tookMicros - (tookMicros % MILLISECOND),
     });
+    transaction.lastFact = fact;
+    // One end can unblock other sessions at the same instant. The replies arrive in the order of the connections.
+    const freesLocks = isOver || isFailed;
+    this.untold.push({ rank: !hasWaited ? 0 : freesLocks ? 1 : 2, fact, isDetail });
     if (!isOver) return;
-    this.transaction = this.running && this.#begin(this.running);
-    const isCommit = transaction.isExplicit && batch.error === undefined && batch.results.at(-1)?.tag === 'COMMIT';
+    this.transaction = this.running && this.#begin();
+    const isCommit = transaction.isExplicit && end.isCommit;
     if (isCommit && transaction.hasWrites) this.#events.onCommitOfWrites(session);
     this.#events.onTransactionEnd(() => (isCommit ? describeCommit(session, transaction) : describeEnd(fact())));
   }
@@ -207,53 +192,4 @@ function describeCommit(session: SqlSession, { overlapping }: Transaction): Tran
   const others = overlapping.slice(-MAX_OVERLAPPING);
   const overlap = others.length === 0 ? '' : `; it overlaps with ${others.map(nameSession).join(' and ')}`;
   return { text: `${nameSession(session)} commits${overlap}`, about: aboutSessions([session, ...others]) };
-}
-
-function factOfBatch(session: SqlSession, batch: SqlBatch, tookMicros: Micros): StatementFact {
-  const { statements, results, error } = batch;
-  const result = resultOf(batch);
-  const last = error === undefined ? results.at(-1) : undefined;
-  const isIdle = statements.every(({ kind: { verb } }, at) =>
-    verb === 'SELECT' ? results[at]?.rows.length === 0 : (verb === 'BEGIN' || verb === 'COMMIT') && result === '',
-  );
-  return {
-    type: 'statement',
-    session,
-    batch: asSent(batch),
-    result,
-    ...(last !== undefined && last.rows.length > 0 && { returned: firstRowsOf(last) }),
-    accesses: statements.flatMap((statement, at) => accessOf(statement, results[at]) ?? []),
-    isFailed: error !== undefined,
-    hasEffect: error !== undefined || !isIdle,
-    // A faster statement has not waited for a lock or a sync.
-    tookMicros: tookMicros - (tookMicros % MILLISECOND),
-  };
-}
-
-function asSent(batch: SqlBatch): SentBatch {
-  return { id: batch.id, sql: sqlOf(batch) };
-}
-
-export function sqlOf({ statements }: SqlBatch): string {
-  return statements.map(describeStatement).join('; ');
-}
-
-function resultOf({ statements, results, error }: SqlBatch): string {
-  if (error !== undefined) return describeSqlError(error);
-  const last = results.at(-1);
-  const isFailedCommit = last?.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
-  return isFailedCommit ? 'rolled back, because of its error' : last === undefined ? '' : describeResult(last);
-}
-
-/** Returns such as `update account set balance = 101 where id = 1 -> 1 row`. */
-export function describeBatch(batch: SqlBatch): string {
-  const result = resultOf(batch);
-  return result === '' ? sqlOf(batch) : `${sqlOf(batch)} -> ${result}`;
-}
-
-/** Stories leave out what drivers send by themselves. */
-function isSessionSetup({ statements, results, error }: SqlBatch): boolean {
-  if (error !== undefined) return false;
-  if (statements.every(({ text }) => readsCatalog(text))) return true;
-  return results.every(({ tag }) => /^(?:SHOW|DEALLOCATE|DISCARD|RESET|$)/.test(tag));
 }

@@ -3,11 +3,9 @@
  * so. A deadlock is therefore a warning, unless a request fails in a trial that has only let two requests overlap.
  */
 import type { DeviceHost } from '@barksim/services/internal';
-import { nameSession } from '@barksim/wire';
-import type { SqlBatch } from '@barksim/wire/postgres';
-import { aboutSessions, sqlOf, type ClientSession } from './client-session.ts';
-
-const DEADLOCK_DETECTED = '40P01';
+import { nameSession, type SqlBatch } from '@barksim/wire';
+import { aboutSessions } from '../sessions/client-session.ts';
+import type { SqlClientSession } from './sql-client-session.ts';
 
 interface Deadlock {
   /** The kind of the aborted statement, such as `UPDATE account`. */
@@ -23,16 +21,17 @@ export class Deadlocks {
     this.#host = host;
   }
 
-  /** Call this at the end of each batch, while the session still has its blockers. */
-  noteBatch({ subject, blockers }: ClientSession, batch: SqlBatch): void {
-    if (batch.error?.code !== DEADLOCK_DETECTED) return;
+  /** Call this at the end of the aborted batch, while the session still has its blockers. */
+  noteAbort(session: SqlClientSession, batch: SqlBatch): void {
+    const { subject, blockers, waiters } = session;
     const kind = (batch.statements[batch.results.length] ?? batch.statements.at(-1)!).kind.name;
-    const others = blockers.map((each) => each.subject);
+    // MySQL may abort the statement that closes the cycle, before it waits.
+    const others = (blockers.length > 0 ? blockers : waiters).map((each) => each.subject);
     const partners = others.length === 0 ? '' : ` with ${others.map(nameSession).join(' and ')}`;
     const finding: Deadlock['finding'] = {
       rule: 'database/no-deadlock',
       expected: 'transactions do not wait for each other in a cycle',
-      seen: `${this.#host.name} aborts ${nameSession(subject)} in a deadlock${partners}: ${sqlOf(batch)}. Lock rows in the same order everywhere, or retry the transaction`,
+      seen: `${this.#host.name} aborts ${nameSession(subject)} in a deadlock${partners}: ${session.asSent(batch).sql}. Lock rows in the same order everywhere, or retry the transaction`,
       about: aboutSessions([subject, ...others]),
     };
     this.#found.push({ kind, finding });

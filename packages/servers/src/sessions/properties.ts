@@ -1,18 +1,18 @@
-/** The properties of a PostgreSQL server that are judged at the end of a run. */
-import { aboutQuery, nameSession, type SessionSubject } from '@barksim/wire';
+/** The properties of a database that are judged at the end of a run. */
+import { nameSession, type SessionSubject } from '@barksim/wire';
 import type { Check, NodeView } from '@barksim/authoring';
 import { checkOf, type EndRule } from '@barksim/authoring/internal';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
-import { WARNING_MICROS } from '@barksim/services/internal';
+import { WARNING_MICROS, type NodeProcess } from '@barksim/services/internal';
 import { findRelay } from '../real/real-server.ts';
-import { aboutSessions, describeBatch, sqlOf, type ClientSession } from './client-session.ts';
-import { PostgresProtocol } from './postgres-protocol.ts';
-import { expectationOf } from './sql-checks.ts';
+import { aboutSessions, type ClientSession } from './client-session.ts';
+import { watchOf, type DatabaseWatch } from './database-watch.ts';
+import type { CheckedServer, CheckQuery } from './query-checks.ts';
 
 type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
 /** Returns what has been open since this time or earlier, on the clock of the server. */
-type FindOpen = (protocol: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros) => Open | undefined;
+type FindOpen = (watch: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros) => Open | undefined;
 
 interface Open {
   /** Follows the name of the group in the title. */
@@ -21,34 +21,42 @@ interface Open {
   readonly about?: readonly SessionSubject[];
 }
 
-export const DATABASE_RULES: readonly EndRule[] = [
+const DATABASE_RULES: readonly EndRule[] = [
   endRule('database/transactions-end', 'when all faults are over, each transaction ends', findOpenTransaction),
   // A leader may keep its lock, so this rule only warns.
   endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock, true),
 ];
 
 /** A misspelled table or database must not give a pass. Faults may keep a program from creating its tables. */
-export const CHECKS_SEE_CLIENTS: Check = checkOf({
+const CHECKS_SEE_CLIENTS: Check = checkOf({
   name: 'checks/run',
   isChecked: 'eventually',
   check(groups: Groups, _moment, { hasDrawnFaults, isOn }) {
     if (hasDrawnFaults || !isOn('checks/run')) return undefined;
-    for (const { protocol } of listServers(groups)) protocol.checks.refuseBlindChecks();
+    for (const { watch } of listServers(groups)) watch.checks.refuseBlindChecks();
     return undefined;
   },
 });
 
+/** Adds the built-in rules and the checks of `eventually` to a real server whose protocol has a `watch`. */
+export function withDatabaseProperties(server: NodeProcess, { always, eventually }: CheckedServer): NodeProcess {
+  const checks = Object.entries(eventually).map(([name, query]) => checkOfQuery(name, query));
+  if (Object.keys({ ...always, ...eventually }).length > 0) checks.unshift(CHECKS_SEE_CLIENTS);
+  // An open transaction is the cause if requests wait for it, so these rules come first.
+  return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], checks });
+}
+
 /** Returns the check of a query in `eventually`, for all servers that have it. A known bug may replace a server. */
-export function checkOfQuery(name: string, sql: string): Check {
+function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
   return checkOf({
     name,
-    expected: expectationOf(sql),
-    about: [aboutQuery(sql)],
+    expected,
+    about: [about],
     isChecked: 'eventually',
     check(groups: Groups) {
-      for (const { node, protocol } of listServers(groups)) {
-        if (!protocol.checks.problemsAtTheEnd.has(name)) continue;
-        const problem = node.isUp ? protocol.checks.problemsAtTheEnd.get(name) : `${node.name} is down`;
+      for (const { node, watch } of listServers(groups)) {
+        if (!watch.checks.problemsAtTheEnd.has(name)) continue;
+        const problem = node.isUp ? watch.checks.problemsAtTheEnd.get(name) : `${node.name} is down`;
         if (problem !== undefined) return { seen: problem, nodes: [node.id] };
       }
       return undefined;
@@ -56,11 +64,11 @@ export function checkOfQuery(name: string, sql: string): Check {
   });
 }
 
-function listServers(groups: Groups): { node: NodeView; protocol: PostgresProtocol }[] {
+function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[] {
   return Object.values(groups).flatMap((members) =>
     [members].flat().flatMap((node) => {
-      const protocol = findRelay(node.state)?.protocol;
-      return protocol instanceof PostgresProtocol ? { node, protocol } : [];
+      const watch = watchOf(findRelay(node.state)?.protocol);
+      return watch === undefined ? [] : { node, watch };
     }),
   );
 }
@@ -69,11 +77,11 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen, isWarning = f
   return {
     rule,
     suspect(group, node, view, { durationMicros, limitMicros }) {
-      const protocol = view.isUp(node) ? findRelay(view.stateOf(node))?.protocol : undefined;
-      if (!(protocol instanceof PostgresProtocol)) return [];
+      const watch = view.isUp(node) ? watchOf(findRelay(view.stateOf(node))?.protocol) : undefined;
+      if (watch === undefined) return [];
       // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
       const clockMicros = view.monotonicClockOf(node);
-      const found = findOpen(protocol, durationMicros + clockMicros - view.nowMicros, clockMicros);
+      const found = findOpen(watch, durationMicros + clockMicros - view.nowMicros, clockMicros);
       if (found === undefined) return [];
       const [subject, seen] = [`${group} ${found.subject}`, `in ${view.nameOf(node)}, ${found.seen}`];
       const dueMicros = durationMicros + (isWarning ? WARNING_MICROS : limitMicros);
@@ -82,7 +90,7 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen, isWarning = f
   };
 }
 
-function findOpenTransaction({ sessions }: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
+function findOpenTransaction({ sessions }: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
   const open = [...sessions].filter(({ transaction }) => (transaction?.startedAtMicros ?? Infinity) <= sinceMicros);
   // The cause is a session that waits for no other one.
   const session = open.find(({ blockers }) => blockers.length === 0) ?? open[0];
@@ -94,15 +102,17 @@ function findOpenTransaction({ sessions }: PostgresProtocol, sinceMicros: Micros
   const effect = waiters.length === 0 ? '' : `. It holds up ${namesOf(waiters)}`;
   const about = aboutSessions([session, ...blockers, ...waiters].map(({ subject }) => subject));
   if (running === undefined) {
-    const seen = `${name} has been open for ${age}, and is idle after: ${describeBatch(transaction!.lastBatch)}${effect}. End it with COMMIT or ROLLBACK on every path`;
+    const fact = transaction!.lastFact?.();
+    const last = [fact?.batch.sql, fact?.result].filter(Boolean).join(' -> ');
+    const seen = `${name} has been open for ${age}, and is idle after: ${last}${effect}. End it with COMMIT or ROLLBACK on every path`;
     return { subject: 'has an idle transaction', seen, about };
   }
   const doing = blockers.length === 0 ? 'still runs' : `waits for a lock of ${namesOf(blockers)}`;
-  const seen = `${name} ${doing} after ${age}: ${sqlOf(running)}${effect}`;
+  const seen = `${name} ${doing} after ${age}: ${session.asSent(running).sql}${effect}`;
   return { subject: 'has a statement that does not end', seen, about };
 }
 
-function findHeldLock({ locks }: PostgresProtocol, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
+function findHeldLock({ locks }: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
   const lock = locks.find((each) => each.sinceMicros <= sinceMicros);
   if (lock === undefined) return undefined;
   const held = `${lock.session.client} has held the advisory lock ${lock.key} for ${formatMicros(nowMicros - lock.sinceMicros)}`;

@@ -1,40 +1,38 @@
-/** Turns a conversation with PostgreSQL into calls, named after their statements, such as `UPDATE account to db`. */
+/** Turns a conversation with an SQL server into calls, named after their statements, such as `UPDATE account to db`. */
 import type { Call } from '../call.ts';
 import type { ProtocolReader, ReadConnection } from '../protocol.ts';
 import type { ShownReply } from '../shown.ts';
-import { describeSqlReply, describeSqlRequest } from '../sql/shown-calls.ts';
-import { describeSqlError, quoteValue } from '../sql/statement-text.ts';
-import type { SqlStatement } from '../sql/statement.ts';
-import { PostgresConversation, type SqlBatch } from './conversation.ts';
-import { isLogin } from './messages.ts';
+import { describeSqlReply, describeSqlRequest } from './shown-calls.ts';
+import { describeSqlError, quoteValue } from './statement-text.ts';
+import type { SqlStatement } from './statement.ts';
+import type { ConversationEvents, SqlBatch, SqlConversation } from './conversation.ts';
 
-export class PostgresReader implements ProtocolReader {
+export class SqlReader implements ProtocolReader {
   readonly #connection: ReadConnection;
   /** The calls of each batch that has not ended. The login has one, and no statements. */
   readonly #open = new Map<SqlBatch, Call[]>();
-  readonly #conversation = new PostgresConversation({
+  readonly #conversation: SqlConversation;
+  readonly #events: ConversationEvents = {
+    onLogin: (batch) => this.#logIn(batch),
+    onPreparation: (name, title) => this.#prepare(name, title),
     onStatement: (statement, batch) => this.#begin(this.#nameNext(statement, batch), batch),
     onBatch: (batch) => this.#onBatch(batch),
     onNotification: (channel, payload) =>
       this.#connection.emit({ type: 'push', describe: () => `NOTIFY ${channel}, ${quoteValue(payload)}` }),
     onSecret: (value) => this.#connection.emit({ type: 'secret', value }),
-  });
+  };
   /** The id of the explicit transaction that is open: that of the batch which has begun it. */
   #transaction: string | undefined = undefined;
   /** The first write of the transaction. It tells the commits of different transactions apart. */
   #firstWrite: string | undefined = undefined;
 
-  constructor(connection: ReadConnection) {
+  constructor(connection: ReadConnection, follow: (events: ConversationEvents) => SqlConversation) {
     this.#connection = connection;
+    this.#conversation = follow(this.#events);
   }
 
   fromClient(bytes: string): void {
-    const messages = this.#conversation.fromClient(bytes);
-    const has = (...types: readonly string[]): boolean => messages.some(({ type }) => types.includes(type));
-    const { database, pending } = this.#conversation;
-    if (messages.some(isLogin)) this.#begin(this.#createStep('login', `log in to ${database}`), pending[0]!);
-    else if (has('')) this.#prepare('login', 'ask for encryption, or cancel a statement');
-    else if (has('P') && !has('Q', 'E')) this.#prepare('PREPARE', 'prepare a statement');
+    this.#conversation.fromClient(bytes);
   }
 
   fromServer(bytes: string): void {
@@ -63,6 +61,11 @@ export class PostgresReader implements ProtocolReader {
     return { kind: this.#kindOf(name), describe: () => ({ title, request: { body: '' } }) };
   }
 
+  #logIn(batch: SqlBatch): void {
+    const { database } = this.#conversation;
+    this.#begin(this.#createStep('login', database === undefined ? 'log in' : `log in to ${database}`), batch);
+  }
+
   #prepare(name: string, title: string): void {
     this.#connection.emit({ type: 'call', call: { ...this.#createStep(name, title), isPreparation: true } });
   }
@@ -79,7 +82,7 @@ export class PostgresReader implements ProtocolReader {
     if (isWrite) this.#firstWrite ??= name;
     return verb === 'COMMIT' && this.#firstWrite !== undefined
       ? this.#createCall(statement, batch, `COMMIT of ${this.#firstWrite}`, true)
-      : this.#createCall(statement, batch, name, isWrite && isAlone);
+      : this.#createCall(statement, batch, name, isWrite && isAlone && this.#conversation.isAutocommit);
   }
 
   #begin(call: Call, batch: SqlBatch): void {

@@ -1,0 +1,27 @@
+/** Follows the statements of a migration command, to explain why it has failed. */
+import type { SqlBatch, SqlError } from '@barksim/wire';
+import type { MigrationProtocol } from '../database/migration-protocol.ts';
+import type { Dialect } from './dialect.ts';
+import { describeBatch } from './sql-client-session.ts';
+
+/** `adviseOn` returns a sentence with a leading space, for an error that an option of the server can prevent. */
+export function followMigration(
+  dialect: Pick<Dialect, 'follow'>,
+  adviseOn: (error: SqlError) => string | undefined,
+): MigrationProtocol['follow'] {
+  // Some tools fail without printing the error of the server.
+  const explainFailure = (batch: SqlBatch, output: string): string =>
+    adviseOn(batch.error!) ??
+    (output.includes(batch.error!.message) ? '' : ` The last statement that has failed: ${describeBatch(batch)}.`);
+  return (onReply) => {
+    const onBatch = (batch: SqlBatch): void => onReply(batch.error && ((output) => explainFailure(batch, output)));
+    const conversation = dialect.follow({ onBatch });
+    return {
+      fromClient: (bytes) => conversation.fromClient(bytes),
+      fromServer: (bytes) => conversation.fromServer(bytes),
+      // After a fatal error, the server does not end the batch.
+      onClose: () => conversation.pending.forEach(onBatch),
+      describeRunning: () => conversation.pending[0] && describeBatch({ ...conversation.pending[0], results: [] }),
+    };
+  };
+}

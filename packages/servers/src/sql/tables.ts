@@ -1,0 +1,36 @@
+/** Reads all tables of a database for a snapshot. */
+import type { IdVariant, Tables } from '@barksim/services/internal';
+import { describeSqlError, type SqlBatch } from '@barksim/wire';
+import type { Asker, Dialect } from './dialect.ts';
+
+export const IDS_PER_RANGE = 100_000;
+
+/**
+ * Returns the reason if the tables cannot be read now. Variant 1 has a `#` before the ids from sequences that are not
+ * shifted, so that they count as generated too.
+ */
+export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant): Tables | string {
+  const listed = resultsOf(monitor.ask(dialect.listTables));
+  if (typeof listed === 'string') return listed;
+  const tables = listed[0]!.rows;
+  const results = tables.length === 0 ? [] : resultsOf(monitor.ask(tables.map(([, query]) => query).join(';')));
+  if (typeof results === 'string') return results;
+  const marked = variant === 0 ? [] : resultsOf(monitor.ask(dialect.listIdColumns));
+  if (typeof marked === 'string') return marked;
+  return Object.fromEntries(
+    results.map(({ columns, rows }, at) => {
+      const [name, , key] = tables[at]!;
+      const areMarked = columns.map((column) => marked[0]?.rows.some((each) => each[0] === key && each[1] === column));
+      const entryOf = (value: string | null, column: number) => [
+        columns[column],
+        value !== null && areMarked[column] ? `#${value}` : value,
+      ];
+      return [name, rows.map((row) => Object.fromEntries(row.map(entryOf)))];
+    }),
+  );
+}
+
+function resultsOf(batch: SqlBatch | undefined): SqlBatch['results'] | string {
+  if (batch === undefined) return 'a table is locked, or the server is starting or full';
+  return batch.error === undefined ? batch.results : describeSqlError(batch.error);
+}
