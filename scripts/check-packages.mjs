@@ -31,12 +31,14 @@ const OLDEST_GLIBC_MINOR = 34;
 
 /**
  * @param {string} tarball of barksim
- * @returns {string[]} a line for each problem of the library that real servers preload
+ * @returns {string[]} a line for each problem of the built parts in C
  */
-function problemsOfLibrary(tarball) {
+function problemsOfNativeParts(tarball) {
   const archive = gunzipSync(fs.readFileSync(tarball)).toString('latin1');
-  if (!/package\/bundle\/native\/lockstep-[\w-]+\.so\0/.test(archive))
-    return ['the built library is missing: pack on Linux, with a C compiler'];
+  const missing = ['supervisor', 'preload'].filter(
+    (part) => !archive.includes(`/native/built/${part}-${process.arch}-`),
+  );
+  if (missing.length > 0) return missing.map((part) => `native/${part} is not built: pack on Linux, with a C compiler`);
   // A library has the versions of the symbols that it needs as strings.
   const minor = Math.max(...Array.from(archive.matchAll(/\0GLIBC_2\.(\d+)/g), ([, digits]) => Number(digits)));
   return minor > OLDEST_GLIBC_MINOR
@@ -77,7 +79,7 @@ const folder =
   values.out === undefined ? fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-')) : path.resolve(values.out);
 try {
   const tarballs = await packPackages(PUBLISHED, folder);
-  const problems = problemsOfLibrary(tarballs[0]).map((problem) => `barksim: ${problem}`);
+  const problems = problemsOfNativeParts(tarballs[0]).map((problem) => `barksim: ${problem}`);
   for (const [index, tarball] of tarballs.entries()) {
     for (const problem of await problemsOf(tarball)) problems.push(`${PUBLISHED[index]}: ${problem}`);
   }

@@ -95,7 +95,7 @@ async function tryUntestedService(folder) {
 }
 
 /**
- * Runs the real Redis with the library of the package and no compiler, and then the other way round.
+ * Runs the real Redis with the supervisor of the package and no compiler, and then the other way round.
  *
  * @param {UserFolder} folder
  */
@@ -103,7 +103,7 @@ async function tryRealServer(folder) {
   folder.write({ 'sim/real.sim.mjs': REAL_REDIS_SCENARIO });
   const run = 'BARKSIM_CACHE=cache npx barksim run sim/real.sim.mjs --seed no-faults';
   await folder.run(`CC=no-compiler ${run}`);
-  await folder.run('rm node_modules/barksim/bundle/native/*.so');
+  await folder.run('rm -r node_modules/barksim/bundle/native/built');
   matches(await folder.run(`CC=no-compiler ${run}`, 2), /(Install\s+a\s+compiler)/g);
   await folder.run(run);
 }

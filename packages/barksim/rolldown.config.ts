@@ -111,14 +111,14 @@ const copiedSqlite: Plugin = {
   },
 };
 
-/** The source of the library that real servers preload. Packing adds the built library, outside of the cached build. */
+/** The C sources for real servers. Packing adds the built files, outside of the cached build. */
 const copiedNativeFiles: Plugin = {
   name: 'copied-native-files',
   transform: {
-    filter: { id: /real.library\.js$/ },
+    filter: { id: /real.native\.js$/ },
     handler(code) {
       const directory = fileAt('../servers/native');
-      for (const name of fs.readdirSync(directory))
+      for (const name of globSync('**/*.{c,h,ld}', { cwd: directory }))
         this.emitFile({
           type: 'asset',
           fileName: `native/${name}`,

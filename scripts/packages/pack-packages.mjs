@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 // oxlint-disable-next-line eslint/no-restricted-imports -- only this script needs the function
-import { nameOfLibrary, shipLibrary } from '../../packages/servers/dist/real/library.js';
+import { shipNativeParts } from '../../packages/servers/dist/real/native.js';
 import { runWithPnpm } from '../bootstrap/pnpm.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
@@ -11,6 +11,7 @@ import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 export const PUBLISHED = ['barksim', 'barkfs'];
 
 const NATIVE = path.join(WORKSPACE_ROOT, 'packages/barksim/bundle/native');
+const CROSS_COMPILERS = { x64: 'x86_64-linux-gnu-gcc', arm64: 'aarch64-linux-gnu-gcc' };
 
 /**
  * @param {readonly string[]} names of packages, which are built
@@ -18,20 +19,22 @@ const NATIVE = path.join(WORKSPACE_ROOT, 'packages/barksim/bundle/native');
  * @returns {Promise<string[]>} the tarballs, in the order of `names`
  */
 export async function packPackages(names, folder) {
-  if (process.platform === 'linux') addLibrary();
+  if (process.platform === 'linux') addNativeParts();
   const command = `pnpm -r ${names.map((name) => `--filter ${name}`).join(' ')} pack --out "${folder}/%s.tgz"`;
   const { status, output } = await runWithPnpm(WORKSPACE_ROOT, command, 'keep');
-  // The clone itself compiles the library on first use, and its tests check that.
-  fs.rmSync(path.join(NATIVE, nameOfLibrary()), { force: true });
+  // The clone itself compiles them on first use, and its tests check that.
+  fs.rmSync(path.join(NATIVE, 'built'), { recursive: true, force: true });
   if (status !== 0) throw new Error(`${output}\nCannot pack ${names.join(', ')}: pnpm ended with status ${status}.`);
   return names.map((name) => path.join(folder, `${name}.tgz`));
 }
 
-/** Builds the library that real servers preload, so that users need no compiler. */
-function addLibrary() {
-  try {
-    shipLibrary(NATIVE);
-  } catch (error) {
-    console.error(`The package gets no built library: ${/** @type {Error} */ (error).message}`);
+/** Builds the supervisor and the preloaded library, so that users need no compiler. */
+function addNativeParts() {
+  for (const [arch, compiler] of Object.entries(CROSS_COMPILERS)) {
+    try {
+      shipNativeParts(NATIVE, arch === process.arch ? undefined : { arch, compiler });
+    } catch (error) {
+      console.error(`Users of the package on ${arch} will need a compiler: ${/** @type {Error} */ (error).message}`);
+    }
   }
 }

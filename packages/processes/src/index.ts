@@ -46,7 +46,7 @@ export type { Life } from './guest/life.ts';
 export type { Inside } from './inside.ts';
 export type { Machine } from './machine/machine.ts';
 export { WORKING_DIRECTORY } from './guest/project.ts';
-export { HostNames } from './guest/host-names.ts';
+export { addressOfNode, HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 
 // Its packets.

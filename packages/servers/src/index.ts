@@ -28,6 +28,8 @@ export type { KafkaFailures } from './kafka/server.ts';
 export type { DatabaseOptions, Migration, SqlChecks, SqlOptions } from './database/options.ts';
 export type { PostgresOptions } from './postgres/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
+export type { ServerPlace } from './real/launch.ts';
+export { linuxServer, type LinuxServerOptions } from './real/linux-server.ts';
 export type { InstallationOptions, Persistence, ServerFailures, SmtpOptions };
 
 export type ServerOptions = Partial<PortOptions>;

@@ -37,9 +37,10 @@ export class Connection {
     this.#failures = failures;
   }
 
-  /** The IP address of the client. */
-  get address(): string {
-    return this.#socket.remoteAddress ?? '';
+  /** The other end, with its address in IPv4. */
+  get peer(): { readonly address: string; readonly port: number } {
+    const { remoteAddress = '0.0.0.0', remotePort = 0 } = this.#socket;
+    return { address: remoteAddress.replace('::ffff:', ''), port: remotePort };
   }
 
   send(bytes: Buffer): void {
@@ -62,7 +63,8 @@ export class Connection {
 
   /** Closes the connection after the replies that were sent. */
   close(): void {
-    this.#socket.end();
+    if (this.#socket.connecting) this.#socket.destroy();
+    else this.#socket.end();
   }
 }
 

@@ -1,7 +1,7 @@
 /** The main entry, plus what the servers of barksim need. It may change in any version. */
 export * from './index.ts';
 export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
-export type { DeviceHost } from './process/device-host.ts';
+export type { DeviceHost, ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { confirmsWrite, STAND_IN_PREFIX } from './recording/exchange.ts';
 export { isWrite, isWriteRoute } from './recording/routes.ts';

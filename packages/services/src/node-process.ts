@@ -12,7 +12,6 @@ import {
   packageDirectoryOf,
   PROGRAM_OPTION_NAMES,
   type Device,
-  type Environment,
   type GuestOptions,
   type OptionTypes,
   type ProcessCluster,
@@ -33,7 +32,7 @@ import {
   type Rule,
 } from '@barksim/sim-core/internal';
 import { extendScenario } from './extension.ts';
-import { hostOf, type DeviceHost } from './process/device-host.ts';
+import { hostOf, listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';
 import { processNarrator } from './process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from './process/service-program.ts';
 import { END_RULES } from './rules/end-rules.ts';
@@ -196,19 +195,20 @@ function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {
 /** Returns a process of barksim whose program calls a device. It cannot be a sidecar. */
 export function deviceProcess(
   file: URL,
-  env: Environment,
+  given: Pick<ProcessOptions, 'env' | 'onError'>,
   createDevice: (host: DeviceHost) => Device,
-  describeDevice: () => unknown,
+  describeDevice: (places: readonly ServerPlace[]) => unknown,
 ): NodeProcess {
-  const createOptions = describeProcess(file, { env }, baseDirectoryOf(deviceProcess));
+  const createOptions = describeProcess(file, given, baseDirectoryOf(deviceProcess));
   return createNodeProcess(
-    (...args) => {
-      const options = createOptions(...args);
+    (group, cluster, rules) => {
+      const options = createOptions(group, cluster, rules);
+      const places = listPlaces(group, cluster);
       // Without `localhost`, the server sees the addresses of its clients, by which reports name them.
       return {
         ...options,
-        describeDevice,
-        guest: { ...options.guest, localhost: undefined, createDevice: (guest) => createDevice(hostOf(guest)) },
+        describeDevice: () => describeDevice(places),
+        guest: { ...options.guest, localhost: undefined, createDevice: (guest) => createDevice(hostOf(guest, places)) },
       };
     },
     () => undefined,

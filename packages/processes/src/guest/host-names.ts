@@ -15,6 +15,11 @@ export function isLocalhost(address: string): boolean {
 /** The network has no route to these addresses (RFC 3849). */
 export const IPV6_PREFIX = '2001:db8::';
 
+/** The second number counts how often a deploy has given the node a new address. */
+export function addressOfNode(id: NodeId, addressChanges = 0): string {
+  return `10.${addressChanges & 255}.${(id + 1) >> 8}.${(id + 1) & 255}`;
+}
+
 export class HostNames {
   readonly #guest: Guest;
 
@@ -26,9 +31,8 @@ export class HostNames {
     return this.addressOf(this.#guest.nodeId);
   }
 
-  /** The second number counts how often a deploy has given the node a new address. */
   addressOf(id: NodeId): string {
-    return `10.${this.#guest.probe.lookUp(id).addressChanges & 255}.${(id + 1) >> 8}.${(id + 1) & 255}`;
+    return addressOfNode(id, this.#guest.probe.lookUp(id).addressChanges);
   }
 
   /**

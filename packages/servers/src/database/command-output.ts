@@ -1,7 +1,7 @@
 /** Shortens the output of a migration command that has failed, or takes long. */
 import { stripVTControlCharacters } from 'node:util';
 import { readLogRecord } from '@barksim/sim-core';
-import { quoteLines } from '../real/scheduled-server.ts';
+import { quoteLines } from '../real/server-error.ts';
 
 const SHOWN_LINES = 30;
 const LAST_LINES = 3;

@@ -1,12 +1,9 @@
 import type net from 'node:net';
-import { HOUR, MILLISECOND, MINUTE, type Micros } from '@barksim/sim-core';
-import { DEFAULT_START_MILLIS } from '@barksim/processes';
-import type { ScheduledServer, ServerReply, ServerRequest } from '../real/scheduled-server.ts';
-import { ServerError } from '../real/server-error.ts';
-import { ServerLink } from '../real/server-link.ts';
+import { MILLISECOND } from '@barksim/sim-core';
+import type { Image } from '../real/image.ts';
+import type { ServerLink } from '../real/server-link.ts';
+import type { StandaloneServer } from '../real/standalone-server.ts';
 import type { ExplainFailure, FollowedConnection, MigratedServer, MigrationProtocol } from './migration-protocol.ts';
-
-const MAX_WAIT_MICROS = 5 * MINUTE;
 
 /** Serves real clients. The clock of the server moves only with their statements, and while one of them waits. */
 export class MigrationRelay implements MigratedServer {
@@ -19,18 +16,13 @@ export class MigrationRelay implements MigratedServer {
   readonly link: ServerLink;
   readonly #conversations = new Set<FollowedConnection>();
   readonly #follow: MigrationProtocol['follow'];
-  #nowMicros: Micros = 0;
+  readonly #server: StandaloneServer;
   #timer: NodeJS.Timeout | undefined = undefined;
 
-  constructor(server: ScheduledServer, follow: MigrationProtocol['follow']) {
+  constructor(server: StandaloneServer, follow: MigrationProtocol['follow']) {
     this.#follow = follow;
-    const startMicros = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
-    this.link = new ServerLink(
-      (request) => this.#exchange(server, request),
-      () => ({ monotonicMicros: this.#nowMicros, wallMicros: startMicros + this.#nowMicros, syncMicros: 0 }),
-    );
-    this.link.boot(0);
-    if (this.error !== undefined) throw this.error;
+    this.#server = server;
+    this.link = server.link;
   }
 
   get isConnected(): boolean {
@@ -43,8 +35,26 @@ export class MigrationRelay implements MigratedServer {
   }
 
   serve(client: net.Socket): void {
+    client.unref().setEncoding('latin1');
+    client.on('error', () => {});
+    this.#useLink(() => this.#connect(client));
+  }
+
+  waitUntil(isDone: () => boolean): void {
+    if (this.error !== undefined) throw this.error;
+    this.#server.waitUntil(isDone, 'has stopped replying while barksim was setting it up');
+  }
+
+  /** Returns the files that the server leaves. */
+  shutDown(signal: MigrationProtocol['stopSignal']): Image {
+    clearTimeout(this.#timer);
+    if (this.error !== undefined) throw this.error;
+    return this.#server.shutDown(signal);
+  }
+
+  #connect(client: net.Socket): void {
     const conversation = this.#follow((explain) => {
-      this.#nowMicros += MILLISECOND;
+      this.#server.passTime(MILLISECOND);
       this.onReply?.(explain);
     });
     this.#conversations.add(conversation);
@@ -59,60 +69,37 @@ export class MigrationRelay implements MigratedServer {
         client.end();
       },
     });
-    this.#passTime();
-    client.unref().setEncoding('latin1');
-    client.on('error', () => {});
     client.on('data', (bytes: string) => {
       conversation.fromClient(bytes);
-      this.link.send(connection, bytes);
-      this.#passTime();
+      this.#useLink(() => this.link.send(connection, bytes));
     });
     client.on('close', () => {
       this.#conversations.delete(conversation);
-      this.link.close(connection);
+      this.#useLink(() => this.link.close(connection));
     });
   }
 
-  waitUntil(isDone: () => boolean): void {
-    const endMicros = this.#nowMicros + MAX_WAIT_MICROS;
-    while (this.error === undefined && !isDone()) {
-      if (this.link.hasExited || (this.link.wakeMicros ?? Infinity) > endMicros)
-        throw new ServerError('the database has stopped replying while barksim was setting it up');
-      this.#wake();
-    }
-    if (this.error !== undefined) throw this.error;
-  }
-
-  shutDown(signal: MigrationProtocol['stopSignal']): void {
-    clearTimeout(this.#timer);
-    this.link.signal(signal);
-    this.waitUntil(() => this.link.hasExited);
-  }
-
   /** Keeps an error for later, because nobody could catch it in the listener of a socket. */
-  #exchange(server: ScheduledServer, request: ServerRequest): ServerReply {
+  #useLink(use: () => void): void {
+    if (this.error !== undefined) return;
     try {
-      return server.exchange(request);
+      use();
+      this.#wakeLater();
     } catch (error) {
       this.error = error;
       this.onError?.();
-      return { outputs: [], wakeMicros: null, hasExited: true, hasSynced: false };
     }
   }
 
-  #passTime(): void {
+  #wakeLater(): void {
     clearTimeout(this.#timer);
-    const { wakeMicros } = this.link;
+    const { wakeMicros, nowMicros } = this.link;
     if (wakeMicros === null || this.running === undefined) return;
-    const wakeLater = (): void => {
-      this.#wake();
-      this.#passTime();
+    const delayMicros = Math.max(0, wakeMicros - nowMicros);
+    const wake = (): void => {
+      this.#server.passTime(delayMicros);
+      this.link.tick();
     };
-    this.#timer = setTimeout(wakeLater, Math.max(1, (wakeMicros - this.#nowMicros) / MILLISECOND)).unref();
-  }
-
-  #wake(): void {
-    this.#nowMicros = Math.max(this.#nowMicros, this.link.wakeMicros ?? 0);
-    this.link.tick();
+    this.#timer = setTimeout(() => this.#useLink(wake), Math.max(1, delayMicros / MILLISECOND)).unref();
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Runs real commands against a server under lockstep, and saves its data directory. The server keeps its virtual clock, so
+ * Runs real commands against a server under the supervisor, and saves its data directory. The server keeps its virtual clock, so
  * rows that a migration inserts have dates before the start of a run, and the same random values on every machine.
  */
 import { spawn } from 'node:child_process';
@@ -10,9 +10,11 @@ import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import v8 from 'node:v8';
 import { packImage, unpackImage } from '../real/image.ts';
-import { ScheduledServer, type Launch } from '../real/scheduled-server.ts';
-import { inheritedVariables } from '../real/server-directory.ts';
+import type { Launch } from '../real/launch.ts';
+import { copyLibrary, LIBRARY } from '../real/native.ts';
+import { inheritedVariables, inTemporaryFolder } from '../real/server-directory.ts';
 import { ServerError } from '../real/server-error.ts';
+import { StandaloneServer } from '../real/standalone-server.ts';
 import { describeOutput, describeWait } from './command-output.ts';
 import type { ExplainFailure, MigrationProtocol } from './migration-protocol.ts';
 import { MigrationRelay } from './migration-relay.ts';
@@ -51,7 +53,7 @@ export interface MigrationStep {
   readonly stopAfter?: string | undefined;
 }
 
-/** `native/migration.c` redirects it to the server. */
+/** `native/preload/migration.c` redirects it to the server. */
 export const MIGRATION_PORT = '1';
 const PARENT_CHECK_MILLIS = 500;
 const RESULT_FD = 3;
@@ -80,11 +82,12 @@ export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promi
 
 /** Returns the packed image. Rejects with a message for the user. */
 async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtocol<Data>): Promise<Buffer> {
-  const server = new ScheduledServer(job.launch, unpackImage(job.emptyImage));
+  const server = new StandaloneServer(job.launch, unpackImage(job.emptyImage));
   // The path of a socket has at most 107 bytes, and that of the directory may be longer.
   const socket = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}/migration`;
   const listener = net.createServer();
   try {
+    inTemporaryFolder(() => copyLibrary(server.directory));
     const relay = new MigrationRelay(server, protocol.follow);
     protocol.begin?.(relay, job.data);
     await once(listener.on('connection', (client) => relay.serve(client)).listen(socket), 'listening');
@@ -94,18 +97,17 @@ async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtoco
       const env = {
         ...own,
         // A path in LD_PRELOAD cannot contain spaces.
-        LD_PRELOAD: path.basename(server.library),
+        LD_PRELOAD: LIBRARY,
         LD_LIBRARY_PATH: [server.directory, own['LD_LIBRARY_PATH']].filter(Boolean).join(path.delimiter),
-        LOCKSTEP_MODE: 'migrate',
-        LOCKSTEP_SOCKET: socket,
-        LOCKSTEP_PORT: String(job.port),
-        LOCKSTEP_ANCESTOR: String(process.pid),
+        BARKSIM_PRELOAD_MODE: 'migrate',
+        BARKSIM_PRELOAD_SOCKET: socket,
+        BARKSIM_PRELOAD_PORT: String(job.port),
+        BARKSIM_PRELOAD_ANCESTOR: String(process.pid),
       };
       await runStep(step, relay, { cwd, env });
     }
     protocol.end?.(relay, job.data);
-    relay.shutDown(protocol.stopSignal);
-    return packImage(server.captureImage());
+    return packImage(relay.shutDown(protocol.stopSignal));
   } finally {
     listener.close();
     server.close();

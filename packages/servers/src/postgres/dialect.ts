@@ -41,6 +41,9 @@ export const POSTGRES_DIALECT: Dialect = {
     }),
   ],
   encodeQuery: (sql) => encodeMessage('Q', `${sql}\0`),
+  // At SIGTERM, it would wait for its clients.
+  stopSignal: 'SIGINT',
+  waitsForClient: true,
   refusal: encodeMessage('E', 'SFATAL\0VFATAL\0C53300\0Msorry, too many clients already\0\0'),
   // `pg_terminate_backend` does the same.
   terminateSession: ({ connection }, link) => link.signal('SIGTERM', connection),

@@ -1,7 +1,7 @@
 /** Where PostgreSQL is installed, and the settings with which it runs. */
 import { ContractError } from '@barksim/sim-core';
 import type { Installation, Product } from '../real/installation.ts';
-import type { Launch } from '../real/scheduled-server.ts';
+import type { Launch } from '../real/launch.ts';
 import type { PostgresOptions } from './options.ts';
 
 type Settings = NonNullable<PostgresOptions['settings']>;
@@ -18,9 +18,8 @@ export const POSTGRES: Product = {
 
 /** The simulation depends on these. */
 const FIXED: Settings = {
-  listen_addresses: '',
-  port: 5432,
-  unix_socket_directories: '..',
+  listen_addresses: '0.0.0.0',
+  unix_socket_directories: '',
   // A commit takes time in `fdatasync`. No sync reaches the real disk.
   fsync: 'on',
   wal_sync_method: 'fdatasync',
@@ -31,8 +30,8 @@ const FIXED: Settings = {
   ssl: 'off',
 };
 
-/** They name real files, or start what lockstep cannot schedule. */
-const FORBIDDEN = ['data_directory', 'config_file', 'hba_file', 'ident_file', 'external_pid_file', 'io_method'];
+/** They name real files, or are set elsewhere. */
+const FORBIDDEN = ['port', 'data_directory', 'config_file', 'hba_file', 'ident_file', 'external_pid_file', 'io_method'];
 
 /** These make a boot fast, and keep the server quiet between queries. */
 const DEFAULTS: Settings = {
@@ -67,8 +66,8 @@ export function keepAliveMillisOf(settings: Settings = {}): number {
   return 1_000 * (Number(settings['tcp_keepalives_idle'] ?? DEFAULT_KEEP_ALIVE_SECONDS) || KEEP_ALIVE_OF_LINUX_SECONDS);
 }
 
-export function launchOf(installation: Installation, settings: Settings = {}): Launch {
-  const all = { ...DEFAULTS, ...settings, ...FIXED, ...(installation.major >= 18 && { io_method: 'sync' }) };
+export function launchOf(installation: Installation, { settings, port = 5432 }: PostgresOptions = {}): Launch {
+  const all = { ...DEFAULTS, ...settings, ...FIXED, port, ...(installation.major >= 18 && { io_method: 'sync' }) };
   const args = Object.entries(all).map(([name, value]) => `--${name}=${value}`);
-  return { installation, args: ['-D', '.', ...args], socket: '../.s.PGSQL.5432' };
+  return { installation, args: ['-D', '.', ...args], port };
 }

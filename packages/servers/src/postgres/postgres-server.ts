@@ -1,4 +1,4 @@
-import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
+import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { looksLikeSql } from '@barksim/wire';
@@ -39,16 +39,15 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
   });
   const { port = 5432, failures = {}, database = 'postgres', always, eventually } = options;
   const watched = { database, always: checkQueriesOf(always), eventually: checkQueriesOf(eventually), locate };
-  const server = realServer(
-    looksLikeSql,
-    { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
-    () => withoutGuards(() => describePostgres(options, base)),
-    {
-      create: (link, host, previous) =>
-        new SqlProtocol({ ...watched, dialect: POSTGRES_DIALECT }, link, host, previous),
-      options: watched,
-    },
-  );
+  const server = realServer({
+    listening: { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
+    describe: () => describePostgres(options, base),
+    createProtocol: (link, host, previous) =>
+      new SqlProtocol({ ...watched, dialect: POSTGRES_DIALECT }, link, host, previous),
+    protocolOptions: watched,
+    isQuery: looksLikeSql,
+    isDatabase: true,
+  });
   const temporary: TemporarySetup = { port, start: ({ rowsFile }) => TemporaryPostgres.start(options, base, rowsFile) };
   return Object.assign(withDatabaseProperties(server, watched), { temporary });
 }

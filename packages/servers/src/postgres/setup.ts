@@ -9,13 +9,14 @@ import { MIGRATION_PORT, type MigrationStep } from '../database/migration.ts';
 import { listSqlFiles, readUpSection, withIncludes } from '../database/sql-files.ts';
 import { captureImage, type Image } from '../real/image.ts';
 import type { Installation } from '../real/installation.ts';
-import { copyLibrary } from '../real/library.ts';
+import { copyLibrary, LIBRARY } from '../real/native.ts';
 import { runSelfTest } from '../real/self-test.ts';
 import { SERVER_ENVIRONMENT, SERVER_USER, withServerDirectory } from '../real/server-directory.ts';
-import type { ServerSetup } from '../real/server-tape.ts';
+import type { ServerSetup } from '../real/launch.ts';
 import { launchOf, POSTGRES } from './launch.ts';
 import type { PostgresOptions } from './options.ts';
 
+const TRUST_ALL_NODES = 'host all all all trust\nhost replication all all trust\n';
 const SELF_TEST =
   encodeLogin({ user: 'postgres' }) +
   encodeMessage('Q', 'select now(), random(), gen_random_uuid(), pg_backend_pid(), pg_sleep(20)\0') +
@@ -30,7 +31,7 @@ export function describePostgres(options: PostgresOptions, base: string): Server
     port: options.port ?? 5432,
     variables: variablesOf(options),
     files: withIncludes(base, sqlFiles),
-    launchOf: (installation) => launchOf(installation, options.settings),
+    launchOf: (installation) => launchOf(installation, options),
     initialize,
     listSteps: (installation, migration) => listSteps(installation, options, { migration, sqlFiles, base }),
   };
@@ -59,8 +60,8 @@ export function toolOf({ binary }: Installation, name: string): string {
 function initialize(installation: Installation): Image {
   const image = withServerDirectory((directory): Image => {
     // The library gives a name to a user who has none.
-    copyLibrary(path.join(directory, 'lockstep.so'));
-    const env = { ...SERVER_ENVIRONMENT, LD_PRELOAD: './lockstep.so' };
+    copyLibrary(directory);
+    const env = { ...SERVER_ENVIRONMENT, LD_PRELOAD: `./${LIBRARY}` };
     const initdb = toolOf(installation, 'initdb');
     // Each run restores the first segment of the log, so it is small.
     const args = [
@@ -83,6 +84,7 @@ function initialize(installation: Installation): Image {
     const asNobody = error !== undefined && 'uid' in SERVER_USER ? '. For root, it runs as the user nobody' : '';
     if (status !== 0)
       throw new ScenarioError(`${initdb} has failed: ${error?.message ?? stderr.trim()}${asNobody}`, undefined);
+    fs.appendFileSync(path.join(directory, 'data/pg_hba.conf'), TRUST_ALL_NODES);
     return captureImage(path.join(directory, 'data'));
   });
   runSelfTest(launchOf(installation), image, SELF_TEST);

@@ -25,6 +25,7 @@ import { describePostgres, quoteName, toolOf } from './setup.ts';
 
 /** Copies of the scenario's database: as the migrations have left it, and with the log of writes. */
 const [MIGRATED, TEMPLATE] = ['barksim_migrated', 'barksim_template'];
+const ONLY_UNIX_SOCKET = ['--listen_addresses=', '--port=5432', '--unix_socket_directories=..'];
 const SETTINGS = ['--fsync=off', '--log_line_prefix=', '--log_error_verbosity=terse', '--log_min_messages=log'];
 /** The requests for TLS and for GSSAPI have only a length and a code. */
 const ENCRYPTION_REQUEST_BYTES = 8;
@@ -47,8 +48,8 @@ export class TemporaryPostgres implements TemporaryServer {
     const sql = [options.sql ?? []].flat().filter((file) => path.resolve(base, file) !== rowsFile);
     const { launch, image } = describePostgres({ ...options, sql }, base).prepare();
     const process = await startServerProcess(
-      { launch: { ...launch, args: [...launch.args, ...SETTINGS] }, image },
-      { isReady },
+      { launch: { ...launch, args: [...launch.args, ...ONLY_UNIX_SOCKET, ...SETTINGS] }, image },
+      { socket: '../.s.PGSQL.5432', isReady },
     );
     const server = new TemporaryPostgres(process, toolOf(launch.installation, 'psql'));
     const { database = 'postgres' } = options;

@@ -1,5 +1,5 @@
 /**
- * The files that barksim builds once for real servers: its library, and images of data directories. Only their owner can
+ * The files that barksim builds once for real servers: its parts in C, and images of data directories. Only their owner can
  * read them, because an image has the user's seed data. Each file ends with the SHA-256 of its content.
  */
 import { createHash } from 'node:crypto';
@@ -18,7 +18,7 @@ export function cached(name: string, build: () => Buffer): Buffer {
   const file = path.join(directory, name);
   const known = inCache(directory, () => {
     fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
-    // The owner could replace the library, which is code.
+    // The owner could replace the supervisor, which is code.
     if (fs.statSync(directory).uid !== process.getuid!()) throw unusableCache(directory, 'it belongs to another user');
     const content = readIntact(file);
     // Before the slow build.

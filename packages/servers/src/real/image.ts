@@ -4,7 +4,7 @@ import v8 from 'node:v8';
 import zlib from 'node:zlib';
 import { digestOf } from '@barksim/services/internal';
 import type { Installation } from './installation.ts';
-import { nameOfLibrary } from './library.ts';
+import { nameOfSupervisor } from './native.ts';
 import { giveToServer } from './server-directory.ts';
 
 /** Files and directories by name. */
@@ -41,9 +41,9 @@ function restoreFile(file: string, content: Uint8Array): void {
 /** Newer versions of V8 write what older ones cannot read. */
 const IMAGE_FORMAT = `2 ${v8.serialize(0)[1]}`;
 
-/** Returns the name of an image in the cache. The library counts too: an image is built and self-tested under it. */
+/** Returns the name of an image in the cache. The supervisor counts too: an image is built and self-tested under it. */
 export function nameOfImage(prefix: string, { identity }: Installation, inputs: readonly unknown[] = []): string {
-  return `${prefix}-${digestOf(IMAGE_FORMAT, nameOfLibrary(), identity, inputs)}.image`;
+  return `${prefix}-${digestOf(IMAGE_FORMAT, nameOfSupervisor(), identity, inputs)}.image`;
 }
 
 export function packImage(image: Image): Buffer {

@@ -1,22 +1,63 @@
 /** The simulated process of a real server. It has the TCP connections, and passes their bytes to its device, the relay. */
-import { listen, type Connection, type ListenOptions } from '../listen.ts';
+import net from 'node:net';
+import { Connection, feedSession, listen, type ListenOptions, type Session } from '../listen.ts';
 import { readSettings } from '../settings.ts';
-import { TERMINATE_SESSIONS, type RelayInput, type RelayOutput } from './relay-contract.ts';
+import { TERMINATE_SESSIONS, type Endpoint, type RelayAction, type RelayInput } from './relay-contract.ts';
 
-const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: RelayInput) => RelayOutput;
+const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: RelayInput) => RelayAction[];
+const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
 /** The times of the pending ticks. Timers are never cleared: barksim would take them for timeouts. */
 const ticks = new Set<number>();
-let clientCount = 0;
+let acceptedCount = 0;
 
 function pass(input: RelayInput): void {
-  const { sends, delayMicros, hasExited } = relay(input);
-  for (const [client, bytes] of sends) {
-    if (bytes === null) connections.get(client)?.close();
-    else connections.get(client)?.send(Buffer.from(bytes, 'latin1'));
+  for (const action of relay(input)) carryOut(action);
+}
+
+function carryOut(action: RelayAction): void {
+  switch (action.type) {
+    case 'listen':
+      return acceptAt(action.port);
+    case 'connect':
+      return connect(action.socket, action.peer);
+    case 'send':
+      return connections.get(action.socket)?.send(Buffer.from(action.bytes, 'latin1'));
+    case 'close':
+      return connections.get(action.socket)?.close();
+    case 'tick':
+      return tickAfter(Math.ceil(action.delayMicros / 1_000));
+    case 'exit':
+      if (action.log !== '') console.error(action.log);
+      setImmediate(() => process.exit(action.code));
   }
-  if (hasExited) setImmediate(() => process.exit());
-  else if (delayMicros !== null) tickAfter(Math.ceil(delayMicros / 1_000));
+}
+
+/** The option `failures` is only for the main port. */
+function acceptAt(port: number): void {
+  listen(port === settings.port ? settings : { ...settings, port, failures: {} }, (connection) => {
+    const socket = (acceptedCount += 1);
+    const session = follow(socket, connection);
+    pass({ type: 'accept', socket, port, peer: connection.peer });
+    return session;
+  });
+}
+
+function connect(socket: number, { address, port }: Endpoint): void {
+  const stream = net.connect({ host: address, port, noDelay: true }, () => pass({ type: 'connected', socket }));
+  if (settings.keepAliveMillis !== undefined) stream.setKeepAlive(true, settings.keepAliveMillis);
+  feedSession(stream, follow(socket, new Connection(stream, {})));
+}
+
+function follow(socket: number, connection: Connection): Session {
+  connections.set(socket, connection);
+  return {
+    onInput: (input) => pass({ type: 'data', socket, bytes: input.readAll().toString('latin1') }),
+    onClose() {
+      connections.delete(socket);
+      pass({ type: 'close', socket });
+    },
+  };
 }
 
 function tickAfter(millis: number): void {
@@ -30,17 +71,5 @@ function tickAfter(millis: number): void {
 }
 
 pass({ type: 'boot' });
-listen(readSettings<ListenOptions>(), (connection) => {
-  const client = (clientCount += 1);
-  const { address } = connection;
-  connections.set(client, connection);
-  return {
-    onInput: (input) => pass({ type: 'data', client, address, bytes: input.readAll().toString('latin1') }),
-    onClose() {
-      connections.delete(client);
-      pass({ type: 'close', client });
-    },
-  };
-});
 process.on('SIGTERM', () => pass({ type: 'stop' }));
 process.on(TERMINATE_SESSIONS, () => pass({ type: 'terminate-sessions' }));

@@ -1,52 +1,57 @@
 /** A real server as a group of a scenario. */
 import { withoutGuards, type NodeKind } from '@barksim/sim-core/internal';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
-import { deviceProcess, type NodeProcess } from '@barksim/services/internal';
+import { deviceProcess, type NodeProcess, type ProcessOptions } from '@barksim/services/internal';
 import type { ListenOptions } from '../listen.ts';
 import { SETTINGS_VARIABLE } from '../settings.ts';
+import type { PreparedServer, ServerSetup } from './launch.ts';
+import type { CreateProtocol } from './protocol.ts';
 import { TERMINATE_SESSIONS } from './relay-contract.ts';
-import { Relay, type CreateProtocol, type Protocol } from './relay.ts';
-import type { ServerSetup } from './server-tape.ts';
+import { Relay } from './relay.ts';
 
-/** Whether a text looks like a query for this kind of server. */
-type IsQuery = (text: string) => boolean;
+export interface Recipe extends Pick<ProcessOptions, 'onError'> {
+  /** Its port is the main port. */
+  readonly listening: ListenOptions;
+  /** Runs before the first run, and so not for commands that only list scenarios. */
+  readonly describe: () => ServerSetup;
+  readonly createProtocol?: CreateProtocol;
+  /** The data on which the protocol depends. */
+  readonly protocolOptions?: unknown;
+  /** Whether a text looks like a query for this kind of server. Set it if the protocol has `query`. */
+  readonly isQuery?: (text: string) => boolean;
+  /** Whether the server gets the faults of databases. */
+  readonly isDatabase?: boolean;
+}
 
-const databaseKinds = new Map<IsQuery, NodeKind<ProcessState>>();
+type Traits = Pick<Recipe, 'isQuery' | 'isDatabase'>;
 
-/**
- * `describe` runs before the first run, and so not for commands that only list scenarios. `protocol.options` has the data
- * on which the protocol depends.
- */
-export function realServer(
-  isQuery: IsQuery,
-  options: ListenOptions,
-  describe: () => ServerSetup,
-  protocol: { readonly create: CreateProtocol<Protocol>; readonly options?: unknown },
-): NodeProcess {
-  const program = new URL('../../dist/real/main.js', import.meta.url);
-  const env = { [SETTINGS_VARIABLE]: JSON.stringify(options) };
+/** Servers with the same traits share their kind. */
+const kinds: { readonly traits: Traits; readonly kind: NodeKind<ProcessState> }[] = [];
+
+export function realServer(recipe: Recipe): NodeProcess {
+  const { listening, describe, createProtocol = () => ({}), protocolOptions, onError } = recipe;
   let setup: ServerSetup | undefined;
-  const findSetup = (): ServerSetup => (setup ??= preparedOnce(describe()));
+  const findSetup = (): ServerSetup => (setup ??= preparedOnce(withoutGuards(describe)));
   const server = deviceProcess(
-    program,
-    env,
-    (host) => new Relay(host, findSetup(), protocol.create),
-    () => {
+    new URL('../../dist/real/main.js', import.meta.url),
+    { env: { [SETTINGS_VARIABLE]: JSON.stringify(listening) }, ...(onError && { onError }) },
+    (host) => new Relay(host, findSetup(), listening.port, createProtocol),
+    (places) => {
       const { launch, imageDigest } = withoutGuards(() => findSetup().prepare());
-      return [findSetup().digest, launch, imageDigest, protocol.options];
+      const nodes = places.map((place) => findSetup().forNode?.(place));
+      return [findSetup().digest, launch, imageDigest, nodes, protocolOptions];
     },
   );
-  if (!databaseKinds.has(isQuery)) databaseKinds.set(isQuery, asDatabase(server.nodeKind, isQuery));
   return Object.assign(server, {
     prepare: (): void => void findSetup().prepare(),
     isReadyMade: true,
-    nodeKind: databaseKinds.get(isQuery)!,
+    nodeKind: findKind(server.nodeKind, recipe),
   });
 }
 
 /** Even with a cached image, `prepare` starts a program and unpacks some megabytes. */
 function preparedOnce(setup: ServerSetup): ServerSetup {
-  let prepared: ReturnType<ServerSetup['prepare']> | undefined;
+  let prepared: PreparedServer | undefined;
   return { ...setup, prepare: () => (prepared ??= setup.prepare()) };
 }
 
@@ -56,11 +61,21 @@ export function findRelay(state: ProcessState): Relay | undefined {
   return device instanceof Relay ? device : undefined;
 }
 
-function asDatabase(kind: NodeKind<ProcessState>, isQuery: IsQuery): NodeKind<ProcessState> {
+function findKind(base: NodeKind<ProcessState>, { isQuery, isDatabase = false }: Traits): NodeKind<ProcessState> {
+  const known = kinds.find(({ traits }) => traits.isQuery === isQuery && traits.isDatabase === isDatabase);
+  if (known !== undefined) return known.kind;
+  const traits = { isDatabase, ...(isQuery && { isQuery }) };
+  const kind = createKind(base, traits);
+  kinds.push({ traits, kind });
+  return kind;
+}
+
+function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase }: Traits): NodeKind<ProcessState> {
+  const query = (state: ProcessState, text: string): string[] => findRelay(state)!.query(text);
   return {
-    ...kind,
-    features: [...kind.features, 'database'],
-    inspector: { ...kind.inspector, isQuery, query: (state, text) => findRelay(state)!.query(text) },
+    ...base,
+    features: isDatabase === true ? [...base.features, 'database'] : base.features,
+    inspector: { ...base.inspector, ...(isQuery && { isQuery, query }) },
     isUnconfined: true,
     onFault(state, { kind: fault }) {
       if (fault === 'terminated-sessions') emitInProcess(state, TERMINATE_SESSIONS);

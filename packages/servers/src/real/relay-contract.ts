@@ -1,19 +1,28 @@
-/** The messages between the simulated process of a real server and its relay. */
+/**
+ * The messages between the simulated process of a real server and its relay. The process numbers the sockets that it
+ * accepts from 1, and the relay numbers outbound ones from -1 downward. Bytes have one character each.
+ */
 import type { Micros } from '@barksim/sim-core';
 
 /** The event of `process` that starts the fault `terminated-sessions`. */
 export const TERMINATE_SESSIONS = 'terminate-sessions';
 
-/** Clients are numbered by the process. Bytes have one character each. */
+export interface Endpoint {
+  /** Of IPv4. */
+  readonly address: string;
+  readonly port: number;
+}
+
 export type RelayInput =
   | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' }
-  | { readonly type: 'data'; readonly client: number; readonly address: string; readonly bytes: string }
-  | { readonly type: 'close'; readonly client: number };
+  | { readonly type: 'accept'; readonly socket: number; readonly port: number; readonly peer: Endpoint }
+  | { readonly type: 'data'; readonly socket: number; readonly bytes: string }
+  | { readonly type: 'connected' | 'close'; readonly socket: number };
 
-export interface RelayOutput {
-  /** Bytes for a client, or null for the end of its connection. */
-  readonly sends: readonly (readonly [client: number, bytes: string | null])[];
-  /** The time until the next `tick`. */
-  readonly delayMicros: Micros | null;
-  readonly hasExited: boolean;
-}
+export type RelayAction =
+  | { readonly type: 'listen'; readonly port: number }
+  | { readonly type: 'connect'; readonly socket: number; readonly peer: Endpoint }
+  | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
+  | { readonly type: 'close'; readonly socket: number }
+  | { readonly type: 'tick'; readonly delayMicros: Micros }
+  | { readonly type: 'exit'; readonly code: number; readonly log: string };

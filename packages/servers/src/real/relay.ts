@@ -1,4 +1,4 @@
-/** Passes bytes between the simulated clients of a node and its real server, and carries out the faults of databases. */
+/** Passes bytes between the simulated sockets of a node and its real server, and carries out the faults of databases. */
 import type { Device } from '@barksim/processes';
 import {
   databaseLoadOf,
@@ -7,40 +7,14 @@ import {
   type IdVariant,
   type Tables,
 } from '@barksim/services/internal';
-import { SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
-import type { RelayInput, RelayOutput } from './relay-contract.ts';
-import type { ServerReply, ServerRequest } from './scheduled-server.ts';
-import { ServerLink, type Receiver, type ServerClock } from './server-link.ts';
-import { ServerTape, type ServerSetup } from './server-tape.ts';
-
-/** Sees the bytes of one connection. */
-export interface Session extends Receiver {
-  onInput(bytes: string): void;
-}
-
-/** The part of a relay that differs between the servers. */
-export interface Protocol extends DataSource {
-  /** A sync of the log takes up to this long. */
-  readonly maxSyncMicros: Micros;
-  /** The error that a new connection gets from a server without a free slot. */
-  readonly refusal: string;
-  /** Follows a connection of the node `client`. */
-  openSession?(client: string): Session;
-  /** Replaces commands of a client that would leave the simulation. */
-  adaptInput?(bytes: string): string;
-  terminateSession(connection: number, session?: Session): void;
-  /** Runs after each input, and may use the link. Returns the monotonic time at which it must run again. */
-  afterInput?(isTick: boolean): Micros | undefined;
-  /** Returns the lines of the result. */
-  query(link: ServerLink, text: string): string[];
-}
-
-/** `previous` is the protocol of the node's last life in this run. */
-export type CreateProtocol<P extends Protocol> = (
-  link: ServerLink,
-  host: DeviceHost,
-  previous: Protocol | undefined,
-) => P;
+import { MILLISECOND, SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
+import type { ServerSetup } from './launch.ts';
+import type { CreateProtocol, Protocol, Session } from './protocol.ts';
+import type { Endpoint, RelayAction, RelayInput } from './relay-contract.ts';
+import { failureOf } from './server-error.ts';
+import { ServerLink, type Receiver } from './server-link.ts';
+import { ServerTape } from './server-tape.ts';
+import type { ServerClock, ServerExit, ServerReply, ServerRequest } from './supervisor-messages.ts';
 
 /** The work of a real server, as the number of events that would take as long. */
 const EVENTS_PER_BOOT = 200;
@@ -49,55 +23,76 @@ const EVENTS_PER_INPUT = 2;
 
 const lastProtocols = new WeakMap<ServerTape, Protocol>();
 
-/** A connection of a client to the server. */
-type Client = { readonly connection: number; readonly session: Session | undefined } | 'refused';
+/** A simulated socket that has a connection of the server. */
+interface Socket {
+  readonly connection: number;
+  /** Whether it was accepted at the main port. */
+  readonly isClient: boolean;
+  readonly session?: Session | undefined;
+}
 
-export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayOutput>, DataSource {
+export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayAction[]>, DataSource {
   readonly protocol: P;
   readonly #host: DeviceHost;
+  readonly #port: number;
   readonly #tape: ServerTape;
   readonly #link: ServerLink;
-  /** Those that have sent something. The probes of `waitFor` do not, and so cost no process. */
-  readonly #clients = new Map<number, Client>();
-  #sends: [number, string | null][] = [];
-  #lastMicros: Micros = -1;
+  readonly #isFirstLife: boolean;
+  readonly #sockets = new Map<number, Socket>();
+  /** The clients that the server does not know yet. See `Protocol.waitsForClient`. */
+  readonly #silentClients = new Map<number, Endpoint>();
+  readonly #openPorts = new Set<number>();
+  readonly #actions: RelayAction[] = [];
+  #outboundCount = 0;
+  #isReady = false;
+  #hasExited = false;
+  /** The clocks of the server are this far behind those of the node, during its head start. */
+  #lagMicros: Micros = 0;
+  #lastMicros: Micros = -Infinity;
   readonly #bootSeed: number;
   readonly #syncRandom: RandomStream;
   /** Stays the same until a sync has used it. Other requests, such as the queries of checks, then change no sync. */
   #nextSyncMicros: Micros | undefined = undefined;
 
-  constructor(host: DeviceHost, setup: ServerSetup, createProtocol: CreateProtocol<P>) {
+  /** `port` is the main port. */
+  constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol<P>) {
     this.#host = host;
-    this.#tape = host.probe.openTape((recorded, run) => new ServerTape(setup, host.name, recorded, run));
+    this.#port = port;
+    this.#tape = host.probe.openTape((recorded, run) => new ServerTape(setup, host.place, recorded, run));
     this.#bootSeed = host.random.next() >>> 0;
     this.#syncRandom = new SeededStreams(String(this.#bootSeed)).stream('syncs');
-    this.#link = new ServerLink(
-      (request) => this.#exchange(request),
-      () => this.#readClock(),
-    );
+    this.#link = new ServerLink({
+      exchange: (request) => this.#exchange(request),
+      readClock: () => this.#readClock(),
+      connectOut: (connection, peer) => this.#connectOut(connection, peer),
+      identity: { name: host.name, addresses: host.listAddresses() },
+      port,
+    });
+    this.#isFirstLife = !lastProtocols.has(this.#tape);
     this.protocol = createProtocol(this.#link, host, lastProtocols.get(this.#tape));
     lastProtocols.set(this.#tape, this.protocol);
   }
 
-  handle(input: RelayInput): RelayOutput {
+  handle(input: RelayInput): RelayAction[] {
+    if (this.#hasExited) return [];
     this.#host.probe.countWork(EVENTS_PER_INPUT);
     this.#carryOut(input);
-    const link = this.#link;
-    const wakeMicros = Math.min(
-      this.protocol.afterInput?.(input.type === 'tick') ?? Infinity,
-      link.wakeMicros ?? Infinity,
-    );
-    const delayMicros = wakeMicros === Infinity ? null : Math.max(1, wakeMicros - this.#host.monotonicMicros());
-    return { sends: this.#sends.splice(0), delayMicros, hasExited: link.hasExited };
+    const isReady = this.#checkReady();
+    const protocolMicros = isReady ? this.protocol.afterInput?.(input.type === 'tick') : undefined;
+    this.#openNewPorts();
+    const { exit, wakeMicros } = this.#link;
+    if (exit === undefined) this.#tickAt(Math.min(protocolMicros ?? Infinity, wakeMicros ?? Infinity));
+    else this.#exit(exit);
+    return this.#actions.splice(0);
   }
 
-  /** Queries the database as it is now, without any effect on the run. */
+  /** Queries the server as it is now, without any effect on the run. */
   query(text: string): string[] {
-    return this.#tape.branch((exchange) => this.protocol.query(this.#link.branch(exchange), text));
+    return this.#tape.branch((exchange) => this.protocol.query!(this.#link.branch(exchange), text));
   }
 
   readTables(variant: IdVariant): Tables | string {
-    return this.protocol.readTables(variant);
+    return this.protocol.readTables?.(variant) ?? {};
   }
 
   shiftIds(variant: IdVariant): void {
@@ -112,70 +107,144 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const link = this.#link;
     switch (input.type) {
       case 'boot':
-        this.#host.probe.countWork(EVENTS_PER_BOOT);
-        return link.boot(this.#bootSeed);
+        return this.#boot();
       case 'tick':
         if ((link.wakeMicros ?? Infinity) <= this.#host.monotonicMicros()) link.tick();
         return;
       case 'stop':
-        // Both servers then end all sessions, and shut down cleanly.
-        return link.signal('SIGINT');
+        return link.signal(this.protocol.stopSignal ?? 'SIGTERM');
       case 'terminate-sessions':
-        for (const client of this.#clients.values()) {
-          if (client === 'refused') continue;
-          this.#host.probe.sometimes('effect/terminated-sessions');
-          this.protocol.terminateSession(client.connection, client.session);
-        }
-        return;
-      case 'data': {
-        const client = this.#clients.get(input.client) ?? this.#connect(input.client, input.address);
-        if (client === 'refused') return;
-        client.session?.onInput(input.bytes);
-        return link.send(client.connection, this.protocol.adaptInput?.(input.bytes) ?? input.bytes);
-      }
-      case 'close': {
-        const client = this.#clients.get(input.client);
-        this.#clients.delete(input.client);
-        if (typeof client === 'object') link.close(client.connection);
-      }
+        return this.#terminateSessions();
+      case 'accept':
+        return this.#accept(input.socket, input.port, input.peer);
+      case 'connected':
+        return link.establish(this.#sockets.get(input.socket)!.connection);
+      case 'data':
+        return this.#passBytes(input.socket, input.bytes);
+      case 'close':
+        return this.#close(input.socket);
     }
   }
 
-  #connect(number: number, address: string): Client {
-    const name = this.#host.nameOf(address) ?? address;
-    const client = databaseLoadOf(this.#host.probe).isFull ? this.#refuse(number, name) : this.#accept(number, name);
-    this.#clients.set(number, client);
-    return client;
+  #boot(): void {
+    this.#host.probe.countWork(EVENTS_PER_BOOT);
+    this.#lagMicros = this.#isFirstLife ? (this.protocol.headStartMicros ?? 0) : 0;
+    this.#link.boot(this.#bootSeed);
+    this.#link.runUntil(() => this.#checkReady(), this.#lagMicros);
+    this.#lagMicros = 0;
   }
 
-  #refuse(number: number, name: string): Client {
-    this.#host.probe.sometimes('effect/too-many-connections');
-    this.#host.probe.note(`refuses a session of ${name}: too many connections`);
-    this.#sends.push([number, this.protocol.refusal], [number, null]);
-    return 'refused';
+  #checkReady(): boolean {
+    this.#isReady ||= this.#link.isListening && this.#link.exit === undefined && (this.protocol.isReady?.() ?? true);
+    return this.#isReady;
   }
 
-  #accept(number: number, name: string): Client {
+  /** The members of a cluster may need their other ports to become ready. */
+  #openNewPorts(): void {
+    for (const port of this.#link.ports) {
+      if (this.#openPorts.has(port) || (port === this.#port && !this.#isReady)) continue;
+      this.#openPorts.add(port);
+      this.#actions.push({ type: 'listen', port });
+    }
+  }
+
+  #tickAt(micros: Micros): void {
+    if (micros === Infinity) return;
+    this.#actions.push({ type: 'tick', delayMicros: Math.max(1, micros - this.#host.monotonicMicros()) });
+  }
+
+  /** The node ends like any process, unless its setup or the supervisor may be the cause. */
+  #exit(exit: ServerExit): void {
+    const { refusedCalls } = this.#link;
+    const name = `${this.#host.name}: ${this.#tape.serverName}`;
+    if (!this.#isReady && this.#host.probe.isUndisturbed())
+      throw failureOf(`${name} does not start`, exit.log, refusedCalls);
+    if (exit.code !== 0 && refusedCalls.size > 0) throw failureOf(`${name} has failed`, exit.log, refusedCalls);
+    this.#hasExited = true;
+    this.#actions.push({ type: 'exit', code: exit.code, log: exit.code === 0 ? '' : exit.log });
+  }
+
+  #terminateSessions(): void {
+    for (const { connection, isClient, session } of this.#sockets.values()) {
+      if (!isClient) continue;
+      this.#host.probe.sometimes('effect/terminated-sessions');
+      if (this.protocol.terminateSession === undefined) this.#link.close(connection);
+      else this.protocol.terminateSession(connection, session);
+    }
+  }
+
+  #accept(socket: number, port: number, peer: Endpoint): void {
+    if (port !== this.#port) {
+      const connection = this.#link.connect(this.#receiverOf(socket), port, peer);
+      this.#sockets.set(socket, { connection, isClient: false });
+    } else if (this.protocol.waitsForClient === true) {
+      this.#silentClients.set(socket, peer);
+    } else {
+      this.#openSession(socket, peer);
+    }
+  }
+
+  #openSession(socket: number, peer: Endpoint): void {
+    const name = this.#host.nameOf(peer.address) ?? peer.address;
+    if (databaseLoadOf(this.#host.probe).isFull) return this.#refuse(socket, name);
     this.#host.probe.countWork(EVENTS_PER_SESSION);
     const session = this.protocol.openSession?.(name);
-    const connection = this.#link.connect({
+    const connection = this.#link.connect(this.#receiverOf(socket, session), this.#port, peer);
+    this.#sockets.set(socket, { connection, isClient: true, session });
+  }
+
+  #refuse(socket: number, name: string): void {
+    this.#host.probe.sometimes('effect/too-many-connections');
+    this.#host.probe.note(`refuses a session of ${name}: too many connections`);
+    const { refusal } = this.protocol;
+    if (refusal !== undefined) this.#actions.push({ type: 'send', socket, bytes: refusal });
+    this.#actions.push({ type: 'close', socket });
+  }
+
+  #connectOut(connection: number, peer: Endpoint): Receiver {
+    this.#outboundCount += 1;
+    const socket = -this.#outboundCount;
+    this.#sockets.set(socket, { connection, isClient: false });
+    this.#actions.push({ type: 'connect', socket, peer });
+    return this.#receiverOf(socket);
+  }
+
+  #receiverOf(socket: number, session?: Session): Receiver {
+    return {
       onData: (bytes) => {
         session?.onData(bytes);
-        this.#sends.push([number, bytes]);
+        this.#actions.push({ type: 'send', socket, bytes });
       },
       onClose: () => {
         session?.onClose();
-        this.#sends.push([number, null]);
+        this.#actions.push({ type: 'close', socket });
       },
-    });
-    return { connection, session };
+    };
+  }
+
+  #passBytes(socket: number, bytes: string): void {
+    const peer = this.#silentClients.get(socket);
+    if (this.#silentClients.delete(socket)) this.#openSession(socket, peer!);
+    const known = this.#sockets.get(socket);
+    if (known === undefined) return;
+    known.session?.onInput(bytes);
+    this.#link.send(known.connection, known.isClient ? (this.protocol.adaptInput?.(bytes) ?? bytes) : bytes);
+  }
+
+  #close(socket: number): void {
+    const known = this.#sockets.get(socket);
+    this.#sockets.delete(socket);
+    this.#silentClients.delete(socket);
+    if (known !== undefined) this.#link.close(known.connection);
   }
 
   #exchange(request: ServerRequest): ServerReply {
+    const { probe } = this.#host;
     const reply = this.#tape.exchange(request);
-    if (!reply.hasSynced || request.operation === 'boot') return reply;
+    for (const name of reply.refusedCalls ?? []) probe.note(`makes a system call that barksim refuses: ${name}`);
+    if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;
-    if (databaseLoadOf(this.#host.probe).extraCommitMicros > 0) this.#host.probe.sometimes('effect/slow-commits');
+    if (databaseLoadOf(probe).extraCommitMicros > 0) probe.sometimes('effect/slow-commits');
     return reply;
   }
 
@@ -183,12 +252,12 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #readClock(): ServerClock {
     const host = this.#host;
     const nowMicros = host.monotonicMicros();
-    this.#lastMicros = Math.max(nowMicros, this.#lastMicros + 1);
-    this.#nextSyncMicros ??= this.#syncRandom.int(1, this.protocol.maxSyncMicros);
+    this.#lastMicros = Math.max(nowMicros - this.#lagMicros, this.#lastMicros + 1);
+    this.#nextSyncMicros ??= this.#syncRandom.int(1, this.protocol.maxSyncMicros ?? MILLISECOND);
     return {
       monotonicMicros: this.#lastMicros,
       wallMicros: host.wallMicros() + this.#lastMicros - nowMicros,
-      syncMicros: this.#nextSyncMicros + databaseLoadOf(host.probe).extraCommitMicros,
+      syncMicros: this.#isReady ? this.#nextSyncMicros + databaseLoadOf(host.probe).extraCommitMicros : 0,
     };
   }
 }

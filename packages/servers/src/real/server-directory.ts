@@ -1,4 +1,4 @@
-/** The temporary directory of a real server: its data, its sockets and its log. Only its owner can enter it. */
+/** The temporary directory of a real server: its data, its pipes and its log. Only its owner can enter it. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -8,7 +8,7 @@ import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 const PREFIX = 'barksim-server-';
 /** A program that fails for lack of space may first remove what it was writing, such as a whole database. */
 const NEARLY_FULL = { bytes: 16 << 20, files: 500 };
-/** The pipe from which the scheduler reads. */
+/** The pipe from which the supervisor reads. */
 export const REQUESTS = 'requests';
 
 /** Options for `spawn`. PostgreSQL refuses to run as root, so servers then run as the user nobody. */
@@ -27,7 +27,7 @@ export function giveToServer(file: string): void {
   if (SERVER_USER.uid !== undefined) fs.chownSync(file, SERVER_USER.uid, SERVER_USER.gid!);
 }
 
-/** Also removes the directories of earlier runs that were killed together with their scheduler. */
+/** Also removes the directories of earlier runs that were killed together with their supervisor. */
 export function createServerDirectory(): string {
   return inTemporaryFolder(() => {
     removeStaleDirectories();

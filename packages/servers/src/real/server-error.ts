@@ -2,6 +2,8 @@
 import os from 'node:os';
 import { OutsideError } from '@barksim/sim-core/internal';
 
+const SHOWN_INPUT_LENGTH = 200;
+
 /** The server does not work. This is an error of the harness. */
 export class ServerError extends OutsideError {
   override readonly name = 'ServerError';
@@ -17,4 +19,23 @@ export function isSystemError(error: unknown): error is NodeJS.ErrnoException {
 export function isDiskFull(error: unknown): boolean {
   const { ENOSPC, EDQUOT } = os.constants.errno;
   return isSystemError(error) && [ENOSPC, EDQUOT].includes(-error.errno!);
+}
+
+/** Adds the possible causes to a problem. */
+export function failureOf(problem: string, log: string, refusedCalls: ReadonlySet<string>): ServerError {
+  const calls =
+    refusedCalls.size === 0 ? '' : `. barksim does not support its calls of ${[...refusedCalls].join(', ')}`;
+  return new ServerError(problem + calls + (log === '' ? '' : `. Its log ends with:${quoteLines(log.split('\n'))}`));
+}
+
+/** Returns the output of a program for an error message. The command line prints such lines as lines. */
+export function quoteLines(lines: readonly string[]): string {
+  return lines.map((line) => `\n  | ${line.replaceAll('\t', '  ')}`).join('');
+}
+
+/** Returns the start of the printable parts of a client's bytes, for an error message. */
+export function summarizeInput(bytes: string): string {
+  const text = bytes.replace(/[^ -~]+/g, ' ').trim();
+  // The mask recognizes the start of a credential only before this mark.
+  return text.length > SHOWN_INPUT_LENGTH ? `${text.slice(0, SHOWN_INPUT_LENGTH)}…` : text;
 }

@@ -1,84 +1,168 @@
-/** The connections to one boot of a real server. */
+/** The connections of one boot of a real server. */
 import os from 'node:os';
 import type { Micros } from '@barksim/sim-core';
-import type { ServerReply, ServerRequest } from './scheduled-server.ts';
+import type { Endpoint } from './relay-contract.ts';
+import {
+  encodeIdentity,
+  encodeOpening,
+  type Identity,
+  type ServerClock,
+  type ServerExit,
+  type ServerReply,
+  type ServerRequest,
+} from './supervisor-messages.ts';
 
 export type Exchange = (request: ServerRequest) => ServerReply;
-export type ServerClock = Pick<ServerRequest, 'monotonicMicros' | 'wallMicros' | 'syncMicros'>;
 type Order = Omit<ServerRequest, keyof ServerClock>;
 
-/** Its methods must not use the link. */
+/** If its methods use the link, the server gets those requests after the current one. */
 export interface Receiver {
   onData(bytes: string): void;
   onClose(): void;
 }
 
+export interface LinkOptions {
+  readonly exchange: Exchange;
+  readonly readClock: () => ServerClock;
+  readonly identity: Identity;
+  /** The main port. */
+  readonly port: number;
+  /** Starts a connection to another node, which ends with `establish` or `close`. Default: it is refused. */
+  readonly connectOut?: (connection: number, peer: Endpoint) => Receiver;
+}
+
+/** The ports from which the connections of barksim itself come. */
+const LOCAL_PORTS = { first: 20_000, count: 10_000 };
+const DEAF: Receiver = { onData() {}, onClose() {} };
+
 export class ServerLink {
   /** The monotonic time at which the server needs a `tick`. */
   wakeMicros: Micros | null = null;
-  hasExited = false;
-  readonly #exchange: Exchange;
-  readonly #readClock: () => ServerClock;
+  exit: ServerExit | undefined = undefined;
+  /** Those on which the server has begun to listen. */
+  readonly ports = new Set<number>();
+  /** The system calls of the server that the supervisor does not know. */
+  readonly refusedCalls = new Set<string>();
+  readonly #options: LinkOptions;
   readonly #receivers = new Map<number, Receiver>();
+  /** The first one is in progress. */
+  readonly #orders: Order[] = [];
   #connectionCount = 0;
-  #lastClock: ServerClock | undefined = undefined;
+  /** That of the last request. */
+  #clock: ServerClock | undefined = undefined;
+  /** `runUntil` has moved the clock of the server to this time. */
+  #earliestMicros = -Infinity;
 
-  constructor(exchange: Exchange, readClock: () => ServerClock) {
-    this.#exchange = exchange;
-    this.#readClock = readClock;
+  constructor(options: LinkOptions) {
+    this.#options = options;
   }
 
-  /** The server is ready at once: its syncs take no time yet. */
+  /** Whether the server has begun to listen on its main port. */
+  get isListening(): boolean {
+    return this.ports.has(this.#options.port);
+  }
+
+  /** The monotonic time of the last request. */
+  get nowMicros(): Micros {
+    return this.#clock!.monotonicMicros;
+  }
+
   boot(seed: number): void {
-    this.#request({ operation: 'boot', argument: seed }, { ...this.#readClock(), syncMicros: 0 });
+    this.#request({ operation: 'boot', argument: seed, bytes: encodeIdentity(this.#options.identity) });
   }
 
   tick(): void {
     this.#request({ operation: 'tick' });
   }
 
-  /** Returns the number of the new connection. */
-  connect(receiver: Receiver): number {
+  /** Moves the clock of the server ahead of that of its node, by at most `maxMicros`. Returns the last `isDone()`. */
+  runUntil(isDone: () => boolean, maxMicros: Micros): boolean {
+    const endMicros = this.nowMicros + maxMicros;
+    while (!isDone()) {
+      if (this.wakeMicros === null || this.wakeMicros > endMicros) return false;
+      this.#earliestMicros = Math.max(this.#earliestMicros, this.wakeMicros);
+      this.tick();
+    }
+    return true;
+  }
+
+  /** Returns the number of the new connection. By default, it comes from the node itself. */
+  connect(receiver: Receiver, port = this.#options.port, peer = this.#localPeer()): number {
     const connection = this.#connectionCount;
     this.#connectionCount += 1;
     this.#receivers.set(connection, receiver);
-    this.#request({ operation: 'open', connection });
+    this.#request({ operation: 'open', connection, bytes: encodeOpening(peer, port) });
     return connection;
   }
 
-  send(connection: number, bytes: string): void {
-    if (this.#receivers.has(connection)) this.#request({ operation: 'send', connection, bytes });
+  /** Lets a `connect` of the server succeed. */
+  establish(connection: number): void {
+    this.#request({ operation: 'connected', connection });
   }
 
-  /** Ends the input. The server may still reply, and then closes its end. */
+  /** The receiver has the reply when this returns, unless the server sleeps before it. */
+  send(connection: number, bytes: string): void {
+    this.#request({ operation: 'send', connection, bytes });
+  }
+
+  /** Ends the input, or refuses a `connect` of the server. The server may still reply, and then closes its end. */
   close(connection: number): void {
-    if (this.#receivers.has(connection)) this.#request({ operation: 'close', connection });
+    this.#request({ operation: 'close', connection });
   }
 
   /** Signals the process that serves a connection, or else the main process. */
-  signal(name: 'SIGINT' | 'SIGTERM', connection = -1): void {
-    if (connection < 0 || this.#receivers.has(connection))
-      this.#request({ operation: 'signal', connection, argument: os.constants.signals[name] });
+  signal(name: NodeJS.Signals, connection?: number): void {
+    this.#request({ operation: 'signal', connection, argument: os.constants.signals[name] });
   }
 
-  /** Returns a link that goes on from here through another exchange, while the time stands still. */
+  /** Returns a link that goes on from here through another exchange. Only `runUntil` moves its clock. */
   branch(exchange: Exchange): ServerLink {
-    const clock = { ...this.#lastClock!, syncMicros: 0 };
-    const link = new ServerLink(exchange, () => clock);
+    const clock = { ...this.#clock!, syncMicros: 0 };
+    const link = new ServerLink({ ...this.#options, exchange, readClock: () => clock, connectOut: () => DEAF });
     link.#connectionCount = this.#connectionCount;
+    link.#clock = clock;
+    for (const port of this.ports) link.ports.add(port);
+    link.exit = this.exit;
     return link;
   }
 
-  #request(order: Order, clock = this.#readClock()): void {
-    if (this.hasExited) return;
-    this.#lastClock = clock;
-    const { outputs, wakeMicros, hasExited } = this.#exchange({ ...order, ...clock });
-    this.wakeMicros = wakeMicros;
-    this.hasExited = hasExited;
+  #request(order: Order): void {
+    if (this.#orders.push(order) > 1) return;
+    try {
+      for (const next of this.#orders)
+        if (this.exit === undefined) this.#apply(this.#options.exchange({ ...next, ...this.#readClock() }));
+    } finally {
+      this.#orders.length = 0;
+    }
+  }
+
+  #readClock(): ServerClock {
+    const { monotonicMicros, wallMicros, syncMicros } = this.#options.readClock();
+    const leadMicros = Math.max(0, this.#earliestMicros - monotonicMicros);
+    this.#clock = { monotonicMicros: monotonicMicros + leadMicros, wallMicros: wallMicros + leadMicros, syncMicros };
+    return this.#clock;
+  }
+
+  #apply({ outputs, wakeMicros, exit, listens = [], connects = [], refusedCalls = [] }: ServerReply): void {
+    this.wakeMicros = exit === undefined ? wakeMicros : null;
+    this.exit = exit;
+    for (const port of listens) this.ports.add(port);
+    for (const name of refusedCalls) this.refusedCalls.add(name);
+    for (const { connection, peer } of connects) this.#receivers.set(connection, this.#connectOut(connection, peer));
     for (const { connection, bytes, isClosed } of outputs) {
       const receiver = this.#receivers.get(connection);
       if (bytes !== '') receiver?.onData(bytes);
       if (isClosed && this.#receivers.delete(connection)) receiver!.onClose();
     }
+  }
+
+  #connectOut(connection: number, peer: Endpoint): Receiver {
+    if (this.#options.connectOut !== undefined) return this.#options.connectOut(connection, peer);
+    this.close(connection);
+    return DEAF;
+  }
+
+  #localPeer(): Endpoint {
+    return { address: '127.0.0.1', port: LOCAL_PORTS.first + (this.#connectionCount % LOCAL_PORTS.count) };
   }
 }

@@ -4,33 +4,19 @@
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
-import { ScenarioError, shortHash, StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
-import type { Image } from './image.ts';
 import {
-  ScheduledServer,
-  summarizeInput,
-  type Launch,
-  type ServerOutput,
-  type ServerReply,
-  type ServerRequest,
-} from './scheduled-server.ts';
-import { ServerError } from './server-error.ts';
+  formatMicros,
+  ScenarioError,
+  shortHash,
+  StaleTapeError,
+  withoutGuards,
+  type Tape,
+} from '@barksim/sim-core/internal';
+import { addNodeLaunch, type PreparedServer, type ServerPlace, type ServerSetup } from './launch.ts';
+import { ServerError, summarizeInput } from './server-error.ts';
 import type { Exchange } from './server-link.ts';
-
-/** A server as a scenario defines it. */
-export interface ServerSetup {
-  /** A digest of the options and files that decide its replies. It needs no installed server. */
-  readonly digest: string;
-  /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */
-  prepare(): {
-    readonly launch: Launch;
-    readonly image: Image;
-    /** Set if building the image again may give other content. */
-    readonly imageDigest?: string;
-  };
-  /** Removes from the output what tells about the real machine. */
-  clean?(bytes: string): string;
-}
+import { SupervisedServer } from './supervised-server.ts';
+import { hasShapeOfReply, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 
 interface Entry {
   readonly request: ServerRequest;
@@ -64,7 +50,9 @@ const runLogs = new WeakMap<object, RunLog>();
  * real servers have confirmed all earlier replies of the run, also those of other nodes.
  */
 export class ServerTape implements Tape {
-  readonly #setup: ServerSetup;
+  readonly #prepare: () => PreparedServer;
+  /** Of the setup, with the additions of the node. */
+  readonly #digest: string;
   readonly #node: string;
   /** Of `instances`. */
   readonly #key: string;
@@ -74,16 +62,22 @@ export class ServerTape implements Tape {
   /** The name of the server that has given the replies. */
   #server: string | undefined;
 
-  constructor(setup: ServerSetup, node: string, recorded: string | undefined, run: object) {
-    this.#setup = setup;
+  constructor(setup: ServerSetup, place: ServerPlace, recorded: string | undefined, run: object) {
+    const [node, additions] = [place.name, setup.forNode?.(place) ?? {}];
+    this.#prepare = () => addNodeLaunch(setup.prepare(), additions);
+    this.#digest = `${setup.digest} ${shortHash(JSON.stringify(additions))}`;
     this.#node = node;
-    this.#key = `${setup.digest} ${node}`;
+    this.#key = `${this.#digest} ${node}`;
     if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
     this.#run = runLogs.get(run)!;
     this.#run.tapes.add(this);
     const tape = recorded === undefined ? undefined : withoutGuards(() => decode(recorded, node));
-    this.#recorded = tape?.digest === setup.digest ? tape.entries : [];
+    this.#recorded = tape?.digest === this.#digest ? tape.entries : [];
     this.#server = tape?.server;
+  }
+
+  get serverName(): string {
+    return this.#server ?? 'the server';
   }
 
   get hasAskedProgram(): boolean {
@@ -108,12 +102,15 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    const recorded: Recorded = { digest: this.#setup.digest, server: this.#server, entries };
+    const recorded: Recorded = { digest: this.#digest, server: this.#server, entries };
     return zlib.gzipSync(JSON.stringify(recorded)).toString('base64');
   }
 
   listOutputs(): string[] {
-    return this.#entries.flatMap(({ reply }) => reply.outputs.map(({ bytes }) => bytes));
+    return this.#entries.flatMap(({ reply: { outputs, exit } }) => [
+      ...outputs.map(({ bytes }) => bytes),
+      ...(exit === undefined ? [] : [exit.log]),
+    ]);
   }
 
   #play(request: ServerRequest): ServerReply | undefined {
@@ -151,7 +148,7 @@ export class ServerTape implements Tape {
       // No run depends on a server that was killed while it was idle.
       if (!(error instanceof ServerError)) throw error;
     }
-    return withoutGuards(() => replaceInstance(this.#key, this.#setup));
+    return withoutGuards(() => replaceInstance(this.#key, this.#node, this.#prepare()));
   }
 
   #staleFor({ name }: Instance): StaleTapeError {
@@ -161,31 +158,35 @@ export class ServerTape implements Tape {
   }
 }
 
-function replaceInstance(key: string, setup: ServerSetup): Instance {
+function replaceInstance(key: string, node: string, prepared: PreparedServer): Instance {
   const known = instances.get(key);
   instances.delete(key);
   known?.server.close();
-  instances.set(key, new Instance(setup));
+  instances.set(key, new Instance(node, prepared));
   return instances.get(key)!;
+}
+
+interface ServedEntry extends Entry {
+  /** The hash of the system calls so far. It differs between machines, so no tape has it. */
+  readonly history: number;
 }
 
 /** A real server, which serves one run after the other. */
 class Instance {
   readonly name: string;
-  readonly server: ScheduledServer;
+  readonly server: SupervisedServer;
   /** The tape whose requests it has got. */
   owner: ServerTape | undefined = undefined;
   /** Since the last reset. */
-  entries: Entry[] = [];
+  entries: ServedEntry[] = [];
   /** Those of the run before, as long as this run has made the same requests. */
-  #earlier: readonly Entry[] = [];
-  readonly #setup: ServerSetup;
+  #earlier: readonly ServedEntry[] = [];
+  readonly #node: string;
 
-  constructor(setup: ServerSetup) {
-    const { launch, image } = setup.prepare();
+  constructor(node: string, { launch, image }: PreparedServer) {
     this.name = launch.installation.name;
-    this.server = new ScheduledServer(launch, image);
-    this.#setup = setup;
+    this.server = new SupervisedServer(launch, image);
+    this.#node = node;
   }
 
   reset(): this {
@@ -199,21 +200,28 @@ class Instance {
   /** Campaigns run each failing seed and a sample of the others twice. Every byte of the server must be the same then. */
   exchange(request: ServerRequest): ServerReply {
     const reply = this.server.exchange(request);
-    for (const output of reply.outputs) output.bytes = this.#setup.clean?.(output.bytes) ?? output.bytes;
     const earlier = this.#earlier[this.entries.length];
-    this.entries.push({ request, reply });
+    this.entries.push({ request, reply, history: this.server.history });
     if (earlier === undefined || !isSame(earlier.request, request)) this.#earlier = [];
     else if (!isSame(earlier.reply, reply)) throw this.nondeterministic();
     return reply;
   }
 
   nondeterministic(): ServerError {
-    const { bytes = '' } = this.entries.findLast(({ request }) => request.operation === 'send')?.request ?? {};
-    const input = summarizeInput(bytes);
-    const cause = 'An extension or a query may read the real machine, such as its files or its memory';
-    return new ServerError(
-      `${this.name} is not deterministic: it replies differently to "${input}" in two equal runs. ${cause}`,
-    );
+    const last = this.entries.length - 1;
+    const first = this.entries.findIndex(({ history }, at) => history !== (this.#earlier[at]?.history ?? history));
+    const problem = `it replies differently to ${this.#describeRequest(last)} in two equal runs of ${this.#node}`;
+    const origin = first < 0 || first === last ? '' : `. Its system calls differ since ${this.#describeRequest(first)}`;
+    const cause = 'It may read the real machine, such as a file that changes, or random numbers of the processor';
+    return new ServerError(`${this.name} is not deterministic: ${problem}${origin}. ${cause}`);
+  }
+
+  /** Names the last input up to an entry, and the time of the entry on the clock of the node. */
+  #describeRequest(index: number): string {
+    const requests = this.entries.slice(0, index + 1).map(({ request }) => request);
+    const input = requests.findLast(({ operation }) => operation === 'send' || operation === 'boot');
+    const time = formatMicros(Math.max(0, requests[index]!.monotonicMicros));
+    return `${input?.operation === 'send' ? `"${summarizeInput(input.bytes!)}"` : 'its boot'} (at ${time})`;
   }
 }
 
@@ -232,15 +240,9 @@ function decode(text: string, node: string): Recorded {
 }
 
 function hasShapeOfTape({ digest, server = '', entries }: Recorded): boolean {
-  const isOutput = ({ connection, bytes, isClosed }: ServerOutput): boolean =>
-    Number.isInteger(connection) && typeof bytes === 'string' && typeof isClosed === 'boolean';
-  const isReply = ({ outputs, wakeMicros, hasExited, hasSynced }: ServerReply): boolean =>
-    outputs.every(isOutput) &&
-    (wakeMicros === null || Number.isSafeInteger(wakeMicros)) &&
-    [hasExited, hasSynced].every((flag) => typeof flag === 'boolean');
   return (
     [digest, server].every((each) => typeof each === 'string') &&
-    entries.every(([hash, reply]) => typeof hash === 'string' && isReply(reply))
+    entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))
   );
 }
 

@@ -13,10 +13,10 @@ import {
   type Product,
 } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
-import type { Protocol } from '../real/relay.ts';
+import type { Protocol } from '../real/protocol.ts';
 import { runSelfTest } from '../real/self-test.ts';
 import type { ServerLink } from '../real/server-link.ts';
-import type { ServerSetup } from '../real/server-tape.ts';
+import { addNodeLaunch, type ServerSetup } from '../real/launch.ts';
 import { startServerProcess, type TemporarySetup } from '../temporary/temporary-server.ts';
 import type { RedisSettings } from './server.ts';
 import { tablesOfKeys } from './tables.ts';
@@ -39,19 +39,10 @@ const KEEP_ALIVE_MILLIS = 300_000;
 const SELF_TEST =
   'TIME\r\nSADD set a b c d e f g h\r\nSPOP set 4\r\nSET key 1 EX 25\r\nBLPOP none 20\r\nPTTL key\r\nECHO awake\r\n';
 
-/** At these commands, Redis 8 waits for another thread. A client cannot tell ASYNC from SYNC. */
-const SYNC_FLUSH = /(?<=(?:^|\r\n)\*2\r\n\$[78]\r\nflush(?:all|db)\r\n)\$4\r\nsync\r\n/gi;
-
 /** The start of a login. The user `default` accepts any password, but only if it is named. */
 const AUTH = /(?<=^|\r\n)\*(?:2\r\n\$4\r\nauth|3\r\n\$4\r\nauth\r\n\$\d+\r\n.*)\r\n/gi;
 const HELLO_USER = /(?<=(?:^|\r\n)\*[57]\r\n\$5\r\nhello\r\n\$1\r\n\d\r\n\$4\r\nauth\r\n)\$\d+\r\n.*\r\n/gi;
 const DEFAULT_USER = '$7\r\ndefault\r\n';
-
-/** The reply to INFO, up to its first section. */
-const INFO_START = /([$=])(\d+)\r\n(txt:|)(?=# [A-Z]\w+\r\n\w+:)/;
-/** The other fields tell about the real machine, such as its memory. */
-const DETERMINISTIC_FIELD =
-  /^(?:redis_(?:version|mode)|server_\w+|uptime_\w+|(?:connected|blocked)_\w+|role|loading|maxmemory(?:_policy)?|aof_enabled|cluster_enabled|db\d+)$/;
 
 /** Returns the database, the name, the type and the words of each key that does not expire. */
 const READ_KEYS = `
@@ -81,26 +72,22 @@ export function realRedis(
     throw new ContractError("the real Redis cannot lose unsynced writes: expected persistence 'always' or 'never'");
   const { version, binary } = choice;
   const setup: ServerSetup = {
-    digest: digestOf('redis', persistence, version, binary),
-    clean: cleanInfo,
+    digest: digestOf('redis', listening.port, persistence, version, binary),
     prepare() {
       const installation = findInstallation(REDIS, {
         ...choice,
         ...(binary && { binary: path.resolve(base, binary) }),
       });
       const settings = {
-        port: '0',
-        unixsocket: SOCKET,
+        port: String(listening.port),
+        bind: '0.0.0.0',
+        'protected-mode': 'no',
         save: '',
         appendonly: persistence === 'always' ? 'yes' : 'no',
         appendfsync: 'always',
-        // A rewrite would work in other threads.
-        'auto-aof-rewrite-percentage': '0',
-        // Redis 8 would otherwise reply to FLUSHALL only when another thread has freed the keys.
-        'lazyfree-lazy-user-flush': 'yes',
       };
       const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
-      const launch = { installation, args, socket: SOCKET };
+      const launch = { installation, args, port: listening.port };
       // The file says that this program has passed the test.
       cached(nameOfImage('redis', installation), () => {
         runSelfTest(launch, EMPTY, SELF_TEST);
@@ -109,12 +96,19 @@ export function realRedis(
       return { launch, image: EMPTY };
     },
   };
-  const server = realServer(isCommand, { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS }, () => setup, {
-    create: createProtocol,
+  const server = realServer({
+    listening: { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS },
+    describe: () => setup,
+    createProtocol,
+    isQuery: isCommand,
+    isDatabase: true,
   });
   const temporary: TemporarySetup = {
     port: listening.port,
-    start: () => startServerProcess(setup.prepare(), { adaptInput: withDefaultUser }),
+    start() {
+      const prepared = addNodeLaunch(setup.prepare(), { args: ['--port', '0', '--unixsocket', SOCKET] });
+      return startServerProcess(prepared, { socket: SOCKET, adaptInput: withDefaultUser });
+    },
   };
   return Object.assign(server, { temporary });
 }
@@ -124,8 +118,8 @@ function createProtocol(link: ServerLink): Protocol {
     // Redis does nothing else during a sync.
     maxSyncMicros: MILLISECOND,
     refusal: '-ERR max number of clients reached\r\n',
-    adaptInput: (bytes) => withDefaultUser(bytes).replace(SYNC_FLUSH, () => '$5\r\nASYNC\r\n'),
-    terminateSession: (connection) => link.close(connection),
+    waitsForClient: true,
+    adaptInput: withDefaultUser,
     query,
     readTables: () => readTables(link),
   };
@@ -165,22 +159,6 @@ function formatValue({ type, text, items }: RedisValue): string[] {
   if (items !== undefined) return items.length === 0 ? ['(empty)'] : items.flatMap(formatValue);
   if (text === undefined) return ['(nil)'];
   return [type === '$' ? JSON.stringify(Buffer.from(text, 'latin1').toString()) : text];
-}
-
-/** Sets the fields of INFO to 0 that differ between runs. */
-function cleanInfo(bytes: string): string {
-  const found = bytes.includes('\r\n# ') || bytes.includes('txt:# ') ? INFO_START.exec(bytes) : null;
-  if (found === null) return bytes;
-  const [head, type, length, format] = found as unknown as [string, string, string, string];
-  const start = found.index + head.length;
-  const end = start + Number(length) - format.length;
-  const clean = (line: string, name: string): string => (DETERMINISTIC_FIELD.test(name) ? line : `${name}:0`);
-  const original = bytes.slice(start, end);
-  // A value of the user may look similar.
-  const isInfo =
-    /^# (?:Server|Clients|Memory|Persistence|Threads|Stats|Replication|CPU|Commandstats|Latencystats)\r/.test(original);
-  const body = format + (isInfo ? original.replace(/^([\w.|-]+):[^\r]*/gm, clean) : original);
-  return `${bytes.slice(0, found.index)}${type}${body.length}\r\n${body}${cleanInfo(bytes.slice(end))}`;
 }
 
 /** A command may be any word, so only SQL is ruled out. */

@@ -1,6 +1,7 @@
 /** The differences between SQL servers while a run goes on. Sessions are identified by their `pid`. */
 import type { IdVariant } from '@barksim/services/internal';
 import type { ConversationEvents, SqlBatch, SqlConversation, SqlError, SqlStatement } from '@barksim/wire';
+import type { Protocol } from '../real/protocol.ts';
 import type { ServerLink } from '../real/server-link.ts';
 import type { Transaction } from '../sessions/client-session.ts';
 import type { ErrorCause } from '../sessions/query-checks.ts';
@@ -27,7 +28,10 @@ export interface AdvisoryLock {
   readonly holder: number;
 }
 
-export interface Dialect<Conversation extends SqlConversation = SqlConversation> {
+export interface Dialect<Conversation extends SqlConversation = SqlConversation> extends Pick<
+  Protocol,
+  'stopSignal' | 'waitsForClient' | 'headStartMicros'
+> {
   follow(events: ConversationEvents): Conversation;
   /** Returns the requests that open the session of the monitor. It must be read-only, and must not hold up clients. */
   encodeLogin(database: string, conversation: Conversation): string[];

@@ -12,7 +12,7 @@ import {
   type SqlConversation,
   type SqlStatement,
 } from '@barksim/wire';
-import type { Session } from '../real/relay.ts';
+import type { Session } from '../real/protocol.ts';
 import { ClientSession, type BatchEnd, type SessionEvents } from '../sessions/client-session.ts';
 import type { Dialect } from './dialect.ts';
 

@@ -2,7 +2,7 @@
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost, IdVariant, Row, Tables } from '@barksim/services/internal';
 import { describeSqlError, maskRow, type SqlBatch } from '@barksim/wire';
-import type { Protocol, Session } from '../real/relay.ts';
+import type { Protocol, Session } from '../real/protocol.ts';
 import type { ServerLink } from '../real/server-link.ts';
 import { DatabaseWatch } from '../sessions/database-watch.ts';
 import { QueryChecks, type CheckedServer } from '../sessions/query-checks.ts';
@@ -21,6 +21,9 @@ export class SqlProtocol implements Protocol {
   /** As on a disk in the cloud, when it is busy. Races between single statements need this window. */
   readonly maxSyncMicros = 10 * MILLISECOND;
   readonly refusal: string;
+  readonly stopSignal: Protocol['stopSignal'];
+  readonly waitsForClient: Protocol['waitsForClient'];
+  readonly headStartMicros: Protocol['headStartMicros'];
   readonly watch: DatabaseWatch<SqlClientSession, string>;
   readonly #dialect: Dialect;
   readonly #database: string;
@@ -37,6 +40,9 @@ export class SqlProtocol implements Protocol {
   constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
     const { dialect, database } = server;
     this.refusal = dialect.refusal;
+    this.stopSignal = dialect.stopSignal;
+    this.waitsForClient = dialect.waitsForClient;
+    this.headStartMicros = dialect.headStartMicros;
     this.#dialect = dialect;
     this.#database = database;
     this.#link = link;

@@ -1,13 +1,11 @@
-/** All that the command of `barksim record` can reach. `native/recording.c` is the other side. */
+/** All that the command of `barksim record` can reach. `native/preload/recording.c` is the other side. */
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
-import path from 'node:path';
-import { copyLibrary } from '../real/library.ts';
+import { copyLibrary, LIBRARY } from '../real/native.ts';
 import { createServerDirectory, inheritedVariables } from '../real/server-directory.ts';
 import { readBytes, type TemporaryServer } from './temporary-server.ts';
 
-const LIBRARY = 'lockstep.so';
 const PID_BYTES = 4;
 /** Clients such as nodemailer try a name server first, and then the resolver of the system, which knows every name. */
 const DNS_PORT = 53;
@@ -39,9 +37,9 @@ export class TemporaryNetwork {
     env: NodeJS.ProcessEnv,
     nodeOptions: string,
   ): { words: string[]; env: NodeJS.ProcessEnv } {
-    copyLibrary(path.join(this.directory, LIBRARY));
+    copyLibrary(this.directory);
     // The shell loads the filter also for a static program. Linux only warns if it cannot preload a library.
-    const script = `[ "$(LOCKSTEP_MODE=probe /bin/sh -c :)" = lockstep ] && exec "$@"
+    const script = `[ "$(BARKSIM_PRELOAD_MODE=probe /bin/sh -c :)" = loaded ] && exec "$@"
       echo 'barksim cannot keep this command away from other databases: set TMPDIR to a folder that allows programs' >&2
       exit 126`;
     return {
@@ -50,9 +48,9 @@ export class TemporaryNetwork {
         ...inheritedVariables(),
         ...env,
         LD_PRELOAD: `${this.#shortPath}/${LIBRARY}`,
-        LOCKSTEP_MODE: 'record',
-        LOCKSTEP_SOCKET: this.#shortPath,
-        LOCKSTEP_NODE_OPTIONS: nodeOptions,
+        BARKSIM_PRELOAD_MODE: 'record',
+        BARKSIM_PRELOAD_SOCKET: this.#shortPath,
+        BARKSIM_PRELOAD_NODE_OPTIONS: nodeOptions,
       },
     };
   }

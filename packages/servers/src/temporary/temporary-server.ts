@@ -7,7 +7,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Mail } from '../mail.ts';
 import { restoreImage, type Image } from '../real/image.ts';
-import type { Launch } from '../real/scheduled-server.ts';
+import type { Launch } from '../real/launch.ts';
 import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
 import { ServerError } from '../real/server-error.ts';
 
@@ -46,6 +46,8 @@ const WATCHDOG = `
 const POLL_MILLIS = 20;
 
 interface ProcessHooks {
+  /** The Unix socket of the server, relative to its data directory. The launch must open no TCP port. */
+  readonly socket: string;
   /** Gets the data directory, once the socket exists. */
   readonly isReady?: (data: string) => boolean;
   /** Changes the bytes of a client. */
@@ -55,18 +57,18 @@ interface ProcessHooks {
 /** Starts a real server from its image. Rejects with ServerError if the server ends. */
 export async function startServerProcess(
   { launch, image }: { readonly launch: Launch; readonly image: Image },
-  { isReady = () => true, adaptInput = (bytes) => bytes }: ProcessHooks,
+  { socket: socketName, isReady = () => true, adaptInput = (bytes) => bytes }: ProcessHooks,
 ): Promise<ServerProcess> {
   const directory = createServerDirectory();
   const [data, logFile] = [path.join(directory, 'data'), path.join(directory, 'log')];
   restoreImage(data, image);
   const [log, opened] = [fs.openSync(logFile, 'a'), fs.openSync(directory, 'r')];
   // The path of a socket has at most 107 bytes, and that of the directory may be longer.
-  const socket = path.join(`/proc/${process.pid}/fd/${opened}/data`, launch.socket);
+  const socket = path.join(`/proc/${process.pid}/fd/${opened}/data`, socketName);
   const child = spawn('/bin/sh', ['-c', WATCHDOG, directory, launch.installation.binary, ...launch.args], {
     ...SERVER_USER,
     cwd: data,
-    env: SERVER_ENVIRONMENT,
+    env: { ...SERVER_ENVIRONMENT, ...launch.env },
     stdio: ['pipe', log, log],
     // The server outlasts the Ctrl-C that ends the command.
     detached: true,

@@ -130,7 +130,9 @@ it('notices a change of an included file', () => {
 });
 
 /** Starts Node.js with the library, without it, and with the library but without its variables. */
-const NODES = ['', 'env -u LD_PRELOAD', 'env -u LOCKSTEP_MODE'].map((prefix) => `${prefix} "${process.execPath}"`);
+const NODES = ['', 'env -u LD_PRELOAD', 'env -u BARKSIM_PRELOAD_MODE'].map(
+  (prefix) => `${prefix} "${process.execPath}"`,
+);
 
 /** Starts a server of this machine, which never replies. */
 async function listenAt(options: net.ListenOptions): Promise<net.Server> {

@@ -9,7 +9,7 @@ import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { SECOND, withoutGuards } from '@barksim/sim-core/internal';
 import { postgresServer } from '../../src/index.ts';
-import { copyLibrary } from '../../src/real/library.ts';
+import { copyLibrary } from '../../src/real/native.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { listServerProcesses, type ServerProcess } from '../server-processes.ts';
 import { bank, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';

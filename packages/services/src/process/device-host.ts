@@ -1,10 +1,19 @@
 /** The node of a server, as its device sees it. */
-import { HostNames, type Guest } from '@barksim/processes';
+import { addressOfNode, HostNames, type Guest, type ProcessCluster, type ProcessContext } from '@barksim/processes';
 import type { Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
 import { watchedOf } from '../rules/watched-process.ts';
 
+/** The place of a server's node in its scenario. */
+export interface ServerPlace extends ProcessContext {
+  /** The name of the node. */
+  readonly name: string;
+  /** The IP addresses of all nodes at the start of a run, by name. */
+  readonly addresses: Readonly<Record<string, string>>;
+}
+
 export interface DeviceHost {
   readonly name: string;
+  readonly place: ServerPlace;
   readonly random: RandomStream;
   readonly probe: RuntimeProbe;
   monotonicMicros(): Micros;
@@ -12,19 +21,31 @@ export interface DeviceHost {
   wallMicros(): number;
   /** Returns the name of the node with this IP address. */
   nameOf(address: string): string | undefined;
+  /** Returns the current IP addresses of all nodes, by name. */
+  listAddresses(): Record<string, string>;
   /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
   report(finding: RuleFinding): void;
 }
 
-export function hostOf(guest: Guest): DeviceHost {
+export function listPlaces(group: string, { names, groups }: ProcessCluster): ServerPlace[] {
+  const hosts = Object.fromEntries(Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]));
+  const addresses = Object.fromEntries(names.map((name, id) => [name, addressOfNode(id)]));
+  return hosts[group]!.map((name, index, peers) => ({ name, index, peers, hosts, addresses }));
+}
+
+/** `places` are those of the node's group. */
+export function hostOf(guest: Guest, places: readonly ServerPlace[]): DeviceHost {
   const { clock, random } = guest.machine.host;
   return {
     name: guest.hostName,
+    place: places.find(({ name }) => name === guest.hostName)!,
     random,
     probe: guest.probe,
     monotonicMicros: () => clock.monotonic(),
     wallMicros: () => guest.clock.startMillis * 1_000 + clock.wall(),
     nameOf: (address) => new HostNames(guest).nameOf(address),
+    listAddresses: () =>
+      Object.fromEntries(guest.options.hostNames.map((name, id) => [name, new HostNames(guest).addressOf(id)])),
     report: (finding) => watchedOf(guest).report(finding),
   };
 }

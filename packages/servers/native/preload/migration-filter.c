@@ -6,7 +6,7 @@
  * notification (seccomp_unotify(2)), and replaces the socket or refuses the call. The call itself never runs. If the
  * kernel has no notifications, the filter refuses all such calls.
  */
-#include "lockstep.h"
+#include "preload.h"
 
 #include <errno.h>
 #include <fcntl.h>

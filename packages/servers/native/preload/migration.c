@@ -2,7 +2,7 @@
  * Keeps a migration command away from existing databases. Its connections to PostgreSQL lead to the server of barksim,
  * whatever their host. Besides, it reaches only the Unix sockets of its own processes, and cannot write to SQLite.
  */
-#include "lockstep.h"
+#include "preload.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -35,8 +35,8 @@ static int parse_number(const char *text, int base) {
 
 void confine_migration(const char *socket_path) {
   migration_socket = strdup(socket_path);
-  scenario_port = parse_number(getenv("LOCKSTEP_PORT"), 10);
-  ancestor = parse_number(getenv("LOCKSTEP_ANCESTOR"), 10);
+  scenario_port = parse_number(getenv("BARKSIM_PRELOAD_PORT"), 10);
+  ancestor = parse_number(getenv("BARKSIM_PRELOAD_ANCESTOR"), 10);
   filter_connections(true);
 }
 
@@ -122,7 +122,7 @@ static int connect_within_command(int fd, const struct sockaddr *address, sockle
   return refuse();
 }
 
-int connect_unscheduled(int fd, const struct sockaddr *address, socklen_t length) {
+int connect(int fd, const struct sockaddr *address, socklen_t length) {
   if (recording_folder != NULL) return connect_recorded(fd, address, length);
   /* Without the mark: a task runner may pass on LD_PRELOAD, and drop the other variables. */
   if (migration_socket == NULL) return syscall(SYS_connect, (long)fd, address, (long)length, 0L, 0L, 0L);

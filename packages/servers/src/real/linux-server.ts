@@ -1,0 +1,127 @@
+/** Any Linux program as a real server. barksim knows nothing of its protocol. */
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { baseDirectoryOf, checkOptionTypes, findFile, type Environment, type OptionTypes } from '@barksim/processes';
+import { digestOf, type NodeProcess, type ProcessOptions } from '@barksim/services/internal';
+import { ScenarioError } from '@barksim/sim-core';
+import {
+  checkArguments,
+  checkOptionNames,
+  ContractError,
+  rememberCaller,
+  type OptionNames,
+} from '@barksim/sim-core/internal';
+import type { Installation } from './installation.ts';
+import type { NodeLaunch, ServerPlace, ServerSetup } from './launch.ts';
+import { realServer } from './real-server.ts';
+
+export interface LinuxServerOptions extends Pick<ProcessOptions, 'onError'> {
+  /** The program: a name on the PATH, or a path. A relative path starts at the package of the scenario. */
+  readonly command: string;
+  /** The TCP port for clients. The boot has ended once the program listens on it. Its other ports work too. */
+  readonly port: number;
+  /** Command-line arguments. */
+  readonly args?: readonly string[] | ((place: ServerPlace) => readonly string[]);
+  /** Environment variables. The program sees no others, except `PATH`, `TZ` and `LC_ALL`. */
+  readonly env?: Environment | ((place: ServerPlace) => Environment);
+  /** The files in its working directory `/data` at the start of a run: texts by relative path. */
+  readonly files?: Readonly<Record<string, string>> | ((place: ServerPlace) => Readonly<Record<string, string>>);
+}
+
+const OPTION_NAMES: OptionNames<LinuxServerOptions> = {
+  command: true,
+  port: true,
+  args: true,
+  env: true,
+  files: true,
+  onError: true,
+};
+const REQUIRED_TYPES: OptionTypes = {
+  command: [(value) => isText(value) && value !== '', "a program, such as 'memcached'. Its arguments go into `args`"],
+  port: [(value) => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536, 'a TCP port'],
+};
+const NODE_TYPES: OptionTypes = {
+  args: [(value) => Array.isArray(value) && value.every(isText), "a list of strings, such as ['--port', '80']"],
+  env: [isRecordOfTexts, "strings by name, such as { PORT: '80' }"],
+  files: [
+    (value) => isRecordOfTexts(value) && Object.keys(value).every(isPlainPath),
+    "texts by relative path, such as { 'conf/server.conf': 'port 80' }",
+  ],
+};
+/** Debian has some servers in these folders, which are not on the PATH of ordinary users. */
+const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin'];
+
+/**
+ * Experimental: runs an installed Linux program unchanged, on virtual time and on the simulated network. The program must
+ * stay in the foreground and use TCP over IPv4. It may need a system call that barksim refuses.
+ *
+ * Throws ScenarioError if an option is invalid. A missing program is an error of the first run.
+ *
+ * @experimental
+ * @example
+ * import { linuxServer } from 'barksim/servers';
+ *
+ * const cache = linuxServer({ command: 'memcached', args: ['--listen=0.0.0.0'], port: 11211 });
+ */
+export function linuxServer(options: LinuxServerOptions): NodeProcess {
+  const [base, locate] = [baseDirectoryOf(linuxServer), rememberCaller(linuxServer)];
+  return checkArguments(locate, () => {
+    if (options?.command === undefined || options.port === undefined)
+      throw new ContractError(
+        "linuxServer() needs `command` and `port`, such as { command: 'memcached', port: 11211 }",
+      );
+    checkOptionNames(options, OPTION_NAMES, 'linuxServer()');
+    checkOptionTypes(options, REQUIRED_TYPES);
+    const constants = Object.entries(options).filter(([, value]) => typeof value !== 'function');
+    checkOptionTypes(Object.fromEntries(constants), NODE_TYPES);
+    const { command, port, onError } = options;
+    const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
+    const describe = (): ServerSetup => ({
+      // A tape must not stand in for a program of the project that has changed.
+      digest: digestOf('linux', command, port, ownFile && hashOfFile(ownFile)),
+      prepare: () => ({
+        launch: { installation: findProgram(ownFile ?? command, locate), args: [], port },
+        image: new Map(),
+      }),
+      forNode: (place) => checkArguments(locate, () => launchAt(place, options)),
+    });
+    return realServer({ listening: { port }, describe, ...(onError && { onError }) });
+  });
+}
+
+function launchAt(place: ServerPlace, { args = [], env = {}, files = {} }: LinuxServerOptions): NodeLaunch {
+  const launch = {
+    args: typeof args === 'function' ? args(place) : args,
+    env: typeof env === 'function' ? env(place) : env,
+    files: typeof files === 'function' ? files(place) : files,
+  };
+  checkOptionTypes(launch, NODE_TYPES);
+  return launch;
+}
+
+function findProgram(command: string, locate: () => string | undefined): Installation {
+  const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), ...SERVER_FOLDERS];
+  const binary = folders
+    .map((folder) => path.resolve(folder, command))
+    .find((file) => fs.existsSync(file) && fs.statSync(file).isFile());
+  if (binary !== undefined) return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
+  const remedy = command.includes(' ') ? 'Its arguments go into `args`' : 'Install it, or set `command` to its path';
+  throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
+}
+
+function hashOfFile(file: string): string {
+  return createHash('sha256').update(fs.readFileSync(file)).digest('hex');
+}
+
+function isText(value: unknown): boolean {
+  return typeof value === 'string';
+}
+
+function isRecordOfTexts(value: unknown): value is Record<string, string> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isText);
+}
+
+function isPlainPath(file: string): boolean {
+  return file.split('/').every((name) => !['', '.', '..'].includes(name));
+}

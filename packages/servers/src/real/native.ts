@@ -1,0 +1,130 @@
+/**
+ * Finds or compiles the parts in C, whose sources are in `native/`: the supervisor, and the library that migration commands
+ * and recorded commands preload.
+ */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { digestOf } from '@barksim/services/internal';
+import { ScenarioError } from '@barksim/sim-core';
+import { cached } from './cache.ts';
+import { installCommand } from './installation.ts';
+import { withServerDirectory } from './server-directory.ts';
+
+/** The name that `copyLibrary` gives to the library. */
+export const LIBRARY = 'preload.so';
+
+interface Part {
+  /** In `native/`. */
+  readonly folder: string;
+  /** Returns the arguments of each run of the compiler. `units` are the C files of the folder itself. */
+  listSteps(units: readonly string[], output: string): string[][];
+  /** Whether a shipped file works on this machine. */
+  isUsable(file: string): boolean;
+}
+
+/** A processor, by its name in Node.js, and a compiler for it. */
+export interface Target {
+  readonly arch: string;
+  readonly compiler: string;
+}
+
+const ARCHITECTURES = ['x64', 'arm64'];
+const VDSO_OPTIONS = ['-O2', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-s'];
+const VDSO_LINKING = '-Wl,-T,vdso/vdso.ld,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1';
+
+const SUPERVISOR: Part = {
+  folder: 'supervisor',
+  listSteps: (units, output) => [
+    [...VDSO_OPTIONS, VDSO_LINKING, '-o', path.join(path.dirname(output), 'vdso.so'), 'vdso/vdso.c'],
+    ['-O1', '-D_GNU_SOURCE', '-static', '-s', '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
+  ],
+  isUsable: () => true,
+};
+
+const PRELOAD: Part = {
+  folder: 'preload',
+  listSteps: (units, output) => [['-O2', '-shared', '-fPIC', '-o', output, ...units, '-ldl']],
+  // It needs a libc like the one that it was built with.
+  isUsable(file) {
+    const env = { LD_PRELOAD: `./${path.basename(file)}`, BARKSIM_PRELOAD_MODE: 'probe' };
+    return spawnSync('/bin/sh', ['-c', ':'], { cwd: path.dirname(file), env, encoding: 'utf8' }).stdout === 'loaded\n';
+  },
+};
+
+const built = new Map<Part, Buffer>();
+
+/** Returns the program. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
+export function findSupervisor(): Buffer {
+  if (process.platform === 'linux' && ARCHITECTURES.includes(process.arch)) return find(SUPERVISOR);
+  const remedy = 'Use a dev container: `npx barksim init --devcontainer` writes its file';
+  throw new ScenarioError(`real servers run only on Linux, on x86-64 and arm64. ${remedy}`, undefined);
+}
+
+/** Returns a name that changes with the sources. */
+export function nameOfSupervisor(): string {
+  return nameOf(SUPERVISOR, process.arch);
+}
+
+/** Copies the library into the directory of a server, whose user may be unable to read the original. */
+export function copyLibrary(directory: string): void {
+  const file = path.join(directory, LIBRARY);
+  fs.writeFileSync(file, find(PRELOAD));
+  fs.chmodSync(file, 0o755);
+}
+
+/** Compiles all parts into `built/` of a copy of `native/`. Throws ScenarioError if that fails. */
+export function shipNativeParts(native: string, target: Target = ownTarget()): void {
+  fs.mkdirSync(path.join(native, 'built'), { recursive: true });
+  for (const part of [SUPERVISOR, PRELOAD])
+    fs.writeFileSync(path.join(native, 'built', nameOf(part, target.arch)), compile(part, target));
+}
+
+function find(part: Part): Buffer {
+  if (built.has(part)) return built.get(part)!;
+  const name = nameOf(part, process.arch);
+  const shipped = inNative('built', name);
+  const isShipped = fs.existsSync(shipped) && part.isUsable(shipped);
+  built.set(part, isShipped ? fs.readFileSync(shipped) : cached(name, () => compile(part, ownTarget())));
+  return built.get(part)!;
+}
+
+function ownTarget(): Target {
+  return { arch: process.arch, compiler: process.env['CC'] || 'cc' };
+}
+
+function inNative(...names: string[]): string {
+  return path.join(fileURLToPath(new URL('../../native/', import.meta.url)), ...names);
+}
+
+function listSources({ folder }: Part): string[] {
+  const names = fs.readdirSync(inNative(folder), { recursive: true, encoding: 'utf8' });
+  return names.filter((name) => /\.(?:c|h|ld)$/.test(name)).sort();
+}
+
+function nameOf(part: Part, arch: string): string {
+  const digest = digestOf(listSources(part).map((name) => fs.readFileSync(inNative(part.folder, name), 'utf8')));
+  return `${part.folder}-${arch}-${digest}`;
+}
+
+function compile(part: Part, { compiler }: Target): Buffer {
+  const units = listSources(part).filter((name) => name.endsWith('.c') && !name.includes('/'));
+  return withServerDirectory((directory) => {
+    const output = path.join(directory, part.folder);
+    for (const args of part.listSteps(units, output)) runCompiler(compiler, args, inNative(part.folder));
+    return fs.readFileSync(output);
+  });
+}
+
+function runCompiler(compiler: string, args: readonly string[], cwd: string): void {
+  const { error, status, stderr } = spawnSync(compiler, args, { cwd, encoding: 'utf8' });
+  if (status === 0) return;
+  const problem =
+    error === undefined ? `${compiler} has failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
+  const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc glibc-static', conda: 'gcc' });
+  throw new ScenarioError(
+    `real servers need some C code, which barksim compiles once, but ${problem}Install a compiler: ${command}`,
+    undefined,
+  );
+}

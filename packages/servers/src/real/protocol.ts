@@ -1,0 +1,50 @@
+/** The part of a relay that differs between the servers. It sees only the connections to the main port. */
+import type { DataSource, DeviceHost } from '@barksim/services/internal';
+import type { Micros } from '@barksim/sim-core';
+import type { Receiver, ServerLink } from './server-link.ts';
+
+/** Sees the bytes of one connection. */
+export interface Session extends Receiver {
+  onInput(bytes: string): void;
+}
+
+export interface Protocol extends Partial<DataSource> {
+  /** A sync takes up to this long. Default: 1 ms. */
+  readonly maxSyncMicros?: Micros;
+  /** Makes the server end its sessions and shut down. Default: SIGTERM. */
+  readonly stopSignal?: NodeJS.Signals | undefined;
+  /**
+   * Whether the server sends nothing before the client does. It then gets a connection only with its first bytes, so the
+   * probes of `waitFor` cost no session.
+   */
+  readonly waitsForClient?: boolean | undefined;
+  /**
+   * The first boot of a run starts this much earlier, at most by a minute, so that the server is ready when its clients
+   * start. It reaches no other node meanwhile.
+   */
+  readonly headStartMicros?: Micros | undefined;
+  /** The error that a new connection gets from a server without a free slot. */
+  readonly refusal?: string;
+  /**
+   * Whether the boot has ended. Until then, the main port of the node stays closed, and syncs take no time. It is called once
+   * the server listens on its main port, and may use the link. Default: true.
+   */
+  isReady?(): boolean;
+  /** Follows a connection of the node `client`. */
+  openSession?(client: string): Session;
+  /** Changes the bytes of a client. */
+  adaptInput?(bytes: string): string;
+  /** Default: closes the connection. */
+  terminateSession?(connection: number, session?: Session): void;
+  /** Runs after each input to a ready server, and may use the link. Returns the monotonic time of its next call. */
+  afterInput?(isTick: boolean): Micros | undefined;
+  /** Returns the lines of the result. */
+  query?(link: ServerLink, text: string): string[];
+}
+
+/** `previous` is the protocol of the node's last life in this run. */
+export type CreateProtocol<P extends Protocol = Protocol> = (
+  link: ServerLink,
+  host: DeviceHost,
+  previous: Protocol | undefined,
+) => P;

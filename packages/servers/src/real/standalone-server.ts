@@ -1,0 +1,76 @@
+/** A real server under the supervisor, outside of any simulation. Its clock moves only when the caller moves it. */
+import { DEFAULT_START_MILLIS } from '@barksim/processes';
+import { HOUR, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
+import type { Image } from './image.ts';
+import type { Launch } from './launch.ts';
+import { ServerLink } from './server-link.ts';
+import { SupervisedServer } from './supervised-server.ts';
+import type { Identity, ServerReply, ServerRequest } from './supervisor-messages.ts';
+
+/** The dates in an image are before the start of a run. */
+const START_MICROS = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
+/** The virtual time that a boot or a shutdown may take. */
+const PATIENCE_MICROS = 120 * SECOND;
+const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } };
+
+/** All methods, also those of the link, throw ServerError if the server fails. */
+export class StandaloneServer {
+  readonly link: ServerLink;
+  readonly #server: SupervisedServer;
+  #nowMicros: Micros = 0;
+
+  /** Boots the server, and runs it until it listens on its main port. */
+  constructor(launch: Launch, image: Image) {
+    this.#server = new SupervisedServer(launch, image);
+    this.link = new ServerLink({
+      exchange: (request) => this.#exchange(request),
+      readClock: () => ({
+        monotonicMicros: this.#nowMicros,
+        wallMicros: START_MICROS + this.#nowMicros,
+        syncMicros: 0,
+      }),
+      identity: IDENTITY,
+      port: launch.port,
+    });
+    try {
+      this.link.boot(0);
+      this.waitUntil(() => this.link.isListening, 'does not start');
+    } catch (error) {
+      this.close();
+      throw error;
+    }
+  }
+
+  /** Also has room for files of the caller. */
+  get directory(): string {
+    return this.#server.directory;
+  }
+
+  /** Moves the clock of the next request. */
+  passTime(micros: Micros): void {
+    this.#nowMicros = Math.max(this.#nowMicros, this.link.nowMicros) + micros;
+  }
+
+  /** Runs the server until `isDone` returns true. In the error, `problem` follows the name of the server. */
+  waitUntil(isDone: () => boolean, problem: string): void {
+    if (!this.link.runUntil(isDone, PATIENCE_MICROS)) this.#server.fail(problem);
+  }
+
+  /** Returns the files that the server leaves. */
+  shutDown(signal: NodeJS.Signals): Image {
+    this.link.signal(signal);
+    this.waitUntil(() => this.link.exit !== undefined, `does not end at ${signal}`);
+    return this.#server.captureImage();
+  }
+
+  /** Kills the server, and removes its directory. */
+  close(): void {
+    this.#server.close();
+  }
+
+  #exchange(request: ServerRequest): ServerReply {
+    const reply = this.#server.exchange(request);
+    if ((reply.exit?.code ?? 0) !== 0) this.#server.fail(this.link.isListening ? 'has failed' : 'does not start');
+    return reply;
+  }
+}

@@ -1,0 +1,210 @@
+/**
+ * A real server under the supervisor of `native/supervisor/`. Requests and replies go through two named pipes, which unlike
+ * sockets can be read synchronously. The supervisor kills the server and removes its directory when the pipes close.
+ */
+import { spawn, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { ScenarioError } from '@barksim/sim-core';
+import { captureImage, restoreImage, type Image } from './image.ts';
+import type { Launch } from './launch.ts';
+import { findSupervisor } from './native.ts';
+import {
+  createServerDirectory,
+  fullTemporaryFolder,
+  inTemporaryFolder,
+  REQUESTS,
+  SERVER_ENVIRONMENT,
+  SERVER_USER,
+} from './server-directory.ts';
+import { failureOf, summarizeInput } from './server-error.ts';
+import {
+  addRecord,
+  encodeRequest,
+  readRecord,
+  type ServerReply,
+  type ServerRequest,
+  type SupervisorRecord,
+} from './supervisor-messages.ts';
+
+const REPLIES = 'replies';
+const SHOWN_LOG_LINES = 12;
+const LOST = 'has ended unexpectedly, or was killed from outside';
+
+export class SupervisedServer {
+  readonly directory: string;
+  /** False after an error, and if a request was cut off because its run was terminated. */
+  isUsable = true;
+  /** A hash of all system calls since the boot. */
+  history = 0;
+  readonly #name: string;
+  readonly #image: Image;
+  readonly #descriptors: Descriptors;
+  readonly #buffer = Buffer.alloc(1 << 16);
+  /** Bytes of the reply that are not parsed yet. */
+  #unread = Buffer.alloc(0);
+  readonly #refusedCalls = new Set<string>();
+
+  /** Starts the supervisor, with these options of its own. The server itself starts with the request `boot`. */
+  constructor(launch: Launch, image: Image, options: readonly string[] = []) {
+    const supervisor = findSupervisor();
+    this.directory = createServerDirectory();
+    this.#name = launch.installation.name;
+    this.#image = image;
+    try {
+      this.#descriptors = inTemporaryFolder(() => {
+        restoreImage(this.#data, image);
+        furnish(this.directory, supervisor);
+        return startSupervisor(this.directory, launch, options);
+      });
+    } catch (error) {
+      fs.rmSync(this.directory, { recursive: true, force: true });
+      throw error;
+    }
+  }
+
+  get #data(): string {
+    return path.join(this.directory, 'data');
+  }
+
+  /** Kills the server, and restores its data directory. */
+  reset(): void {
+    this.exchange({ operation: 'kill', monotonicMicros: 0, wallMicros: 0, syncMicros: 0 });
+    inTemporaryFolder(() => restoreImage(this.#data, this.#image));
+  }
+
+  captureImage(): Image {
+    return captureImage(this.#data);
+  }
+
+  /** Blocks until the server waits again. Throws ServerError if it spins, or if the supervisor or the disk fails. */
+  exchange(request: ServerRequest): ServerReply {
+    this.isUsable = false;
+    if (request.operation === 'boot') {
+      fs.ftruncateSync(this.#descriptors.log);
+      this.#refusedCalls.clear();
+    }
+    try {
+      fs.writeFileSync(this.#descriptors.requests, encodeRequest(request));
+    } catch {
+      // The supervisor has ended. Its last record may say why.
+    }
+    const reply = this.#readReply(request);
+    this.isUsable = true;
+    return reply;
+  }
+
+  close(): void {
+    for (const descriptor of Object.values(this.#descriptors)) fs.closeSync(descriptor);
+  }
+
+  /** Throws ServerError. `problem` follows the name of the server. */
+  fail(problem: string): never {
+    throw failureOf(`${this.#name} ${problem}`, this.#readLog(), this.#refusedCalls);
+  }
+
+  #readReply(request: ServerRequest): ServerReply {
+    const reply: ServerReply = { outputs: [], wakeMicros: null };
+    let record: SupervisorRecord;
+    let crashSignal: number | undefined;
+    do {
+      record = readRecord(this.#read);
+      this.#throwIfFatal(record, request);
+      if (record.kind === 'history') this.history = record.value;
+      if (record.kind === 'refused') this.#refusedCalls.add(record.bytes);
+      if (record.kind === 'crashed') crashSignal = record.value;
+      addRecord(reply, record, this.#readLog);
+    } while (record.kind !== 'done');
+    // The server would go on, and its clients would get the blame.
+    if (crashSignal !== undefined && reply.exit === undefined)
+      this.fail(`has failed: one of its processes has crashed with signal ${crashSignal}`);
+    return reply;
+  }
+
+  #throwIfFatal(record: SupervisorRecord, request: ServerRequest): void {
+    const { kind, bytes } = record;
+    if (kind === 'disk-full') throw fullTemporaryFolder();
+    if (kind === 'forbidden') throw forbidden(bytes);
+    if (kind === 'failed') this.fail(`has failed: ${bytes}`);
+    if (kind === 'spins') this.fail(describeSpin(record, request));
+  }
+
+  readonly #read = (length: number): Buffer => {
+    while (this.#unread.length < length) {
+      const count = fs.readSync(this.#descriptors.replies, this.#buffer);
+      if (count === 0) this.fail(LOST);
+      this.#unread = Buffer.concat([this.#unread, this.#buffer.subarray(0, count)]);
+    }
+    const bytes = this.#unread.subarray(0, length);
+    this.#unread = this.#unread.subarray(length);
+    return bytes;
+  };
+
+  /** Reads through the descriptor, because a supervisor that has ended has removed the file. */
+  readonly #readLog = (): string => {
+    const { log } = this.#descriptors;
+    const position = Math.max(0, fs.fstatSync(log).size - this.#buffer.length);
+    const text = this.#buffer.toString('utf8', 0, fs.readSync(log, this.#buffer, { position }));
+    return text.trim().split('\n').slice(-SHOWN_LOG_LINES).join('\n');
+  };
+}
+
+function forbidden(what: string): ScenarioError {
+  const problem = `real servers need ptrace and seccomp, but this machine forbids ${what}`;
+  const causes = 'Usual causes are a debugger or strace, an emulated processor, and kernel.yama.ptrace_scope above 1';
+  const remedy = 'A container may need `--cap-add SYS_PTRACE`. Failure files still replay here';
+  return new ScenarioError(`${problem}. ${causes}. ${remedy}`, undefined);
+}
+
+function describeSpin({ value: millis, bytes: place }: SupervisorRecord, request: ServerRequest): string {
+  const input = request.operation === 'send' ? ` with "${summarizeInput(request.bytes!)}"` : '';
+  const cause = 'Its threads take turns only at system calls, so a loop that waits without one never ends';
+  return `is still busy after ${Math.round(millis / 1_000)} s of processor time${input}: ${place}. ${cause}`;
+}
+
+/**
+ * Creates the pipes, and a copy of the supervisor that the user of the server can run. Another process writes the copy: a
+ * child of another worker thread could inherit the open file, and Linux does not run a file that is open for writing.
+ */
+function furnish(directory: string, supervisor: Buffer): void {
+  const script = `mkfifo ${REQUESTS} ${REPLIES} && cat > supervisor && chmod 755 supervisor`;
+  const options = { cwd: directory, env: SERVER_ENVIRONMENT, input: supervisor };
+  const { status, error, stderr } = spawnSync('/bin/sh', ['-c', script], options);
+  if (status !== 0) throw error ?? new ScenarioError(`cannot prepare ${directory}: ${stderr}`, undefined);
+}
+
+/** The descriptors that barksim keeps. */
+type Descriptors = Readonly<Record<'requests' | 'replies' | 'log', number>>;
+
+function startSupervisor(
+  directory: string,
+  { installation, args, env }: Launch,
+  options: readonly string[],
+): Descriptors {
+  const log = fs.openSync(path.join(directory, 'log'), 'a+');
+  const [requests, replies] = [openPipe(path.join(directory, REQUESTS)), openPipe(path.join(directory, REPLIES))];
+  const child = spawn(path.join(directory, 'supervisor'), [...options, directory, installation.binary, ...args], {
+    ...SERVER_USER,
+    cwd: path.join(directory, 'data'),
+    env: { ...SERVER_ENVIRONMENT, ...env },
+    stdio: ['ignore', log, log, requests.reading, replies.writing],
+    // Ctrl-C must not reach the server before barksim has ended the run.
+    detached: true,
+  });
+  child.on('error', () => {}).unref();
+  for (const descriptor of [requests.reading, replies.writing]) fs.closeSync(descriptor);
+  const kept = { requests: requests.writing, replies: replies.reading, log };
+  if (child.pid !== undefined) return kept;
+  for (const descriptor of Object.values(kept)) fs.closeSync(descriptor);
+  const remedy = `set TMPDIR to a folder that allows programs${'uid' in SERVER_USER ? ' of the user nobody' : ''}`;
+  throw new ScenarioError(`cannot start a program in the temporary folder ${os.tmpdir()}: ${remedy}`, undefined);
+}
+
+function openPipe(file: string): { readonly reading: number; readonly writing: number } {
+  // Opening one end blocks until the other one is open.
+  const both = fs.openSync(file, 'r+');
+  const ends = { reading: fs.openSync(file, 'r'), writing: fs.openSync(file, fs.constants.O_WRONLY) };
+  fs.closeSync(both);
+  return ends;
+}

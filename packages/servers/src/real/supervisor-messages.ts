@@ -1,0 +1,172 @@
+/** The requests to the supervisor, and its replies. `native/supervisor/protocol.h` is the other end. */
+import { MINUTE, type Micros } from '@barksim/sim-core';
+import type { Endpoint } from './relay-contract.ts';
+
+/** In the order of `enum operation`. `boot` first kills a server that still runs. */
+const OPERATIONS = ['boot', 'kill', 'tick', 'open', 'send', 'close', 'signal', 'connected'] as const;
+/** In the order of `enum record_kind`. */
+const RECORD_KINDS = [
+  'data',
+  'closed',
+  'exited',
+  'synced',
+  'busy',
+  'disk-full',
+  'done',
+  'connects',
+  'listens',
+  'history',
+  'refused',
+  'spins',
+  'forbidden',
+  'failed',
+  'crashed',
+] as const;
+const REQUEST_BYTES = 40;
+const RECORD_BYTES = 16;
+/** Added to monotonic times. They are negative during a head start. */
+const UPTIME_MICROS = MINUTE;
+
+export interface ServerClock {
+  readonly monotonicMicros: Micros;
+  /** Since 1970. */
+  readonly wallMicros: number;
+  /** The duration of a sync that starts now. */
+  readonly syncMicros: Micros;
+}
+
+export interface ServerRequest extends ServerClock {
+  readonly operation: (typeof OPERATIONS)[number];
+  /** Numbered from 0 in each boot. Without it, a signal is for the main process. */
+  readonly connection?: number | undefined;
+  /** The seed of `boot`, or the number of a signal. */
+  readonly argument?: number;
+  /** One character for each byte. */
+  readonly bytes?: string;
+}
+
+/** The bytes that the server has sent on one connection. */
+export interface ServerOutput {
+  readonly connection: number;
+  bytes: string;
+  isClosed: boolean;
+}
+
+export interface ServerExit {
+  /** As in a shell: 128 plus the number of a fatal signal. */
+  readonly code: number;
+  /** The last lines that the server has printed. */
+  readonly log: string;
+}
+
+/** The effects of a request, until all threads of the server wait. */
+export interface ServerReply {
+  /** In the order of the connections. */
+  readonly outputs: ServerOutput[];
+  /** The monotonic time at which it needs a `tick`. */
+  wakeMicros: Micros | null;
+  /** Set if a sync has started. */
+  hasSynced?: true;
+  /** The ports on which it has begun to listen. */
+  listens?: number[];
+  /** The connections that it has begun to open. */
+  connects?: { readonly connection: number; readonly peer: Endpoint }[];
+  /** The unsupported system calls that it has made for the first time in this boot. */
+  refusedCalls?: string[];
+  exit?: ServerExit;
+}
+
+/** A part of a reply. */
+export interface SupervisorRecord {
+  readonly kind: (typeof RECORD_KINDS)[number];
+  readonly value: number;
+  readonly bytes: string;
+}
+
+/** A node in its network. */
+export interface Identity {
+  readonly name: string;
+  /** Those of all nodes, by name. */
+  readonly addresses: Readonly<Record<string, string>>;
+}
+
+/** Returns the bytes of `boot`. */
+export function encodeIdentity({ name, addresses }: Identity): string {
+  const hosts = Object.entries(addresses).map(([host, address]) => `${address} ${host}\n`);
+  return `${addresses[name]} ${name}\n127.0.0.1 localhost\n${hosts.join('')}`;
+}
+
+/** Returns the bytes of `open`. */
+export function encodeOpening(peer: Endpoint, port: number): string {
+  return `${peer.address} ${peer.port} ${port}`;
+}
+
+export function encodeRequest(request: ServerRequest): Buffer {
+  const { operation, connection = -1, argument = 0, bytes = '' } = request;
+  const buffer = Buffer.allocUnsafe(REQUEST_BYTES + bytes.length);
+  buffer.writeInt32LE(OPERATIONS.indexOf(operation), 0);
+  buffer.writeInt32LE(connection, 4);
+  buffer.writeUInt32LE(argument, 8);
+  buffer.writeUInt32LE(bytes.length, 12);
+  buffer.writeBigInt64LE(BigInt(request.monotonicMicros + UPTIME_MICROS), 16);
+  buffer.writeBigInt64LE(BigInt(request.wallMicros), 24);
+  buffer.writeBigInt64LE(BigInt(request.syncMicros), 32);
+  buffer.write(bytes, REQUEST_BYTES, 'latin1');
+  return buffer;
+}
+
+export function readRecord(read: (length: number) => Buffer): SupervisorRecord {
+  const header = read(RECORD_BYTES);
+  const length = header.readUInt32LE(4);
+  return {
+    kind: RECORD_KINDS[header.readInt32LE(0)]!,
+    value: Number(header.readBigInt64LE(8)),
+    bytes: length === 0 ? '' : read(length).toString('latin1'),
+  };
+}
+
+/** Ignores the records that are no effect of the server. */
+export function addRecord(reply: ServerReply, { kind, value, bytes }: SupervisorRecord, readLog: () => string): void {
+  if (kind === 'data') outputOf(reply, value).bytes += bytes;
+  else if (kind === 'closed') outputOf(reply, value).isClosed = true;
+  else if (kind === 'done') reply.wakeMicros = value < 0 ? null : value - UPTIME_MICROS;
+  else if (kind === 'synced') reply.hasSynced = true;
+  else if (kind === 'listens') (reply.listens ??= []).push(value);
+  else if (kind === 'connects') (reply.connects ??= []).push({ connection: value, peer: decodeEndpoint(bytes) });
+  else if (kind === 'refused') (reply.refusedCalls ??= []).push(bytes);
+  else if (kind === 'exited') reply.exit = { code: exitCodeOf(value), log: readLog() };
+}
+
+/** Checks a reply from a failure file. Throws TypeError if it lacks a list or an object. */
+export function hasShapeOfReply(reply: ServerReply): boolean {
+  const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], exit } = reply;
+  const isText = (value: unknown): boolean => typeof value === 'string';
+  const isPort = (port: number): boolean => port === (port & 0xffff);
+  return (
+    outputs.every(({ connection, bytes }) => Number.isInteger(connection) && isText(bytes)) &&
+    (wakeMicros === null || Number.isSafeInteger(wakeMicros)) &&
+    listens.every(isPort) &&
+    connects.every(
+      ({ connection, peer }) => Number.isInteger(connection) && isText(peer.address) && isPort(peer.port),
+    ) &&
+    refusedCalls.every(isText) &&
+    (exit === undefined || (Number.isInteger(exit.code) && isText(exit.log)))
+  );
+}
+
+function outputOf({ outputs }: ServerReply, connection: number): ServerOutput {
+  const place = outputs.findLastIndex((each) => each.connection < connection) + 1;
+  if (outputs[place]?.connection !== connection) outputs.splice(place, 0, { connection, bytes: '', isClosed: false });
+  return outputs[place]!;
+}
+
+function decodeEndpoint(text: string): Endpoint {
+  const [address, port] = text.split(' ');
+  return { address: address!, port: Number(port) };
+}
+
+/** `status` is that of waitpid(2). */
+function exitCodeOf(status: number): number {
+  const signal = status & 0x7f;
+  return signal === 0 ? status >> 8 : 128 + signal;
+}
