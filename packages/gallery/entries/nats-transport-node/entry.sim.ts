@@ -1,13 +1,14 @@
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
-import { natsServer } from 'barksim/servers';
+
+const server = nodeProcess(new URL('server.mjs', import.meta.url));
 
 const scenario = (name: string, options?: ProcessOptions): Scenario =>
   defineScenario({
     name,
     nodes: {
       client: nodeProcess(new URL('client.mjs', import.meta.url), { waitFor: ['first:4222'], ...options }),
-      first: natsServer(),
-      second: natsServer(),
+      first: server,
+      second: server,
     },
     faults: { kinds: ['pause'], on: ['first'], timeouts: ['20s'] },
     duration: '30s',
