@@ -15,7 +15,7 @@ import { nodeProcess, stub, type NodeProcess } from '@barksim/services/internal'
 import type { ServerFailures } from './failures.ts';
 import { PERSISTENCES, type Persistence } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';
-import type { ListenOptions, PortOptions } from './listen.ts';
+import type { PortOptions } from './listen.ts';
 import type { LoadBalancerSettings } from './load-balancer/server.ts';
 import type { InstallationOptions } from './real/installation.ts';
 import { realRedis } from './redis/real-redis.ts';
@@ -24,6 +24,8 @@ import { SETTINGS_VARIABLE } from './settings.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './smtp/contract.ts';
 import type { TemporarySetup } from './temporary/temporary-server.ts';
 
+export { etcdServer, type EtcdOptions } from './clusters/etcd-server.ts';
+export { natsServer, type NatsOptions } from './clusters/nats-server.ts';
 export type { KafkaFailures } from './kafka/server.ts';
 export type { DatabaseOptions, Migration, SqlChecks, SqlOptions } from './database/options.ts';
 export type { PostgresOptions } from './postgres/options.ts';
@@ -32,7 +34,6 @@ export type { ServerPlace } from './real/launch.ts';
 export { linuxServer, type LinuxServerOptions } from './real/linux-server.ts';
 export type { InstallationOptions, Persistence, ServerFailures, SmtpOptions };
 
-export type ServerOptions = Partial<PortOptions>;
 export type KafkaOptions = Partial<KafkaSettings>;
 
 export interface RedisOptions extends Partial<RedisSettings> {
@@ -45,7 +46,7 @@ export interface LoadBalancerOptions {
   readonly port?: number;
 }
 
-const SERVER: OptionNames<ServerOptions> = { port: true, failures: true };
+const SERVER: OptionNames<PortOptions> = { port: true, failures: true };
 const REDIS: OptionNames<RedisOptions> = { ...SERVER, persistence: true, real: true };
 const KAFKA: OptionNames<KafkaOptions> = { ...SERVER, persistence: true, host: true };
 
@@ -87,20 +88,6 @@ export function redisServer(options: RedisOptions = {}): NodeProcess {
     if (real !== true) checkOptionNames(real, { version: true, binary: true }, '`real`');
     return realRedis(settings, real === true ? {} : real, base);
   });
-}
-
-/**
- * Core NATS: subjects, queue groups, headers, request and reply, without JetStream. Port 4222.
- *
- * @example
- * import { natsServer } from 'barksim/servers';
- *
- * const nodes = { nats: natsServer({ port: 4223 }) };
- */
-export function natsServer(options: ServerOptions = {}): NodeProcess {
-  checkOptions(natsServer, options, SERVER);
-  const program = new URL('../dist/nats/main.js', import.meta.url);
-  return serverProcess(program, { port: 4222, ...options } satisfies ListenOptions);
 }
 
 /**

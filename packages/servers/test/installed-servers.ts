@@ -2,6 +2,8 @@
 import type { TestContext } from 'vitest';
 import { ScenarioError } from '@barksim/sim-core';
 import { skipForMissing } from '../../../test-kit.ts';
+import { ETCD } from '../src/clusters/etcd-server.ts';
+import { NATS } from '../src/clusters/nats-server.ts';
 import { POSTGRES } from '../src/postgres/launch.ts';
 import { findInstallation, type Installation, type Product } from '../src/real/installation.ts';
 import { REDIS } from '../src/redis/real-redis.ts';
@@ -16,6 +18,16 @@ export function needPostgres(context: TestContext): Installation {
 /** Skips the test unless Redis is installed. For a whole file: `beforeEach(needRedis)`. */
 export function needRedis(context: TestContext): Installation {
   return need(context, REDIS);
+}
+
+/** Skips the test unless etcd is installed. */
+export function needEtcd(context: TestContext): Installation {
+  return need(context, ETCD);
+}
+
+/** Skips the test unless NATS is installed. */
+export function needNats(context: TestContext): Installation {
+  return need(context, NATS);
 }
 
 function need(context: TestContext, product: Product): Installation {

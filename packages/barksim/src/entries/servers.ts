@@ -1,2 +1,10 @@
-/** Servers to test against, as nodes of a scenario: PostgreSQL, Redis, NATS, Kafka, SMTP and a load balancer. */
-export { kafkaServer, loadBalancer, natsServer, postgresServer, redisServer, smtpServer } from '@barksim/servers';
+/** Servers to test against, as nodes of a scenario: PostgreSQL, Redis, etcd, NATS, Kafka, SMTP and a load balancer. */
+export {
+  etcdServer,
+  kafkaServer,
+  loadBalancer,
+  natsServer,
+  postgresServer,
+  redisServer,
+  smtpServer,
+} from '@barksim/servers';

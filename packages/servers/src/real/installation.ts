@@ -9,7 +9,7 @@ import { ContractError, ScenarioError } from '@barksim/sim-core';
 interface PackageNames {
   readonly apt?: string;
   readonly dnf?: string;
-  readonly conda: string;
+  readonly conda?: string;
 }
 
 /** How to find a server. */
@@ -71,8 +71,7 @@ export function findInstallation(product: Product, options: InstallationOptions)
   const given = options.binary ?? (process.env[variable] || undefined);
   const onPath = (process.env['PATH'] ?? '').split(path.delimiter);
   const usual = versions.toReversed().flatMap((version) => product.foldersOf(version));
-  const ofConda = [path.join(os.homedir(), CONDA_FOLDER), '/opt'].map((each) => path.join(each, packages.conda, 'bin'));
-  const folders = new Set([...onPath, ...usual, ...ofConda]);
+  const folders = new Set([...onPath, ...usual, ...condaFolders(packages)]);
   const others = new Set<string>();
   for (const file of (given === undefined ? [...folders] : [given]).flatMap((each) => listPrograms(product, each))) {
     const found = examine(product, file);
@@ -94,8 +93,14 @@ export function installCommand({ apt, dnf, conda }: PackageNames): string {
   return names === undefined ? condaCommand(conda) : `sudo ${manager} install ${names}`;
 }
 
+function condaFolders({ conda }: PackageNames): string[] {
+  if (conda === undefined) return [];
+  return [path.join(os.homedir(), CONDA_FOLDER), '/opt'].map((each) => path.join(each, conda, 'bin'));
+}
+
 /** The command installs the server where `findInstallation` looks for it. */
-function condaCommand(name: string, version?: number): string {
+function condaCommand(name: string | undefined, version?: number): string {
+  if (name === undefined) return 'download it from its makers';
   // Servers of root run as the user nobody, who cannot enter the home folder of root.
   const folder = process.getuid?.() === 0 ? '/opt' : `~/${CONDA_FOLDER}`;
   return `micromamba create -c conda-forge -p ${folder}/${name} ${name}${version === undefined ? '' : `=${version}`}`;

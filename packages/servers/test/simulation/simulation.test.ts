@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { defineScenario, uniqueResults } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
 import { nodeProcess, type NodeProcess } from '@barksim/services';
-import { kafkaServer, natsServer, redisServer } from '../../src/index.ts';
+import { kafkaServer, redisServer } from '../../src/index.ts';
 
 const client = (name: string, port: number): NodeProcess =>
   nodeProcess(new URL(`${name}-client.ts`, import.meta.url), { waitFor: [`server:${port}`] });
@@ -11,14 +11,11 @@ const client = (name: string, port: number): NodeProcess =>
 const run = (scenario: ReturnType<typeof defineScenario>, seed = '1', bug?: string): Promise<RunReport> =>
   callFromEventLoop(() => runSeed(scenario, seed, bug === undefined ? {} : { bug }));
 
-it.each([
-  ['nats', natsServer(), 4222],
-  ['kafka', kafkaServer(), 9092],
-])('serves a client of %s', async (name, server, port) => {
+it('serves a client of Kafka', async () => {
   const report = await run(
     defineScenario({
-      name: `test/${name}`,
-      nodes: { server, client: client(name, port) },
+      name: 'test/kafka',
+      nodes: { server: kafkaServer(), client: client('kafka', 9092) },
       faults: [],
       duration: 10 * SECOND,
     }),

@@ -1,0 +1,82 @@
+/** What etcd and NATS share: the nodes of a group start without data, and form a cluster by themselves. */
+import path from 'node:path';
+import { checkOptionTypes } from '@barksim/processes';
+import { digestOf, type NodeProcess } from '@barksim/services/internal';
+import { checkOptionNames, ContractError, SECOND, type OptionNames } from '@barksim/sim-core';
+import { isRecord } from '../database/options.ts';
+import type { PortOptions } from '../listen.ts';
+import {
+  checkInstallationOptions,
+  findInstallation,
+  type InstallationOptions,
+  type Product,
+} from '../real/installation.ts';
+import type { NodeLaunch, ServerPlace, ServerSetup } from '../real/launch.ts';
+import type { CreateProtocol } from '../real/protocol.ts';
+import { realServer } from '../real/real-server.ts';
+import { HealthProbe, type HealthCheck } from './health-probe.ts';
+
+export interface ClusterOptions extends Partial<PortOptions>, Pick<InstallationOptions, 'binary'> {
+  readonly settings?: object;
+}
+
+export interface ClusterRecipe {
+  readonly product: Product;
+  /** The main port. */
+  readonly port: number;
+  /** The settings on which the simulation depends. */
+  readonly fixedSettings: readonly string[];
+  /** Succeeds once the member can serve clients. */
+  readonly healthCheck: HealthCheck;
+  forNode(place: ServerPlace): NodeLaunch;
+}
+
+const OPTION_NAMES: OptionNames<ClusterOptions> = { port: true, failures: true, binary: true, settings: true };
+/** The default of Go, in which both servers are written. */
+const KEEP_ALIVE_MILLIS = 15_000;
+const HEAD_START_MICROS = 5 * SECOND;
+
+/** Throws ContractError if an option is unknown or has the wrong type. `caller` is such as `etcdServer()`. */
+export function checkClusterOptions(options: ClusterOptions, caller: string): void {
+  checkOptionNames(options, OPTION_NAMES, caller);
+  checkOptionTypes(options, { settings: [isRecord, 'values by name'] });
+}
+
+/** `base` is the directory of relative paths. */
+export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, base: string): NodeProcess {
+  const { product, port, forNode } = recipe;
+  const { binary, failures, settings = {} } = options;
+  checkInstallationOptions(product, options);
+  refuseFixedSettings(recipe, settings);
+  const setup: ServerSetup = {
+    digest: digestOf(product.name, port, binary, settings),
+    prepare() {
+      const installation = findInstallation(product, { ...(binary && { binary: path.resolve(base, binary) }) });
+      return { launch: { installation, args: [], port }, image: new Map() };
+    },
+    forNode,
+  };
+  const server = realServer({
+    listening: { port, keepAliveMillis: KEEP_ALIVE_MILLIS, ...(failures && { failures }) },
+    describe: () => setup,
+    createProtocol: waitingFor(recipe.healthCheck),
+  });
+  return Object.assign(server, { ready: { port } });
+}
+
+function refuseFixedSettings({ product, fixedSettings }: ClusterRecipe, settings: object): void {
+  const name = fixedSettings.find((each) => Object.hasOwn(settings, each));
+  if (name === undefined) return;
+  throw new ContractError(
+    `barksim decides the setting '${name}' of ${product.name}: remove it. For another port, use the option \`port\``,
+  );
+}
+
+/** Only the first boot waits for the cluster. After a restart, clients meet a member that is still catching up. */
+function waitingFor(check: HealthCheck): CreateProtocol {
+  return (link, { place }, previous) => {
+    if (previous !== undefined) return {};
+    const probe = new HealthProbe(link, check);
+    return { isReady: () => probe.poll(), headStartMicros: place.peers.length === 1 ? HEAD_START_MICROS : 0 };
+  };
+}

@@ -1,0 +1,64 @@
+/** The real etcd. */
+import { baseDirectoryOf } from '@barksim/processes';
+import type { NodeProcess } from '@barksim/services';
+import { checkArguments, rememberCaller } from '@barksim/sim-core';
+import type { Product } from '../real/installation.ts';
+import type { NodeLaunch, ServerPlace } from '../real/launch.ts';
+import { checkClusterOptions, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
+
+export interface EtcdOptions extends ClusterOptions {
+  /** Flags of etcd without their dashes, such as `{ 'snapshot-count': 10 }`. */
+  readonly settings?: Readonly<Record<string, string | number | boolean>>;
+}
+
+export const ETCD: Product = {
+  name: 'etcd',
+  programs: ['etcd'],
+  variable: 'BARKSIM_ETCD',
+  packages: { apt: 'etcd-server', dnf: 'etcd', conda: 'etcd' },
+  versions: [3],
+  foldersOf: () => [],
+  readVersion: (output) => /etcd Version: \d\S*/.exec(output)?.[0].replace('Version: ', ''),
+};
+
+const PEER_PORT = 2380;
+
+/** The flags that place a member in the simulation. `port` is the one for clients. */
+const FIXED_FLAGS: Readonly<Record<string, (place: ServerPlace, port: number) => string>> = {
+  name: ({ name }) => name,
+  'data-dir': () => '/data',
+  'listen-client-urls': (_place, port) => `http://0.0.0.0:${port}`,
+  'advertise-client-urls': ({ name }, port) => `http://${name}:${port}`,
+  'listen-peer-urls': () => `http://0.0.0.0:${PEER_PORT}`,
+  'initial-advertise-peer-urls': ({ name }) => `http://${name}:${PEER_PORT}`,
+  'initial-cluster': ({ peers }) => peers.map((peer) => `${peer}=http://${peer}:${PEER_PORT}`).join(','),
+};
+
+/**
+ * The real etcd, which must be installed, and runs only on Linux. The nodes of its group form one cluster. Port 2379.
+ *
+ * @example
+ * import { etcdServer } from 'barksim/servers';
+ *
+ * const nodes = { etcd: [3, etcdServer({ settings: { 'snapshot-count': 10 } })] };
+ */
+export function etcdServer(options: EtcdOptions = {}): NodeProcess {
+  const base = baseDirectoryOf(etcdServer);
+  return checkArguments(rememberCaller(etcdServer), () => {
+    checkClusterOptions(options, 'etcdServer()');
+    const { port = 2379, settings = {} } = options;
+    const recipe: ClusterRecipe = {
+      product: ETCD,
+      port,
+      fixedSettings: Object.keys(FIXED_FLAGS),
+      healthCheck: { port, path: '/health' },
+      forNode: (place) => launchMember(place, port, settings),
+    };
+    return clusterServer(recipe, options, base);
+  });
+}
+
+function launchMember(place: ServerPlace, port: number, settings: object): NodeLaunch {
+  const fixed = Object.entries(FIXED_FLAGS).map(([name, valueAt]) => [name, valueAt(place, port)]);
+  return { args: [...fixed, ...Object.entries(settings)].map(([name, value]) => `--${name}=${value}`) };
+}

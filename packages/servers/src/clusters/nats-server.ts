@@ -1,0 +1,69 @@
+/** The real NATS, with JetStream. */
+import { baseDirectoryOf } from '@barksim/processes';
+import type { NodeProcess } from '@barksim/services';
+import { checkArguments, rememberCaller } from '@barksim/sim-core';
+import type { Product } from '../real/installation.ts';
+import type { NodeLaunch, ServerPlace } from '../real/launch.ts';
+import { checkClusterOptions, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
+
+export interface NatsOptions extends ClusterOptions {
+  /** Entries of the server's configuration file, such as `{ jetstream: { sync_interval: 'always' } }`. */
+  readonly settings?: Readonly<Record<string, unknown>>;
+}
+
+export const NATS: Product = {
+  name: 'NATS',
+  programs: ['nats-server'],
+  variable: 'BARKSIM_NATS',
+  packages: { apt: 'nats-server' },
+  versions: [2],
+  foldersOf: () => ['/usr/sbin'],
+  readVersion: (output) => /nats-server: v\d\S*/.exec(output)?.[0].replace('nats-server: v', 'NATS '),
+};
+
+const ROUTE_PORT = 6222;
+const MONITORING_PORT = 8222;
+const CONFIGURATION_FILE = 'nats.conf';
+const FIXED_SETTINGS = ['server_name', 'host', 'port', 'listen', 'http', 'http_port', 'store_dir', 'cluster'];
+
+/**
+ * The real NATS with JetStream, which must be installed, and runs only on Linux. The nodes of its group form one cluster.
+ * Port 4222.
+ *
+ * @example
+ * import { natsServer } from 'barksim/servers';
+ *
+ * const nodes = { nats: [3, natsServer({ settings: { max_payload: 4096 } })] };
+ */
+export function natsServer(options: NatsOptions = {}): NodeProcess {
+  const base = baseDirectoryOf(natsServer);
+  return checkArguments(rememberCaller(natsServer), () => {
+    checkClusterOptions(options, 'natsServer()');
+    const { port = 4222, settings = {} } = options;
+    const recipe: ClusterRecipe = {
+      product: NATS,
+      port,
+      fixedSettings: FIXED_SETTINGS,
+      healthCheck: { port: MONITORING_PORT, path: '/healthz' },
+      forNode: (place) => launchMember(place, port, settings),
+    };
+    return clusterServer(recipe, options, base);
+  });
+}
+
+function launchMember({ name, peers }: ServerPlace, port: number, settings: Record<string, unknown>): NodeLaunch {
+  const routes = peers.filter((peer) => peer !== name).map((peer) => `nats://${peer}:${ROUTE_PORT}`);
+  const configuration = {
+    jetstream: true,
+    ...settings,
+    server_name: name,
+    port,
+    http_port: MONITORING_PORT,
+    store_dir: '/data',
+    ...(routes.length > 0 && { cluster: { name: 'barksim', port: ROUTE_PORT, routes } }),
+  };
+  return {
+    args: ['--config', CONFIGURATION_FILE],
+    files: { [CONFIGURATION_FILE]: JSON.stringify(configuration, undefined, 2) },
+  };
+}
