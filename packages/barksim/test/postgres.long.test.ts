@@ -1,5 +1,5 @@
 /** The command line with the real PostgreSQL: failure files without a server, and the ends of a campaign. */
-import type { ChildProcess } from 'node:child_process';
+import { execFileSync, type ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -132,6 +132,15 @@ describe('a failure file', () => {
     expect(stdout + stderr).toContain('the real PostgreSQL runs only on Linux');
   });
 
+  it('replays on a machine that forbids ptrace, where a campaign is one error', async () => {
+    const [whole] = await failuresOf('race');
+    const env = { LD_PRELOAD: inProject('forbid-ptrace.so') };
+    execFileSync('cc', ['-shared', '-fPIC', '-o', env.LD_PRELOAD, path.join(PACKAGE, 'test/support/forbid-ptrace.c')]);
+    expect(await replay(whole, env)).toMatchObject({ outcome: 'reproduced' });
+    const ended = await barksim(['fuzz', 'race', '--workers', '2'], { env });
+    expect(statusWithOnly('this machine forbids ptrace', ended)).toBe(2);
+  });
+
   it('with a credential in its tape causes one warning, and its page has no tape', async () => {
     const { stderr } = await barksim(['fuzz', 'login', '--seeds', '2', '--workers', '1', '--out', 'out']);
     expect(stderr.match(/has a credential that db has sent/g)).toHaveLength(1);
@@ -209,18 +218,18 @@ describe('a server', () => {
     barksim(args, { env: { TMPDIR: inProject('tmp') }, onStart });
 
   /** Sends a signal while the server works on a query, and waits until all its processes are gone. */
-  async function interrupt(target: 'barksim' | 'scheduler', signal: NodeJS.Signals): Promise<Ended> {
+  async function interrupt(target: 'barksim' | 'supervisor', signal: NodeJS.Signals): Promise<Ended> {
     fs.chmodSync(workingDirectory(), 0o755);
     fs.mkdirSync(inProject('tmp'));
     fs.chmodSync(inProject('tmp'), 0o1777);
     let pid = 0;
     const ended = inTemporaryFolder(['run', 'hanging'], (child) => void (pid = child.pid!));
-    const scheduler = await vi.waitFor(() => {
+    const supervisor = await vi.waitFor(() => {
       const processes = listServerProcesses(pid);
       expect(processes.map(({ title }) => title).join()).toContain('[local] DO');
       return processes.find(({ parent }) => parent === pid)!;
     }, WAITING);
-    process.kill(target === 'barksim' ? pid : scheduler.pid, signal);
+    process.kill(target === 'barksim' ? pid : supervisor.pid, signal);
     await ended;
     await vi.waitFor(() => expect(listServerProcesses(pid)).toEqual([]), WAITING);
     return ended;
@@ -235,8 +244,8 @@ describe('a server', () => {
     },
   );
 
-  it('is an error if its scheduler is killed, and the next start removes its directory', async () => {
-    expect(statusWithOnly('was killed from outside', await interrupt('scheduler', 'SIGKILL'))).toBe(3);
+  it('is an error if its supervisor is killed, and the next start removes its directory', async () => {
+    expect(statusWithOnly('was killed from outside', await interrupt('supervisor', 'SIGKILL'))).toBe(3);
     const [stale] = directories();
     expect(stale).toBeDefined();
     await inTemporaryFolder(['run', 'idle']);
@@ -261,7 +270,7 @@ describe('a server', () => {
 
   it('is an error if it hangs', async () => {
     const ended = await barksim(['fuzz', 'hanging', '--workers', '2']);
-    expect(statusWithOnly('is still busy after 20 s of wall-clock time with "Q', ended)).toBe(3);
+    expect(statusWithOnly('is still busy after 20 s of processor time with "Q', ended)).toBe(3);
   });
 
   it('is one error if it or the compiler is missing', async () => {

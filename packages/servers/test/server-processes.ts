@@ -12,7 +12,7 @@ export interface ServerProcess {
   socketInodes(): string[];
 }
 
-/** Returns the live processes of the servers that the process `owner` has started, including their schedulers. */
+/** Returns the live processes of the servers that the process `owner` has started, including their supervisors. */
 export function listServerProcesses(owner: number): ServerProcess[] {
   return fs.readdirSync('/proc').flatMap((pid) => {
     try {

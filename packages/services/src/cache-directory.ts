@@ -28,7 +28,7 @@ export function markUsed(file: string): void {
 export function removeLeastUsed(directory: string): void {
   ignoringErrors(() => {
     // The directory may be one in which the user has other files.
-    const names = fs.readdirSync(directory).filter((name) => /-[\da-f]{16}\.(?:so|image|json)/.test(name));
+    const names = fs.readdirSync(directory).filter((name) => /-[\da-f]{16}\.(?:bin|image|json)/.test(name));
     const files = names.map((name) => path.join(directory, name));
     const newestFirst = files.toSorted((left, right) => fs.statSync(right).mtimeMs - fs.statSync(left).mtimeMs);
     for (const file of newestFirst.slice(MAX_FILES)) fs.rmSync(file);

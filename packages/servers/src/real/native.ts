@@ -105,7 +105,7 @@ function listSources({ folder }: Part): string[] {
 
 function nameOf(part: Part, arch: string): string {
   const digest = digestOf(listSources(part).map((name) => fs.readFileSync(inNative(part.folder, name), 'utf8')));
-  return `${part.folder}-${arch}-${digest}`;
+  return `${part.folder}-${arch}-${digest}.bin`;
 }
 
 function compile(part: Part, { compiler }: Target): Buffer {

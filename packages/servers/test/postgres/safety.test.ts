@@ -89,9 +89,9 @@ it.each([
 
 it('gives a name to a user id that has none, which initdb needs', () => {
   const folder = writeFiles({ 'name.c': '#include <pwd.h>\nint main(void) { return getpwuid(1987654321) == 0; }' });
-  copyLibrary(`${folder}/lockstep.so`);
+  copyLibrary(folder);
   const statusOf = (command: string): number | null => spawnSync(command, { cwd: folder, shell: true }).status;
-  expect(['cc name.c', './a.out', 'LD_PRELOAD=./lockstep.so ./a.out'].map(statusOf)).toEqual([0, 1, 0]);
+  expect(['cc name.c', './a.out', 'LD_PRELOAD=./preload.so ./a.out'].map(statusOf)).toEqual([0, 1, 0]);
 });
 
 it('is an error if a query reads the real machine, and so two runs differ', async () => {
@@ -104,7 +104,7 @@ it('is an error if a query reads the real machine, and so two runs differ', asyn
 
 it.each([
   ['an idle session', ({ title }: ServerProcess) => title.includes('idle in transaction')],
-  ['the scheduler', ({ parent }: ServerProcess) => parent === process.pid],
+  ['the supervisor', ({ parent }: ServerProcess) => parent === process.pid],
 ])('is an error if %s is killed from outside, and the next run has a new server', async (_name, isVictim) => {
   const checks = afterOneSecond((processes) => processes.filter(isVictim).forEach(killAndWait));
   const code = "await ask(await connect(), 'begin; lock account'); await sleep(60_000)";

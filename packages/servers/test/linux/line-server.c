@@ -1,0 +1,65 @@
+/* line-server PORT...: greets each client with the name of its host, carries out one command, and closes the connection. */
+#define _GNU_SOURCE
+#include <arpa/inet.h>
+#include <errno.h>
+#include <netdb.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+enum { LINE_BYTES = 256 };
+
+static int listen_on(int port) {
+  int fd = socket(AF_INET, SOCK_STREAM, 0);
+  struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(port)};
+  if (bind(fd, (void *)&address, sizeof address) != 0 || listen(fd, 8) != 0) abort();
+  return fd;
+}
+
+static void copy_once(int from, int to) {
+  char line[LINE_BYTES];
+  dprintf(to, "%.*s", (int)read(from, line, sizeof line), line);
+}
+
+/* Passes on the greeting of another server. */
+static void visit(int client, const char *host, const char *port) {
+  struct addrinfo *found;
+  int fd = socket(AF_INET, SOCK_STREAM, 0);
+  if (getaddrinfo(host, port, &(struct addrinfo){.ai_family = AF_INET}, &found) != 0) dprintf(client, "unknown");
+  else if (connect(fd, found->ai_addr, found->ai_addrlen) != 0) dprintf(client, "%s", strerror(errno));
+  else copy_once(fd, client);
+  close(fd);
+}
+
+static void give_up(int code) {
+  fprintf(stderr, "giving up\n");
+  exit(code);
+}
+
+static void serve(int client) {
+  char host[LINE_BYTES], line[LINE_BYTES] = "", verb[LINE_BYTES] = "", first[LINE_BYTES], second[LINE_BYTES];
+  gethostname(host, sizeof host);
+  dprintf(client, "%s:", host);
+  if (read(client, line, sizeof line - 1) > 0) sscanf(line, "%s %s %s", verb, first, second);
+  if (strcmp(verb, "visit") == 0) visit(client, first, second);
+  if (strcmp(verb, "read") == 0) copy_once(fileno(fopen(first, "r")), client);
+  if (strcmp(verb, "env") == 0) dprintf(client, "%s", getenv(first));
+  if (strcmp(verb, "unsupported") == 0) syscall(SYS_acct, NULL);
+  if (strcmp(verb, "exit") == 0) give_up(atoi(first));
+  for (volatile long count = 0; strcmp(verb, "spin") == 0; count += 1) {}
+  close(client);
+}
+
+int main(int count, char **arguments) {
+  if (count == 1) give_up(2);
+  /* The boot takes virtual time. */
+  sleep(1);
+  struct pollfd listeners[count - 1];
+  for (int i = 0; i < count - 1; i += 1) listeners[i] = (struct pollfd){listen_on(atoi(arguments[i + 1])), POLLIN};
+  while (poll(listeners, count - 1, -1) > 0)
+    for (int i = 0; i < count - 1; i += 1)
+      if (listeners[i].revents != 0) serve(accept(listeners[i].fd, NULL, NULL));
+}

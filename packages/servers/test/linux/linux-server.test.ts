@@ -1,0 +1,139 @@
+/** `linuxServer` and the relay, with `line-server.c` as the program. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { defineScenario } from '@barksim/authoring';
+import { nodeProcess } from '@barksim/services';
+import { SECOND, type Fault, type Scenario } from '@barksim/sim-core';
+import { skipForMissing } from '../../../../test-kit.ts';
+import { linuxServer, type LinuxServerOptions } from '../../src/index.ts';
+import { ServerLink } from '../../src/real/server-link.ts';
+import { SupervisedServer } from '../../src/real/supervised-server.ts';
+import { run, writeFiles } from '../postgres/run-sql.ts';
+
+/** The user of a server must be able to enter it. */
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-program-'));
+fs.chmodSync(folder, 0o755);
+afterAll(() => fs.rmSync(folder, { recursive: true }));
+const command = path.join(folder, 'line-server');
+
+/** `ask` sends its line after the greeting, and prints all that it gets. */
+const PRELUDE = `
+  import net from 'node:net';
+  import { setTimeout as sleep } from 'node:timers/promises';
+  const ask = (line, host = 'server1', port = 7000) => new Promise((resolve) => {
+    let text = '';
+    const socket = net.connect(port, host).once('data', () => socket.write(line));
+    socket.on('data', (bytes) => (text += bytes)).on('error', ({ code }) => (text ||= code));
+    socket.on('close', () => resolve(console.log('> ' + text)));
+  });
+`;
+
+function scenarioOf(code: string, options: Partial<LinuxServerOptions> = {}, faults: Fault[] = []): Scenario {
+  const server = linuxServer({ command, args: ['7000', '7001'], port: 7000, ...options });
+  const file = path.join(writeFiles({ 'client.mjs': PRELUDE + code }), 'client.mjs');
+  const client = nodeProcess(file, { waitFor: ['server1:7000', 'server2:7000'] });
+  return defineScenario({ name: 'test/linux', nodes: { server: [2, server], client }, faults, duration: '10s' });
+}
+
+async function printedBy(...args: Parameters<typeof scenarioOf>): Promise<readonly string[]> {
+  const { report, printed } = await run(scenarioOf(...args));
+  expect(report.violations).toEqual([]);
+  return printed;
+}
+
+it.each<[object, string]>([
+  [{ port: undefined }, 'linuxServer() needs `command` and `port`'],
+  [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
+  [{ args: '-v' }, 'expected a list of strings'],
+  [{ files: { '../outside': '' } }, 'expected texts by relative path'],
+])('refuses the options %o', (options, message) => {
+  expect(() => linuxServer({ command: 'memcached', port: 1, ...options })).toThrow(message);
+});
+
+it('names a program that is not installed', () => {
+  expect(() => scenarioOf('', { command: 'no-such-server' }).prepare!()).toThrow("needs the program 'no-such-server'");
+});
+
+describe('a Linux program', () => {
+  beforeEach((context) => {
+    if (process.platform === 'linux' && !fs.existsSync(command))
+      spawnSync('cc', ['-o', command, path.join(import.meta.dirname, 'line-server.c')]);
+    if (!fs.existsSync(command)) skipForMissing(context, 'a C compiler', 'run `npm run install-test-tools` on Linux');
+  });
+
+  it('greets its clients at all its ports, once it has booted', async () => {
+    const code = `console.log('> ' + (performance.timeOrigin + performance.now()) % 10_000);
+      for (const port of [7000, 7001, 7002]) await ask('hello', 'server2', port);`;
+    const [millis, ...replies] = await printedBy(code);
+    expect(Number(millis)).toBeGreaterThanOrEqual(1_000);
+    expect(replies).toEqual(['server2:', 'server2:', 'ECONNREFUSED']);
+  });
+
+  it('gets the files and the variables of its node', async () => {
+    const code = "await ask('read /data/conf/peers'); await ask('env INDEX', 'server2')";
+    const printed = await printedBy(code, {
+      files: ({ peers }) => ({ 'conf/peers': peers.join() }),
+      env: ({ index }) => ({ INDEX: String(index) }),
+    });
+    expect(printed).toEqual(['server1:server1,server2', 'server2:1']);
+  });
+
+  it('connects to other nodes by their names', async () => {
+    const code = "for (const to of ['server2 7001', 'server2 7002', 'example.com 80']) await ask('visit ' + to)";
+    expect(await printedBy(code)).toEqual(['server1:server2:', 'server1:Connection refused', 'server1:unknown']);
+  });
+
+  it('waits for a peer that is paused', async () => {
+    const code = "await sleep(2000); await ask('visit server2 7000'); console.log('> ' + new Date().getSeconds())";
+    const pause: Fault = { kind: 'pause', nodes: [1], at: 2 * SECOND, until: 6 * SECOND };
+    expect(await printedBy(code, {}, [pause])).toEqual(['server1:server2:', '6']);
+  });
+
+  it('fails the run if it exits with an error, and the tapes replay that', async () => {
+    const scenario = scenarioOf("await ask('visit server2 7000'); await ask('exit 3')");
+    const { violations, plan, tapes, fingerprint } = (await run(scenario)).report;
+    expect(violations[0]!.seen).toMatch(/server1 exits with code 3.*giving up/s);
+    const { report } = await run(scenario, '1', { plan: { ...plan, tapes: tapes! } });
+    expect([report.fingerprint, report.hasLeftTapes]).toEqual([fingerprint, undefined]);
+  });
+
+  it('is an error of the harness if it does not start', async () => {
+    await expect(printedBy('', { args: [] })).rejects.toThrow(/line-server does not start.*giving up/s);
+  });
+
+  it('is an error of the harness if it fails after a call that the supervisor refuses', async () => {
+    await expect(printedBy("await ask('unsupported'); await ask('exit 1')")).rejects.toThrow(
+      /has failed. barksim does not support its calls of .*acct/,
+    );
+  });
+
+  it('is an error of the harness if two runs differ, which says where', async () => {
+    const file = path.join(folder, 'changing');
+    const scenario = scenarioOf(`await ask('read ${file}')`);
+    fs.writeFileSync(file, 'first');
+    await run(scenario);
+    fs.writeFileSync(file, 'second');
+    await expect(run(scenario)).rejects.toThrow(
+      /not deterministic: it replies differently to "read .*" \(at 1\.\d+s\) in two equal runs of server1/,
+    );
+  });
+
+  it('is an error of the harness if it spins, which says where', () => {
+    const installation = { name: 'It', major: 0, binary: command, identity: '' };
+    const server = new SupervisedServer({ installation, args: ['7000'], port: 7000 }, new Map(), ['--patience', '300']);
+    onTestFinished(() => server.close());
+    const link = new ServerLink({
+      exchange: (request) => server.exchange(request),
+      readClock: () => ({ monotonicMicros: 0, wallMicros: 0, syncMicros: 0 }),
+      identity: { name: 'server', addresses: { server: '10.0.0.1' } },
+      port: 7000,
+    });
+    link.boot(0);
+    link.runUntil(() => link.isListening, 2 * SECOND);
+    const connection = link.connect({ onData() {}, onClose() {} });
+    expect(() => link.send(connection, 'spin')).toThrow(/^It is still busy .* with "spin": .*line-server/);
+  });
+});
