@@ -48,6 +48,8 @@ export interface RunOptions {
   readonly lastEvents?: number;
   /** Counts the lines and error handlers that processes reach. The run stays the same. */
   readonly codeCoverage?: boolean;
+  /** Whether the report has the tapes of real servers even without a violation. */
+  readonly savesTapes?: boolean;
 }
 
 /** The result of a run. */
@@ -94,7 +96,7 @@ export interface RunReport {
   readonly codeCoverage?: CodeCoverage;
   /** The plan, with roles replaced by the nodes that had them. A replay then affects the same nodes. */
   readonly plan: Plan;
-  /** The replies of real servers, by node. Only if there is a violation. */
+  /** The replies of real servers, by node. Only if there is a violation, or with `savesTapes`. */
   readonly tapes?: Readonly<Record<string, string>>;
   /** The nodes whose tapes have a credential. Tapes are not masked. */
   readonly tapesWithCredentials?: readonly string[];

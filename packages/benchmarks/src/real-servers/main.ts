@@ -1,0 +1,111 @@
+/**
+ * Tests whether the real servers are deterministic on a busy machine, and measures their processor time. Each seed runs in
+ * two processes of an ordinary user. The second one has another order of seeds, and limits like those of Docker. The
+ * fingerprints and all replies of the servers must be the same.
+ *
+ *     node packages/benchmarks/dist/real-servers/main.js [NAME...] [--seeds 1..200] [--busy-loops 2]
+ */
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import readline from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { markdown, parseCount, refuse } from '../script.ts';
+import { Comparison } from './comparison.ts';
+import type { Job, Message, SeedResult } from './runner.ts';
+
+const SCENARIOS = new URL('../../real-servers/', import.meta.url);
+const SUFFIX = '.sim.mjs';
+const RUNNER = [process.execPath, fileURLToPath(new URL('runner.js', import.meta.url))];
+/** Both processes need the same images, and the user nobody has no cache of its own. */
+const CACHE = fileURLToPath(new URL('../../node_modules/.cache/real-servers', import.meta.url));
+const LIKE_DOCKER = path.join(CACHE, `like-docker-${process.pid}`);
+const NOBODY = 65_534;
+const IS_ROOT = process.getuid?.() === 0;
+const SEEDS_PER_LINE = 10;
+const HEAD = ['scenario', 'equal pairs', 'distinct runs', 'boot and setup', 'seed', 'virtual time of a seed'];
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { seeds: { type: 'string', default: '200' }, 'busy-loops': { type: 'string', default: '2' } },
+});
+const names = chooseScenarios(positionals);
+const seeds = parseSeeds(values.seeds);
+const loopCount = parseCount('busy-loops', values['busy-loops'], 0);
+
+prepareCache();
+for (let i = 0; i < loopCount; i += 1) new Worker('for (;;);', { eval: true }).unref();
+const rows: string[][] = [];
+for (const name of names) rows.push(await compare(name));
+console.log(`\nBusy loops: ${loopCount}. Boots and seeds are mean processor times, with the servers.\n`);
+console.log(markdown(HEAD, rows).join('\n'));
+
+function chooseScenarios(chosen: readonly string[]): readonly string[] {
+  const all = fs.readdirSync(SCENARIOS).flatMap((file) => (file.endsWith(SUFFIX) ? path.basename(file, SUFFIX) : []));
+  const unknown = chosen.find((name) => !all.includes(name));
+  if (unknown !== undefined) refuse(`unknown scenario "${unknown}": expected one of ${all.join(', ')}`);
+  return chosen.length > 0 ? chosen : all;
+}
+
+function parseSeeds(typed: string): number[] {
+  const [, first = '1', last] = /^(?:(\d{1,8})\.\.)?(\d{1,8})$/.exec(typed) ?? [];
+  const count = Number(last) - Number(first) + 1;
+  if (!(count > 0)) refuse(`invalid --seeds "${typed}": expected a count, or a range such as 1..200`);
+  return Array.from({ length: count }, (_, index) => Number(first) + index);
+}
+
+function prepareCache(): void {
+  fs.mkdirSync(CACHE, { recursive: true });
+  execFileSync('cc', ['-o', LIKE_DOCKER, fileURLToPath(new URL('like-docker.c', SCENARIOS))]);
+  process.on('exit', () => fs.rmSync(LIKE_DOCKER));
+  if (IS_ROOT) fs.chownSync(CACHE, NOBODY, NOBODY);
+}
+
+/** Returns the row of the table. */
+async function compare(name: string): Promise<string[]> {
+  const url = new URL(name + SUFFIX, SCENARIOS).href;
+  const comparison = new Comparison();
+  const times = { boot: '–', seed: '–' };
+  const onResult = (message: Message): void => {
+    if (message.type === 'result') addResult(name, comparison, message);
+  };
+  const swapped = seeds.map((seed, index) => seeds[index % 2 === 0 ? index + 1 : index - 1] ?? seed);
+  let second: Promise<void> | undefined;
+  await run(RUNNER, { url, seeds, measuresBoot: true }, (message) => {
+    if (message.type === 'prepared')
+      second = run([LIKE_DOCKER, ...RUNNER], { url, seeds: swapped, measuresBoot: false }, onResult);
+    else if (message.type === 'time') times[message.of] = `${message.seconds.toFixed(2)} s`;
+    else onResult(message);
+  });
+  await second;
+  const { compared, mismatches, distinctCount, meanVirtualSeconds } = comparison;
+  if (mismatches.length > 0) process.exitCode = 3;
+  const equal = `${compared.length - mismatches.length} of ${seeds.length}`;
+  const virtual = compared.length === 0 ? '–' : `${meanVirtualSeconds.toFixed(0)} s`;
+  console.log(`${name}: ${equal} pairs are equal; boot and setup ${times.boot}, seed ${times.seed}`);
+  return [name, equal, String(distinctCount), times.boot, times.seed, virtual];
+}
+
+function addResult(name: string, comparison: Comparison, result: SeedResult): void {
+  const different = comparison.add(result);
+  if (different === undefined) return;
+  if (different.length > 0) console.log(`${name}: MISMATCH in seed ${result.seed}: ${different.join(', ')}`);
+  else if (result.verdict !== 'pass') console.log(`${name}: seed ${result.seed} has the verdict ${result.verdict}`);
+  const count = comparison.compared.length;
+  if (count % SEEDS_PER_LINE === 0) console.log(`${name}: ${count} of ${seeds.length} seeds have run twice`);
+}
+
+/** A runner that fails prints its error. The other scenarios still run. */
+async function run([program, ...args]: readonly string[], job: Job, onMessage: (message: Message) => void) {
+  const child = spawn(program!, [...args, JSON.stringify(job)], {
+    ...(IS_ROOT && { uid: NOBODY, gid: NOBODY }),
+    env: { ...process.env, BARKSIM_CACHE: CACHE },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  readline.createInterface(child.stdout).on('line', (line) => onMessage(JSON.parse(line) as Message));
+  const [status] = await once(child, 'close');
+  if (status !== 0) process.exitCode = 3;
+}

@@ -1,0 +1,63 @@
+/** The process that runs each seed of one scenario once. Its argument is a `Job`, and it prints a `Message` on each line. */
+import { createHash } from 'node:crypto';
+import { runSeed, SECOND, type RunReport, type Scenario } from 'barksim';
+import { treeSeconds } from './tree-time.ts';
+
+export interface Job {
+  readonly url: string;
+  readonly seeds: readonly number[];
+  readonly measuresBoot: boolean;
+}
+
+export interface SeedResult {
+  readonly seed: number;
+  /** The fingerprint, and a hash of each tape. */
+  readonly digests: Readonly<Record<string, string>>;
+  readonly verdict: RunReport['verdict'];
+  readonly virtualSeconds: number;
+}
+
+/** The times are mean processor times. */
+export type Message =
+  | { readonly type: 'prepared' }
+  | ({ readonly type: 'result' } & SeedResult)
+  | { readonly type: 'time'; readonly of: 'boot' | 'seed'; readonly seconds: number };
+
+const BOOT_SEEDS = [1, 2, 3];
+
+const { url, seeds, measuresBoot } = JSON.parse(process.argv[2]!) as Job;
+const scenario: Scenario = (await import(url)).default;
+
+// This builds the images, and learns the profile.
+await runSeed(scenario, '0', { maxEvents: 1, checksEnd: false });
+send({ type: 'prepared' });
+send({ type: 'time', of: 'seed', seconds: await measure(seeds, runAndReport) });
+if (measuresBoot) send({ type: 'time', of: 'boot', seconds: await measure(BOOT_SEEDS, boot) });
+
+function send(message: Message): void {
+  console.log(JSON.stringify(message));
+}
+
+async function measure(all: readonly number[], run: (seed: number) => Promise<unknown>): Promise<number> {
+  const startSeconds = treeSeconds();
+  for (const seed of all) await run(seed);
+  return (treeSeconds() - startSeconds) / all.length;
+}
+
+async function runAndReport(seed: number): Promise<void> {
+  const report = await runSeed(scenario, String(seed), { savesTapes: true }).catch((cause: unknown) => {
+    throw new Error(`seed ${seed} of ${scenario.name} cannot run`, { cause });
+  });
+  const { fingerprint, tapes, verdict, simulatedMicros } = report;
+  if (tapes === undefined) throw new Error(`${scenario.name} has no real server`);
+  const digests: Record<string, string> = { fingerprint };
+  for (const [node, tape] of Object.entries(tapes))
+    digests[`tape of ${node}`] = createHash('sha256').update(tape).digest('hex');
+  send({ type: 'result', seed, digests, verdict, virtualSeconds: simulatedMicros / SECOND });
+}
+
+/** Runs until the setup has ended. Without a test, it runs for a second. */
+function boot(seed: number): Promise<RunReport> {
+  const profile = scenario.learning?.profile as { pace?: { readyMicros: number } } | undefined;
+  return runSeed(scenario, String(seed), { untilMicros: profile?.pace?.readyMicros ?? SECOND, checksEnd: false });
+}
