@@ -291,6 +291,9 @@ importers:
         specifier: 8.23.3
         version: 8.23.3
     devDependencies:
+      ioredis:
+        specifier: 6.2.0
+        version: 6.2.0
       pg:
         specifier: 8.23.1
         version: 8.23.1

@@ -18,7 +18,7 @@ import type { KafkaSettings } from './kafka/server.ts';
 import type { PortOptions } from './listen.ts';
 import type { LoadBalancerSettings } from './load-balancer/server.ts';
 import type { InstallationOptions } from './real/installation.ts';
-import { realRedis } from './redis/real-redis.ts';
+import { realRedis, type RealRedisOptions } from './redis/real-redis.ts';
 import type { RedisSettings } from './redis/server.ts';
 import { SETTINGS_VARIABLE } from './settings.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './smtp/contract.ts';
@@ -32,11 +32,12 @@ export type { PostgresOptions } from './postgres/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
 export type { ServerPlace } from './real/launch.ts';
 export { linuxServer, type LinuxServerOptions } from './real/linux-server.ts';
+export { redisSentinel, type SentinelOptions } from './redis/sentinel.ts';
 export type { InstallationOptions, Persistence, ServerFailures, SmtpOptions };
 
 export type KafkaOptions = Partial<KafkaSettings>;
 
-export interface RedisOptions extends Partial<RedisSettings> {
+export interface RedisOptions extends Partial<RedisSettings>, RealRedisOptions {
   /** Runs the real Redis 7 or 8 instead of the model. It must be installed, and runs only on Linux. Default: false. */
   readonly real?: boolean | InstallationOptions;
 }
@@ -47,7 +48,13 @@ export interface LoadBalancerOptions {
 }
 
 const SERVER: OptionNames<PortOptions> = { port: true, failures: true };
-const REDIS: OptionNames<RedisOptions> = { ...SERVER, persistence: true, real: true };
+const REDIS: OptionNames<RedisOptions> = {
+  ...SERVER,
+  persistence: true,
+  real: true,
+  replication: true,
+  settings: true,
+};
 const KAFKA: OptionNames<KafkaOptions> = { ...SERVER, persistence: true, host: true };
 
 /** Throws ScenarioError if an option of the function `server` is unknown. */
@@ -77,7 +84,13 @@ function serverProcess(program: URL, settings: object, temporary?: TemporarySetu
 export function redisServer(options: RedisOptions = {}): NodeProcess {
   checkOptions(redisServer, options, REDIS);
   const { real = false, ...given } = options;
-  const settings: RedisSettings = { port: 6379, persistence: 'always', ...given };
+  const settings = { port: 6379, persistence: 'always', ...given } satisfies RedisSettings;
+  checkArguments(rememberCaller(redisServer), () => {
+    if (typeof (given.replication ?? false) !== 'boolean')
+      throw new ContractError('invalid `replication` of redisServer(): expected true or false');
+    if (real === false && (given.replication === true || given.settings !== undefined))
+      throw new ContractError('the model of Redis has neither `replication` nor `settings`: expected `real: true` too');
+  });
   if (real === false)
     return serverProcess(new URL('../dist/redis/main.js', import.meta.url), settings, {
       port: settings.port,

@@ -5,6 +5,7 @@ export {
   loadBalancer,
   natsServer,
   postgresServer,
+  redisSentinel,
   redisServer,
   smtpServer,
 } from '@barksim/servers';

@@ -1,6 +1,7 @@
 /** The process that runs each seed of one scenario once. Its argument is a `Job`, and it prints a `Message` on each line. */
 import { createHash } from 'node:crypto';
-import { runSeed, SECOND, type RunReport, type Scenario } from 'barksim';
+import { runSeed, SECOND } from 'barksim';
+import type { RunReport, Scenario } from '@barksim/sim-core';
 import { treeSeconds } from './tree-time.ts';
 
 export interface Job {

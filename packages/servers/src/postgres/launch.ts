@@ -67,7 +67,9 @@ export function keepAliveMillisOf(settings: Settings = {}): number {
 }
 
 export function launchOf(installation: Installation, { settings, port = 5432 }: PostgresOptions = {}): Launch {
-  const all = { ...DEFAULTS, ...settings, ...FIXED, port, ...(installation.major >= 18 && { io_method: 'sync' }) };
+  // Only the first primary of a run waits for standbys. A migration has none.
+  const { synchronous_standby_names: _awaited, ...ofAll } = settings ?? {};
+  const all = { ...DEFAULTS, ...ofAll, ...FIXED, port, ...(installation.major >= 18 && { io_method: 'sync' }) };
   const args = Object.entries(all).map(([name, value]) => `--${name}=${value}`);
   return { installation, args: ['-D', '.', ...args], port };
 }

@@ -1,5 +1,6 @@
 /** The options of `postgresServer`. */
-import { checkDatabaseOptions, SQL_OPTIONS, type SqlOptions } from '../database/options.ts';
+import { ContractError } from '@barksim/sim-core';
+import { checkDatabaseOptions, SQL_OPTIONS, type OptionTypes, type SqlOptions } from '../database/options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `postgresServer`. */
 export interface PostgresOptions extends SqlOptions {
@@ -9,9 +10,18 @@ export interface PostgresOptions extends SqlOptions {
   readonly database?: string;
   /** Settings of `postgresql.conf`, such as `{ max_connections: 20 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
+  /** Makes the first node of the group a primary, and the others its hot standbys. Default: false. */
+  readonly replication?: boolean;
 }
+
+const OPTION_TYPES: OptionTypes<PostgresOptions> = {
+  ...SQL_OPTIONS,
+  replication: [(value) => typeof value === 'boolean', 'true or false'],
+};
 
 /** Throws ContractError if an option is unknown or has the wrong type. */
 export function checkPostgresOptions(options: PostgresOptions): void {
-  checkDatabaseOptions(options, SQL_OPTIONS, 'postgresServer()');
+  checkDatabaseOptions(options, OPTION_TYPES, 'postgresServer()');
+  if (options.settings?.['synchronous_standby_names'] && options.replication !== true)
+    throw new ContractError('each commit would wait for `synchronous_standby_names`: expected `replication: true` too');
 }

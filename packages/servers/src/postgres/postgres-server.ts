@@ -12,6 +12,7 @@ import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
 import { checkPostgresOptions, type PostgresOptions } from './options.ts';
+import { describeReplicatedPostgres, ReplicatedPostgresProtocol } from './replication.ts';
 import { describePostgres } from './setup.ts';
 import { TemporaryPostgres } from './temporary-postgres.ts';
 
@@ -39,11 +40,14 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
   });
   const { port = 5432, failures = {}, database = 'postgres', always, eventually } = options;
   const watched = { database, always: checkQueriesOf(always), eventually: checkQueriesOf(eventually), locate };
+  const [describe, Protocol] = options.replication
+    ? [describeReplicatedPostgres, ReplicatedPostgresProtocol]
+    : [describePostgres, SqlProtocol];
   const server = realServer({
     listening: { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
-    describe: () => describePostgres(options, base),
+    describe: () => describe(options, base),
     createProtocol: (link, host, previous) =>
-      new SqlProtocol({ ...watched, dialect: POSTGRES_DIALECT }, link, host, previous),
+      new Protocol({ ...watched, dialect: POSTGRES_DIALECT }, link, host, previous),
     protocolOptions: watched,
     isQuery: looksLikeSql,
     isDatabase: true,

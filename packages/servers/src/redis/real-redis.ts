@@ -4,6 +4,7 @@ import { digestOf, type Tables } from '@barksim/services/internal';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services';
 import { looksLikeSql, ValueSplitter, type RedisValue } from '@barksim/wire';
+import { isRecord } from '../database/options.ts';
 import { cached } from '../real/cache.ts';
 import { nameOfImage, packImage, type Image } from '../real/image.ts';
 import {
@@ -18,6 +19,7 @@ import { runSelfTest } from '../real/self-test.ts';
 import type { ServerLink } from '../real/server-link.ts';
 import { addNodeLaunch, type ServerSetup } from '../real/launch.ts';
 import { startServerProcess, type TemporarySetup } from '../temporary/temporary-server.ts';
+import { followRole, withReplicas } from './replication.ts';
 import type { RedisSettings } from './server.ts';
 import { tablesOfKeys } from './tables.ts';
 
@@ -32,7 +34,18 @@ export const REDIS: Product = {
   readVersion: (output) => /\w+ server v=\d[\w.]*/.exec(output)?.[0].replace('server v=', ''),
 };
 
+/** The options that the model lacks. */
+export interface RealRedisOptions {
+  /** Makes the first node of the group a primary, and the others its replicas. Needs `real`. Default: false. */
+  readonly replication?: boolean;
+  /** Settings of `redis.conf`, such as `{ 'min-replicas-to-write': 1 }`. Needs `real`. */
+  readonly settings?: Readonly<Record<string, string | number>>;
+}
+
+const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
 const SOCKET = '../redis';
+/** A temporary server is alone. */
+const WITHOUT_REPLICAS = ['--min-replicas-to-write', '0'];
 const EMPTY: Image = new Map();
 /** The default of `tcp-keepalive`. */
 const KEEP_ALIVE_MILLIS = 300_000;
@@ -63,54 +76,70 @@ const NO_REPLY = 'no reply: the server is busy, or the command would wait';
 
 /** Throws ContractError if the real server cannot have these settings. `base` is the directory of relative paths. */
 export function realRedis(
-  { persistence, ...listening }: RedisSettings,
+  { persistence, replication = false, settings = {}, ...listening }: RedisSettings & RealRedisOptions,
   choice: InstallationOptions,
   base: string,
 ): NodeProcess {
   checkInstallationOptions(REDIS, choice);
   if (persistence === 'everysec')
     throw new ContractError("the real Redis cannot lose unsynced writes: expected persistence 'always' or 'never'");
-  const { version, binary } = choice;
-  const setup: ServerSetup = {
-    digest: digestOf('redis', listening.port, persistence, version, binary),
-    prepare() {
-      const installation = findInstallation(REDIS, {
-        ...choice,
-        ...(binary && { binary: path.resolve(base, binary) }),
-      });
-      const settings = {
-        port: String(listening.port),
-        bind: '0.0.0.0',
-        'protected-mode': 'no',
-        save: '',
-        appendonly: persistence === 'always' ? 'yes' : 'no',
-        appendfsync: 'always',
-      };
-      const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
-      const launch = { installation, args, port: listening.port };
-      // The file says that this program has passed the test.
-      cached(nameOfImage('redis', installation), () => {
-        runSelfTest(launch, EMPTY, SELF_TEST);
-        return packImage(EMPTY);
-      });
-      return { launch, image: EMPTY };
-    },
-  };
+  checkSettings(settings);
+  const { port } = listening;
+  const all = { save: '', ...settings, appendonly: persistence === 'always' ? 'yes' : 'no', appendfsync: 'always' };
+  const args = Object.entries(all).flatMap(([name, value]) => [`--${name}`, String(value)]);
+  const setup = describeRedis(choice, base, port, args);
   const server = realServer({
     listening: { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS },
-    describe: () => setup,
-    createProtocol,
+    describe: () => (replication ? withReplicas(setup, port) : setup),
+    createProtocol: (link, host) =>
+      replication ? followRole(createProtocol(link), link, host, port) : createProtocol(link),
     isQuery: isCommand,
     isDatabase: true,
   });
   const temporary: TemporarySetup = {
     port: listening.port,
     start() {
-      const prepared = addNodeLaunch(setup.prepare(), { args: ['--port', '0', '--unixsocket', SOCKET] });
+      const prepared = addNodeLaunch(setup.prepare(), {
+        args: ['--port', '0', '--unixsocket', SOCKET, ...WITHOUT_REPLICAS],
+      });
       return startServerProcess(prepared, { socket: SOCKET, adaptInput: withDefaultUser });
     },
   };
   return Object.assign(server, { temporary });
+}
+
+function checkSettings(settings: unknown): void {
+  if (!isRecord(settings) || !Object.values(settings).every((value) => ['string', 'number'].includes(typeof value)))
+    throw new ContractError("invalid `settings`: expected strings or numbers by name, such as { maxmemory: '10mb' }");
+  const fixed = Object.keys(settings).find((name) => FIXED_SETTINGS.includes(name.toLowerCase()));
+  if (fixed !== undefined)
+    throw new ContractError(`the setting ${fixed} cannot be changed: barksim sets it, or another option does`);
+}
+
+/** `base` is the directory of a relative `binary`. */
+export function describeRedis(
+  choice: InstallationOptions,
+  base: string,
+  port: number,
+  args: readonly string[],
+): ServerSetup {
+  const { version, binary } = choice;
+  return {
+    digest: digestOf('redis', port, args, version, binary),
+    prepare() {
+      const installation = findInstallation(REDIS, {
+        ...choice,
+        ...(binary && { binary: path.resolve(base, binary) }),
+      });
+      const network = ['--port', String(port), '--bind', '0.0.0.0', '--protected-mode', 'no'];
+      // The file says that this program has passed the test.
+      cached(nameOfImage('redis', installation), () => {
+        runSelfTest({ installation, args: network, port }, EMPTY, SELF_TEST);
+        return packImage(EMPTY);
+      });
+      return { launch: { installation, args: [...network, ...args], port }, image: EMPTY };
+    },
+  };
 }
 
 function createProtocol(link: ServerLink): Protocol {
@@ -142,7 +171,7 @@ function readTables(link: ServerLink): Tables | string {
   return tablesOfKeys(keys);
 }
 
-function query(link: ServerLink, text: string): string[] {
+export function query(link: ServerLink, text: string): string[] {
   const replies = ask(link, text);
   return replies.length === 0 ? [NO_REPLY] : replies.flatMap(formatValue);
 }
@@ -162,6 +191,6 @@ function formatValue({ type, text, items }: RedisValue): string[] {
 }
 
 /** A command may be any word, so only SQL is ruled out. */
-function isCommand(text: string): boolean {
+export function isCommand(text: string): boolean {
   return !looksLikeSql(text);
 }

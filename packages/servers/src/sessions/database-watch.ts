@@ -20,6 +20,8 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
   readonly sessions = new Set<Session>();
   readonly checks: QueryChecks<Query>;
   locks: readonly HeldLock[] = [];
+  /** Whether the server was a standby, and has become a primary. */
+  isPromoted = false;
   /** For the constructor of each session. */
   readonly events: SessionEvents = {
     nextTransactionNumber: () => (this.#transactionCount += 1),

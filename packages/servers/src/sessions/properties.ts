@@ -2,6 +2,7 @@
 import { nameSession, type SessionSubject } from '@barksim/wire';
 import type { Check, NodeView } from '@barksim/authoring';
 import { checkOf, type EndRule } from '@barksim/authoring/internal';
+import type { ProcessState } from '@barksim/processes';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
 import { WARNING_MICROS, type NodeProcess } from '@barksim/services/internal';
 import { findRelay } from '../real/real-server.ts';
@@ -65,20 +66,28 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
 }
 
 function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[] {
-  return Object.values(groups).flatMap((members) =>
-    [members].flat().flatMap((node) => {
-      const watch = watchOf(findRelay(node.state)?.protocol);
-      return watch === undefined ? [] : { node, watch };
-    }),
-  );
+  return Object.values(groups).flatMap((members) => listJudged([members].flat(), ({ state }) => state));
+}
+
+/** Returns the servers of a group. A promotion replaces the others: their data stays behind, and their commits may hang. */
+function listJudged<Node>(
+  group: readonly Node[],
+  stateOf: (node: Node) => ProcessState,
+): { node: Node; watch: DatabaseWatch }[] {
+  const servers = group.flatMap((node) => {
+    const watch = watchOf(findRelay(stateOf(node))?.protocol);
+    return watch === undefined ? [] : { node, watch };
+  });
+  const promoted = servers.filter(({ watch }) => watch.isPromoted);
+  return promoted.length > 0 ? promoted : servers;
 }
 
 function endRule(rule: Rule, expected: string, findOpen: FindOpen, isWarning = false): EndRule {
   return {
     rule,
-    suspect(group, node, view, { durationMicros, limitMicros }) {
-      const watch = view.isUp(node) ? watchOf(findRelay(view.stateOf(node))?.protocol) : undefined;
-      if (watch === undefined) return [];
+    suspect(group, node, view, { durationMicros, limitMicros, groups }) {
+      const watch = listJudged(groups[group]!, (id) => view.stateOf(id)).find((each) => each.node === node)?.watch;
+      if (watch === undefined || !view.isUp(node)) return [];
       // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
       const clockMicros = view.monotonicClockOf(node);
       const found = findOpen(watch, durationMicros + clockMicros - view.nowMicros, clockMicros);

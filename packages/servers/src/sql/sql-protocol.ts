@@ -53,7 +53,7 @@ export class SqlProtocol implements Protocol {
     this.watch = new DatabaseWatch(checks, host, previous);
   }
 
-  openSession(client: string): SqlClientSession {
+  openSession(client: string): Session {
     const events: SqlSessionEvents = {
       ...this.watch.events,
       onStatement: (statement, database) => {

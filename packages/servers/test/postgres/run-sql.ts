@@ -30,10 +30,10 @@ export function bank(options: PostgresOptions = {}): NodeProcess {
 }
 
 /** Returns a process that runs the code, with the exports of `sql-client.ts`. It exits at its end. */
-export function client(code: string): NodeProcess {
+export function client(code: string, waitFor = ['db:5432']): NodeProcess {
   const imports = `import { ask, codeOf, connect, print, sleep, timed } from ${JSON.stringify(pathOf('sql-client.ts'))};`;
   const folder = writeFiles({ 'client.mjs': `${imports}\n${code};\nprocess.exit();` });
-  return nodeProcess(path.join(folder, 'client.mjs'), { waitFor: ['db:5432'] });
+  return nodeProcess(path.join(folder, 'client.mjs'), { waitFor });
 }
 
 type Options = Partial<ScenarioOptions<any, any>>;

@@ -1,0 +1,111 @@
+import { baseDirectoryOf, type ProcessState } from '@barksim/processes';
+import { digestOf, type DeviceHost, type NodeProcess } from '@barksim/services/internal';
+import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
+import { checkDatabaseOptions, isRecord, type OptionTypes } from '../database/options.ts';
+import { checkInstallationOptions, type InstallationOptions } from '../real/installation.ts';
+import type { ServerPlace, ServerSetup } from '../real/launch.ts';
+import { findRelay, realServer } from '../real/real-server.ts';
+import { describeRedis, isCommand, query, REDIS } from './real-redis.ts';
+import { withConfigFile, type ReplicatedProtocol } from './replication.ts';
+
+export interface SentinelOptions extends InstallationOptions {
+  /** The port on which the Sentinels listen. Default: 26379. */
+  readonly port?: number;
+  /** The name by which clients ask for the primary. Default: `mymaster`. */
+  readonly name?: string;
+  /** As for `SENTINEL SET`. Default: `down-after-milliseconds` 1500, `failover-timeout` 3000, and a majority as `quorum`. */
+  readonly settings?: Readonly<Record<string, string | number>>;
+}
+
+/** The servers that the Sentinels watch. */
+interface Target {
+  readonly group: string;
+  readonly port: number;
+}
+
+const OPTION_TYPES: OptionTypes<SentinelOptions> = {
+  port: [Number.isInteger, 'an integer'],
+  name: [(value) => typeof value === 'string' && /^[\w.-]+$/.test(value), "a word, such as 'mymaster'"],
+  settings: [isRecord, "values by name, such as { 'down-after-milliseconds': 5000 }"],
+  version: true,
+  binary: true,
+};
+
+/** Redis has 30 seconds and three minutes, which most runs would not reach. */
+const DEFAULT_SETTINGS = { 'down-after-milliseconds': 1_500, 'failover-timeout': 3_000 };
+
+/**
+ * The real Redis Sentinel. It watches the group `target`, such as `'redis'` or `'redis:6380'`, and promotes a replica when
+ * the primary fails. Port 26379. Redis must be installed, and runs only on Linux.
+ *
+ * @example
+ * import { redisSentinel, redisServer } from 'barksim/servers';
+ *
+ * const nodes = { redis: [2, redisServer({ real: true, replication: true })], sentinel: [3, redisSentinel('redis')] };
+ */
+export function redisSentinel(target: string, options: SentinelOptions = {}): NodeProcess {
+  const [base, locate] = [baseDirectoryOf(redisSentinel), rememberCaller(redisSentinel)];
+  const watched = checkArguments(locate, () => {
+    checkDatabaseOptions(options, OPTION_TYPES, 'redisSentinel()');
+    checkInstallationOptions(REDIS, options);
+    return parseTarget(target);
+  });
+  const { port = 26_379 } = options;
+  const refuse = (): never => {
+    const expected = `a group such as ${watched.group}: [2, redisServer({ real: true, replication: true })]`;
+    throw new ScenarioError(
+      `redisSentinel() cannot watch ${target}: expected ${expected}, at port ${watched.port}`,
+      locate(),
+    );
+  };
+  const describe = (): ServerSetup =>
+    withConfigFile(describeRedis(options, base, port, ['--sentinel']), (place) =>
+      (place.hosts[watched.group]?.length ?? 0) > 0 ? listConfig(place, watched, { ...options, port }) : refuse(),
+    );
+  return realServer({
+    listening: { port },
+    describe,
+    createProtocol: (_link, host) => ({
+      waitsForClient: true,
+      afterInput: (isTick) => (isTick && isWrongTarget(host, watched) ? refuse() : undefined),
+      query,
+    }),
+    isQuery: isCommand,
+  });
+}
+
+function parseTarget(target: string): Target {
+  const [, group, port = '6379'] = (typeof target === 'string' && /^([^:/]+)(?::(\d+))?$/.exec(target)) || [];
+  if (group !== undefined) return { group, port: Number(port) };
+  throw new ContractError("invalid target of redisSentinel(): expected the name of a group, such as 'redis'");
+}
+
+/** The Sentinels know all nodes from the start, as after a restart. To discover them would take ten seconds. */
+function listConfig(
+  { index, peers, hosts, addresses }: ServerPlace,
+  target: Target,
+  options: SentinelOptions,
+): string[] {
+  const { name = 'mymaster', port } = options;
+  const { quorum = Math.floor(peers.length / 2) + 1, ...settings } = options.settings ?? {};
+  const [primary, ...replicas] = hosts[target.group]!.map((host) => `${addresses[host]} ${target.port}`);
+  const others = peers.filter((_peer, position) => position !== index);
+  return [
+    `myid ${idOf(peers[index]!)}`,
+    `monitor ${name} ${primary} ${quorum}`,
+    ...Object.entries({ ...DEFAULT_SETTINGS, ...settings }).map(([key, value]) => `${key} ${name} ${value}`),
+    ...replicas.map((replica) => `known-replica ${name} ${replica}`),
+    ...others.map((peer) => `known-sentinel ${name} ${addresses[peer]} ${port} ${idOf(peer)}`),
+  ].map((line) => `sentinel ${line}`);
+}
+
+function idOf(node: string): string {
+  return digestOf(node).padEnd(40, '0');
+}
+
+/** A program knows only the names of other groups. Their kind shows once all nodes have booted. */
+function isWrongTarget({ place, probe }: DeviceHost, { group, port }: Target): boolean {
+  if (!probe.isUndisturbed()) return false;
+  const state = probe.stateOf(Object.keys(place.addresses).indexOf(place.hosts[group]![0]!));
+  return (findRelay(state as ProcessState)?.protocol as ReplicatedProtocol | undefined)?.replicationPort !== port;
+}

@@ -1,0 +1,56 @@
+/** What the default faults find in replicated servers. No scenario names a fault. */
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { Scenario } from '@barksim/sim-core';
+import { needPostgres, needRedis } from '../installed-servers.ts';
+import { run } from '../postgres/run-sql.ts';
+import { minReplicas, sentinel } from './sentinel.sim.ts';
+import { promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';
+
+const LONG = { timeout: 1_800_000 };
+
+/** Runs up to 100 seeds, until the first one that does not pass, or has a warning. */
+async function search(scenario: Scenario): Promise<{ problem?: string; promotions: number }> {
+  let promotions = 0;
+  for (let seed = 1; seed <= 100; seed += 1) {
+    const { verdict, violations, remarks, coverage } = (await run(scenario, String(seed))).report;
+    promotions += coverage['database/promotion'] ?? 0;
+    if (verdict !== 'pass' || remarks.length > 0)
+      return { problem: `seed ${seed}: ${[...violations, ...remarks][0]?.seen ?? verdict}`, promotions };
+  }
+  return { promotions };
+}
+
+describe('Redis with Sentinels', LONG, () => {
+  beforeEach((context) => void needRedis(context));
+
+  it.each([
+    ['by default', sentinel],
+    ['also with min-replicas-to-write', minReplicas],
+  ])('loses acknowledged writes in a failover, %s', async (_settings, scenario) => {
+    const { problem, promotions } = await search(scenario);
+    expect(problem).toContain('acknowledged writes are lost');
+    expect(promotions).toBeGreaterThan(0);
+  });
+});
+
+describe('PostgreSQL with a standby', LONG, () => {
+  beforeEach((context) => void needPostgres(context));
+
+  it('has stale reads', async () => {
+    expect((await search(staleRead)).problem).toContain('the standby lacks');
+  });
+
+  it('has no stale read with remote_apply', async () => {
+    expect((await search(synchronousRead)).problem).toBeUndefined();
+  });
+
+  it('loses commits in a promotion', async () => {
+    expect((await search(promotion)).problem).toMatch(/the commit of \w+ is lost/);
+  });
+
+  it('loses no commit in a promotion if the standby is synchronous', async () => {
+    const { problem, promotions } = await search(synchronousPromotion);
+    expect(problem).toBeUndefined();
+    expect(promotions).toBeGreaterThan(10);
+  });
+});

@@ -1,0 +1,39 @@
+/** Redis with a replica and three Sentinels. The set must keep each member that Redis has acknowledged. */
+import assert from 'node:assert/strict';
+import { Redis } from 'ioredis';
+import { defineScenario } from '@barksim/authoring';
+import { redisSentinel, redisServer, type RedisOptions } from '@barksim/servers';
+
+const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'].map((host) => ({ host, port: 26_379 }));
+const connect = () => new Redis({ sentinels, name: 'mymaster', commandTimeout: 1_000 }).on('error', () => {});
+const acknowledged: string[] = [];
+let redis: Redis;
+
+function scenarioOf(name: string, options: RedisOptions) {
+  return defineScenario({
+    name,
+    nodes: {
+      redis: [2, redisServer({ real: true, replication: true, ...options })],
+      sentinel: [3, redisSentinel('redis')],
+    },
+    setup: () => (redis = connect()).ping(),
+    workload: {
+      async add({ id, attempt }) {
+        await attempt(() => redis.sadd('set', id));
+        acknowledged.push(id);
+      },
+    },
+    async finalCheck() {
+      const reader = connect();
+      const members = await reader.smembers('set').finally(() => reader.disconnect());
+      const lost = acknowledged.filter((id) => !members.includes(id));
+      assert.ok(lost.length === 0, `${lost.length} acknowledged writes are lost, such as ${lost[0]}`);
+    },
+    recoversWithin: '15s',
+  });
+}
+
+export const sentinel = scenarioOf('sentinel', {});
+export const minReplicas = scenarioOf('min-replicas', {
+  settings: { 'min-replicas-to-write': 1, 'min-replicas-max-lag': 2 },
+});

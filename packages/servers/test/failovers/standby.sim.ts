@@ -1,0 +1,69 @@
+/** PostgreSQL with a standby. Each scenario exists with the default settings, and with those that prevent its loss. */
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import pg from 'pg';
+import { defineScenario } from '@barksim/authoring';
+import { postgresServer, type PostgresOptions } from '@barksim/servers';
+
+const SYNCHRONOUS = { settings: { synchronous_standby_names: 'db2', synchronous_commit: 'remote_apply' } };
+const pools: Record<string, pg.Pool> = {};
+const committed: string[] = [];
+let primary = 'db1';
+
+async function query(host: string, text: string, values: string[] = []) {
+  const options = { host, user: 'postgres', query_timeout: 1_000, connectionTimeoutMillis: 1_000 };
+  pools[host] ??= new pg.Pool(options).on('error', () => {});
+  return (await pools[host].query(text, values)).rows;
+}
+
+function nodesOf(options: PostgresOptions) {
+  return { db: [2, postgresServer({ sql: 'test/failovers/items.sql', replication: true, ...options })] } as const;
+}
+
+function readingFromStandby(name: string, options: PostgresOptions) {
+  return defineScenario({
+    name,
+    nodes: nodesOf(options),
+    workload: {
+      async addAndRead({ id, attempt }) {
+        await attempt(() => query('db1', 'insert into item values ($1)', [id]));
+        // Without faults, the standby has caught up by then.
+        await sleep(100);
+        const rows = await attempt(() => query('db2', 'select id from item where id = $1', [id]));
+        assert.ok(rows.length === 1, `the standby lacks ${id}`);
+      },
+    },
+  });
+}
+
+/** Promotes the standby once the primary has missed two health checks in a row. */
+async function watchPrimary(): Promise<void> {
+  const succeeds = (host: string, text: string) => query(host, text).then(Boolean, () => false);
+  for (let misses = 0; misses < 2; await sleep(500)) misses = (await succeeds('db1', 'select 1')) ? 0 : misses + 1;
+  while (!(await succeeds('db2', 'select pg_promote() where pg_is_in_recovery()'))) await sleep(500);
+  primary = 'db2';
+}
+
+function promoting(name: string, options: PostgresOptions) {
+  return defineScenario({
+    name,
+    nodes: nodesOf(options),
+    setup: () => void watchPrimary(),
+    workload: {
+      async add({ id, attempt }) {
+        await attempt(() => query(primary, 'insert into item values ($1)', [id]));
+        committed.push(id);
+      },
+    },
+    async finalCheck() {
+      const stored = (await query(primary, 'select id from item')).map(({ id }) => id);
+      for (const id of committed) assert.ok(stored.includes(id), `the commit of ${id} is lost`);
+    },
+    recoversWithin: '90s',
+  });
+}
+
+export const staleRead = readingFromStandby('stale-read', {});
+export const synchronousRead = readingFromStandby('synchronous-read', SYNCHRONOUS);
+export const promotion = promoting('promotion', {});
+export const synchronousPromotion = promoting('synchronous-promotion', SYNCHRONOUS);
