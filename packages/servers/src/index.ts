@@ -28,6 +28,8 @@ export { etcdServer, type EtcdOptions } from './clusters/etcd-server.ts';
 export { natsServer, type NatsOptions } from './clusters/nats-server.ts';
 export type { KafkaFailures } from './kafka/server.ts';
 export type { DatabaseOptions, Migration, SqlChecks, SqlOptions } from './database/options.ts';
+export { mongoServer } from './mongo/mongo-server.ts';
+export type { MongoChecks, MongoOptions } from './mongo/options.ts';
 export type { PostgresOptions } from './postgres/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
 export type { ServerPlace } from './real/launch.ts';

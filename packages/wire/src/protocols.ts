@@ -2,6 +2,7 @@
 import { shownBytes } from './bytes.ts';
 import { HTTP } from './http/http.ts';
 import { HTTP2 } from './http2/http2.ts';
+import { MONGO } from './mongo/mongo.ts';
 import { POSTGRES } from './postgres/postgres.ts';
 import type { Protocol, Side } from './protocol.ts';
 import { REDIS } from './redis/redis.ts';
@@ -14,6 +15,8 @@ export const PROTOCOLS: readonly Protocol[] = [
   HTTP2,
   HTTP,
   WEBSOCKET,
+  // The length at the start of its messages may look like the type of a message of the next ones.
+  MONGO,
   POSTGRES,
   REDIS,
 ];

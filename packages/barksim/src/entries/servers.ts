@@ -3,6 +3,7 @@ export {
   etcdServer,
   kafkaServer,
   loadBalancer,
+  mongoServer,
   natsServer,
   postgresServer,
   redisSentinel,

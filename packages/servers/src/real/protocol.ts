@@ -6,6 +6,8 @@ import type { Receiver, ServerLink } from './server-link.ts';
 /** Sees the bytes of one connection. */
 export interface Session extends Receiver {
   onInput(bytes: string): void;
+  /** Changes the bytes of the server, after `onData` has seen them. */
+  adaptOutput?(bytes: string): string;
 }
 
 export interface Protocol extends Partial<DataSource> {

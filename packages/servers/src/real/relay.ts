@@ -213,7 +213,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return {
       onData: (bytes) => {
         session?.onData(bytes);
-        this.#actions.push({ type: 'send', socket, bytes });
+        this.#actions.push({ type: 'send', socket, bytes: session?.adaptOutput?.(bytes) ?? bytes });
       },
       onClose: () => {
         session?.onClose();

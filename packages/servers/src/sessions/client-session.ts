@@ -42,6 +42,8 @@ export interface BatchEnd {
   readonly isCommit: boolean;
   readonly isFailed: boolean;
   readonly hasWrites: boolean;
+  /** Set if it is certain that other sessions see the same data afterwards. No checks run then. */
+  readonly changesNothing?: boolean;
   /** Whether stories leave it out, because drivers send it by themselves. */
   readonly isDetail: boolean;
   describe(): Pick<StatementFact, 'result' | 'returned' | 'accesses' | 'hasEffect'>;
@@ -163,6 +165,7 @@ export abstract class ClientSession<Batch extends object = object> {
     this.untold.push({ rank: !hasWaited ? 0 : freesLocks ? 1 : 2, fact, isDetail });
     if (!isOver) return;
     this.transaction = this.running && this.#begin();
+    if (end.changesNothing === true) return;
     const isCommit = transaction.isExplicit && end.isCommit;
     if (isCommit && transaction.hasWrites) this.#events.onCommitOfWrites(session);
     this.#events.onTransactionEnd(() => (isCommit ? describeCommit(session, transaction) : describeEnd(fact())));

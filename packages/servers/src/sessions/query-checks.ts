@@ -26,6 +26,8 @@ export type ErrorCause = 'missing' | 'data' | 'invalid';
 export type CheckAnswer =
   | { readonly type: 'no-rows' | 'no-reply' }
   | { readonly type: 'rows'; readonly rows: string }
+  /** The query returns no rows, but only because its collection does not exist. */
+  | { readonly type: 'absent'; readonly problem: string }
   /** `problem` is such as `fails with error 42601: …`. */
   | { readonly type: ErrorCause; readonly problem: string };
 
@@ -99,6 +101,9 @@ export class QueryChecks<Query> {
         return { problem: `${this.#host.name} returns ${answer.rows}`, isDecided: true };
       case 'data':
         return { problem: `${subject} ${answer.problem}`, isDecided: true };
+      case 'absent':
+        this.#missing.set(name, answer.problem);
+        return { problem: undefined, isDecided: false };
       case 'missing':
         this.#missing.set(name, answer.problem);
         return { problem: `${subject} ${answer.problem}`, isDecided: false };

@@ -74,6 +74,8 @@ export function describeResult({ tag, columns, rows }: SqlResult): string {
 export interface FirstRows extends Pick<SqlResult, 'columns' | 'rows'> {
   /** The number of all rows. */
   readonly count: number;
+  /** Set for documents of MongoDB. Their values are already literals, and null stands for a missing field. */
+  readonly areDocuments?: boolean;
 }
 
 export function firstRowsOf({ columns, rows }: Pick<SqlResult, 'columns' | 'rows'>): FirstRows {
@@ -84,19 +86,25 @@ export function firstRowsOf({ columns, rows }: Pick<SqlResult, 'columns' | 'rows
  * A long row shows only the columns with `wanted` names, if it has any. These are in lower case, and also match the aliases
  * of ORMs, such as `Account_balance`.
  */
-export function describeRows({ columns, rows, count }: FirstRows, wanted: readonly string[] = []): string {
-  const isWanted = (_field: string, position: number): boolean =>
-    wanted.some((name) => `_${columns[position]?.toLowerCase()}`.endsWith(`_${name}`));
+export function describeRows(
+  { columns, rows, count, areDocuments }: FirstRows,
+  wanted: readonly string[] = [],
+): string {
+  const isWanted = (column: string): boolean => wanted.some((name) => `_${column.toLowerCase()}`.endsWith(`_${name}`));
   const shown = rows.map((row) => {
-    const all = row.map((value, position) => {
+    const all = row.flatMap((value, position) => {
       const name = columns[position] ?? '?';
-      return name.startsWith('?') ? describeValue(value) : `${name} ${describeValue(value)}`;
+      if (areDocuments) return value === null ? [] : { name, text: `${name}: ${value}` };
+      return { name, text: name.startsWith('?') ? describeValue(value) : `${name} ${describeValue(value)}` };
     });
-    const isNarrowed = all.join(', ').length > MAX_LIST_LENGTH && all.some(isWanted);
-    const fields = (isNarrowed ? all.filter(isWanted) : all).slice(0, MAX_COLUMNS);
-    return `(${fields.join(', ')}${fields.length < all.length ? ', …' : ''})`;
+    const join = (fields: typeof all): string => fields.map(({ text }) => text).join(', ');
+    const narrowed = all.filter(({ name }) => isWanted(name));
+    const fields = (join(all).length > MAX_LIST_LENGTH && narrowed.length > 0 ? narrowed : all).slice(0, MAX_COLUMNS);
+    const list = `${join(fields)}${fields.length < all.length ? ', …' : ''}`;
+    return areDocuments ? `{ ${list} }` : `(${list})`;
   });
-  return `${shown.join(', ')}${count > rows.length ? ` and ${count - rows.length} more rows` : ''}`;
+  const rest = count > rows.length ? ` and ${count - rows.length} more ${areDocuments ? 'documents' : 'rows'}` : '';
+  return shown.join(', ') + rest;
 }
 
 export function describeSqlError({ code, message }: SqlError): string {

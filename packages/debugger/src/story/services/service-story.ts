@@ -56,7 +56,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
   const chosen = new Set(statements.told.keys());
   const extra: ToldLine[] = [];
   const databases = new Set(facts.flatMap(({ kind, node }) => (kind === 'statement' ? node : [])));
-  const isToldByTarget = ({ isSql, target }: RunCall): boolean => isSql === true && databases.has(target);
+  const isToldByTarget = ({ target }: RunCall): boolean => databases.has(target);
   if (difference?.fact !== undefined && isToldByTarget(difference.fact.call)) {
     const { call, at, end } = difference.fact;
     const result = end === undefined ? 'no reply' : describeReply(call, []) || 'success';

@@ -1,0 +1,65 @@
+/** Answers the checks of a scenario that are queries of MongoDB. */
+import { describeResult, documentsOf, errorOf, type BsonDocument } from '@barksim/wire/mongo';
+import type { CheckAnswer, CheckQuery } from '../sessions/query-checks.ts';
+import { ONE_BATCH, type Monitor } from './monitor.ts';
+import type { MongoChecks } from './options.ts';
+import { parseQuery, type Aggregation } from './shell-query.ts';
+
+/** The codes for a server that shuts down or steps down, and for a query that a client has killed or whose collection is dropped. */
+const UNAVAILABLE = new Set([91, 134, 175, 189, 246, 10_107, 11_600, 11_601, 11_602, 13_435, 13_436]);
+
+/** Throws ContractError if a query is invalid. */
+export function checkQueriesOf(checks: MongoChecks = {}): Record<string, CheckQuery<Aggregation>> {
+  return Object.fromEntries(Object.entries(checks).map(([name, text]) => [name, checkQueryOf(text)]));
+}
+
+function checkQueryOf(text: string): CheckQuery<Aggregation> {
+  const query = parseQuery(text);
+  const words = new Set([query.aggregate.toLowerCase(), ...text.toLowerCase().match(/[a-z_]\w*/g)!]);
+  const expected = `no documents from: ${text.trim().replaceAll(/\s+/g, ' ')}`;
+  return { query, expected, about: { type: 'query', names: [...words] } };
+}
+
+export class CheckReader {
+  /**
+   * Whether clients wait for the journal. Checks then see a write when its client gets the reply, so that a violation names
+   * the write that has caused it.
+   */
+  isMajority: boolean;
+  readonly #monitor: Monitor;
+  readonly #database: string;
+  /** The collections that have existed at some time. */
+  readonly #existing = new Set<string>();
+
+  constructor(monitor: Monitor, database: string, isMajority: boolean) {
+    this.#monitor = monitor;
+    this.#database = database;
+    this.isMajority = isMajority;
+  }
+
+  answer(query: Aggregation): CheckAnswer {
+    const reply = this.#ask({ ...query, readConcern: { level: this.isMajority ? 'majority' : 'local' } });
+    const error = reply && errorOf(reply);
+    if (reply === undefined || UNAVAILABLE.has(error?.code ?? 0)) return { type: 'no-reply' };
+    if (error !== undefined) {
+      // A query that the server can plan has failed because of the documents.
+      const isValid = errorOf(this.#ask({ ...query, explain: true }) ?? {}) === undefined;
+      return { type: isValid ? 'data' : 'invalid', problem: `fails with ${describeResult(reply)}` };
+    }
+    if (documentsOf(reply)?.length !== 0) return { type: 'rows', rows: describeResult(reply) };
+    if (this.#exists(query.aggregate)) return { type: 'no-rows' };
+    const remedy = `If the name is right, create it with "${query.aggregate}": [] in \`documents\``;
+    return { type: 'absent', problem: `reads the collection ${query.aggregate}, which does not exist. ${remedy}` };
+  }
+
+  #ask(command: BsonDocument): BsonDocument | undefined {
+    return this.#monitor.ask(this.#database, { ...command, cursor: ONE_BATCH });
+  }
+
+  #exists(name: string): boolean {
+    if (this.#existing.has(name)) return true;
+    const found = this.#monitor.list(this.#database, { listCollections: 1, nameOnly: true, filter: { name } });
+    if (typeof found !== 'string' && found.length > 0) this.#existing.add(name);
+    return this.#existing.has(name);
+  }
+}

@@ -1,0 +1,170 @@
+/** Watches one life of a MongoDB server: its commands and transactions, and the checks of the scenario. */
+import type { DeviceHost, Row, Tables } from '@barksim/services/internal';
+import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
+import {
+  asDocument,
+  countDocuments,
+  formatValue,
+  LONG,
+  MongoConversation,
+  transactionKey,
+  type BsonDocument,
+  type MongoCommand,
+} from '@barksim/wire/mongo';
+import type { Protocol, Session } from '../real/protocol.ts';
+import type { ServerLink } from '../real/server-link.ts';
+import { DatabaseWatch } from '../sessions/database-watch.ts';
+import { QueryChecks, type CheckedServer } from '../sessions/query-checks.ts';
+import { readCollections, rowOf } from './collections.ts';
+import { renamingMember } from './member-name.ts';
+import { CheckReader } from './mongo-checks.ts';
+import { MongoSession } from './mongo-session.ts';
+import { Monitor } from './monitor.ts';
+import { parseQuery, type Aggregation } from './shell-query.ts';
+
+export interface WatchedMongo extends CheckedServer<Aggregation> {
+  readonly isReplicaSet: boolean;
+}
+
+/** The server aborts a transaction without a message, so the monitor asks this often about the old ones. */
+const SWEEP_MICROS: Micros = SECOND;
+const OPEN_TRANSACTIONS = [
+  { $currentOp: { allUsers: true, idleSessions: true } },
+  { $project: { lsid: 1, txnNumber: '$transaction.parameters.txnNumber' } },
+];
+/** Their collections belong to the server. */
+const SYSTEM_DATABASES = ['config', 'local'];
+
+export class MongoProtocol implements Protocol {
+  /** As on a disk in the cloud, when it is busy. */
+  readonly maxSyncMicros = 10 * MILLISECOND;
+  readonly waitsForClient = true;
+  readonly headStartMicros = 3 * SECOND;
+  readonly watch: DatabaseWatch<MongoSession, Aggregation>;
+  readonly #database: string;
+  readonly #link: ServerLink;
+  readonly #host: DeviceHost;
+  readonly #monitor: Monitor;
+  readonly #checkReader: CheckReader;
+  /** The sessions of explicit transactions, by their key. They outlast their connections. */
+  readonly #transactions = new Map<string | undefined, MongoSession>();
+  #nextSweepMicros: Micros = 0;
+
+  constructor(server: WatchedMongo, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
+    this.#database = server.database;
+    this.#link = link;
+    this.#host = host;
+    this.#monitor = new Monitor(link, { onSecret: (value) => host.probe.noteSecret(value) });
+    this.#checkReader = new CheckReader(this.#monitor, server.database, server.isReplicaSet);
+    const checks = new QueryChecks(server, (query) => this.#checkReader.answer(query), host);
+    this.watch = new DatabaseWatch(checks, host, previous);
+  }
+
+  isReady(): boolean {
+    return this.#monitor.isPrimary();
+  }
+
+  openSession(client: string): Session {
+    const own = this.#addSession(client);
+    const running = new Map<MongoCommand, MongoSession>();
+    const onCommand = (command: MongoCommand): void => {
+      if (command.role !== 'hello' && command.role !== 'login') running.set(command, this.#begin(command, own));
+    };
+    const onReply = (command: MongoCommand, reply: BsonDocument): void => {
+      running.get(command)?.end(command, reply);
+      running.delete(command);
+    };
+    const conversation = new MongoConversation({
+      onCommand,
+      onReply,
+      onUnacknowledged: (command) => this.#begin(command, own).end(command, {}),
+      // The packet with a document is traced before the client reads it.
+      onSecret: (value) => this.#host.probe.noteSecret(value),
+    });
+    return {
+      onInput: (bytes) => conversation.fromClient(bytes),
+      onData: (bytes) => conversation.fromServer(bytes),
+      adaptOutput: renamingMember(this.#host.name),
+      onClose: () => {
+        for (const [command, session] of running) session.end(command, undefined);
+        this.watch.tellBatches();
+        this.watch.sessions.delete(own);
+      },
+    };
+  }
+
+  terminateSession(connection: number): void {
+    const killSessions = Array.from(this.#transactions.values(), ({ opening }) => opening!.body['lsid'] ?? null);
+    this.#link.close(connection);
+    if (killSessions.length > 0) this.#monitor.ask('admin', { killSessions });
+  }
+
+  afterInput(): Micros | undefined {
+    this.watch.tellBatches();
+    this.watch.runDueChecks();
+    // The server has timers of its own, so this runs often enough.
+    if (this.#host.monotonicMicros() >= this.#nextSweepMicros) this.#closeAbortedTransactions();
+    this.watch.tellBatches();
+    for (const [key, session] of this.#transactions) {
+      if (session.transaction !== undefined) continue;
+      this.#transactions.delete(key);
+      this.watch.sessions.delete(session);
+    }
+    return this.watch.wakeMicros;
+  }
+
+  query(link: ServerLink, text: string): string[] {
+    const command = text === 'db.getCollectionNames()' ? { listCollections: 1, nameOnly: true } : parseQuery(text);
+    const documents = new Monitor(link).list(this.#database, command);
+    if (typeof documents === 'string') return [documents];
+    return [...documents.map((document) => formatValue(document, LONG)), `(${countDocuments(documents.length)})`];
+  }
+
+  /** The collections of other databases than that of the options have its name in front. */
+  readTables(): Tables | string {
+    const tables = new Map<string, readonly Row[]>();
+    for (const database of new Set([this.#database, ...this.watch.checks.usedDatabases])) {
+      const found = readCollections(this.#monitor, database);
+      if (typeof found === 'string') return found;
+      const prefix = database === this.#database ? '' : `${database}.`;
+      for (const [name, documents] of found) tables.set(prefix + name, documents.map(rowOf));
+    }
+    return Object.fromEntries(tables);
+  }
+
+  #addSession(client: string): MongoSession {
+    const session = new MongoSession(client, this.#host, this.watch.events);
+    this.watch.sessions.add(session);
+    return session;
+  }
+
+  /** Returns the session of the command. `own` is that of its connection. */
+  #begin(command: MongoCommand, own: MongoSession): MongoSession {
+    const { role, collection, database, transaction, body } = command;
+    if (collection !== '' && !SYSTEM_DATABASES.includes(database)) this.watch.checks.usedDatabases.add(database);
+    const { w = 'majority' } = asDocument(body['writeConcern']);
+    if (role !== 'chore' && w !== 'majority') this.#checkReader.isMajority = false;
+    if (transaction !== undefined && body['startTransaction'] === true && !this.#transactions.has(transaction))
+      this.#transactions.set(transaction, Object.assign(this.#addSession(own.client), { opening: command }));
+    const session = this.#transactions.get(transaction) ?? own;
+    session.begin(command);
+    return session;
+  }
+
+  #closeAbortedTransactions(): void {
+    const nowMicros = this.#host.monotonicMicros();
+    this.#nextSweepMicros = nowMicros + SWEEP_MICROS;
+    const idle = [...this.#transactions].filter(
+      ([, { running, transaction }]) =>
+        running === undefined && (transaction?.startedAtMicros ?? Infinity) <= nowMicros - SWEEP_MICROS,
+    );
+    if (idle.length === 0) return;
+    const open = this.#monitor.list('admin', { aggregate: 1, pipeline: OPEN_TRANSACTIONS });
+    if (typeof open === 'string') return;
+    for (const [key, session] of idle) {
+      if (open.some((operation) => transactionKey(operation) === key)) continue;
+      this.#transactions.delete(key);
+      session.close();
+    }
+  }
+}

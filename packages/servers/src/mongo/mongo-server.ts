@@ -1,0 +1,50 @@
+import { baseDirectoryOf, findFile } from '@barksim/processes';
+import type { NodeProcess } from '@barksim/services/internal';
+import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
+import { findDatabaseFiles } from '../database/options.ts';
+import { checkInstallationOptions } from '../real/installation.ts';
+import { realServer } from '../real/real-server.ts';
+import { withDatabaseProperties } from '../sessions/properties.ts';
+import { MONGO } from './launch.ts';
+import { checkQueriesOf } from './mongo-checks.ts';
+import { MongoProtocol, type WatchedMongo } from './mongo-protocol.ts';
+import { checkMongoOptions, withDefaults, type MongoOptions } from './options.ts';
+import { describeMongo } from './setup.ts';
+import { looksLikeShell } from './shell-query.ts';
+
+/**
+ * The real MongoDB 7 or 8, on virtual time. Port 27017. It is a replica set with one member, so transactions and change
+ * streams work with a URL such as `mongodb://db/shop`. It must be installed, and runs only on Linux.
+ *
+ * Throws ScenarioError if an option is invalid. A missing server or a failing migration is an error of the first run.
+ *
+ * @example
+ * import { mongoServer } from 'barksim/servers';
+ *
+ * const db = mongoServer({
+ *   database: 'shop',
+ *   always: { 'no account is overdrawn': 'db.accounts.find({ balance: { $lt: 0 } })' },
+ * });
+ */
+export function mongoServer(options: MongoOptions = {}): NodeProcess {
+  const [base, locate] = [baseDirectoryOf(mongoServer), rememberCaller(mongoServer)];
+  const checks = checkArguments(locate, () => {
+    checkMongoOptions(options);
+    checkInstallationOptions(MONGO, options);
+    findDatabaseFiles(options, base);
+    for (const name of [options.documents ?? []].flat()) findFile('file of documents', name, base);
+    const { always, eventually } = options;
+    return withoutGuards(() => ({ always: checkQueriesOf(always), eventually: checkQueriesOf(eventually) }));
+  });
+  const { port, failures = {}, database, replicaSet } = withDefaults(options);
+  const watched: WatchedMongo = { ...checks, database, isReplicaSet: replicaSet !== false, locate };
+  const server = realServer({
+    listening: { port, failures },
+    describe: () => describeMongo(options, base),
+    createProtocol: (link, host, previous) => new MongoProtocol(watched, link, host, previous),
+    protocolOptions: watched,
+    isQuery: looksLikeShell,
+    isDatabase: true,
+  });
+  return withDatabaseProperties(server, watched);
+}

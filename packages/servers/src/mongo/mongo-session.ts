@@ -1,0 +1,67 @@
+/** Follows one explicit transaction, or the other commands of one connection. */
+import type { SentBatch } from '@barksim/wire';
+import {
+  accessOf,
+  describeCommand,
+  describeResult,
+  documentsOf,
+  errorOf,
+  firstDocumentsOf,
+  type BsonDocument,
+  type MongoCommand,
+} from '@barksim/wire/mongo';
+import { ClientSession, type BatchEnd } from '../sessions/client-session.ts';
+
+const UNANSWERED = { result: 'no reply, because the connection has closed', accesses: [], hasEffect: true };
+
+export class MongoSession extends ClientSession<MongoCommand> {
+  /** The command that has begun the explicit transaction. */
+  opening: MongoCommand | undefined = undefined;
+  /** Oldest first. A driver repeats a commit on another connection while the first one still runs. */
+  readonly #commands = new Set<MongoCommand>();
+
+  get running(): MongoCommand | undefined {
+    return this.#commands.values().next().value;
+  }
+
+  asSent(command: MongoCommand): SentBatch {
+    return { id: command.id, sql: describeCommand(command) };
+  }
+
+  begin(command: MongoCommand): void {
+    // A change stream may wait for as long as its client likes.
+    if (command.name === 'getMore') return;
+    this.#commands.add(command);
+    this.beginBatch(command);
+    if (command === this.opening) this.transaction!.isExplicit = true;
+  }
+
+  /** `reply` is undefined if the connection has closed before it. */
+  end(command: MongoCommand, reply: BsonDocument | undefined): void {
+    const { name, role } = command;
+    const isFailed = reply === undefined || errorOf(reply) !== undefined;
+    const isRoutine =
+      role === 'chore' || role === 'schema' || (name === 'getMore' && documentsOf(reply ?? {})?.length === 0);
+    this.#commands.delete(command);
+    this.endBatch(command, {
+      isOver: this.transaction?.isExplicit !== true || role === 'commit' || role === 'abort',
+      isCommit: role === 'commit' && !isFailed,
+      isFailed,
+      hasWrites: role === 'write',
+      changesNothing: role === 'read' || role === 'chore' || role === 'abort',
+      isDetail: isRoutine && !isFailed,
+      describe: () => (reply === undefined ? UNANSWERED : describeEnd(command, reply)),
+    });
+  }
+}
+
+function describeEnd(command: MongoCommand, reply: BsonDocument): ReturnType<BatchEnd['describe']> {
+  const [documents, access] = [documentsOf(reply), accessOf(command, reply)];
+  const isFailed = errorOf(reply) !== undefined;
+  return {
+    result: describeResult(reply),
+    ...(!isFailed && documents !== undefined && documents.length > 0 && { returned: firstDocumentsOf(documents) }),
+    accesses: access === undefined ? [] : [access],
+    hasEffect: isFailed || (command.role !== 'commit' && documents?.length !== 0),
+  };
+}

@@ -1,0 +1,63 @@
+/** The options of `mongoServer`. */
+import { ContractError } from '@barksim/sim-core';
+import {
+  checkDatabaseOptions,
+  DATABASE_OPTIONS,
+  isRecord,
+  isText,
+  type DatabaseOptions,
+  type OptionTypes,
+} from '../database/options.ts';
+
+/** Queries by the name of their property, written as in `mongosh`. The property holds if its query returns no documents. */
+export type MongoChecks = Readonly<Record<string, string>>;
+
+export interface MongoOptions extends DatabaseOptions {
+  /** The user in the URLs of clients. It exists in `admin` and in `database`. A URL without a user works too. */
+  readonly user?: string;
+  /** The password of `user`. Clients must have the same one. */
+  readonly password?: string;
+  /** The database that gets the migration, the documents and the checks. Default: `test`. */
+  readonly database?: string;
+  /** The name of the replica set, which has one member. Default: `rs0`. `false`: a standalone server, without transactions. */
+  readonly replicaSet?: string | false;
+  /** Files of Extended JSON, such as `{ "accounts": [{ "balance": 100 }] }`. They are inserted once, after `migrate`. */
+  readonly documents?: string | readonly string[];
+  /** Parameters for `--setParameter`, such as `{ ttlMonitorSleepSecs: 1 }`. */
+  readonly settings?: Readonly<Record<string, string | number | boolean>>;
+  /** Queries that must return no documents after each commit. */
+  readonly always?: MongoChecks;
+  /** Queries that must return no documents at the end of a run. Without `duration`, the run waits for them. */
+  readonly eventually?: MongoChecks;
+}
+
+const DEFAULTS = { port: 27017, database: 'test', replicaSet: 'rs0' };
+
+export type CompleteOptions = MongoOptions & Required<Pick<MongoOptions, keyof typeof DEFAULTS>>;
+
+const CHECKS: OptionTypes<MongoOptions>['always'] = [
+  (value) => isRecord(value) && Object.values(value).every(isText),
+  "queries by name, such as { 'no debt': 'db.accounts.find({ balance: { $lt: 0 } })' }",
+];
+
+const TYPES: OptionTypes<MongoOptions> = {
+  ...DATABASE_OPTIONS,
+  password: [isText, 'a string that is not empty'],
+  replicaSet: [(value) => value === false || isText(value), 'a name, or false'],
+  documents: [(value) => [value].flat().every(isText), "paths, such as 'sim/documents.json'"],
+  settings: [isRecord, 'values by name, such as { ttlMonitorSleepSecs: 1 }'],
+  always: CHECKS,
+  eventually: CHECKS,
+};
+
+/** Throws ContractError if an option is unknown or has the wrong type. */
+export function checkMongoOptions(options: MongoOptions): void {
+  checkDatabaseOptions(options, TYPES, 'mongoServer()');
+  if ((options.user === undefined) !== (options.password === undefined))
+    throw new ContractError('mongoServer() has only one of `user` and `password`: expected both, as in your URL');
+}
+
+export function withDefaults(options: MongoOptions): CompleteOptions {
+  const { port = DEFAULTS.port, database = DEFAULTS.database, replicaSet = DEFAULTS.replicaSet } = options;
+  return { ...options, port, database, replicaSet };
+}

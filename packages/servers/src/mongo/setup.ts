@@ -1,0 +1,59 @@
+/** Builds the image of a MongoDB server: the replica set and the user, then the user's migration and documents. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { ScenarioError } from '@barksim/sim-core';
+import { encodeDocument, encodeMessage, isDocument, type BsonValue } from '@barksim/wire/mongo';
+import { describeDatabase, type ImageRecipe } from '../database/database-image.ts';
+import { MIGRATION_PORT } from '../database/migration.ts';
+import type { Image } from '../real/image.ts';
+import type { Installation } from '../real/installation.ts';
+import type { ServerSetup } from '../real/launch.ts';
+import { runSelfTest } from '../real/self-test.ts';
+import { launchOf, MONGO } from './launch.ts';
+import type { ImageContent } from './migration-protocol.ts';
+import { withDefaults, type MongoOptions } from './options.ts';
+
+/** The replies have the time, an ObjectId and a UUID. */
+const SELF_TEST = [{ hello: 1 }, { startSession: 1 }, { sleep: 1, secs: 20, lock: 'none' }, { echo: 'awake' }];
+
+/** `base` is the directory that the paths of the options are relative to. */
+export function describeMongo(options: MongoOptions, base: string): ServerSetup {
+  const { port, database, replicaSet, user, password, documents = [] } = withDefaults(options);
+  const collections = [documents].flat().flatMap((file) => readDocuments(base, file));
+  const url = `mongodb://127.0.0.1:${MIGRATION_PORT}/${encodeURIComponent(database)}`;
+  const recipe: ImageRecipe = {
+    product: MONGO,
+    builder: new URL('../../dist/mongo/main.js', import.meta.url),
+    port,
+    variables: { DATABASE_URL: url, MONGODB_URI: url },
+    files: [],
+    data: { port, database, replicaSet, user, password, collections } satisfies ImageContent,
+    launchOf: (installation) => launchOf(installation, options),
+    initialize,
+    listSteps: (_installation, migration) => migration,
+  };
+  return describeDatabase(recipe, options, base);
+}
+
+/** The server creates its files at its first boot. */
+function initialize(installation: Installation): Image {
+  const launch = launchOf(installation, { replicaSet: false, settings: { enableTestCommands: true } });
+  runSelfTest(launch, new Map(), SELF_TEST.map((command) => encodeMessage({ ...command, $db: 'admin' })).join(''));
+  return new Map();
+}
+
+function readDocuments(base: string, file: string): ImageContent['collections'] {
+  try {
+    const content = JSON.parse(fs.readFileSync(path.resolve(base, file), 'utf8')) as BsonValue;
+    if (!isDocument(content)) throw new Error('it is not an object');
+    // This finds invalid values.
+    encodeDocument(content);
+    return Object.entries(content).map(([name, documents]) => {
+      if (!Array.isArray(documents) || !documents.every(isDocument)) throw new Error(`${name} is no list of documents`);
+      return [name, documents];
+    });
+  } catch (error) {
+    const expected = 'Extended JSON, such as { "accounts": [{ "balance": 100 }] }';
+    throw new ScenarioError(`cannot read ${file}: ${(error as Error).message}. Expected ${expected}`, undefined);
+  }
+}

@@ -1,0 +1,99 @@
+/** Reads the queries of checks and of the debugger. They are JavaScript, as in `mongosh`, and each becomes a pipeline. */
+import { types } from 'node:util';
+import vm from 'node:vm';
+import { ContractError } from '@barksim/sim-core';
+import { commandOf, encodeDocument, type BsonDocument } from '@barksim/wire/mongo';
+
+/** The command for a query. */
+export type Aggregation = { readonly aggregate: string; readonly pipeline: readonly BsonDocument[] };
+
+const EXPECTED = 'find, findOne, countDocuments or aggregate, such as db.accounts.find({ balance: { $lt: 0 } })';
+/** MongoDB applies the options of `find` in this order, whatever the order of the calls is. */
+const OPTION_STAGES = ['$sort', '$skip', '$limit', '$project'];
+
+/** Whether a query that a user has typed is for MongoDB. */
+export function looksLikeShell(text: string): boolean {
+  return /^db\s*[.[]/.test(text);
+}
+
+/** Throws ContractError unless the text is a query that only reads. */
+export function parseQuery(text: string): Aggregation {
+  try {
+    const cursor: unknown = vm.runInNewContext(text, { ...GLOBALS });
+    if (!(cursor instanceof Cursor)) throw new Error('it is no query');
+    const query = JSON.parse(JSON.stringify(cursor.toAggregation(), toExtendedJson)) as Aggregation;
+    if (commandOf(query).role !== 'read') throw new Error('it writes');
+    // This finds invalid values.
+    encodeDocument(query);
+    return query;
+  } catch (error) {
+    throw new ContractError(`invalid query \`${text}\`: ${(error as Error).message}. Expected ${EXPECTED}`);
+  }
+}
+
+function toExtendedJson(name: string, value: unknown): unknown {
+  // JSON would drop the condition.
+  if (value === undefined || typeof value === 'function') throw new Error(`${name} has no value`);
+  if (typeof value === 'number' && !Number.isFinite(value)) return { $numberDouble: String(value) };
+  return types.isRegExp(value) ? { $regularExpression: { pattern: value.source, options: value.flags } } : value;
+}
+
+class Cursor {
+  readonly #query: Aggregation;
+  readonly #options: BsonDocument;
+
+  constructor(query: Aggregation, options: BsonDocument = {}) {
+    this.#query = query;
+    this.#options = options;
+  }
+
+  sort($sort: BsonDocument): Cursor {
+    return new Cursor(this.#query, { ...this.#options, $sort });
+  }
+
+  skip($skip: number): Cursor {
+    return new Cursor(this.#query, { ...this.#options, $skip });
+  }
+
+  limit($limit: number): Cursor {
+    return new Cursor(this.#query, { ...this.#options, $limit });
+  }
+
+  toAggregation(): Aggregation {
+    const stages = OPTION_STAGES.filter((name) => this.#options[name]).map((name) => ({ [name]: this.#options[name] }));
+    return { ...this.#query, pipeline: [...this.#query.pipeline, ...stages] };
+  }
+}
+
+function getCollection(aggregate: string): object {
+  const find = ($match: BsonDocument = {}, $project?: BsonDocument): Cursor =>
+    new Cursor({ aggregate, pipeline: [{ $match }] }, { $project });
+  return {
+    find,
+    findOne: (...args: Parameters<typeof find>) => find(...args).limit(1),
+    countDocuments: ($match = {}) => new Cursor({ aggregate, pipeline: [{ $match }, { $count: 'count' }] }),
+    aggregate: (...stages: BsonDocument[]) => new Cursor({ aggregate, pipeline: stages.flat() }),
+  };
+}
+
+/** Returns a function that works with and without `new`. It needs an argument, because a query has no clock. */
+function constructorOf(field: string, example: string): (value?: string | number) => BsonDocument {
+  return function (value) {
+    if (value === undefined) throw new Error(`a value is missing, as in ${example}`);
+    return { [field]: field === '$date' ? value : String(value) };
+  };
+}
+
+const date = constructorOf('$date', "ISODate('2030-01-31'). The current time is '$$NOW' within $expr");
+
+const GLOBALS = {
+  db: new Proxy({}, { get: (_db, name) => (name === 'getCollection' ? getCollection : getCollection(String(name))) }),
+  ObjectId: constructorOf('$oid', "ObjectId('65f…')"),
+  UUID: constructorOf('$uuid', "UUID('3b24…')"),
+  Long: constructorOf('$numberLong', "Long('7')"),
+  Decimal128: constructorOf('$numberDecimal', "Decimal128('9.99')"),
+  ISODate: date,
+  Date: Object.assign(date, { now: date }),
+  // It has `random`.
+  Math: undefined,
+};

@@ -1,0 +1,65 @@
+/** Writes documents in one line, as `mongosh` does. The values of secret fields are masked. */
+import { toHex } from '../bytes.ts';
+import type { FirstRows } from '../sql/statement-text.ts';
+import { asDocument, asText, isDocument, type BsonDocument, type BsonValue } from './bson.ts';
+import { isSecretPath } from './secret-fields.ts';
+
+/** How much of a value is shown. */
+export interface Extent {
+  readonly characters: number;
+  readonly items: number;
+  readonly fields: number;
+}
+
+export const SHORT: Extent = { characters: 60, items: 5, fields: 8 };
+export const LONG: Extent = { characters: 10_000, items: 100, fields: Infinity };
+
+const MAX_DOCUMENTS = 3;
+const UUID_BASE64 = /^[A-Za-z\d+/]{22}==$/;
+
+export function formatValue(value: BsonValue | undefined, extent: Extent, isSecret = false): string {
+  if (typeof value === 'string') return quote(isSecret ? '*'.repeat(value.length) : value, extent);
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (!isDocument(value)) return `[${listSome(value, extent.items, (item) => formatValue(item, extent, isSecret))}]`;
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+  if (fields.length === 0) return '{}';
+  const formatField = ([name, field]: (typeof fields)[number]): string =>
+    `${/^[\w$]+$/.test(name) ? name : quote(name, extent)}: ${formatValue(field, extent, isSecretPath(name, isSecret))}`;
+  return formatTyped(value, isSecret) ?? `{ ${listSome(fields, extent.fields, formatField)} }`;
+}
+
+/** Returns undefined for an ordinary document. */
+function formatTyped(value: BsonDocument, isSecret: boolean): string | undefined {
+  const { $oid, $date, $numberLong, $numberDouble, $numberDecimal, $binary, $regularExpression } = value;
+  if (typeof $oid === 'string') return `ObjectId('${$oid}')`;
+  if (typeof $date === 'string') return `ISODate('${$date}')`;
+  if (isDocument($regularExpression))
+    return `/${asText($regularExpression['pattern'])}/${asText($regularExpression['options'])}`;
+  if ($binary === undefined) return asText($numberLong ?? $numberDouble ?? $numberDecimal) || undefined;
+  const { base64, subType } = asDocument($binary);
+  if (isSecret || subType !== '04' || !UUID_BASE64.test(asText(base64))) return 'Binary(…)';
+  return `UUID('${toHex(atob(asText(base64))).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}')`;
+}
+
+function quote(text: string, { characters }: Extent): string {
+  const escaped = text.slice(0, characters).replaceAll("'", "\\'").replaceAll('\n', '\\n');
+  return `'${escaped}${text.length > characters ? '…' : ''}'`;
+}
+
+function listSome<Item>(items: readonly Item[], maxCount: number, format: (item: Item) => string): string {
+  return [...items.slice(0, maxCount).map(format), ...(items.length > maxCount ? ['…'] : [])].join(', ');
+}
+
+/** Returns the first documents in the form from which a story picks the fields that matter. */
+export function firstDocumentsOf(documents: readonly BsonDocument[]): FirstRows {
+  const first = documents.slice(0, MAX_DOCUMENTS);
+  const columns = [...new Set(first.flatMap(Object.keys))];
+  const rows = first.map((each) =>
+    columns.map((name) => (Object.hasOwn(each, name) ? formatValue(each[name], SHORT, isSecretPath(name)) : null)),
+  );
+  return { columns, rows, count: documents.length, areDocuments: true };
+}
+
+export function countDocuments(count: number): string {
+  return count === 1 ? '1 document' : `${count === 0 ? 'no' : count} documents`;
+}

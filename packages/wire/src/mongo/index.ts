@@ -1,0 +1,9 @@
+/** The commands and messages of MongoDB, for the relay in front of the real server. */
+export { asDocument, asDocuments, asNumber, asText, encodeDocument, isDocument, scalarText } from './bson.ts';
+export type { BsonDocument, BsonValue } from './bson.ts';
+export { accessOf } from './collection-access.ts';
+export { describeCommand, describeMongoError, describeResult } from './command-text.ts';
+export * from './command.ts';
+export { MongoConversation } from './conversation.ts';
+export { countDocuments, firstDocumentsOf, formatValue, LONG } from './document-text.ts';
+export { encodeMessage, MessageSplitter, readMessage, replaceReply } from './messages.ts';

@@ -1,0 +1,109 @@
+/** The messages of MongoDB (its manual, "MongoDB Wire Protocol"). Compressed messages are not read. */
+import { BsonReader, encodeDocument, encodeInt32, readInt32, type BsonDocument } from './bson.ts';
+
+export interface MongoMessage {
+  readonly id: number;
+  /** Whether the sender goes on without a message from its peer, as after a write with `w: 0`. */
+  readonly hasMoreToCome: boolean;
+  /** A sequence of documents is an array in it. Empty if the message cannot be read. */
+  readonly body: BsonDocument;
+}
+
+/** Drivers use `query` and `reply` only for their handshake. */
+const OPCODE = { reply: 1, query: 2004, message: 2013 };
+const FLAG = { checksum: 1, moreToCome: 2 };
+const HEADER_BYTES = 16;
+const MAX_MESSAGE_BYTES = 48_000_000;
+/** The bytes between the header and the only document of a reply. */
+const REPLY_PREFIX_BYTES = { reply: 20, message: 5 };
+
+const opcodeOf = (message: string): number => readInt32(message, 12);
+
+/** Whether the bytes start with the header of a message. */
+export function isMongoStart(bytes: string): boolean {
+  const length = readInt32(bytes, 0);
+  return length > HEADER_BYTES && length <= MAX_MESSAGE_BYTES && Object.values(OPCODE).includes(opcodeOf(bytes));
+}
+
+export function encodeMessage(body: BsonDocument, id = 0): string {
+  // The zeros are the request that it replies to, its flags, and the kind of its section.
+  return withLength(`${[id, 0, OPCODE.message, 0].map(encodeInt32).join('')}\0${encodeDocument(body)}`);
+}
+
+/** Returns the reply with another document. It must have no checksum. */
+export function replaceReply(reply: string, body: BsonDocument): string {
+  const start = HEADER_BYTES + REPLY_PREFIX_BYTES[opcodeOf(reply) === OPCODE.reply ? 'reply' : 'message'];
+  return withLength(reply.slice(4, start) + encodeDocument(body));
+}
+
+function withLength(rest: string): string {
+  return encodeInt32(4 + rest.length) + rest;
+}
+
+export function readMessage(bytes: string): MongoMessage {
+  const [id, opcode] = [readInt32(bytes, 4), opcodeOf(bytes)];
+  const hasMoreToCome = opcode === OPCODE.message && (readInt32(bytes, HEADER_BYTES) & FLAG.moreToCome) !== 0;
+  try {
+    return { id, hasMoreToCome, body: readBody(opcode, new BsonReader(bytes.slice(HEADER_BYTES))) };
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    return { id, hasMoreToCome, body: {} };
+  }
+}
+
+function readBody(opcode: number, reader: BsonReader): BsonDocument {
+  switch (opcode) {
+    case OPCODE.message:
+      return readSections(reader);
+    case OPCODE.reply:
+      reader.bytes(REPLY_PREFIX_BYTES.reply);
+      return reader.document();
+    case OPCODE.query: {
+      reader.int32();
+      const [$db] = reader.name().split('.');
+      // The numbers of documents to skip and to return.
+      reader.bytes(8);
+      return { ...reader.document(), $db };
+    }
+    default:
+      return {};
+  }
+}
+
+function readSections(reader: BsonReader): BsonDocument {
+  const checksumBytes = (reader.int32() & FLAG.checksum) === 0 ? 0 : 4;
+  let body: BsonDocument = {};
+  // The first field names a command, so sequences come last.
+  while (reader.restBytes > checksumBytes)
+    body = reader.byte() === 0 ? { ...reader.document(), ...body } : { ...body, ...readSequence(reader) };
+  return body;
+}
+
+function readSequence(reader: BsonReader): BsonDocument {
+  const section = new BsonReader(reader.bytes(reader.int32() - 4));
+  const name = section.name();
+  const documents: BsonDocument[] = [];
+  while (section.restBytes > 0) documents.push(section.document());
+  return { [name]: documents };
+}
+
+/** Cuts the bytes of one direction into messages. */
+export class MessageSplitter {
+  #unread = '';
+  /** Reading the length for each piece of a long message would take quadratic time. */
+  #neededBytes = HEADER_BYTES;
+
+  /** Returns the messages that end in these bytes. */
+  add(bytes: string): string[] {
+    const messages: string[] = [];
+    this.#unread += bytes;
+    while (this.#unread.length >= this.#neededBytes) {
+      this.#neededBytes = Math.max(HEADER_BYTES, readInt32(this.#unread, 0));
+      if (this.#unread.length < this.#neededBytes) break;
+      messages.push(this.#unread.slice(0, this.#neededBytes));
+      this.#unread = this.#unread.slice(this.#neededBytes);
+      this.#neededBytes = HEADER_BYTES;
+    }
+    return messages;
+  }
+}

@@ -1,0 +1,18 @@
+/** Finds the values of fields with secret names, such as `password`. */
+import { isSecretColumn } from '../secret-names.ts';
+import { isDocument, type BsonValue } from './bson.ts';
+
+/** An operator such as `$in`, and a position in an array, belong to the field around them. */
+export function isSecretPath(path: string, isInSecret = false): boolean {
+  const name = path.slice(path.lastIndexOf('.') + 1);
+  if (/^(?:\$(?:eq|ne|in|nin|each|literal)|\d+)$/.test(name)) return isInSecret;
+  // The field of the command `createUser`.
+  return name === 'pwd' || isSecretColumn(name);
+}
+
+export function secretsOf(value: BsonValue | undefined, isSecret = false): string[] {
+  if (typeof value === 'string') return isSecret ? [value] : [];
+  if (Array.isArray(value)) return value.flatMap((item) => secretsOf(item, isSecret));
+  if (!isDocument(value)) return [];
+  return Object.entries(value).flatMap(([path, field]) => secretsOf(field, isSecretPath(path, isSecret)));
+}
