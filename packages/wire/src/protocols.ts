@@ -3,6 +3,7 @@ import { shownBytes } from './bytes.ts';
 import { HTTP } from './http/http.ts';
 import { HTTP2 } from './http2/http2.ts';
 import { MONGO } from './mongo/mongo.ts';
+import { MYSQL } from './mysql/mysql.ts';
 import { POSTGRES } from './postgres/postgres.ts';
 import type { Protocol, Side } from './protocol.ts';
 import { REDIS } from './redis/redis.ts';
@@ -15,8 +16,9 @@ export const PROTOCOLS: readonly Protocol[] = [
   HTTP2,
   HTTP,
   WEBSOCKET,
-  // The length at the start of its messages may look like the type of a message of the next ones.
+  // The messages of these two start with a length, which may look like the type of a message of the next ones.
   MONGO,
+  MYSQL,
   POSTGRES,
   REDIS,
 ];

@@ -1,9 +1,11 @@
 /** A reader runs inside the simulator. An exception there would end a campaign, whatever the program does. */
 import { expect, it } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import { CLOSED } from '../src/call.ts';
 import { encodeLogin, encodeMessage } from '../src/postgres/messages.ts';
 import { namePacket, summarizePacket } from '../src/protocols.ts';
 import { linesOf, type Step } from './connection.ts';
+import { RECORDED } from './mysql/recorded.ts';
 
 const frame = (type: number, flags: number, stream: number, payload: string): string =>
   String.fromCharCode(0, 0, payload.length, type, flags, 0, 0, 0, stream) + payload;
@@ -40,6 +42,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly string[]>> = {
     encodeMessage('Q', 'commit\0'),
     encodeMessage('E', 'SERROR\0C40001\0Mno\0\0') + encodeMessage('Z', 'I'),
   ],
+  ...sized({}, RECORDED),
   Redis: [
     '*2\r\n$3\r\nGET\r\n$1\r\na\r\n',
     '$-1\r\n',

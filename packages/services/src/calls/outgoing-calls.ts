@@ -98,7 +98,8 @@ export class OutgoingCalls {
 
   #beginOne(calls: readonly Call[], protocol: Protocol): readonly Call[] {
     if (!this.#isUsed) (this.#settleConnection = this.#startRequest())('one-way');
-    const call = calls.find(({ isCommit }) => isCommit) ?? calls[0];
+    const call =
+      calls.find(({ isCommit }) => isCommit) ?? calls.find(({ isPreparation }) => !isPreparation) ?? calls[0];
     if (call === undefined) return [];
     if (this.#open.length === 0) this.#begin(call, protocol, () => {});
     return [call];
@@ -120,7 +121,8 @@ export class OutgoingCalls {
     const wasUsed = this.#isUsed;
     this.#isUsed = true;
     if (protocol?.replies === 'status') return events.forEach((event) => this.#onEvent(event));
-    if (!this.#isAnswered) (wasUsed ? this.#settleConnection : this.#startRequest())?.('answered');
+    if (!wasUsed) this.#settleConnection = this.#startRequest();
+    if (!this.#isAnswered) this.#settleConnection?.('answered');
     this.#isAnswered = true;
     this.#complete(0);
   }

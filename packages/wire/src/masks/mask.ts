@@ -25,7 +25,7 @@ const PREFIX_LENGTH = 12;
 const CUT = /^["']? ?(…|\.\.\.)/;
 
 /** Values that everybody uses in tests. */
-const PLACEHOLDER = /^(test|secret|password|admin|root|user|guest|example|postgres|redis)$/;
+const PLACEHOLDER = /^(test|secret|password|admin|root|user|guest|example|postgres|mysql|mariadb|redis)$/;
 
 function withStars(text: string, spans: readonly Span[]): string {
   let masked = '';

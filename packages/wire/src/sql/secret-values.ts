@@ -4,7 +4,7 @@ import { isSecretColumn } from '../secret-names.ts';
 import type { SqlText, SqlValue } from './statement.ts';
 
 /** A fast test for the many statements without a secret column. */
-const HINT = /token|secret|pass|pwd|credential|cookie|jwt|dsn|key/i;
+const HINT = /token|secret|pass|pwd|credential|cookie|jwt|dsn|key|identified/i;
 /** A parameter or a literal. */
 const OPERAND = String.raw`\$\d+|'(?:[^']|'')*'`;
 /** A column and its operands, as in `password = $1`, `password = crypt($1, …)` and `api_key in ($1, $2)`. */
@@ -12,9 +12,9 @@ const COMPARISON = new RegExp(
   String.raw`\b(\w+)"?\s*(?:(?:=|<>|!=)\s*(?:\w*\s*\(\s*)?(${OPERAND})|\bin\s*\(((?:\s*(?:${OPERAND})\s*,?)+))`,
   'gi',
 );
-const INSERT = /\b(?:insert|replace)\s+(?:or\s+\w+\s+)?into\s[^(]*\(([^()]*)\)\s*values\s*/gi;
+const INSERT = /\b(?:insert|replace)\s+(?:or\s+\w+\s+|ignore\s+)?into\s[^(]*\(([^()]*)\)\s*values\s*/gi;
 /** As in CREATE ROLE and ALTER USER. */
-const ROLE_PASSWORD = new RegExp(String.raw`\bpassword\s+(${OPERAND})`, 'gi');
+const ROLE_PASSWORD = new RegExp(String.raw`\b(?:password|identified\s+(?:with\s+\w+\s+)?by)\s+(${OPERAND})`, 'gi');
 const OPERANDS = new RegExp(OPERAND, 'g');
 const TOKENS = new RegExp(String.raw`${OPERAND}|\w+|\S`, 'g');
 

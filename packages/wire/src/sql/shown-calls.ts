@@ -1,4 +1,4 @@
-/** Shows a statement and its results as a call. PostgreSQL and SQLite share this form. */
+/** Shows a statement and its results as a call. All SQL databases share this form. */
 import type { ShownReply, ShownRequest } from '../shown.ts';
 import { maskParameters, maskRow } from './secret-values.ts';
 import { describeResult, describeStatement, quoteValue } from './statement-text.ts';

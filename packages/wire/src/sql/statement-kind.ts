@@ -6,21 +6,22 @@ const DOLLAR_QUOTED = /(\$(?:[a-z_]\w*)?\$)[^]*?\1/gi;
 const NAME = String.raw`(?:only\s+)?(?:(?:"[^"]+"|\w+)\.)?("[^"]+"|\w+)`;
 /** Not the UPDATE of `FOR UPDATE` or `DO UPDATE`. */
 const WRITE = new RegExp(
-  String.raw`(?<!\b(?:for|key|do)\s+)\b(insert|delete|merge|update)\s+(?:or\s+\w+\s+)?(?:into\s+|from\s+)?${NAME}`,
+  String.raw`(?<!\b(?:for|key|do)\s+)\b(insert|delete|merge|update|replace)\s+(?:(?:or\s+\w+|ignore|low_priority)\s+)*(?:into\s+|from\s+)?${NAME}`,
   'i',
 );
 /** A table, or else a function. The second group is set for a function with arguments. */
 const SOURCES = [new RegExp(String.raw`\bfrom\s+${NAME}(\([^)])?`, 'i'), /("[^"]+"|\b\w+)\(([^)])?/];
-/** The functions of PostgreSQL that clients often select. Any other function with arguments may write. */
+/** The built-in functions that clients often select. Any other function with arguments may write. */
 const BUILT_IN =
-  /^(?:(?:pg|to|current|jsonb?|array|generate|date|has)_\w+|set_config|unnest|exists|coalesce|cast|extract|round|count)$/i;
+  /^(?:(?:pg|to|current|jsonb?|array|generate|date|has)_\w+|set_config|unnest|exists|coalesce|cast|extract|round|count|(?:get|release)_lock|sleep)$/i;
 const SYNONYMS: Readonly<Record<string, string>> = { WITH: 'SELECT', START: 'BEGIN', END: 'COMMIT', ABORT: 'ROLLBACK' };
 
 /** The start of a statement. Redis has SELECT too, but it is of no use as a single command. */
-const SQL_START = /^(?:\(|--|\/\*|(?:select|with|table|values|explain|show|begin|insert|update|delete)\b|set\b.*;)/i;
+const SQL_START =
+  /^(?:\(|--|\/\*|(?:select|with|table|values|explain|describe|show|begin|insert|update|delete)\b|set\b.*;)/i;
 
 const READS_CATALOG =
-  /^\s*(?:select|with)\b.*\b(?:(?:from|join)\s+"?(?:pg_catalog|information_schema|pg_(?:type|class|namespace|range))\b|version\(\))/is;
+  /^\s*(?:select|with)\b.*\b(?:(?:from|join)\s+"?(?:pg_catalog|information_schema|pg_(?:type|class|namespace|range))\b|version\(\))|^select @@/is;
 
 export interface StatementKind {
   /** Such as `UPDATE` or `SELECT`. Transactions start with `BEGIN`, and end with `COMMIT` or `ROLLBACK`, however they are spelled. */
@@ -45,16 +46,20 @@ export function readsCatalog(text: string): boolean {
 
 /** Statements that differ only in their values and conditions have the same kind. Of several, the first write counts. */
 export function kindOfStatement(text: string): StatementKind {
-  const statements = text.replace(COMMENT_OR_LITERAL, ' ').replace(DOLLAR_QUOTED, ' ').split(';');
-  const kinds = statements.map(kindOfCode);
+  const kinds = kindsOfStatements(text);
   return kinds.find(({ isWrite }) => isWrite) ?? kinds.find(({ verb }) => verb === 'SELECT') ?? kinds[0]!;
+}
+
+/** Returns the kind of each statement in a text. */
+export function kindsOfStatements(text: string): StatementKind[] {
+  return text.replace(COMMENT_OR_LITERAL, ' ').replace(DOLLAR_QUOTED, ' ').split(';').map(kindOfCode);
 }
 
 /** `code` is one statement without comments and literals. */
 function kindOfCode(code: string): StatementKind {
   const keyword = /[a-z]+/i.exec(code)?.[0].toUpperCase() ?? 'empty query';
   const verb = SYNONYMS[keyword] ?? keyword;
-  if (!/^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|CALL)$/.test(verb)) return kindOf(verb);
+  if (!/^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|REPLACE|CALL)$/.test(verb)) return kindOf(verb);
   // The main statement comes before those of its WITH.
   const [, change, table] = WRITE.exec(omitParentheses(code)) ?? WRITE.exec(code) ?? [];
   if (change !== undefined) return kindOf(change.toUpperCase(), table!.replaceAll('"', ''), true);

@@ -34,7 +34,7 @@ export interface SqlResult {
 }
 
 export interface SqlError {
-  /** The SQLSTATE, such as `40001`. */
+  /** The SQLSTATE, such as `40001`. For MySQL, the number of the error. */
   readonly code: string;
   readonly message: string;
   readonly detail: string | undefined;

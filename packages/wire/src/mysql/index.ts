@@ -1,0 +1,6 @@
+/** The sessions and packets of MySQL, for the relay in front of the real server. */
+export { MysqlConversation } from './conversation.ts';
+export { encodeLogin } from './login.ts';
+export { encodeQuery, encodeRefusal } from './packets.ts';
+export { PasswordRemover } from './password-remover.ts';
+export { withBackslashes } from './standard-form.ts';

@@ -1,0 +1,56 @@
+/** MySQL and MariaDB. Each statement is a call, and so is the login. */
+import { decodeUtf8 } from '../bytes.ts';
+import type { Protocol, Side } from '../protocol.ts';
+import { SqlReader } from '../sql/sql-reader.ts';
+import { describeSqlError, describeStatement } from '../sql/statement-text.ts';
+import { MysqlConversation } from './conversation.ts';
+import { findPasswordHashes, isGreeting, isLogin } from './login.ts';
+import { COMMAND, FieldReader, PacketSplitter, readError, REPLY, type Packet } from './packets.ts';
+import { readColumn } from './replies.ts';
+import { toStandardForm } from './standard-form.ts';
+
+const NO_ATTRIBUTES = '\0\x01';
+/** The name of the catalog starts the packet of each column. */
+const COLUMN_START = '\x03def';
+
+export const MYSQL: Protocol = {
+  name: 'sql',
+  replies: 'each',
+  isSql: true,
+  timeoutAdvice: 'Give the client a timeout, such as the `timeout` of a query of mysql2',
+  isGreeting,
+  createReader: (connection) => new SqlReader(connection, (events) => new MysqlConversation(events)),
+  summarize,
+  findCredentials: findPasswordHashes,
+};
+
+/** Packets have no mark of their own, so the bytes must be whole packets. */
+function summarize(bytes: string, to: Side): string | undefined {
+  const splitter = new PacketSplitter();
+  const packets = splitter.add(bytes);
+  const [first] = packets;
+  if (first === undefined || !splitter.isEmpty) return undefined;
+  if (to === 'server') return isLogin(bytes) ? 'log in' : summarizeCommand(first);
+  if (first.sequence === 0 && !isGreeting(bytes)) return undefined;
+  return summarizeReply(packets);
+}
+
+function summarizeCommand({ sequence, body }: Packet): string | undefined {
+  if (sequence !== 0) return undefined;
+  if (body === COMMAND.quit) return 'log out';
+  if (body === COMMAND.ping) return 'ping';
+  if (body[0] === COMMAND.execute) return `execute statement ${new FieldReader(body, 1).integer(4)}`;
+  if (body[0] !== COMMAND.query && body[0] !== COMMAND.prepare) return undefined;
+  const { text } = toStandardForm(decodeUtf8(body.slice(body.startsWith(NO_ATTRIBUTES, 1) ? 3 : 1)));
+  return (body[0] === COMMAND.prepare ? 'prepare ' : '') + describeStatement({ text, values: [] });
+}
+
+/** Leaves out the rows, whose form depends on the command. */
+function summarizeReply(packets: readonly Packet[]): string | undefined {
+  const [first, last] = [packets[0]!, packets.at(-1)!];
+  if (last.body.startsWith(REPLY.error)) return describeSqlError(readError(last.body));
+  if (first.sequence === 0) return 'greeting';
+  if (first.body.startsWith(REPLY.ok)) return 'OK';
+  const names = packets.filter(({ body }) => body.startsWith(COLUMN_START)).map(({ body }) => readColumn(body).name);
+  return names.length === 0 ? undefined : `a result with ${names.join(', ')}`;
+}

@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { CLOSED } from '../../src/call.ts';
+import { maskText } from '../../src/masks/mask.ts';
+import { encodeLogin } from '../../src/mysql/login.ts';
+import { encodePacket, encodeQuery, encodeRefusal } from '../../src/mysql/packets.ts';
+import { PasswordRemover } from '../../src/mysql/password-remover.ts';
+import { toStandardForm } from '../../src/mysql/standard-form.ts';
+import { summarizePacket } from '../../src/protocols.ts';
+import { kindOfStatement } from '../../src/sql/statement-kind.ts';
+import { eventsOf, linesOf, type Step } from '../connection.ts';
+import { RECORDED } from './recorded.ts';
+
+const stepsOf = (turns: readonly string[]): Step[] =>
+  turns.map((bytes, turn) => [turn % 2 === 0 ? 'client' : 'server', bytes]);
+
+describe.each(Object.entries(RECORDED))('%s', (_name, turns) => {
+  const steps = stepsOf(turns);
+  const login = turns[2]!;
+
+  it.each([1, Infinity])('has the statements and their results, in pieces of %d bytes', (pieceBytes) => {
+    expect(linesOf(steps, { pieceBytes }).filter((line) => /^reply (?!SET)/.test(line))).toEqual([
+      'reply log in to shop -> done',
+      'reply start transaction -> done',
+      "reply insert into t (id, note) values (-1, 'it''s ü?') -> 1 row",
+      "reply update t set password = '********' where id = -1 -> 1 row",
+      expect.stringContaining('values (-1) -> error 1062: Duplicate entry'),
+      'reply commit -> done',
+      "reply select id, NULL a, timestamp '2020-01-02 03:04:05' b from t -> 1 row",
+      'reply select note from t; delete from t -> 1 row',
+    ]);
+  });
+
+  it('has rows in binary form and as text', () => {
+    const bodies = eventsOf(steps).flatMap((event) => (event.type === 'reply' && event.describe().reply?.body) || []);
+    expect(bodies).toEqual(["(id -1, a NULL, b '2020-01-02 03:04:05')", "(note 'it''s ü?')"]);
+  });
+
+  it('knows which calls commit, also after a failed statement', () => {
+    const commits = eventsOf(steps).flatMap((event) =>
+      event.type === 'call' && event.call.isCommit ? event.call.kind : [],
+    );
+    expect(commits).toEqual(['COMMIT of INSERT t to peer', 'DELETE t to peer']);
+  });
+
+  it('finds the value of a secret column, and the hash in the login', () => {
+    expect(eventsOf(steps)).toContainEqual({ type: 'secret', value: 'hunter22' });
+    expect(maskText(login)).toContain(`${'*'.repeat(20)}shop`);
+  });
+
+  it('summarizes packets by themselves', () => {
+    const lines = steps.map(([from, bytes]) => summarizePacket(bytes, from === 'client' ? 'server' : 'client'));
+    expect(lines).toEqual(expect.arrayContaining(['greeting', 'log in', 'commit', 'OK', 'a result with note']));
+  });
+
+  it('removes the password from bytes that arrive one by one, and changes no command', () => {
+    const remover = new PasswordRemover();
+    const filter = (bytes: string): string => Array.from(bytes, (byte) => remover.filter(byte)).join('');
+    expect(filter(login)).toContain('shop\0\0shop\0');
+    expect(filter(encodePacket(3, 'the hash of another method'))).toBe(encodePacket(3, ''));
+    expect(filter(turns.at(-2)!)).toBe(turns.at(-2));
+  });
+});
+
+it('takes no write for a commit if autocommit is off', () => {
+  const greeting = Object.values(RECORDED)[0]![1]!;
+  const turns = ['', greeting, encodeLogin('root', ''), encodePacket(2, '\0'.repeat(7)), encodeQuery('delete from t')];
+  expect(eventsOf(stepsOf(turns)).at(-1)).toMatchObject({ call: { kind: 'DELETE t to peer', isCommit: false } });
+});
+
+it('reads an error in place of the greeting as a refusal', () => {
+  const events = eventsOf([
+    ['server', encodeRefusal(1040, 'Too many connections')],
+    ['end', CLOSED],
+  ]);
+  expect(events).toContainEqual({ type: 'refusal', reason: 'error 1040: Too many connections' });
+});
+
+it.each([
+  ['select `shop`.`User`.`id` from `shop`.`User` where a = ?;', 'select "User"."id" from "User" where a = $1'],
+  [String.raw`select 'a\'?', 'b''c', "d""'", ? # why?`, `select 'a''?', 'b''c', 'd"''', $1 -- why?`],
+])('brings %s into the standard form', (sql, text) => {
+  expect(toStandardForm(sql, 'shop')).toEqual({ text, parameterCount: 1 });
+});
+
+it.each([
+  ['insert ignore into t values (1) on duplicate key update a = 1', 'INSERT t', true],
+  ['replace into t values (1)', 'REPLACE t', true],
+  ['select replace (a, 1, 2) from t', 'SELECT t', false],
+  ['select get_lock($1, 5)', 'SELECT get_lock', false],
+])('names %s', (sql, name, isWrite) => {
+  expect(kindOfStatement(sql)).toMatchObject({ name, isWrite });
+});
