@@ -31,6 +31,8 @@ export type { DatabaseOptions, Migration, SqlChecks, SqlOptions } from './databa
 export { mongoServer } from './mongo/mongo-server.ts';
 export type { MongoChecks, MongoOptions } from './mongo/options.ts';
 export type { PostgresOptions } from './postgres/options.ts';
+export { mysqlServer } from './mysql/mysql-server.ts';
+export type { MysqlOptions } from './mysql/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
 export type { ServerPlace } from './real/launch.ts';
 export { linuxServer, type LinuxServerOptions } from './real/linux-server.ts';

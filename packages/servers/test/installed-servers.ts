@@ -4,6 +4,7 @@ import { ScenarioError } from '@barksim/sim-core';
 import { skipForMissing } from '../../../test-kit.ts';
 import { ETCD } from '../src/clusters/etcd-server.ts';
 import { NATS } from '../src/clusters/nats-server.ts';
+import { MYSQL } from '../src/mysql/launch.ts';
 import { POSTGRES } from '../src/postgres/launch.ts';
 import { findInstallation, type Installation, type Product } from '../src/real/installation.ts';
 import { REDIS } from '../src/redis/real-redis.ts';
@@ -13,6 +14,11 @@ const installations = new Map<Product, Installation>();
 /** Skips the test unless PostgreSQL is installed. For a whole file: `beforeEach(needPostgres)`. */
 export function needPostgres(context: TestContext): Installation {
   return need(context, POSTGRES);
+}
+
+/** Skips the test unless MariaDB or MySQL is installed. */
+export function needMysql(context: TestContext): Installation {
+  return need(context, MYSQL);
 }
 
 /** Skips the test unless Redis is installed. For a whole file: `beforeEach(needRedis)`. */

@@ -4,6 +4,7 @@ export {
   kafkaServer,
   loadBalancer,
   mongoServer,
+  mysqlServer,
   natsServer,
   postgresServer,
   redisSentinel,

@@ -18,6 +18,8 @@ export type ExplainFailure = (output: string) => string;
 
 export interface FollowedConnection {
   fromClient(bytes: string): void;
+  /** Changes the bytes of the client before the server gets them. */
+  adaptInput?(bytes: string): string;
   fromServer(bytes: string): void;
   /** The server has closed the connection. */
   onClose?(): void;

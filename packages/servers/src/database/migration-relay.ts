@@ -71,7 +71,7 @@ export class MigrationRelay implements MigratedServer {
     });
     client.on('data', (bytes: string) => {
       conversation.fromClient(bytes);
-      this.#useLink(() => this.link.send(connection, bytes));
+      this.#useLink(() => this.link.send(connection, conversation.adaptInput?.(bytes) ?? bytes));
     });
     client.on('close', () => {
       this.#conversations.delete(conversation);

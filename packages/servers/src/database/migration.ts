@@ -46,7 +46,7 @@ export interface MigrationStep {
   /** They replace the default variables. */
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** Its standard input. Default: none. */
-  readonly input?: string;
+  readonly input?: string | Uint8Array;
   /** Whether it may take long enough for a line of progress. */
   readonly isShown?: boolean;
   /** It has succeeded once it prints this text, and is then killed. */

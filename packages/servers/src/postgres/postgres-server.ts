@@ -1,13 +1,10 @@
 import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
-import { looksLikeSql } from '@barksim/wire';
 import { findDatabaseFiles } from '../database/options.ts';
 import { checkInstallationOptions } from '../real/installation.ts';
-import { realServer } from '../real/real-server.ts';
-import { withDatabaseProperties } from '../sessions/properties.ts';
-import { checkQueriesOf } from '../sql/sql-checks.ts';
 import { SqlProtocol } from '../sql/sql-protocol.ts';
+import { sqlServer } from '../sql/sql-server.ts';
 import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
@@ -39,19 +36,16 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     findDatabaseFiles(options, base);
   });
   const { port = 5432, failures = {}, database = 'postgres', always, eventually } = options;
-  const watched = { database, always: checkQueriesOf(always), eventually: checkQueriesOf(eventually), locate };
   const [describe, Protocol] = options.replication
     ? [describeReplicatedPostgres, ReplicatedPostgresProtocol]
     : [describePostgres, SqlProtocol];
-  const server = realServer({
+  const server = sqlServer({
+    dialect: POSTGRES_DIALECT,
+    Protocol,
     listening: { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
     describe: () => describe(options, base),
-    createProtocol: (link, host, previous) =>
-      new Protocol({ ...watched, dialect: POSTGRES_DIALECT }, link, host, previous),
-    protocolOptions: watched,
-    isQuery: looksLikeSql,
-    isDatabase: true,
+    checks: { database, always, eventually, locate },
   });
   const temporary: TemporarySetup = { port, start: ({ rowsFile }) => TemporaryPostgres.start(options, base, rowsFile) };
-  return Object.assign(withDatabaseProperties(server, watched), { temporary });
+  return Object.assign(server, { temporary });
 }

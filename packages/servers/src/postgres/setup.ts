@@ -1,8 +1,6 @@
 /** Builds the image of a PostgreSQL server: `initdb`, then the user's migration and SQL files. */
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ScenarioError } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
 import { describeDatabase, type ImageRecipe } from '../database/database-image.ts';
 import { MIGRATION_PORT, type MigrationStep } from '../database/migration.ts';
@@ -11,7 +9,7 @@ import { captureImage, type Image } from '../real/image.ts';
 import type { Installation } from '../real/installation.ts';
 import { copyLibrary, LIBRARY } from '../real/native.ts';
 import { runSelfTest } from '../real/self-test.ts';
-import { SERVER_ENVIRONMENT, SERVER_USER, withServerDirectory } from '../real/server-directory.ts';
+import { runAsServer, withServerDirectory } from '../real/server-directory.ts';
 import type { ServerSetup } from '../real/launch.ts';
 import { launchOf, POSTGRES } from './launch.ts';
 import type { PostgresOptions } from './options.ts';
@@ -61,7 +59,7 @@ function initialize(installation: Installation): Image {
   const image = withServerDirectory((directory): Image => {
     // The library gives a name to a user who has none.
     copyLibrary(directory);
-    const env = { ...SERVER_ENVIRONMENT, LD_PRELOAD: `./${LIBRARY}` };
+    const env = { LD_PRELOAD: `./${LIBRARY}` };
     const initdb = toolOf(installation, 'initdb');
     // Each run restores the first segment of the log, so it is small.
     const args = [
@@ -79,11 +77,7 @@ function initialize(installation: Installation): Image {
       '--no-clean',
       '--wal-segsize=1',
     ];
-    const options = { ...SERVER_USER, cwd: directory, env, encoding: 'utf8' } as const;
-    const { status, error, stderr } = spawnSync(initdb, args, options);
-    const asNobody = error !== undefined && 'uid' in SERVER_USER ? '. For root, it runs as the user nobody' : '';
-    if (status !== 0)
-      throw new ScenarioError(`${initdb} has failed: ${error?.message ?? stderr.trim()}${asNobody}`, undefined);
+    runAsServer([initdb, ...args], directory, { env });
     fs.appendFileSync(path.join(directory, 'data/pg_hba.conf'), TRUST_ALL_NODES);
     return captureImage(path.join(directory, 'data'));
   });

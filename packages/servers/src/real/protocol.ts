@@ -4,8 +4,10 @@ import type { Micros } from '@barksim/sim-core';
 import type { Receiver, ServerLink } from './server-link.ts';
 
 /** Sees the bytes of one connection. */
-export interface Session extends Receiver {
-  onInput(bytes: string): void;
+export interface Session extends Partial<Receiver> {
+  onInput?(bytes: string): void;
+  /** Changes the bytes of the client, after `onInput` has seen them. */
+  adaptInput?(bytes: string): string;
   /** Changes the bytes of the server, after `onData` has seen them. */
   adaptOutput?(bytes: string): string;
 }
@@ -34,8 +36,6 @@ export interface Protocol extends Partial<DataSource> {
   isReady?(): boolean;
   /** Follows a connection of the node `client`. */
   openSession?(client: string): Session;
-  /** Changes the bytes of a client. */
-  adaptInput?(bytes: string): string;
   /** Default: closes the connection. */
   terminateSession?(connection: number, session?: Session): void;
   /** Runs after each input to a ready server, and may use the link. Returns the monotonic time of its next call. */

@@ -45,6 +45,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #actions: RelayAction[] = [];
   #outboundCount = 0;
   #isReady = false;
+  /** Syncs take no time meanwhile, so that the changes are complete before the first step. */
+  #isShiftingIds = false;
   #hasExited = false;
   /** The clocks of the server are this far behind those of the node, during its head start. */
   #lagMicros: Micros = 0;
@@ -96,7 +98,9 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   }
 
   shiftIds(variant: IdVariant): void {
+    this.#isShiftingIds = true;
     this.protocol.shiftIds?.(variant);
+    this.#isShiftingIds = false;
   }
 
   noteFailedRace(): void {
@@ -212,11 +216,11 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #receiverOf(socket: number, session?: Session): Receiver {
     return {
       onData: (bytes) => {
-        session?.onData(bytes);
+        session?.onData?.(bytes);
         this.#actions.push({ type: 'send', socket, bytes: session?.adaptOutput?.(bytes) ?? bytes });
       },
       onClose: () => {
-        session?.onClose();
+        session?.onClose?.();
         this.#actions.push({ type: 'close', socket });
       },
     };
@@ -227,8 +231,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (this.#silentClients.delete(socket)) this.#openSession(socket, peer!);
     const known = this.#sockets.get(socket);
     if (known === undefined) return;
-    known.session?.onInput(bytes);
-    this.#link.send(known.connection, known.isClient ? (this.protocol.adaptInput?.(bytes) ?? bytes) : bytes);
+    known.session?.onInput?.(bytes);
+    this.#link.send(known.connection, known.session?.adaptInput?.(bytes) ?? bytes);
   }
 
   #close(socket: number): void {
@@ -257,7 +261,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return {
       monotonicMicros: this.#lastMicros,
       wallMicros: host.wallMicros() + this.#lastMicros - nowMicros,
-      syncMicros: this.#isReady ? this.#nextSyncMicros + databaseLoadOf(host.probe).extraCommitMicros : 0,
+      syncMicros:
+        this.#isReady && !this.#isShiftingIds ? this.#nextSyncMicros + databaseLoadOf(host.probe).extraCommitMicros : 0,
     };
   }
 }

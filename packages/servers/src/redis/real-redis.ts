@@ -148,7 +148,7 @@ function createProtocol(link: ServerLink): Protocol {
     maxSyncMicros: MILLISECOND,
     refusal: '-ERR max number of clients reached\r\n',
     waitsForClient: true,
-    adaptInput: withDefaultUser,
+    openSession: () => ({ adaptInput: withDefaultUser }),
     query,
     readTables: () => readTables(link),
   };

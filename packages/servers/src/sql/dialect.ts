@@ -12,6 +12,10 @@ export interface Asker {
   ask(sql: string): SqlBatch | undefined;
 }
 
+export interface InputFilter {
+  filter(bytes: string): string;
+}
+
 export interface SessionState {
   readonly pid: number | undefined;
   readonly running: SqlBatch | undefined;
@@ -33,6 +37,10 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   'stopSignal' | 'waitsForClient' | 'headStartMicros'
 > {
   follow(events: ConversationEvents): Conversation;
+  /** Changes the bytes of one client before the server gets them. */
+  createInputFilter?(): InputFilter;
+  /** Whether the boot has ended. Default: when the server listens. */
+  isReady?(monitor: Asker): boolean;
   /** Returns the requests that open the session of the monitor. It must be read-only, and must not hold up clients. */
   encodeLogin(database: string, conversation: Conversation): string[];
   encodeQuery(sql: string): string;

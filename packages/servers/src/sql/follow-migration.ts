@@ -6,7 +6,7 @@ import { describeBatch } from './sql-client-session.ts';
 
 /** `adviseOn` returns a sentence with a leading space, for an error that an option of the server can prevent. */
 export function followMigration(
-  dialect: Pick<Dialect, 'follow'>,
+  dialect: Dialect,
   adviseOn: (error: SqlError) => string | undefined,
 ): MigrationProtocol['follow'] {
   // Some tools fail without printing the error of the server.
@@ -16,7 +16,9 @@ export function followMigration(
   return (onReply) => {
     const onBatch = (batch: SqlBatch): void => onReply(batch.error && ((output) => explainFailure(batch, output)));
     const conversation = dialect.follow({ onBatch });
+    const input = dialect.createInputFilter?.();
     return {
+      adaptInput: (bytes) => input?.filter(bytes) ?? bytes,
       fromClient: (bytes) => conversation.fromClient(bytes),
       fromServer: (bytes) => conversation.fromServer(bytes),
       // After a fatal error, the server does not end the batch.

@@ -14,7 +14,7 @@ import {
 } from '@barksim/wire';
 import type { Session } from '../real/protocol.ts';
 import { ClientSession, type BatchEnd, type SessionEvents } from '../sessions/client-session.ts';
-import type { Dialect } from './dialect.ts';
+import type { Dialect, InputFilter } from './dialect.ts';
 
 export interface SqlSessionEvents extends SessionEvents {
   onStatement(statement: SqlStatement, database: string | undefined): void;
@@ -26,9 +26,11 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
   /** The sessions that waited for its locks when the server was last asked. */
   waiters: readonly ClientSession[] = [];
   readonly #conversation: SqlConversation;
+  readonly #inputFilter: InputFilter | undefined;
 
-  constructor(client: string, host: DeviceHost, events: SqlSessionEvents, dialect: Pick<Dialect, 'follow'>) {
+  constructor(client: string, host: DeviceHost, events: SqlSessionEvents, dialect: Dialect) {
     super(client, host, events);
+    this.#inputFilter = dialect.createInputFilter?.();
     this.#conversation = dialect.follow({
       onStatement: (statement, batch) => {
         events.onStatement(statement, this.#conversation.database);
@@ -59,6 +61,10 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
 
   onInput(bytes: string): void {
     this.#conversation.fromClient(bytes);
+  }
+
+  adaptInput(bytes: string): string {
+    return this.#inputFilter?.filter(bytes) ?? bytes;
   }
 
   onData(bytes: string): void {

@@ -53,6 +53,10 @@ export class SqlProtocol implements Protocol {
     this.watch = new DatabaseWatch(checks, host, previous);
   }
 
+  isReady(): boolean {
+    return this.#dialect.isReady?.(this.#monitor) ?? true;
+  }
+
   openSession(client: string): Session {
     const events: SqlSessionEvents = {
       ...this.watch.events,

@@ -15,7 +15,10 @@ it.each([
   ['repeatable read', ['G2-item', 'G2']],
   ['serializable', []],
 ])('finds at the level %s exactly %j', async (level, allowed) => {
-  const code = `await (await import('${new URL('anomalies.ts', import.meta.url)}')).search('${level}', ${ROUNDS}); print('done')`;
+  const begin = level === 'none' ? '' : `begin isolation level ${level}; `;
+  const code = `import { ANOMALIES, search } from '${new URL('../anomalies.ts', import.meta.url)}';
+    for await (const name of search({ connect, ask, begin: '${begin}', conflict: '40001' }, ANOMALIES, ${ROUNDS})) print(name);
+    print('done')`;
   const found = await printedBy(code, { duration: `${3 * ROUNDS}s` });
   expect(new Set(found)).toEqual(new Set([...allowed, 'done']));
 });

@@ -1,0 +1,47 @@
+import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
+import { baseDirectoryOf } from '@barksim/processes';
+import type { NodeProcess } from '@barksim/services/internal';
+import { findDatabaseFiles } from '../database/options.ts';
+import { checkInstallationOptions } from '../real/installation.ts';
+import { sqlServer } from '../sql/sql-server.ts';
+import { MYSQL_DIALECT } from './dialect.ts';
+import { checkSettings, MYSQL } from './launch.ts';
+import { checkMysqlOptions, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
+import { describeMysql } from './setup.ts';
+
+/** Ends the sessions of a client that has lost its power. Linux takes two hours. */
+const KEEP_ALIVE_MILLIS = 10_000;
+
+/**
+ * The real MariaDB or MySQL, on virtual time. Port 3306. The user `root` connects with any password. The
+ * server must be installed, and runs only on Linux.
+ *
+ * Throws ScenarioError if an option is invalid. A missing server or a failing migration is an error of the first run.
+ *
+ * @example
+ * import { mysqlServer } from 'barksim/servers';
+ *
+ * // For the URL mysql://shop:secret@db/shop
+ * const db = mysqlServer({
+ *   user: 'shop',
+ *   database: 'shop',
+ *   sql: 'db/schema.sql',
+ *   always: { 'no account is overdrawn': 'select * from account where balance < 0' },
+ * });
+ */
+export function mysqlServer(options: MysqlOptions = {}): NodeProcess {
+  const [base, locate] = [baseDirectoryOf(mysqlServer), rememberCaller(mysqlServer)];
+  checkArguments(locate, () => {
+    checkMysqlOptions(options);
+    checkInstallationOptions(MYSQL, options);
+    checkSettings(options.settings);
+    findDatabaseFiles(options, base);
+  });
+  const { port = DEFAULT_PORT, failures = {}, database = DEFAULT_DATABASE, always, eventually } = options;
+  return sqlServer({
+    dialect: MYSQL_DIALECT,
+    listening: { port, failures, keepAliveMillis: KEEP_ALIVE_MILLIS },
+    describe: () => describeMysql(options, base),
+    checks: { database, always, eventually, locate },
+  });
+}

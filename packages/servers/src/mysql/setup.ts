@@ -1,0 +1,96 @@
+/** Builds the image of MariaDB or MySQL: its system tables, the users, then the user's migration and SQL files. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { encodeLogin, encodeQuery } from '@barksim/wire/mysql';
+import { describeDatabase, type ImageRecipe } from '../database/database-image.ts';
+import { MIGRATION_PORT } from '../database/migration.ts';
+import { listSqlFiles, readUpSection } from '../database/sql-files.ts';
+import { captureImage, type Image } from '../real/image.ts';
+import type { Installation } from '../real/installation.ts';
+import type { ServerSetup } from '../real/launch.ts';
+import { runSelfTest } from '../real/self-test.ts';
+import { giveToServer, runAsServer, withServerDirectory } from '../real/server-directory.ts';
+import { quoteName, quoteText } from './dialect.ts';
+import { argumentsOf, fileSettingsOf, isMariaDb, launchOf, productOf, toolOf } from './launch.ts';
+import { ADMINISTRATOR, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
+
+const SELF_TEST = "select now(6), rand(), uuid(), connection_id(), sleep(20); select concat('aw', 'ake'), sysdate(6)";
+
+/** `base` is the directory that the paths of the options are relative to. */
+export function describeMysql(options: MysqlOptions, base: string): ServerSetup {
+  const { user = 'root', database = DEFAULT_DATABASE } = options;
+  const files = [options.sql ?? []].flat().flatMap((each) => listSqlFiles(base, each));
+  const recipe: ImageRecipe = {
+    product: productOf(options.version),
+    builder: new URL('../../dist/mysql/main.js', import.meta.url),
+    port: options.port ?? DEFAULT_PORT,
+    variables: variablesOf(user, database),
+    files,
+    launchOf: (installation) => launchOf(installation, options),
+    initialize,
+    listSteps(installation, migration) {
+      const users = createUser('root') + createUser(user);
+      const start = `${users} create database if not exists ${quoteName(database)};`;
+      const read = (file: string) => readUpSection(base, file) ?? fs.readFileSync(path.resolve(base, file));
+      return [
+        { name: 'the creation of the user and the database', args: clientOf(installation, 'mysql'), input: start },
+        ...migration,
+        ...files.map((file) => ({ name: file, args: clientOf(installation, database), input: read(file) })),
+      ];
+    },
+  };
+  return describeDatabase(recipe, options, base);
+}
+
+function variablesOf(user: string, database: string): Record<string, string> {
+  const login = encodeURIComponent(user);
+  return {
+    DATABASE_URL: `mysql://${login}@127.0.0.1:${MIGRATION_PORT}/${encodeURIComponent(database)}`,
+    MYSQL_HOST: '127.0.0.1',
+    MYSQL_TCP_PORT: MIGRATION_PORT,
+  };
+}
+
+/** The server's own client knows the commands of dumps, such as DELIMITER. */
+function clientOf(installation: Installation, database: string): string[] {
+  const [tool, noTls] = isMariaDb(installation) ? ['mariadb', '--skip-ssl'] : ['mysql', '--ssl-mode=DISABLED'];
+  const settings = { host: '127.0.0.1', port: MIGRATION_PORT, user: ADMINISTRATOR, database };
+  return [toolOf(installation, tool), ...argumentsOf(settings), '--default-character-set=utf8mb4', noTls];
+}
+
+function createUser(name: string): string {
+  const user = quoteText(name);
+  return `create user if not exists ${user};\ngrant all on *.* to ${user} with grant option;\n`;
+}
+
+function initialize(installation: Installation): Image {
+  const image = withServerDirectory((directory): Image => {
+    (isMariaDb(installation) ? initializeMariaDb : initializeMysql)(installation, directory);
+    return captureImage(path.join(directory, 'data'));
+  });
+  const method = isMariaDb(installation) ? 'mysql_native_password' : 'caching_sha2_password';
+  runSelfTest(launchOf(installation), image, encodeLogin(ADMINISTRATOR, method) + encodeQuery(SELF_TEST));
+  return image;
+}
+
+function initializeMariaDb(installation: Installation, directory: string): void {
+  const args = [...argumentsOf({ ...fileSettingsOf(installation), tmpdir: '.' }), '--debug-no-sync'];
+  const options = ['--skip-test-db', '--skip-name-resolve', '--auth-root-socket-user=root'];
+  // The script cannot handle spaces in a path.
+  runAsServer([toolOf(installation, 'mariadb-install-db'), ...args, '--datadir=./data', ...options], directory);
+  const input = `flush privileges;\n${createUser(ADMINISTRATOR)}`;
+  runAsServer([installation.binary, ...args, `--datadir=${directory}/data`, '--bootstrap'], directory, { input });
+}
+
+function initializeMysql(installation: Installation, directory: string): void {
+  const file = path.join(directory, 'init.sql');
+  fs.writeFileSync(file, createUser(ADMINISTRATOR));
+  giveToServer(file);
+  const settings = {
+    ...fileSettingsOf(installation),
+    datadir: `${directory}/data`,
+    init_file: file,
+    innodb_flush_method: 'nosync',
+  };
+  runAsServer([installation.binary, ...argumentsOf(settings), '--initialize-insecure'], directory);
+}

@@ -1,0 +1,27 @@
+/** Functions for the programs of the tests, as those for PostgreSQL. They run inside the simulation. */
+import mysql from 'mysql2/promise';
+
+export type Session = mysql.Connection;
+
+export async function connect(options: mysql.ConnectionOptions = {}): Promise<Session> {
+  const session = await mysql.createConnection({
+    host: 'db',
+    user: 'root',
+    password: 'anything',
+    database: 'test',
+    ...options,
+  });
+  session.on('error', () => {});
+  return session;
+}
+
+/** Returns the values of the rows of the last statement, `ok` if it has none, or the code of the first error. */
+export async function ask(session: Session, text: string): Promise<string> {
+  try {
+    let rows: unknown;
+    for (const sql of text.split('; ')) [rows] = await session.query({ sql, rowsAsArray: true });
+    return Array.isArray(rows) && rows.length > 0 ? rows.flat().join(' ') : 'ok';
+  } catch (error) {
+    return (error as { code?: string }).code ?? 'closed';
+  }
+}
