@@ -1,0 +1,9 @@
+/* The files that hold a counter: eventfd and timerfd. */
+#pragma once
+
+#include "supervisor.h"
+
+long on_eventfd2(unsigned value, int flags);
+long on_timerfd_create(int clock, int flags);
+long on_timerfd_gettime(int fd, address_t setting);
+long on_timerfd_settime(int fd, int flags, address_t setting, address_t old_setting);

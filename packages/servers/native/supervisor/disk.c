@@ -1,0 +1,98 @@
+#include "disk.h"
+
+#include <sys/file.h>
+#include <sys/mman.h>
+
+#include "clock.h"
+#include "tracee.h"
+
+enum { LOCK_RETRY_NANOS = 10 * MILLISECOND, MAX_WRITE_BYTES = 1 << 30 };
+
+int64_t sync_nanos;
+
+static void close_disk_file(struct file *file) { free(((struct disk_file *)file)->listing); }
+
+const struct file_type DISK_FILE = {.close = close_disk_file};
+
+/* ---- Syncs ---- */
+
+/* Returns 0 at the end of the sync. That goes by the time of requests, so the lead of the server does not change it. */
+static long await_sync(void) {
+  struct call *call = &current->call;
+  if (!call->is_retry) {
+    call->sync_end_nanos = request_nanos + sync_nanos;
+    reply(RECORD_SYNCED, 0);
+  }
+  return call->sync_end_nanos <= request_nanos ? 0 : park(NULL, UNINTERRUPTIBLE);
+}
+
+long on_fsync(int fd) {
+  if (!current->call.is_retry && file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, EINVAL);
+  return await_sync();
+}
+
+long on_sync(void) { return await_sync(); }
+
+long on_msync(address_t address, size_t length, int flags) { return flags & MS_SYNC ? await_sync() : PASS; }
+
+/* ---- Writes ---- */
+
+long write_to_disk(int fd, size_t length, off_t offset) {
+  struct call *call = &current->call;
+  if (!call->is_retry) {
+    if (file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, ESPIPE);
+    long count = check_space(run_call());
+    TRY(count);
+    /* A write that fills the disk succeeds, with fewer bytes. */
+    if ((size_t)count < MIN(length, MAX_WRITE_BYTES)) check_space(-ENOSPC);
+    if (!(file_of(fd)->flags & O_DSYNC)) return count;
+    call->progress = count;
+  }
+  TRY(await_sync());
+  return call->progress;
+}
+
+long on_ftruncate(int fd, off_t length) { return check_space(INJECT(SYS_ftruncate, fd, length)); }
+
+/* Servers reserve hundreds of megabytes for their logs. A hole costs nothing. */
+long on_fallocate(int fd, int mode, off_t offset, off_t length) {
+  struct path path;
+  TRY(resolve(fd, 0, AT_EMPTY_PATH, &path));
+  if (path.file != NULL) return -ESPIPE;
+  if (offset < 0 || length <= 0) return -EINVAL;
+  if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
+  return offset + length > path.status.st_size ? on_ftruncate(fd, offset + length) : 0;
+}
+
+/* ---- Locks. Those on the files of the real machine always succeed, because other programs would see them ---- */
+
+static bool has_real_locks(int fd) {
+  struct disk_file *file = file_of_type(fd, &DISK_FILE);
+  return file != NULL && is_writable(file->area);
+}
+
+static long retry_lock(long result, bool waits) {
+  if (result != -EAGAIN || !waits) return result;
+  current->call.deadline_nanos = after(LOCK_RETRY_NANOS);
+  return park(NULL, FAILS_WITH_EINTR);
+}
+
+long on_flock(int fd, int operation) {
+  if (!has_real_locks(fd)) return wrong_file(fd, 0);
+  return retry_lock(INJECT(SYS_flock, fd, operation | LOCK_NB), !(operation & LOCK_NB));
+}
+
+long take_lock(int fd, int command, address_t lock, bool waits) {
+  return has_real_locks(fd) ? retry_lock(INJECT(SYS_fcntl, fd, command, lock), waits) : 0;
+}
+
+long find_lock(int fd, address_t lock) {
+  struct flock found;
+  if (has_real_locks(fd)) TRY(run_call());
+  TRY(READ(lock, found));
+  if (!has_real_locks(fd)) found.l_type = F_UNLCK;
+  pid_t holder = found.l_type == F_UNLCK ? 0 : found.l_pid;
+  FOR_EACH(process, processes)
+    if (process->pid == holder) found.l_pid = process->id;
+  return WRITE(lock, found);
+}

@@ -1,0 +1,120 @@
+#include "launch.h"
+
+#include <dirent.h>
+#include <sched.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+
+#include "calls.h"
+#include "disk.h"
+#include "memory.h"
+#include "scheduler.h"
+#include "tracee.h"
+
+/* With PTRACE_O_EXITKILL, the kernel kills the server if the supervisor is killed. */
+static const long TRACE_OPTIONS = PTRACE_O_EXITKILL | PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACESECCOMP |
+                                  PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC;
+
+static cpu_set_t allowed_processors;
+
+static void stay_on_processor(void) {
+  sched_getaffinity(0, sizeof allowed_processors, &allowed_processors);
+  cpu_set_t processors = {0};
+  CPU_SET(sched_getcpu(), &processors);
+  sched_setaffinity(0, sizeof processors, &processors);
+}
+
+void leave_processor(void) {
+  if (CPU_COUNT(&allowed_processors) > 0) sched_setaffinity(0, sizeof allowed_processors, &allowed_processors);
+}
+
+/* ---- In the child ---- */
+
+static void set_real_limit(int resource, rlim_t value) {
+  struct rlimit limit;
+  getrlimit(resource, &limit);
+  limit.rlim_cur = MIN(value, limit.rlim_max);
+  setrlimit(resource, &limit);
+}
+
+static void replace_real_descriptors(void) {
+  dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
+  dup2(socket(AF_UNIX, SOCK_STREAM, 0), STDOUT_FILENO);
+  dup2(STDOUT_FILENO, STDERR_FILENO);
+  DIR *descriptors = opendir("/proc/self/fd");
+  for (struct dirent *entry; descriptors != NULL && (entry = readdir(descriptors)) != NULL;)
+    if (atoi(entry->d_name) > STDERR_FILENO) fcntl(atoi(entry->d_name), F_SETFD, FD_CLOEXEC);
+}
+
+/* The pipe `gate` gets a byte once this process is traced. It exits with `errno` if it cannot install the filter. */
+static _Noreturn void become_server(char **command, const int gate[2]) {
+  close(gate[1]);
+  if (read(gate[0], &(char){0}, 1) != 1) _exit(0);
+  setsid();
+  replace_real_descriptors();
+  for (int number = 1; number < NSIG; number += 1) signal(number, SIG_DFL);
+  set_real_limit(RLIMIT_NOFILE, RLIM_INFINITY);
+  set_real_limit(RLIMIT_STACK, STACK_BYTES);
+  set_real_limit(RLIMIT_CORE, 0);
+  /* Clearing huge pages takes longer than a short run gains from them. */
+  prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0);
+  if (!install_filter()) _exit(errno);
+  execv(command[0], command);
+  dprintf(STDERR_FILENO, "cannot start %s: %s\n", command[0], strerror(errno));
+  _exit(127);
+}
+
+/* ---- In the supervisor ---- */
+
+/* The standard output or error of the server. The size of the real file would tell it about earlier runs. */
+struct log {
+  struct file file;
+  int fd;
+};
+
+static long write_log(struct file *file, const void *bytes, size_t length) {
+  if (!write_all(((struct log *)file)->fd, bytes, length)) check_space(-errno);
+  return length;
+}
+
+static const struct file_type LOG = {.mode = S_IFIFO, .write = write_log};
+
+static void add_standard_descriptors(void) {
+  set_descriptor(STDIN_FILENO, create_file(&DISK_FILE, sizeof(struct disk_file), O_RDONLY), 0);
+  for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd += 1) {
+    struct log *log = create_file(&LOG, sizeof *log, O_WRONLY);
+    log->fd = fd;
+    set_descriptor(fd, &log->file, 0);
+  }
+}
+
+static void await_first_call(void) {
+  int status = 0;
+  while (waitpid(current->tid, &status, __WALL) < 0 && errno == EINTR) {}
+  if (!WIFSTOPPED(status)) {
+    note_end(current->tid, status);
+    errno = WIFEXITED(status) ? WEXITSTATUS(status) : EPERM;
+    fail_as_forbidden("seccomp");
+  }
+  enter_call();
+  if (read_memory(SHARED_ADDRESS, &(char){0}, 1) < 0) fail_as_forbidden("process_vm_readv");
+}
+
+void launch_server(char **command) {
+  int gate[2];
+  require(chdir(real_directory) == 0 && chdir("data") == 0, "enter the folder of the server");
+  require(pipe(gate) == 0, "create a pipe");
+  stay_on_processor();
+  pid_t pid = fork();
+  require(pid >= 0, "start a process");
+  if (pid == 0) become_server(command, gate);
+  current = add_process(pid, NULL);
+  current->process->inherited = (struct inherited){.umask = 022, .open_files = {4096, MAX_DESCRIPTORS}};
+  add_standard_descriptors();
+  if (ptrace(PTRACE_SEIZE, pid, 0, TRACE_OPTIONS) < 0) fail_as_forbidden("ptrace");
+  write_all(gate[1], "", 1);
+  close(gate[0]);
+  close(gate[1]);
+  await_first_call();
+}

@@ -1,0 +1,31 @@
+/* The invented machine: one processor, 4 GB of memory, one user, and a few files in /etc, /proc and /sys. */
+#pragma once
+
+#include "supervisor.h"
+
+/* The id of the server's user and of its group. */
+enum { USER_ID = 1000 };
+
+/* In network byte order. */
+extern uint32_t node_address;
+
+void create_machine(void);
+
+/* Takes the bytes of REQUEST_BOOT, and empties the temporary folders. */
+void reset_machine(const char *description);
+
+/* Updates a file that depends on the current process, before it is opened. */
+void refresh_invented_file(const char *path);
+
+long on_uname(address_t names);
+long on_sysinfo(address_t info);
+long on_getrusage(int who, address_t usage);
+long on_getcpu(address_t processor, address_t node);
+long on_sched_getaffinity(int id, unsigned length, address_t set);
+long on_sched_getparam(int id, address_t priority);
+long on_getpriority(void);
+long on_getuid(void);
+long on_getresuid(address_t real, address_t effective, address_t saved);
+long on_prlimit64(int id, int resource, address_t limit, address_t old_limit);
+long on_getrlimit(int resource, address_t limit);
+long on_setrlimit(int resource, address_t limit);

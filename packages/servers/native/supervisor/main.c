@@ -1,0 +1,129 @@
+/*
+ * The supervisor runs an unchanged Linux program deterministically, as one node of a simulation. It stops the program
+ * at its system calls, with ptrace and seccomp. docs/internals/real-servers.md explains the design.
+ *
+ * This unit reads the requests of protocol.h. scheduler.c gives the turns, and calls.c has the fate of each call.
+ */
+#include <sys/prctl.h>
+
+#include "calls.h"
+#include "clock.h"
+#include "disk.h"
+#include "launch.h"
+#include "machine.h"
+#include "memory.h"
+#include "paths.h"
+#include "random.h"
+#include "scheduler.h"
+#include "signals.h"
+#include "sockets.h"
+#include "status.h"
+#include "tracee.h"
+#include "watchdog.h"
+
+enum { HISTORY_BITS = 48 };
+
+static char **command;
+
+static void read_exactly(void *bytes, size_t length) {
+  for (size_t done = 0; done < length;) {
+    ssize_t count = read(REQUESTS_FD, (char *)bytes + done, length - done);
+    if (count > 0) done += count;
+    else if (count < 0 && errno == EINTR) stop_watchdog();
+    else quit();
+  }
+}
+
+static void crash(void) {
+  forget_connections();
+  kill_server();
+  leave_processor();
+  note_rest();
+}
+
+static void boot(uint32_t seed, const char *description) {
+  crash();
+  history = 0;
+  seed_random(seed);
+  reset_clock();
+  reset_inodes();
+  reset_ports();
+  reset_refusals();
+  reset_segments();
+  reset_machine(description);
+  launch_server(command);
+}
+
+static void signal_server(int connection, int signal) {
+  struct process *process = connection < 0 ? processes : find_reader(connection);
+  if (process != NULL) signal_process(process, signal, 0);
+}
+
+static void carry_out(const struct request *request, const char *bytes) {
+  switch (request->operation) {
+    case REQUEST_BOOT: return boot(request->argument, bytes);
+    case REQUEST_KILL: return crash();
+    case REQUEST_TICK: return;
+    case REQUEST_OPEN: return open_connection(request->connection, bytes);
+    case REQUEST_SEND: return receive_input(request->connection, bytes, request->length);
+    case REQUEST_CLOSE: return close_connection(request->connection, request->argument == 1);
+    case REQUEST_SIGNAL: return signal_server(request->connection, request->argument);
+    case REQUEST_CONNECTED: return establish_connection(request->connection);
+    default: fail(RECORD_FAILED, 0, "the supervisor does not know the request %d", request->operation);
+  }
+}
+
+static void run_and_reply(void) {
+  int64_t wake_nanos = processes == NULL ? NEVER : run_server();
+  check_threads();
+  if (processes != NULL && processes->has_ended) {
+    int status = processes->status;
+    kill_server();
+    reply(RECORD_EXITED, status);
+  }
+  if (trace != NULL) fflush(trace);
+  reply(RECORD_HISTORY, history >> (64 - HISTORY_BITS));
+  reply(RECORD_DONE, wake_nanos == NEVER ? -1 : howmany(wake_nanos - UPTIME_NANOS, MICROSECOND));
+  flush_replies();
+}
+
+static void serve_request(void) {
+  struct request request;
+  read_exactly(&request, sizeof request);
+  char *bytes = allocate(request.length + 1UL);
+  read_exactly(bytes, request.length);
+  start_watchdog();
+  carry_out(&request, bytes);
+  free(bytes);
+  advance_clock(&request);
+  sync_nanos = request.sync_micros * MICROSECOND;
+  run_and_reply();
+}
+
+/* Returns false if the command line is invalid. */
+static bool read_command_line(char **words) {
+  for (; words[0] != NULL && words[1] != NULL && words[0][0] == '-'; words += 2) {
+    if (strcmp(words[0], "--patience") == 0) patience_millis = atol(words[1]);
+    else if (strcmp(words[0], "--trace") != 0 || (trace = fopen(words[1], "ae")) == NULL) return false;
+  }
+  command = words + 1;
+  return words[0] != NULL && command[0] != NULL && set_up_paths(words[0], command);
+}
+
+int main(int count, char **words) {
+  bool has_pipes = fcntl(REQUESTS_FD, F_GETFD) >= 0 && fcntl(REPLIES_FD, F_GETFD) >= 0;
+  if (!has_pipes || !read_command_line(words + 1)) {
+    fputs("usage: supervisor [--patience MILLIS] [--trace FILE] DIRECTORY PROGRAM ARGUMENTS...\n", stderr);
+    return 2;
+  }
+  sigprocmask(SIG_SETMASK, &(sigset_t){0}, NULL);
+  signal(SIGPIPE, SIG_IGN);
+  signal(SIGCHLD, SIG_DFL);
+  umask(0);
+  /* The children of an ended process become children of the supervisor, which can then wait for them. */
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
+  arch_prepare_supervisor();
+  create_shared_memory();
+  create_machine();
+  for (;;) serve_request();
+}

@@ -1,0 +1,161 @@
+#include "scheduler.h"
+
+#include "calls.h"
+#include "clock.h"
+#include "random.h"
+#include "signals.h"
+#include "timers.h"
+#include "tracee.h"
+#include "watchdog.h"
+
+enum {
+  CALL_NANOS = 200,
+  /* Sleeps that end this soon after the time of a request need no request of their own. */
+  LEAD_NANOS = 200 * MICROSECOND,
+  /* A server that never rests still gets its input. */
+  MAX_CALLS_PER_REQUEST = 100000,
+  /* One in this many answered calls ends a turn. */
+  PREEMPTION_ODDS = 8,
+  LOOP_SLEEP_NANOS = 5 * MILLISECOND,
+};
+
+uint64_t history;
+FILE *trace;
+
+static int calls_left;
+
+/* ---- One turn ---- */
+
+void enter_call(void) {
+  leave_call(current);
+  current->registers = read_registers();
+  current->call.number = arch_read_call(&current->registers, current->call.args);
+  current->is_in_call = current->is_at_entry = true;
+}
+
+static bool emulate_instruction(int signal) {
+  registers_t registers = read_registers();
+  if (!arch_emulate_instruction(signal, &registers)) return false;
+  write_registers(registers);
+  return true;
+}
+
+/* Returns the signal that the thread gets after this stop, or 0. */
+static int signal_after(int stop) {
+  if (stop >= NSIG) return 0;
+  note_progress();
+  if ((stop == SIGSEGV || stop == SIGILL) && emulate_instruction(stop)) return 0;
+  if (stop == SIGSYS && refuse_trapped_call()) return 0;
+  return prepare_delivery(stop);
+}
+
+/* Lets the thread run its own code, until it makes a call, ends, or waits in a loop. */
+static void run_to_call(void) {
+  note_progress();
+  for (int signal = 0, stop;; signal = signal_after(stop)) {
+    stop = resume(PTRACE_CONT, signal);
+    if (stop == STOP_INTERRUPT) stop = look_for_loop();
+    if (stop == STOP_SECCOMP) return enter_call();
+    if (stop == STOP_ENDED) return await_end(current->process);
+    if (stop == STOP_LOOP) break;
+  }
+  leave_call(current);
+  current->call.deadline_nanos = after(LOOP_SLEEP_NANOS);
+  current->is_parked = true;
+}
+
+static void trace_call(long result) {
+  const struct call *call = &current->call;
+  fprintf(trace, "%ld [%d] %s(%#lx, %#lx, %#lx)", shared->now_nanos - UPTIME_NANOS, current->id,
+          name_of_call(call->number), call->args[0], call->args[1], call->args[2]);
+  if (result != PASS) fprintf(trace, " = %ld", result);
+  fputc('\n', trace);
+}
+
+static void count_call(long result) {
+  calls_left -= 1;
+  shared->now_nanos += CALL_NANOS;
+  if (!current->call.is_idle) shared->readings = current->yields = 0;
+  long facts[] = {current->id, current->call.number, result, shared->now_nanos};
+  for (size_t i = 0; i < COUNT_OF(facts); i += 1) history = mix_bits(history + facts[i]);
+  if (trace != NULL) trace_call(result);
+}
+
+/* Returns whether the turn goes on. */
+static bool try_call(void) {
+  long result = handle_call();
+  if (current->has_ended || current->has_left) return false;
+  if (result == PARK) result = interrupt_call();
+  if (result == PARK) {
+    current->is_parked = current->call.is_retry = true;
+    return false;
+  }
+  if (result == PASS && (!current->is_at_entry || calls_left <= 0)) result = run_call();
+  if (result != PASS) set_result(result);
+  if (result != RESTART) count_call(result);
+  leave_call(current);
+  /* A passed call must happen before another thread runs. */
+  return result == PASS || result == RESTART || (calls_left > 0 && choose(PREEMPTION_ODDS) != 0);
+}
+
+static void give_turn(struct thread *thread) {
+  current = thread;
+  thread->is_parked = false;
+  do {
+    if (!thread->is_in_call) run_to_call();
+  } while (thread->is_in_call && try_call());
+}
+
+/* ---- The order of turns ---- */
+
+static bool can_run(struct thread *thread) {
+  const struct call *call = &thread->call;
+  if (!thread->is_parked || call->deadline_nanos <= shared->now_nanos) return true;
+  return call->sync_end_nanos <= request_nanos || (call->condition != NULL && call->condition(thread));
+}
+
+/* Returns NULL if all threads wait. */
+static struct thread *choose_thread(void) {
+  struct thread *chosen = NULL;
+  int count = 0;
+  FOR_LIVE_THREADS(thread) {
+    if (!can_run(thread)) continue;
+    count += 1;
+    if (count == 1 || choose(count) == 0) chosen = thread;
+  }
+  return chosen;
+}
+
+static int64_t next_deadline_nanos(void) {
+  int64_t nanos = next_timer_nanos();
+  FOR_LIVE_THREADS(thread) nanos = MIN(nanos, thread->call.deadline_nanos);
+  return nanos;
+}
+
+/* Returns the time of the next tick of a server whose threads all wait. */
+static int64_t come_to_rest(int64_t wake_nanos) {
+  bool has_loop = false;
+  FOR_LIVE_THREADS(thread) {
+    wake_nanos = MIN(wake_nanos, thread->call.sync_end_nanos);
+    has_loop |= !thread->is_in_call;
+  }
+  if (!has_loop) note_rest();
+  return wake_nanos;
+}
+
+int64_t run_server(void) {
+  for (calls_left = MAX_CALLS_PER_REQUEST; !processes->has_ended;) {
+    if (calls_left <= 0) return shared->now_nanos;
+    sweep_threads();
+    fire_timers();
+    struct thread *thread = choose_thread();
+    if (thread != NULL) {
+      give_turn(thread);
+      continue;
+    }
+    int64_t deadline_nanos = next_deadline_nanos();
+    if (deadline_nanos > request_nanos + LEAD_NANOS) return come_to_rest(deadline_nanos);
+    shared->now_nanos = deadline_nanos;
+  }
+  return NEVER;
+}

@@ -1,0 +1,490 @@
+#include "sockets.h"
+
+#include <arpa/inet.h>
+#include <linux/netlink.h>
+#include <netinet/tcp.h>
+#include <sys/un.h>
+
+#include "calls.h"
+#include "clock.h"
+#include "machine.h"
+#include "names.h"
+#include "netlink.h"
+#include "status.h"
+#include "streams.h"
+#include "tracee.h"
+
+enum { NO_CONNECTION = -1, FIRST_PORT = 32768, PORT_COUNT = 28000, MAX_OPTIONS = 16 };
+enum { TYPE_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC };
+
+struct name {
+  union {
+    sa_family_t family;
+    struct sockaddr_in ip;
+    struct sockaddr_un local;
+    struct sockaddr_nl netlink;
+    /* Leaves room for a zero after the longest path. */
+    struct sockaddr_storage storage;
+  };
+  socklen_t length;
+  /* For a path: the number of its file. */
+  ino_t inode;
+};
+
+struct socket {
+  struct stream stream;
+  struct socket *next;
+  enum { FRESH, LISTENING, CONNECTING, CONNECTED, REFUSED } state;
+  struct name name, peer_name;
+  bool is_bound;
+  /* No connect has returned the result of the last attempt yet. */
+  bool owes_result;
+  /* The next call returns this error. */
+  int error;
+  /* Its number in the protocol, if the other end is in barksim. */
+  int connection;
+  int reader_id;
+  /* The listener that holds this connection until it is accepted, and for a listener the number of those. */
+  struct socket *listener;
+  int waiting_count;
+  struct option {
+    int level, name, value;
+  } options[MAX_OPTIONS];
+};
+
+static struct socket *sockets;
+static int used_ports, outbound_count;
+
+void reset_ports(void) { used_ports = outbound_count = 0; }
+
+/* ---- The file ---- */
+
+static int take_error(struct socket *socket) {
+  int error = socket->error;
+  socket->error = 0;
+  return error;
+}
+
+static long read_socket(struct file *file, void *bytes, size_t length, int flags) {
+  struct socket *socket = (struct socket *)file;
+  socket->reader_id = current->process->id;
+  if (socket->error != 0 && unread_bytes_of(file) == 0) return -take_error(socket);
+  if (socket->state == FRESH || socket->state == LISTENING) return -ENOTCONN;
+  return read_stream(file, bytes, length, flags);
+}
+
+static long write_socket(struct file *file, const void *bytes, size_t length) {
+  struct socket *socket = (struct socket *)file;
+  if (socket->name.family == AF_NETLINK) return answer_netlink(&socket->stream, bytes, length);
+  if (socket->error != 0) return -take_error(socket);
+  if (socket->state == CONNECTING) return -EAGAIN;
+  if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return write_stream(file, bytes, length);
+  reply_with(RECORD_DATA, socket->connection, bytes, length);
+  return length;
+}
+
+static int events_of_socket(struct file *file, struct thread *thread) {
+  struct socket *socket = (struct socket *)file;
+  struct stream *stream = &socket->stream;
+  if (socket->state == FRESH) return POLLOUT | POLLHUP;
+  if (socket->state == LISTENING) return socket->waiting_count > 0 ? POLLIN : 0;
+  if (socket->state == CONNECTING) return 0;
+  bool has_output_ended = stream->has_output_ended || (socket->name.family == AF_UNIX && stream->peer == NULL);
+  int events = socket->error != 0 ? POLLERR : 0;
+  if (unread_bytes_of(file) > 0) events |= POLLIN;
+  if (has_room(stream) || has_output_ended) events |= POLLOUT;
+  if (stream->has_input_ended) events |= POLLIN | POLLRDHUP | (has_output_ended ? POLLHUP : 0);
+  return events;
+}
+
+static void shut_output(struct socket *socket) {
+  if (socket->connection != NO_CONNECTION && !socket->stream.has_output_ended) reply(RECORD_CLOSED, socket->connection);
+  end_output(&socket->stream);
+}
+
+/* Returns the oldest connection that waits to be accepted. */
+static struct socket *take_waiting(struct socket *listener) {
+  struct socket *socket = sockets;
+  while (socket->listener != listener) socket = socket->next;
+  socket->listener = NULL;
+  listener->waiting_count -= 1;
+  return socket;
+}
+
+static void stop_listening(struct socket *listener) {
+  while (listener->waiting_count > 0) release_file(&take_waiting(listener)->stream.file);
+  listener->state = FRESH;
+  listener->stream.file.input_edges += 1;
+}
+
+static void close_socket(struct file *file) {
+  struct socket *socket = (struct socket *)file;
+  stop_listening(socket);
+  shut_output(socket);
+  close_stream(file);
+  REMOVE(sockets, socket);
+}
+
+static const struct file_type SOCKET = {
+  .mode = S_IFSOCK,
+  .read = read_socket,
+  .write = write_socket,
+  .events = events_of_socket,
+  .unread_bytes = unread_bytes_of,
+  .close = close_socket,
+};
+
+static struct socket *create_socket(int family, int flags) {
+  struct socket *socket = create_file(&SOCKET, sizeof *socket, O_RDWR | (flags & O_NONBLOCK));
+  socket->connection = NO_CONNECTION;
+  socket->name.family = family;
+  socket->name.length = family == AF_INET ? sizeof(struct sockaddr_in) : sizeof(sa_family_t);
+  if (family == AF_NETLINK) socket->name.length = sizeof(struct sockaddr_nl);
+  socket->peer_name = socket->name;
+  APPEND(sockets, socket);
+  return socket;
+}
+
+static long find_socket(int fd, struct socket **socket) {
+  *socket = file_of_type(fd, &SOCKET);
+  return *socket == NULL ? wrong_file(fd, ENOTSOCK) : 0;
+}
+
+/* Other kinds fail as on a kernel that lacks them. libc tries several, and does without. */
+long on_socket(int family, int type, int protocol) {
+  bool is_netlink = family == AF_NETLINK && protocol == NETLINK_ROUTE;
+  bool is_stream = (type & ~TYPE_FLAGS) == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP);
+  if (!is_netlink && family != AF_INET && family != AF_UNIX) return -EAFNOSUPPORT;
+  if (!is_netlink && !is_stream) return -EPROTONOSUPPORT;
+  struct socket *socket = create_socket(family, type);
+  if (is_netlink) {
+    socket->state = CONNECTED;
+    socket->name.netlink.nl_pid = NETLINK_PORT;
+  }
+  return add_descriptor(&socket->stream.file, type);
+}
+
+long on_socketpair(int family, int type, int protocol, address_t fds) {
+  if (family != AF_UNIX) return -EOPNOTSUPP;
+  if ((type & ~TYPE_FLAGS) != SOCK_STREAM) return refuse("socketpair of the type %d", type & ~TYPE_FLAGS);
+  struct socket *first = create_socket(family, type);
+  struct socket *second = create_socket(family, type);
+  first->state = second->state = CONNECTED;
+  return add_stream_pair(&first->stream, &second->stream, fds, type);
+}
+
+/* ---- Names ---- */
+
+static struct name ip_name(in_addr_t address, int port) {
+  return (struct name){.ip = {AF_INET, htons(port), {address}}, .length = sizeof(struct sockaddr_in)};
+}
+
+static in_addr_t ip_of(const struct name *name) { return name->ip.sin_addr.s_addr; }
+
+static bool is_loopback(in_addr_t address) { return ntohl(address) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET; }
+
+static bool is_own(in_addr_t address) {
+  return address == INADDR_ANY || address == node_address || is_loopback(address);
+}
+
+static bool is_path(const struct name *name) { return name->family == AF_UNIX && name->local.sun_path[0] != 0; }
+
+static bool overlap(const struct name *first, const struct name *second) {
+  if (first->family != second->family) return false;
+  if (is_path(first)) return first->inode == second->inode;
+  if (first->family == AF_UNIX) return first->length == second->length && memcmp(first, second, first->length) == 0;
+  if (first->ip.sin_port != second->ip.sin_port) return false;
+  return ip_of(first) == ip_of(second) || ip_of(first) == INADDR_ANY || ip_of(second) == INADDR_ANY;
+}
+
+static struct socket *find_listener(struct name name) {
+  FOR_EACH(socket, sockets)
+    if (socket->state == LISTENING && overlap(&socket->name, &name)) return socket;
+  return NULL;
+}
+
+static long read_name(const struct socket *socket, address_t address, unsigned length, struct name *name) {
+  memset(name, 0, sizeof *name);
+  name->length = MIN(length, socket->name.family == AF_INET ? sizeof name->ip : sizeof name->local);
+  TRY(read_memory(address, name, name->length));
+  if (is_path(name)) name->length = SUN_LEN(&name->local) + 1;
+  return name->family == socket->name.family ? 0 : -EAFNOSUPPORT;
+}
+
+/* `length` has the size of the server's buffer, and gets that of the value. */
+static long write_sized(address_t address, address_t length, const void *value, socklen_t size) {
+  if (address == 0) return 0;
+  socklen_t capacity;
+  TRY(READ(length, capacity));
+  TRY(write_memory(address, value, MIN(capacity, size)));
+  return WRITE(length, size);
+}
+
+static long write_name(address_t address, address_t length, const struct name *name) {
+  return write_sized(address, length, name, name->length);
+}
+
+static void choose_port(struct socket *socket) {
+  if (socket->name.family != AF_INET || socket->name.ip.sin_port != 0) return;
+  socket->name.ip.sin_port = htons(FIRST_PORT + used_ports++ % PORT_COUNT);
+}
+
+/* Finds the file of a Unix socket, or creates it. */
+static long look_up_path(struct name *name, bool creates) {
+  struct path path;
+  TRY(resolve_text(AT_FDCWD, name->local.sun_path, creates ? AT_SYMLINK_NOFOLLOW : 0, &path));
+  if (creates) TRY(path.exists ? -EADDRINUSE : create_socket_file(&path));
+  if (!path.exists) return -ENOENT;
+  name->inode = inode_number_of(&path.status);
+  return 0;
+}
+
+long on_bind(int fd, address_t address, unsigned length) {
+  struct socket *socket;
+  struct name name;
+  TRY(find_socket(fd, &socket));
+  TRY(read_name(socket, address, length, &name));
+  if (name.family == AF_NETLINK) return 0;
+  if (socket->is_bound || socket->state != FRESH) return -EINVAL;
+  if (name.family == AF_INET && !is_own(ip_of(&name))) return -EADDRNOTAVAIL;
+  if (is_path(&name)) TRY(look_up_path(&name, true));
+  if (find_listener(name) != NULL) return -EADDRINUSE;
+  socket->name = name;
+  socket->is_bound = true;
+  choose_port(socket);
+  return 0;
+}
+
+long on_getsockname(int fd, address_t address, address_t length) {
+  struct socket *socket;
+  TRY(find_socket(fd, &socket));
+  return write_name(address, length, &socket->name);
+}
+
+long on_getpeername(int fd, address_t address, address_t length) {
+  struct socket *socket;
+  TRY(find_socket(fd, &socket));
+  return socket->state == CONNECTED ? write_name(address, length, &socket->peer_name) : -ENOTCONN;
+}
+
+long write_sender(int fd, address_t address, address_t length) {
+  struct socket *socket = file_of_type(fd, &SOCKET);
+  if (socket != NULL && socket->name.family == AF_NETLINK) return write_name(address, length, &socket->peer_name);
+  return write_sized(address, length, NULL, 0);
+}
+
+/* ---- Listening and connecting ---- */
+
+long on_listen(int fd) {
+  struct socket *socket;
+  TRY(find_socket(fd, &socket));
+  if (socket->state != FRESH) return socket->state == LISTENING ? 0 : -EINVAL;
+  choose_port(socket);
+  socket->state = LISTENING;
+  if (socket->name.family == AF_INET) reply(RECORD_LISTENS, ntohs(socket->name.ip.sin_port));
+  return 0;
+}
+
+static struct socket *add_waiting(struct socket *listener, struct name name, struct name peer_name) {
+  struct socket *socket = create_socket(name.family, 0);
+  socket->state = CONNECTED;
+  socket->name = name;
+  socket->peer_name = peer_name;
+  socket->listener = listener;
+  listener->waiting_count += 1;
+  listener->stream.file.input_edges += 1;
+  return socket;
+}
+
+long on_accept4(int fd, address_t address, address_t length, int flags) {
+  struct socket *listener;
+  TRY(find_socket(fd, &listener));
+  if (listener->state != LISTENING) return -EINVAL;
+  if (listener->waiting_count == 0) return block_on_file(&listener->stream.file, POLLIN);
+  struct socket *socket = take_waiting(listener);
+  socket->stream.file.flags |= flags & O_NONBLOCK;
+  socket->reader_id = current->process->id;
+  write_name(address, length, &socket->peer_name);
+  return add_descriptor(&socket->stream.file, flags);
+}
+
+long on_accept(int fd, address_t address, address_t length) { return on_accept4(fd, address, length, 0); }
+
+static void break_connection(struct socket *socket) {
+  socket->error = socket->state == CONNECTING ? ECONNREFUSED : ECONNRESET;
+  if (socket->state == CONNECTING) socket->state = REFUSED;
+  end_input(&socket->stream);
+  shut_output(socket);
+  socket->connection = NO_CONNECTION;
+}
+
+static void establish(struct socket *socket) {
+  socket->state = CONNECTED;
+  socket->stream.file.output_edges += 1;
+}
+
+static void connect_inside(struct socket *socket) {
+  struct socket *listener = find_listener(socket->peer_name);
+  if (listener == NULL) return break_connection(socket);
+  join_streams(&socket->stream, &add_waiting(listener, socket->peer_name, socket->name)->stream);
+  establish(socket);
+}
+
+static void connect_by_tcp(struct socket *socket) {
+  struct sockaddr_in *peer = &socket->peer_name.ip;
+  if (peer->sin_addr.s_addr == INADDR_ANY) peer->sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socket->name.ip.sin_addr.s_addr = is_loopback(peer->sin_addr.s_addr) ? htonl(INADDR_LOOPBACK) : node_address;
+  choose_port(socket);
+  if (is_own(peer->sin_addr.s_addr)) return connect_inside(socket);
+  socket->connection = FIRST_OUTBOUND_CONNECTION + outbound_count++;
+  char text[32];
+  int length = snprintf(text, sizeof text, "%s %d", inet_ntoa(peer->sin_addr), ntohs(peer->sin_port));
+  reply_with(RECORD_CONNECTS, socket->connection, text, length);
+}
+
+static long start_connecting(struct socket *socket, address_t address, unsigned length) {
+  TRY(read_name(socket, address, length, &socket->peer_name));
+  if (is_path(&socket->peer_name)) TRY(look_up_path(&socket->peer_name, false));
+  socket->state = CONNECTING;
+  socket->owes_result = true;
+  if (socket->name.family == AF_UNIX) connect_inside(socket);
+  else connect_by_tcp(socket);
+  return socket->name.family == AF_INET && socket->stream.file.flags & O_NONBLOCK ? -EINPROGRESS : 0;
+}
+
+long on_connect(int fd, address_t address, unsigned length) {
+  struct socket *socket;
+  TRY(find_socket(fd, &socket));
+  if (socket->state == FRESH) TRY(start_connecting(socket, address, length));
+  if (!socket->owes_result) return -EISCONN;
+  if (socket->state == CONNECTING) {
+    if (block_on_file(&socket->stream.file, POLLOUT) == PARK) return PARK;
+    return current->call.is_retry ? -EINPROGRESS : -EALREADY;
+  }
+  socket->owes_result = false;
+  if (socket->state == CONNECTED) return 0;
+  socket->state = FRESH;
+  socket->stream.has_input_ended = socket->stream.has_output_ended = false;
+  return socket->error != 0 ? -take_error(socket) : -ECONNABORTED;
+}
+
+long on_shutdown(int fd, int how) {
+  struct socket *socket;
+  TRY(find_socket(fd, &socket));
+  switch (socket->state) {
+    case LISTENING:
+      if (how != SHUT_WR) stop_listening(socket);
+      return 0;
+    case CONNECTING:
+      break_connection(socket);
+      return 0;
+    case CONNECTED:
+      if (how != SHUT_WR) end_input(&socket->stream);
+      if (how != SHUT_RD) shut_output(socket);
+      return 0;
+    default: return -ENOTCONN;
+  }
+}
+
+/* ---- Options ---- */
+
+/* Returns the entry of the option, or a free one. */
+static struct option *find_option(struct socket *socket, int level, int name) {
+  struct option *option = socket->options;
+  struct option *last = option + MAX_OPTIONS - 1;
+  while (option < last && option->name != 0 && (option->level != level || option->name != name)) option += 1;
+  return option;
+}
+
+/* Returns NULL if the option is no timeout. */
+static int64_t *find_timeout(struct socket *socket, int level, int option) {
+  if (level == SOL_SOCKET && option == SO_RCVTIMEO) return &socket->stream.file.read_timeout_nanos;
+  if (level == SOL_SOCKET && option == SO_SNDTIMEO) return &socket->stream.file.write_timeout_nanos;
+  return NULL;
+}
+
+static int integer_option(struct socket *socket, int level, int option) {
+  switch (level == SOL_SOCKET ? option : 0) {
+    case SO_ERROR: return take_error(socket);
+    case SO_TYPE: return SOCK_STREAM;
+    case SO_DOMAIN: return socket->name.family;
+    case SO_ACCEPTCONN: return socket->state == LISTENING;
+    case SO_RCVBUF:
+    case SO_SNDBUF: return STREAM_BYTES;
+    default: return find_option(socket, level, option)->value;
+  }
+}
+
+long on_getsockopt(int fd, int level, int option, address_t value, address_t length) {
+  struct socket *socket;
+  TRY(find_socket(fd, &socket));
+  int64_t *timeout_nanos = find_timeout(socket, level, option);
+  if (timeout_nanos != NULL) {
+    struct timeval timeout = timeval_of(*timeout_nanos);
+    return write_sized(value, length, &timeout, sizeof timeout);
+  }
+  if (level == SOL_SOCKET && option == SO_PEERCRED)
+    return write_sized(value, length, &(struct ucred){processes->id, USER_ID, USER_ID}, sizeof(struct ucred));
+  if (level == IPPROTO_TCP && option == TCP_INFO) return -ENOPROTOOPT;
+  return write_sized(value, length, &(int){integer_option(socket, level, option)}, sizeof(int));
+}
+
+long on_setsockopt(int fd, int level, int option, address_t value, unsigned length) {
+  struct socket *socket;
+  TRY(find_socket(fd, &socket));
+  int64_t *timeout_nanos = find_timeout(socket, level, option);
+  if (timeout_nanos != NULL) {
+    struct timeval timeout;
+    TRY(READ(value, timeout));
+    *timeout_nanos = nanos_of_timeval(timeout);
+    return 0;
+  }
+  struct option *entry = find_option(socket, level, option);
+  *entry = (struct option){level, option};
+  return read_memory(value, &entry->value, MIN(length, sizeof entry->value));
+}
+
+/* ---- The side of barksim ---- */
+
+static struct socket *find_connection(int connection) {
+  FOR_EACH(socket, sockets)
+    if (socket->connection == connection && connection != NO_CONNECTION) return socket;
+  return NULL;
+}
+
+/* A listener on the loopback address gets it too, as if its port were forwarded. */
+void open_connection(int connection, const char *description) {
+  char peer[INET_ADDRSTRLEN] = "";
+  int peer_port = 0, port = 0;
+  sscanf(description, "%15s %d %d", peer, &peer_port, &port);
+  struct socket *listener = find_listener(ip_name(node_address, port));
+  if (listener == NULL) listener = find_listener(ip_name(INADDR_ANY, port));
+  if (listener == NULL) return reply(RECORD_CLOSED, connection);
+  add_waiting(listener, ip_name(node_address, port), ip_name(inet_addr(peer), peer_port))->connection = connection;
+}
+
+void establish_connection(int connection) {
+  struct socket *socket = find_connection(connection);
+  if (socket != NULL) establish(socket);
+}
+
+void receive_input(int connection, const void *bytes, size_t length) {
+  struct socket *socket = find_connection(connection);
+  if (socket != NULL) add_input(&socket->stream, bytes, length);
+}
+
+void close_connection(int connection, bool is_reset) {
+  struct socket *socket = find_connection(connection);
+  if (socket == NULL) return;
+  if (is_reset || socket->state == CONNECTING) break_connection(socket);
+  else end_input(&socket->stream);
+}
+
+struct process *find_reader(int connection) {
+  struct socket *socket = find_connection(connection);
+  return socket == NULL ? NULL : find_process(socket->reader_id);
+}
+
+void forget_connections(void) {
+  FOR_EACH(socket, sockets) socket->connection = NO_CONNECTION;
+}

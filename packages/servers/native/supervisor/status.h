@@ -1,0 +1,20 @@
+/*
+ * The status of files, without the facts of the real file system. Times are fixed, directories are sorted by name, and
+ * inodes are numbered in the order in which the server sees them.
+ */
+#pragma once
+
+#include "supervisor.h"
+
+void reset_inodes(void);
+ino_t new_inode_number(void);
+ino_t inode_number_of(const struct stat *real);
+
+/* Gives a new file a new number. The real file system may or may not have used its inode before. */
+void renumber_inode(const struct stat *real);
+
+long on_newfstatat(int directory_fd, address_t name, address_t status, int flags);
+long on_fstat(int fd, address_t status);
+long on_statfs(address_t name, address_t status);
+long on_fstatfs(int fd, address_t status);
+long on_getdents64(int fd, address_t buffer, unsigned capacity);

@@ -1,0 +1,74 @@
+/* The declarations that every unit needs: the basics of libc, replies to barksim, and fatal errors. */
+#pragma once
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "protocol.h"
+
+#define NEVER INT64_MAX
+#define COUNT_OF(array) (sizeof(array) / sizeof *(array))
+
+/* Returns from the function if the expression is negative: an error, or an `enum outcome`. */
+#define TRY(expression)              \
+  do {                               \
+    long tried = (expression);       \
+    if (tried < 0) return tried;     \
+  } while (false)
+
+/* For lists whose items have a field `next`. */
+#define FOR_EACH(item, list) for (__typeof__(list) item = (list); item != NULL; item = item->next)
+#define APPEND(list, item)                       \
+  do {                                           \
+    __typeof__(list) *link = &(list);            \
+    while (*link != NULL) link = &(*link)->next; \
+    (item)->next = NULL;                         \
+    *link = (item);                              \
+  } while (false)
+#define REMOVE(list, item)                                          \
+  do {                                                              \
+    __typeof__(list) *link = &(list);                               \
+    while (*link != NULL && *link != (item)) link = &(*link)->next; \
+    if (*link != NULL) *link = (item)->next;                        \
+  } while (false)
+
+/* An address in the memory of the server. */
+typedef uint64_t address_t;
+
+void reply(enum record_kind kind, int64_t value);
+void reply_with(enum record_kind kind, int64_t value, const void *bytes, size_t length);
+void flush_replies(void);
+
+/* Writes to a descriptor of the supervisor. Returns false if that fails. */
+bool write_all(int fd, const void *bytes, size_t length);
+
+/* Kills the server, and removes its directory. */
+_Noreturn void quit(void);
+
+/* Sends a fatal record. The directory stays until barksim closes its pipe, because it has the log. */
+_Noreturn void fail(enum record_kind kind, int64_t value, const char *format, ...);
+_Noreturn void fail_as_forbidden(const char *feature);
+
+/* Fails with "the supervisor cannot ACTION" and `errno`, unless the condition holds. */
+void require(bool condition, const char *action);
+
+/* Returns the result of a call, but fails if it says that the real disk is full. */
+long check_space(long result);
+
+/* Turns the result of a function of libc into that of a call, and checks it likewise. */
+long result_of(long value);
+
+/* Returns zeroed memory. */
+void *allocate(size_t length);
+void *reallocate(void *memory, size_t length);

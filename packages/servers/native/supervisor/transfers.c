@@ -1,0 +1,157 @@
+#include "transfers.h"
+
+#include <sys/socket.h>
+#include <sys/uio.h>
+
+#include "calls.h"
+#include "disk.h"
+#include "signals.h"
+#include "sockets.h"
+#include "tracee.h"
+
+/* The server's buffers for the current call. */
+static struct iovec buffers[IOV_MAX];
+static size_t buffer_count, total_length;
+
+static char chunk[1 << 20] __attribute__((aligned(16)));
+
+static void use_buffer(address_t buffer, size_t length) {
+  buffers[0] = (struct iovec){(void *)buffer, length};
+  buffer_count = 1;
+  total_length = length;
+}
+
+static long use_buffers(address_t parts, size_t count) {
+  if (count > IOV_MAX) return -EINVAL;
+  TRY(read_memory(parts, buffers, count * sizeof *buffers));
+  buffer_count = count;
+  total_length = 0;
+  for (size_t i = 0; i < count; i += 1) total_length += buffers[i].iov_len;
+  return 0;
+}
+
+static void skip_bytes(size_t length) {
+  total_length -= length;
+  for (size_t i = 0; i < buffer_count && length > 0; i += 1) {
+    size_t count = MIN(length, buffers[i].iov_len);
+    buffers[i] = (struct iovec){(char *)buffers[i].iov_base + count, buffers[i].iov_len - count};
+    length -= count;
+  }
+}
+
+static long read_chunk(struct file *file, int flags) {
+  long count = file->type->read(file, chunk, MIN(total_length, sizeof chunk), flags);
+  if (count <= 0) return count;
+  struct iovec local = {chunk, count};
+  return process_vm_writev(current->tid, &local, 1, buffers, buffer_count, 0) == count ? count : -EFAULT;
+}
+
+static long write_chunk(struct file *file, int flags) {
+  long length = process_vm_readv(current->tid, &(struct iovec){chunk, sizeof chunk}, 1, buffers, buffer_count, 0);
+  if (length < 0) return -EFAULT;
+  long count = file->type->write(file, chunk, length);
+  if (count == -EPIPE && !(flags & MSG_NOSIGNAL)) signal_thread(current, SIGPIPE);
+  return count;
+}
+
+/* `event` is POLLIN or POLLOUT. With MSG_WAITALL, it goes on until the end of the buffers. */
+static long transfer(struct file *file, int event, int flags) {
+  size_t *progress = &current->call.progress;
+  long count = 0;
+  for (skip_bytes(*progress); total_length > 0; skip_bytes(count)) {
+    count = event == POLLIN ? read_chunk(file, flags) : write_chunk(file, flags);
+    if (count <= 0) break;
+    *progress += count;
+    if (!(flags & MSG_WAITALL) || flags & MSG_PEEK) break;
+  }
+  if (count == -EAGAIN && !(flags & MSG_DONTWAIT)) count = block_on_file(file, event);
+  return count == PARK || *progress == 0 ? count : (long)*progress;
+}
+
+/* A parked call keeps its file, also if another thread closes the descriptor. */
+static struct file *file_of_call(int fd) { return current->call.file != NULL ? current->call.file : file_of(fd); }
+
+static long read_file(int fd, int flags) {
+  struct file *file = file_of_call(fd);
+  if (file == NULL || (file->flags & O_ACCMODE) == O_WRONLY) return -EBADF;
+  if (file->type == &DISK_FILE) return PASS;
+  return file->type->read == NULL ? -EINVAL : transfer(file, POLLIN, flags);
+}
+
+static long write_file(int fd, int flags) {
+  struct file *file = file_of_call(fd);
+  if (file == NULL || (file->flags & O_ACCMODE) == O_RDONLY) return -EBADF;
+  if (file->type == &DISK_FILE) return write_to_disk(fd, total_length, AT_POSITION);
+  return file->type->write == NULL ? -EINVAL : transfer(file, POLLOUT, flags | MSG_WAITALL);
+}
+
+static long check_socket(int fd, int flags) {
+  struct file *file = file_of_call(fd);
+  if (file == NULL || file->type->mode != S_IFSOCK) return wrong_file(fd, ENOTSOCK);
+  return flags & (MSG_OOB | MSG_FASTOPEN | MSG_ERRQUEUE) ? -EOPNOTSUPP : 0;
+}
+
+long on_read(int fd, address_t buffer, size_t length) {
+  use_buffer(buffer, length);
+  return read_file(fd, 0);
+}
+
+long on_readv(int fd, address_t parts, int count) {
+  TRY(use_buffers(parts, count));
+  return read_file(fd, 0);
+}
+
+long on_recvfrom(int fd, address_t buffer, size_t length, int flags, address_t sender, address_t sender_length) {
+  TRY(check_socket(fd, flags));
+  use_buffer(buffer, length);
+  long count = read_file(fd, flags);
+  if (count >= 0) TRY(write_sender(fd, sender, sender_length));
+  return count;
+}
+
+long on_recvmsg(int fd, address_t message, int flags) {
+  struct msghdr header;
+  TRY(check_socket(fd, flags));
+  TRY(READ(message, header));
+  TRY(use_buffers((address_t)header.msg_iov, header.msg_iovlen));
+  long count = read_file(fd, flags);
+  TRY(count);
+  header.msg_controllen = header.msg_flags = 0;
+  TRY(WRITE(message, header));
+  TRY(write_sender(fd, (address_t)header.msg_name, message + offsetof(struct msghdr, msg_namelen)));
+  return count;
+}
+
+long on_write(int fd, address_t buffer, size_t length) {
+  use_buffer(buffer, length);
+  return write_file(fd, 0);
+}
+
+long on_writev(int fd, address_t parts, int count) {
+  TRY(use_buffers(parts, count));
+  return write_file(fd, 0);
+}
+
+long on_pwrite64(int fd, address_t buffer, size_t length, off_t offset) {
+  return offset < 0 ? -EINVAL : write_to_disk(fd, length, offset);
+}
+
+long on_pwritev(int fd, address_t parts, int count, off_t offset) {
+  TRY(use_buffers(parts, count));
+  return offset < 0 ? -EINVAL : write_to_disk(fd, total_length, offset);
+}
+
+long on_sendto(int fd, address_t buffer, size_t length, int flags) {
+  TRY(check_socket(fd, flags));
+  use_buffer(buffer, length);
+  return write_file(fd, flags);
+}
+
+long on_sendmsg(int fd, address_t message, int flags) {
+  struct msghdr header;
+  TRY(check_socket(fd, flags));
+  TRY(READ(message, header));
+  if (header.msg_controllen != 0) return refuse("sendmsg with ancillary data");
+  TRY(use_buffers((address_t)header.msg_iov, header.msg_iovlen));
+  return write_file(fd, flags);
+}

@@ -1,0 +1,15 @@
+/* The calls that read and write. They copy bytes between the server and a file of the supervisor, or go to the disk. */
+#pragma once
+
+#include "supervisor.h"
+
+long on_read(int fd, address_t buffer, size_t length);
+long on_readv(int fd, address_t parts, int count);
+long on_recvfrom(int fd, address_t buffer, size_t length, int flags, address_t sender, address_t sender_length);
+long on_recvmsg(int fd, address_t message, int flags);
+long on_write(int fd, address_t buffer, size_t length);
+long on_writev(int fd, address_t parts, int count);
+long on_pwrite64(int fd, address_t buffer, size_t length, off_t offset);
+long on_pwritev(int fd, address_t parts, int count, off_t offset);
+long on_sendto(int fd, address_t buffer, size_t length, int flags);
+long on_sendmsg(int fd, address_t message, int flags);

@@ -1,0 +1,124 @@
+#include "watchdog.h"
+
+#include <elf.h>
+#include <poll.h>
+#include <sys/time.h>
+#include <sys/uio.h>
+#include <sys/wait.h>
+
+#include "calls.h"
+#include "clock.h"
+#include "memory.h"
+#include "tracee.h"
+
+enum { TICK_MICROS = 25000, TICKS_PER_BUSY = 10 };
+enum { FIRST_SUSPICION_MILLIS = 20, MAX_LOOP_STEPS = 250, COMPARED_STACK_BYTES = 512 };
+
+/* A loop that counts in other memory than this may be taken for one that waits. */
+struct state {
+  registers_t registers;
+  char vector_registers[1024];
+  char stack[COMPARED_STACK_BYTES];
+};
+
+int64_t patience_millis = 20000;
+
+static volatile sig_atomic_t is_tick_due;
+static bool is_ticking;
+static int ticks_in_request;
+/* Processor time: the total at the last tick, or -1; since the last rest; since the last progress, or -1. */
+static int64_t last_total_millis = -1, busy_millis, stuck_millis;
+static int64_t suspicion_millis;
+
+static void note_tick(int signal) { is_tick_due = true; }
+
+static void set_ticks(int micros) {
+  sigaction(SIGALRM, &(struct sigaction){.sa_handler = note_tick}, NULL);
+  setitimer(ITIMER_REAL, &(struct itimerval){{0, micros}, {0, micros}}, NULL);
+  is_ticking = micros != 0;
+}
+
+void start_watchdog(void) {
+  ticks_in_request = 0;
+  if (!is_ticking) set_ticks(TICK_MICROS);
+}
+
+void stop_watchdog(void) { set_ticks(0); }
+
+void note_rest(void) {
+  last_total_millis = -1;
+  busy_millis = 0;
+}
+
+void note_progress(void) {
+  stuck_millis = -1;
+  suspicion_millis = FIRST_SUSPICION_MILLIS;
+}
+
+static int64_t processor_millis_of(pid_t pid) {
+  clockid_t clock;
+  struct timespec used = {0};
+  if (clock_getcpuclockid(pid, &clock) == 0) clock_gettime(clock, &used);
+  return nanos_of(used) / MILLISECOND;
+}
+
+static void count_processor_time(void) {
+  int64_t total_millis = processor_millis_of(0);
+  FOR_EACH(process, processes)
+    if (!process->has_ended) total_millis += processor_millis_of(process->pid);
+  int64_t millis = last_total_millis < 0 ? 0 : MAX(0, total_millis - last_total_millis);
+  last_total_millis = total_millis;
+  busy_millis += millis;
+  stuck_millis = stuck_millis < 0 ? 0 : stuck_millis + millis;
+}
+
+static _Noreturn void report_spin(void) {
+  ptrace(PTRACE_INTERRUPT, current->tid, 0, 0);
+  while (waitpid(-1, NULL, __WALL) < 0 && errno == EINTR) {}
+  address_t address = ARCH_PC(read_registers());
+  struct mapping mapping = find_mapping(address);
+  fail(RECORD_SPINS, busy_millis, "thread %d is at %s+0x%lx, and its last call was %s", current->id, mapping.name,
+       address - mapping.start + mapping.offset, name_of_call(current->call.number));
+}
+
+void watch_running_thread(void) {
+  if (!is_tick_due) return;
+  is_tick_due = false;
+  if (poll(&(struct pollfd){.fd = REQUESTS_FD}, 1, 0) > 0) quit();
+  ticks_in_request += 1;
+  if (ticks_in_request % TICKS_PER_BUSY == 0) {
+    reply(RECORD_BUSY, 0);
+    flush_replies();
+  }
+  count_processor_time();
+  if (busy_millis > patience_millis) report_spin();
+  if (current->is_in_call || stuck_millis < suspicion_millis) return;
+  suspicion_millis = 4 * stuck_millis;
+  ptrace(PTRACE_INTERRUPT, current->tid, 0, 0);
+}
+
+static struct state read_state(void) {
+  struct state state = {read_registers()};
+  struct iovec vectors = {state.vector_registers, sizeof state.vector_registers};
+  ptrace(PTRACE_GETREGSET, current->tid, NT_FPREGSET, &vectors);
+  READ(ARCH_SP(state.registers) - COMPARED_STACK_BYTES / 4, state.stack);
+  return state;
+}
+
+int look_for_loop(void) {
+  struct state first, least;
+  bool has_cycled = false;
+  /* An interrupt may arrive after the thread has gone on by itself. */
+  if (stuck_millis < FIRST_SUSPICION_MILLIS) return STOP_INTERRUPT;
+  for (int step = 0; step < (has_cycled ? 2 : 1) * MAX_LOOP_STEPS; step += 1) {
+    int stop = resume(PTRACE_SINGLESTEP, 0);
+    if (stop != SIGTRAP) return stop;
+    struct state state = read_state();
+    if (step == 0) first = least = state;
+    else has_cycled |= memcmp(&state, &first, sizeof state) == 0;
+    int order = memcmp(&state, &least, sizeof state);
+    if (order == 0 && has_cycled) return STOP_LOOP;
+    if (order < 0) least = state;
+  }
+  return STOP_INTERRUPT;
+}

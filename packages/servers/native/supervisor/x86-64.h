@@ -1,0 +1,22 @@
+/* The constants of x86-64. See arch.h. */
+#pragma once
+
+#define ARCH_NAME "x86_64"
+#define ARCH_AUDIT AUDIT_ARCH_X86_64
+#define ARCH_CALL_INSTRUCTION "\x0f\x05"
+#define ARCH_VDSO_NAME(name) __vdso_##name
+/* The index of the argument `child_tid` of clone. */
+#define ARCH_CLONE_CHILD_TID 3
+
+#define ARCH_PC(registers) ((registers).rip)
+#define ARCH_SP(registers) ((registers).rsp)
+#define ARCH_RESULT(registers) ((registers).rax)
+
+/* The supervisor places all memory in this range. The kernel's random addresses are above it. */
+#define ARCH_FIRST_ADDRESS 0x200000000000UL
+#define ARCH_LAST_ADDRESS 0x550000000000UL
+
+/* Makes a call that has no arguments, without libc. */
+static inline void arch_call(long number) {
+  __asm__ volatile("syscall" : "+a"(number) : : "rcx", "r11", "memory");
+}
