@@ -15,6 +15,7 @@ const MAX_ROUTES = 30;
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 /** Packages that read variables in the name of the program. */
 const SETTINGS_PACKAGES = ['@nestjs/config', 'config', 'convict', 'env-var', 'envalid', 'valibot', 'zod'];
+const MYSQL_CONNECT_WITH_DB = 8;
 
 const routes = new Set();
 const mountPaths = new WeakMap();
@@ -64,16 +65,38 @@ function watchConnection(socket, ...args) {
   const address = { host: host || 'localhost', port: Number(port) };
   report('connections', { ...address, packages: [...new Set(callers())] });
   // `connect` resets the method `write`.
-  socket.prependOnceListener('connect', () => before(socket, 'write', watchPostgres));
+  socket.prependOnceListener('connect', () => watchDatabase(socket, address));
 }
 
-function watchPostgres(_socket, data) {
-  const text = Buffer.from(data).toString('latin1');
-  if (/create table/i.test(text)) report('tables', isListening ? 'late' : 'postgres');
-  if (text.slice(4, 7) !== '\0\x03\0') return;
+function watchDatabase(socket, address) {
+  before(socket, 'write', (_socket, data) => {
+    const text = Buffer.from(data).toString('latin1');
+    if (/create table/i.test(text)) report('tables', isListening ? 'late' : 'server');
+    const login = readPostgresLogin(text) ?? readMysqlLogin(text) ?? readMongoLogin(text);
+    if (login !== undefined) report('logins', { ...address, ...login });
+  });
+}
+
+function readPostgresLogin(text) {
+  if (text.slice(4, 7) !== '\0\x03\0' || text[0] !== '\0' || text[8] === '\0') return undefined;
   const words = text.slice(8).split('\0');
   const valueOf = (name) => words.find((_word, at) => at % 2 === 1 && words[at - 1] === name);
-  report('logins', { user: valueOf('user'), database: valueOf('database') ?? valueOf('user') });
+  return { user: valueOf('user'), database: valueOf('database') ?? valueOf('user') };
+}
+
+/** Packet 1 has flags and a filler, and then the user, a hash with its length, and the database. */
+function readMysqlLogin(text) {
+  if (text[3] !== '\x01' || text.slice(13, 32) !== '\0'.repeat(19)) return undefined;
+  const hashAt = text.indexOf('\0', 36) + 1;
+  const [database] = text.slice(hashAt + 1 + text.charCodeAt(hashAt)).split('\0');
+  const hasDatabase = (text.charCodeAt(4) & MYSQL_CONNECT_WITH_DB) !== 0 && database !== '';
+  return { user: text.slice(36, hashAt - 1), database: hasDatabase ? database : undefined };
+}
+
+/** Each command names its database in a field. */
+function readMongoLogin(text) {
+  const [database] = text.split('\x02$db\0')[1]?.slice(4).split('\0') ?? [];
+  return database && { database: database === 'admin' ? undefined : database };
 }
 
 function watchSqlite(client) {

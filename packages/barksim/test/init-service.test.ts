@@ -106,8 +106,8 @@ it('migrates SQLite only on the simulated disk, even beside a client of PostgreS
 });
 
 it('names a server that barksim lacks', async () => {
-  writeService("require('node:net').connect(27017).on('error', () => {});");
-  expect(await init(4)).toContain('needs MongoDB, which barksim cannot run');
+  writeService("require('node:net').connect(5672).on('error', () => {});");
+  expect(await init(4)).toContain('needs RabbitMQ, which barksim cannot run');
 });
 
 it('finds the service of a workspace, and the source of a sibling that is not built', async () => {

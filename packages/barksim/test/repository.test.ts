@@ -3,8 +3,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findSchemas } from '../src/init/find-schema.ts';
-import { describeLacking, expectServer, POSTGRES } from '../src/init/find-servers.ts';
+import { describeLacking, expectKinds, expectServer } from '../src/init/find-servers.ts';
 import { withoutPlaceholders } from '../src/init/sample-values.ts';
+import { MONGO, MYSQL, POSTGRES } from '../src/init/server-kinds.ts';
 import { findServices, findStartCommands } from '../src/init/start-command.ts';
 import { readPackage, type Package } from '../src/repository/packages.ts';
 import { readSettings } from '../src/repository/settings.ts';
@@ -45,6 +46,23 @@ describe('the settings', () => {
     [{ DATABASE_URL: 'postgres://USER:PASSWORD@HOST:PORT/NAME' }, 'localhost', 5432, 'postgres', 'postgres'],
   ])('%j say where the database is', (env, host, port, user, database) => {
     expect(expectServer(POSTGRES, withoutPlaceholders(env))).toMatchObject({ host, port, user, database });
+  });
+
+  it.each([
+    [{ DB_HOST: 'sql', DB_USER: 'shop', MONGO_DB_NAME: 'logs' }, MYSQL, { host: 'sql', port: 3306, user: 'shop', database: undefined }],
+    [{ DATABASE_URL: '<url>' }, MYSQL, { host: 'localhost', user: 'root', database: 'test' }],
+    [{ STORE: 'mongodb://ann:a%40b@docs/shop?replicaSet=main' }, MONGO, { user: 'ann', password: 'a@b', replicaSet: 'main' }],
+    [{ STORE: 'mongodb+srv://cluster0.example.net/shop' }, MONGO, { host: 'localhost', port: 27_017 }],
+  ])('%j say where MySQL or MongoDB is', (env, kind, server) => {
+    expect(expectServer(kind, withoutPlaceholders(env, kind), kind)).toMatchObject(server);
+  });
+
+  it.each([
+    [{}, [POSTGRES]],
+    [{ DB_CLIENT: 'mysql2' }, [MYSQL]],
+    [{ DB_PORT: '5432', LOGS: 'mongodb://logs' }, [POSTGRES, MONGO]],
+  ])('%j choose among the clients of several databases', (env, kinds) => {
+    expect(expectKinds(packageWith({ dependencies: { pg: '*', mysql2: '*', mongoose: '*' } }), env)).toEqual(kinds);
   });
 });
 
@@ -89,6 +107,11 @@ it.each([
   const service = packageWith({ dependencies }, ...files);
   const [schema] = findSchemas(service, service, []);
   expect(schema?.migrate?.command ?? schema?.sql?.[0]).toContain(source);
+});
+
+it('gives MongoDB its own seeds, even without a migration, and no SQL files', () => {
+  const service = packageWith({ scripts: { seed: 'a', 'seed:mongo': 'b' } }, 'migrations/1.sql');
+  expect(findSchemas(service, service, [], MONGO)).toMatchObject([{ migrate: { command: 'npm run seed:mongo' } }]);
 });
 
 it('names the engine of Prisma, unless an adapter replaces it', () => {

@@ -6,11 +6,12 @@ import { findProject, findUpwards } from '../config/project.ts';
 import { findScenarioFiles, loadScenarioFiles } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import type { Finding } from '../init/examine-service.ts';
-import { debianPackagesOf } from '../init/find-servers.ts';
+import { systemPackagesOf } from '../init/find-servers.ts';
 import type { TestedScenario } from '../init/first-test.ts';
 import { placeTest } from '../init/place-test.ts';
 import { removeTrialFiles, stateOf, writeFiles, type Files } from '../init/project-files.ts';
 import { findRecording, linesToAdd } from '../init/recording.ts';
+import type { SystemPackage } from '../init/server-kinds.ts';
 import { findServices } from '../init/start-command.ts';
 import { commandLine, examineProject, isEmpty, type UserProject } from '../init/user-project.ts';
 import { workflowOf } from '../init/workflow.ts';
@@ -78,7 +79,7 @@ async function init({ terminal }: CommandContext, wantsExample: boolean): Promis
 async function initWorkflow(terminal: Terminal, project: UserProject, files: readonly string[]): Promise<ExitStatus> {
   const loaded = await loadScenarioFiles(await findProject(project.directory));
   const names = loaded.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
-  writeFiles(terminal, await workflowFile(project, names, debianPackagesOf(findServices(project)[0] ?? project)));
+  writeFiles(terminal, await workflowFile(project, names, systemPackagesOf(findServices(project)[0] ?? project)));
   printParagraph(
     terminal,
     `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`,
@@ -94,7 +95,7 @@ function initExample(terminal: Terminal, project: UserProject): Promise<ExitStat
   return addTest(terminal, project, {
     scenario: { name: 'counter', file, claim: 'the counter is linearizable', seeds: 200 },
     files: { [path.join(project.directory, file)]: text },
-    debianPackages: [],
+    systemPackages: [],
     hint: [
       barksimLine(project, 'fuzz counter --bug answers-before-saving'),
       'plants a bug in the counter, and finds it',
@@ -190,7 +191,7 @@ function adviseOnRecording(terminal: Terminal, { directory }: UserProject, files
     );
 }
 
-interface WorkingScenario extends Pick<Finding, 'files' | 'debianPackages'> {
+interface WorkingScenario extends Pick<Finding, 'files' | 'systemPackages'> {
   readonly scenario: TestedScenario;
   readonly hint: Hint;
 }
@@ -198,9 +199,9 @@ interface WorkingScenario extends Pick<Finding, 'files' | 'debianPackages'> {
 /** Writes the files of a scenario, with its test and its workflow. */
 async function addTest(terminal: Terminal, project: UserProject, working: WorkingScenario): Promise<ExitStatus> {
   const { directory } = project;
-  const { scenario, files, debianPackages, hint } = working;
+  const { scenario, files, systemPackages, hint } = working;
   const test = await placeTest(project, scenario);
-  const workflow = await workflowFile(project, [scenario.name], debianPackages);
+  const workflow = await workflowFile(project, [scenario.name], systemPackages);
   writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
   warnAboutInstallation(terminal, project);
   if (!(await findScenarioFiles(await findProject(directory))).includes(path.join(directory, scenario.file))) {
@@ -222,10 +223,10 @@ async function addTest(terminal: Terminal, project: UserProject, working: Workin
 async function workflowFile(
   project: UserProject,
   names: readonly string[],
-  debianPackages: readonly string[],
+  systemPackages: readonly SystemPackage[],
 ): Promise<Files> {
   const repository = repositoryOf(project);
-  return { [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names, debianPackages }) };
+  return { [path.join(repository, WORKFLOW)]: await workflowOf(project, { repository, names, systemPackages }) };
 }
 
 function barksimLine(project: UserProject, args: string): string {

@@ -7,19 +7,13 @@ import type { Package } from '../repository/packages.ts';
 import { readConfigTemplates, type Variables } from '../repository/settings.ts';
 import type { Schema } from './find-schema.ts';
 import {
-  expectServer,
-  isLocal,
-  LACKING,
-  POSTGRES,
-  SERVER_KINDS,
-  serverKindsOf,
-  SMTP,
-  type Address,
+databasesOf, expectKinds, expectServer, isLocal, isNamedIn, LACKING, mainDatabaseOf,  type Address,
   type Server,
 } from './find-servers.ts';
 import { isEssential, nextValue, sampleValue, selectsOtherDatabase, withoutPlaceholders } from './sample-values.ts';
+import { isDatabase, kindOfVariable, SERVER_KINDS, SMTP, type DatabaseKind } from './server-kinds.ts';
 import type { StartCommand } from './start-command.ts';
-import { findMissingTable, lacksModule, type Connection, type Trial } from './trial.ts';
+import { findMissingTable, lacksModule, type Connection, type Login, type Trial } from './trial.ts';
 
 export interface Draft {
   /** Absolute path of the project that gets the scenario. */
@@ -46,29 +40,31 @@ const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*
 export function firstDraft(base: string, service: Package, start: StartCommand, settings: Variables): Draft {
   const ofScript = Object.entries(start.env).filter(([, value]) => !value.includes('$'));
   const { NODE_OPTIONS: _, ...givenEnv } = { ...settings, ...Object.fromEntries(ofScript) };
-  const kinds = serverKindsOf(service);
-  const env = withoutPlaceholders(givenEnv);
-  const draft = { base, service, start, env, givenEnv, servers: [], schema: {}, stubs: [] };
-  const hasPostgres = kinds.includes(POSTGRES);
+  const kinds = expectKinds(service, givenEnv);
+  const main = kinds.find(isDatabase);
+  const env = withoutPlaceholders(givenEnv, main);
+  const serversOf = (variables: Variables): Server[] => kinds.map((kind) => expectServer(kind, variables, main));
+  const draft = { base, service, start, env, givenEnv, servers: serversOf(env), schema: {}, stubs: [] };
   const isOpen = (name: string): boolean =>
-    env[name] === '' ? isEssential(name, hasPostgres) : hasPostgres && selectsOtherDatabase(name, env[name]!);
+    env[name] === '' ? isEssential(name, main) : main !== undefined && selectsOtherDatabase(name, env[name]!, main);
   const filled = withSamples(draft, Object.keys(env).filter(isOpen));
-  return { ...filled, servers: kinds.map((kind) => expectServer(kind, filled.env)) };
+  return { ...filled, servers: serversOf(filled.env) };
 }
 
 /** Returns the draft with what the trial has shown to be missing. Returns an equal one if it has shown nothing. */
 export function amend(draft: Draft, trial: Trial): Draft {
-  const connected = withLogin(
+  const connected = withLogins(
     trial.connections.reduce((each, connection) => withConnection(each, connection, trial), draft),
     trial,
   );
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
-  const lacksLogin = draft.servers.some(({ kind }) => kind === POSTGRES) && !trial.logins.some(({ user }) => user);
+  const main = mainDatabaseOf(draft.servers);
+  const lacksLogin = main !== undefined && findLogin(main, trial) === undefined;
   const hasRandomPort = trial.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
   // Few trials send a mail, so the default port of the service stays unknown.
   const hasIdleMail = connected.servers.some(({ kind, isCalled }) => kind === SMTP && isCalled !== true);
   const isNeeded = (name: string): boolean =>
-    isEssential(name, lacksLogin) ||
+    isEssential(name, lacksLogin ? main.kind : undefined) ||
     (hasRandomPort && name.endsWith('PORT')) ||
     (hasIdleMail && SMTP.pattern.test(name) && name.endsWith('_PORT'));
   const amended = withFiles(withSamples(connected, trial.unset.filter(isNeeded)), [
@@ -158,7 +154,7 @@ function withFiles(draft: Draft, entries: readonly [string, string][]): Draft {
 }
 
 export function withSamples(draft: Draft, names: readonly string[]): Draft {
-  const samples = names.map((name) => [name, sampleValue(name, draft.env)]);
+  const samples = names.map((name) => [name, sampleValue(name, draft.env, mainDatabaseOf(draft.servers)?.kind)]);
   return { ...draft, env: { ...draft.env, ...Object.fromEntries(samples) } };
 }
 
@@ -171,8 +167,7 @@ export function lackingFor({ port, packages }: Connection): (typeof LACKING)[num
 
 function withConnection(draft: Draft, connection: Connection, trial: Trial): Draft {
   const { host, port, packages } = connection;
-  const isSame = (other: Address): boolean =>
-    other.port === port && (other.host === host || (isLocal(host) && isLocal(other.host)));
+  const isSame = (other: Address): boolean => isSameAddress(connection, other);
   const known = draft.servers.find(isSame);
   if (known !== undefined) return withServer(draft, known, { ...known, isCalled: true });
   // A node has a name, and no address of its choice.
@@ -188,19 +183,43 @@ function withConnection(draft: Draft, connection: Connection, trial: Trial): Dra
     server.isCalled === true &&
     trial.connections.some((each) => each.host === server.host && each.port === server.port);
   const expected = draft.servers.find((server) => server.kind === kind && !isInUse(server));
-  return withServer(draft, expected, { ...expected, kind, host, port, isCalled: true });
+  // A service with several clients may choose another database than `init` has guessed.
+  const guessed = draft.servers.find(
+    (server) => isDatabase(kind) && isDatabase(server.kind) && !server.isCalled && !isNamedIn(draft.env, server.kind),
+  );
+  return withServer(draft, expected ?? guessed, { ...expected, kind, host, port, isCalled: true });
 }
 
-function withLogin(draft: Draft, { logins, unset }: Trial): Draft {
-  const server = draft.servers.find(({ kind }) => kind === POSTGRES);
-  const login = logins.find(({ database }) => database !== 'postgres') ?? logins[0];
-  if (server === undefined || login === undefined) return draft;
-  // Without a user, the client takes that of the operating system, which a simulated process does not have.
-  if (!login.user) return unset.some((name) => POSTGRES.pattern.test(name)) ? draft : withSamples(draft, ['PGUSER']);
-  const { user = 'postgres', database = 'postgres' } = server;
-  return login.user === user && login.database === database
-    ? draft
-    : withServer(draft, server, { ...server, ...login });
+function isSameAddress(left: Address, right: Address): boolean {
+  return left.port === right.port && (left.host === right.host || (isLocal(left.host) && isLocal(right.host)));
+}
+
+/** Prefers a login to a database of the service. One that lacks a user does not count, if the server needs one. */
+function findLogin(server: Server<DatabaseKind>, { logins }: Trial): Login | undefined {
+  const usual = server.kind.login;
+  const own = logins.filter((login) => isSameAddress(login, server) && (login.user || usual.user === undefined));
+  return own.find(({ database = usual.database }) => database !== usual.database) ?? own[0];
+}
+
+function withLogins(draft: Draft, trial: Trial): Draft {
+  return databasesOf(draft.servers).reduce((each, server) => withLogin(each, server, trial), draft);
+}
+
+function withLogin(draft: Draft, server: Server<DatabaseKind>, trial: Trial): Draft {
+  const { kind } = server;
+  const login = findLogin(server, trial);
+  if (login === undefined) {
+    // Without a user, the client takes that of the operating system, which a simulated process does not have.
+    const lacksUser = trial.logins.some((each) => isSameAddress(each, server));
+    const hasOwnVariable = trial.unset.some((name) => kindOfVariable(name, kind) === kind);
+    return kind.userVariable && lacksUser && !hasOwnVariable ? withSamples(draft, [kind.userVariable]) : draft;
+  }
+  const changes = (['user', 'database'] as const)
+    .filter((name) => login[name] !== undefined && login[name] !== (server[name] ?? kind.login[name]))
+    .map((name) => [name, login[name]]);
+  // The password is not on the wire, and a later variable may have it.
+  const { user, password } = expectServer(kind, draft.env, mainDatabaseOf(draft.servers)?.kind);
+  return withServer(draft, server, { ...server, ...Object.fromEntries(changes), ...(password && { user, password }) });
 }
 
 function withServer(draft: Draft, replaced: Server | undefined, server: Server): Draft {

@@ -5,13 +5,14 @@ import { findFiles, relativePath, type Package } from '../repository/packages.ts
 import { readSettings } from '../repository/settings.ts';
 import { firstDraft, lackingFor } from './draft.ts';
 import { findSchemas } from './find-schema.ts';
-import { debianPackagesOf, describeLacking, POSTGRES } from './find-servers.ts';
+import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
 import { listChangedFiles, signed, type Files } from './project-files.ts';
-import { findRecording, RECORDED_ROWS } from './recording.ts';
+import { findRecording } from './recording.ts';
+import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
 import { findMissingTable, lacksModule, tryFile, type Trial } from './trial.ts';
-import { complete, describeSchema, tryService, usesPostgres, type Attempt } from './try-service.ts';
+import { complete, describeSchema, tryService, usedDatabaseOf, type Attempt } from './try-service.ts';
 
 export interface Finding {
   /** The name of the scenario. */
@@ -28,7 +29,7 @@ export interface Finding {
   readonly openPoints: readonly string[];
   /** The lines that the service has printed, if they explain the state. */
   readonly output: readonly string[];
-  readonly debianPackages: readonly string[];
+  readonly systemPackages: readonly SystemPackage[];
 }
 
 const MAX_START_COMMANDS = 3;
@@ -48,7 +49,7 @@ export async function examineService(
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
   const drafts = starts.map((start) => firstDraft(project.directory, service, start, settings.env));
   const changedBefore = listChangedFiles(project.directory);
-  const boot = await tryService(drafts, findSchemas(service, project, settings.initialSql), tell);
+  const boot = await tryService(drafts, (database) => findSchemas(service, project, settings.initialSql, database), tell);
   const workload = workloadOf(boot);
   const mayWrite = boot.trial.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
   const attempt = mayWrite ? { ...boot, ...(await complete(boot.draft, workload)) } : boot;
@@ -67,7 +68,7 @@ export async function examineService(
     // A migration can read `.env`, so its output stays out of the scenario.
     openPoints: [...openPoints, ...describeSchemaErrors(attempt), ...listWarnings(trial)],
     output: !trial.hasBooted || state === 'failing' || hasServerErrors ? trial.output : [],
-    debianPackages: debianPackagesOf(
+    systemPackages: systemPackagesOf(
       service,
       draft.servers.map(({ kind }) => kind),
     ),
@@ -85,7 +86,7 @@ export async function examineScenario(project: Package, service: Package, file: 
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
     openPoints: [...trial.gaps, ...listWarnings(trial)],
     output: state === 'tested' ? [] : trial.output,
-    debianPackages: debianPackagesOf(service),
+    systemPackages: systemPackagesOf(service),
   };
 }
 
@@ -99,7 +100,8 @@ function stateOf(trial: Trial, isEmpty: boolean): Finding['state'] {
 
 function lacksTables({ draft, trial, schemaErrors = [] }: Attempt): boolean {
   if (trial.tables.length > 0) return false;
-  const needsTables = usesPostgres(draft) || schemaErrors.length > 0;
+  const database = usedDatabaseOf(draft);
+  const needsTables = database === undefined ? schemaErrors.length > 0 : database.rowsOption === 'sql';
   return findMissingTable(trial) !== undefined || (needsTables && describeSchema(draft) === undefined);
 }
 
@@ -165,8 +167,10 @@ function describeSchemaErrors({ draft, schemaErrors = [] }: Attempt): readonly s
 function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
   const { draft, trial } = attempt;
   const lacking = trial.connections.flatMap((connection) => lackingFor(connection) ?? []);
-  const lacksSchema = draft.servers.some(({ kind }) => kind === POSTGRES) && Object.keys(draft.schema).length === 0;
-  const lacksSqliteTables = !usesPostgres(draft) && lacksTables(attempt);
+  const database = mainDatabaseOf(draft.servers)?.kind;
+  const rowsFile = findRecording(draft.base)?.rows.sql;
+  const lacksSchema = database?.rowsOption === 'sql' && Object.keys(draft.schema).length === 0;
+  const lacksSqliteTables = usedDatabaseOf(draft) === undefined && lacksTables(attempt);
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
@@ -181,15 +185,15 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     lacksModule(trial) &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksSchema &&
-      'The database starts empty. Unless the service creates its tables, set `migrate` or `sql` of postgresServer. If it does, and your tests insert rows directly, make the service the `command` of `migrate`, with `stopAfter`, before you record.',
+      `The database starts empty. Unless the service creates its tables, set \`migrate\` or \`sql\` of ${database.create}. If it does, and your tests insert rows directly, make the service the \`command\` of \`migrate\`, with \`stopAfter\`, before you record.`,
     lacksSqliteTables &&
       'SQLite has no tables. Create them in a module that you preload with `--import` in `nodeOptions`.',
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
     ),
     lacksSchema &&
-      findRecording(draft.base)?.hasRows === true &&
-      `The rows of ${RECORDED_ROWS} are left out, because they need the tables of \`migrate\` or \`sql\`.`,
+      rowsFile !== undefined &&
+      `The rows of ${rowsFile} are left out, because they need the tables of \`migrate\` or \`sql\`.`,
     ...trial.gaps,
   ];
   return [...new Set(points.filter((point) => point !== false))];

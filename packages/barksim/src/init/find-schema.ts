@@ -1,12 +1,13 @@
-/** Finds the ways in which a project may create its tables. `postgresServer` keeps each command away from real databases. */
+/** Finds the ways in which a project may create its tables. barksim keeps each command away from real databases. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { quote } from 'shell-quote';
 import type { Migration } from '@barksim/servers';
 import { findFiles, relativePath, withSiblings, type Package } from '../repository/packages.ts';
 import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
+import type { DatabaseKind } from './server-kinds.ts';
 
-/** Options of `postgresServer`. */
+/** Options of a database server. */
 export interface Schema {
   readonly migrate?: Migration;
   readonly sql?: readonly string[];
@@ -22,7 +23,8 @@ const SEEDS = [/seed/i];
 /** Scripts that undo migrations, write files, or never end. */
 const OTHER_PURPOSE =
   /\b(?:gen|generate|create|make|new|add|revert|undo|down|rollback|redo|drop|reset|status|show|list|check|studio|start|watch|docker)\b/;
-const FOR_ANOTHER_USE = /prod|stag|test|e2e|mongo|document/;
+const FOR_ANOTHER_USE = /prod|stag|test|e2e/;
+const FOR_DOCUMENTS = /mongo|document/;
 /** `init` runs no script with such a command, because it changes the repository or the machine. */
 const HAS_SIDE_EFFECTS =
   /^(?:docker|podman|sudo|git\b)|^(?:install|ci|i)\b|migrate dev|drizzle-kit generate|migration:(?:generate|create)/;
@@ -37,6 +39,7 @@ const TOOL_COMMANDS = {
   '@mikro-orm/cli': 'mikro-orm migration:up',
   '@adonisjs/lucid': 'node ace migration:run --force',
 };
+const DOCUMENT_TOOL_COMMANDS = { 'migrate-mongo': 'migrate-mongo up', 'ts-migrate-mongoose': 'migrate up' };
 const TOOL_SEEDS = {
   knex: 'knex seed:run',
   'sequelize-cli': 'sequelize-cli db:seed:all',
@@ -47,22 +50,23 @@ const SCHEMA_FILES = [
   '**/{migrat,seed,schema,knexfile}*.*',
 ];
 const NO_SOURCES = '!**/{dist,build,coverage,generated,sim,test,tests,docs}/**';
+/** In the output of `pg_dump` and of `mysqldump`. */
+const DUMP = /pg_catalog\.set_config\('search_path'|SET @OLD_CHARACTER_SET_CLIENT/;
 const MAX_SCRIPTS = 2;
 
 /** Returns the schemas to try, in order. Their paths are relative to `base`, and those of `initialSql` are absolute. */
-export function findSchemas(service: Package, base: Package, initialSql: readonly string[]): Schema[] {
+export function findSchemas(service: Package, base: Package, initialSql: readonly string[], database?: DatabaseKind): Schema[] {
   const owners = [...withSiblings(service), ...(base.directory === service.directory ? [] : [base])];
   const ofFiles = (files: readonly string[]): Schema[] =>
     files.length === 0 ? [] : [{ sql: files.map((file) => relativePath(base.directory, file)) }];
   const ofCommands = (list: (owner: Package) => string[]): Schema[] =>
-    owners.flatMap((owner) =>
-      withSeeds(owner, list(owner)).map((command) => migrationOf(owner, command, base.directory)),
-    );
+    owners.flatMap((owner) => list(owner).map((command) => migrationOf(owner, command, base.directory)));
+  if (database?.rowsOption === 'documents') return ofCommands(documentLines);
   return [
-    ...ofCommands(scriptLines),
+    ...ofCommands((owner) => withSeeds(owner, scriptLines(owner))),
     ...owners.map(findSqitchChanges).flatMap(ofFiles),
     ...ofFiles(owners.flatMap(findSqlMigrations).slice(0, 1)),
-    ...ofCommands(toolLines),
+    ...ofCommands((owner) => withSeeds(owner, toolLines(owner))),
     ...ofFiles(owners.flatMap(findOtherSql).slice(0, 1)),
     ...ofFiles(initialSql),
   ];
@@ -84,6 +88,18 @@ function scriptLines(owner: Package): string[] {
     .map((name) =>
       [...(needsBuild(owner, name) ? ['build'] : []), name].map((each) => lineOf(owner, each)).join(' && '),
     );
+}
+
+/** A database of documents needs no migration, so its seeds also run alone. */
+function documentLines(owner: Package): string[] {
+  const choose = (patterns: readonly RegExp[]): string[] => {
+    const names = findScripts(owner, patterns);
+    const name = names.find((each) => FOR_DOCUMENTS.test(each)) ?? names[0];
+    return name === undefined ? [] : [lineOf(owner, name)];
+  };
+  const migration = [...choose(MIGRATES), ...installed(owner, DOCUMENT_TOOL_COMMANDS)].slice(0, 1);
+  const parts = [...new Set([...migration, ...choose(SEEDS)])];
+  return parts.length > 1 ? [parts.join(' && '), ...parts] : parts;
 }
 
 /** Whether a script starts with a file that the script `build` makes. */
@@ -128,7 +144,8 @@ function findScripts(owner: Package, patterns: readonly RegExp[]): string[] {
     .filter((name) => !withHooks(owner, name).some(({ words }) => HAS_SIDE_EFFECTS.test(words.join(' '))))
     .sort((left, right) => left.length - right.length);
   const found = [...new Set(patterns.flatMap((pattern) => names.filter((name) => pattern.test(name))))];
-  return found.sort((left, right) => Number(FOR_ANOTHER_USE.test(left)) - Number(FOR_ANOTHER_USE.test(right)));
+  const isUnlikely = (name: string): boolean => FOR_ANOTHER_USE.test(name) || FOR_DOCUMENTS.test(name);
+  return found.sort((left, right) => Number(isUnlikely(left)) - Number(isUnlikely(right)));
 }
 
 function withHooks(owner: Package, script: string): ScriptCommand[] {
@@ -161,10 +178,10 @@ function migrationOf({ directory }: Package, line: string, base: string): Schema
   return { migrate: { command: line, ...(folder !== '' && { cwd: folder }), inputs } };
 }
 
-/** Tools such as dbmate run `pg_dump` after they migrate. As an input, its file would invalidate the cache. */
+/** Tools such as dbmate dump the schema after they migrate. As an input, the dump would invalidate the cache. */
 function isDumpOfMigrations(file: string): boolean {
   const isBesideMigrations = file.endsWith('.sql') && fs.existsSync(path.join(file, '../migrations'));
-  return isBesideMigrations && fs.readFileSync(file, 'utf8').includes("pg_catalog.set_config('search_path'");
+  return isBesideMigrations && DUMP.test(fs.readFileSync(file, 'utf8'));
 }
 
 /** Returns the file itself if it is in no such folder. */

@@ -5,13 +5,15 @@ import { isFile } from '../repository/packages.ts';
 import { UsageError } from '../usage-error.ts';
 
 export const RECORDED_REQUESTS = 'sim/service.har';
-export const RECORDED_ROWS = 'sim/service.sql';
+/** By the option of a database that takes the file. */
+const RECORDED_ROWS = { sql: 'sim/service.sql', documents: 'sim/service.documents.json' };
 
 export interface Recording {
   /** Tokens and rows that the tests have made are valid at this date. */
   readonly startDate: string | undefined;
   readonly hasMails: boolean;
-  readonly hasRows: boolean;
+  /** The files with rows that exist. */
+  readonly rows: Partial<typeof RECORDED_ROWS>;
 }
 
 /** Throws UsageError if the recording is broken. */
@@ -24,7 +26,7 @@ export function findRecording(base: string): Recording | undefined {
     return {
       startDate: entries[0]?.startedDateTime,
       hasMails: entries.some(({ _mails: mails = [] }) => mails.length > 0),
-      hasRows: isFile(path.join(base, RECORDED_ROWS)),
+      rows: Object.fromEntries(Object.entries(RECORDED_ROWS).filter(([, name]) => isFile(path.join(base, name)))),
     };
   } catch {
     throw new UsageError(`cannot read ${RECORDED_REQUESTS}: expected a HAR file, as \`barksim record\` writes it`);
@@ -32,7 +34,7 @@ export function findRecording(base: string): Recording | undefined {
 }
 
 /** Returns the lines that a scenario with this text lacks in order to use the recording. */
-export function linesToAdd(text: string, { startDate, hasMails, hasRows }: Recording): string[] {
+export function linesToAdd(text: string, { startDate, hasMails, rows }: Recording): string[] {
   const baseUrl = /http:\/\/service:\d+/.exec(text)?.[0] ?? 'http://service:3000';
   const mail = /([\w.-]+)\W*: smtpServer/.exec(text)?.[1] ?? 'mail';
   const mails = hasMails ? `, mails: 'http://${mail}:8025/mails'` : '';
@@ -43,8 +45,6 @@ export function linesToAdd(text: string, { startDate, hasMails, hasRows }: Recor
   ];
   return [
     ...(text.includes(RECORDED_REQUESTS) ? [] : forRequests),
-    ...(hasRows && !text.includes(RECORDED_ROWS)
-      ? [`sql: '${RECORDED_ROWS}', // in postgresServer, after other files`]
-      : []),
+    ...Object.entries(rows).filter(([, file]) => !text.includes(file)).map(([option, file]) => `${option}: '${file}', // in the options of the database, after other files`),
   ];
 }

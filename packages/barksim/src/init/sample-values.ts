@@ -1,7 +1,8 @@
 /** Makes up values for variables that a template leaves open. The user reads them in the scenario. */
 import { generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
 import type { Variables } from '../repository/settings.ts';
-import { expectServer, POSTGRES, SERVER_KINDS } from './find-servers.ts';
+import { expectServer } from './find-servers.ts';
+import { isDatabase, kindOfVariable, POSTGRES, SERVER_KINDS, type DatabaseKind } from './server-kinds.ts';
 
 /** It has 32 characters, which many libraries demand. */
 const SECRET = '0123456789abcdef'.repeat(2);
@@ -37,20 +38,24 @@ const SAMPLES: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Returns the value of a variable that says how to reach a server. Returns undefined for other variables. */
-function serverValue(name: string, env: Variables): string | undefined {
-  const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
+function serverValue(name: string, env: Variables, main: DatabaseKind): string | undefined {
+  const kind = kindOfVariable(name, main);
   if (kind === undefined) return undefined;
-  const { host, port, user = 'postgres', database = 'postgres' } = expectServer(kind, env);
+  const server = expectServer(kind, env, main);
+  const { host, port } = server;
   if (/HOST(?:NAME)?$/.test(name)) return host;
   if (/(?:_|PG)PORT$/.test(name)) return String(port);
   const isUrl = /(?:UR[LI]|CONNECTION_?STRING|DSN)$/.test(name);
-  if (kind !== POSTGRES) return isUrl ? `${kind.create.replace('Server', '')}://${host}:${port}` : undefined;
-  if (isUrl) return `postgres://${user}:postgres@${host}:${port}/${database}`;
+  if (!isDatabase(kind)) return isUrl ? `${kind.create.replace('Server', '')}://${host}:${port}` : undefined;
+  const { user = kind.login.user, password = kind.scheme, database = kind.login.database } = server;
+  const login = user === undefined ? '' : `${encodeURIComponent(user)}:${encodeURIComponent(password)}@`;
+  if (isUrl) return `${kind.scheme}://${login}${host}:${port}/${database}`;
   if (/USER(?:_?NAME)?$/.test(name)) return user;
+  if (/PASS(?:WORD)?$/.test(name)) return user && password;
   if (/(?:NAME|DATABASE|_DB)$/.test(name)) return database;
-  if (name.endsWith('CLIENT')) return 'pg';
-  if (name.endsWith('SCHEMA')) return 'public';
-  return DIALECT.test(name) || /PASS(?:WORD)?$/.test(name) ? 'postgres' : undefined;
+  if (name.endsWith('CLIENT')) return kind.clients[0];
+  if (name.endsWith('SCHEMA')) return kind.schema ?? database;
+  return DIALECT.test(name) ? kind.scheme : undefined;
 }
 
 /** Returns one half of a pair of RSA keys, if the name asks for one. */
@@ -72,20 +77,21 @@ export function nextValue(refused: string, complaint: string): string | undefine
   return choice ?? OF_EACH_TYPE[OF_EACH_TYPE.indexOf(refused) + 1];
 }
 
-/** Whether a variable selects another database, in a service that also has a client for PostgreSQL. */
-export function selectsOtherDatabase(name: string, value: string): boolean {
-  return POSTGRES.pattern.test(name) && DIALECT.test(name) && /sqlite|mysql|maria|mssql/.test(value);
+/** Whether a variable selects another database than the main one. */
+export function selectsOtherDatabase(name: string, value: string, main: DatabaseKind): boolean {
+  const isDialect = kindOfVariable(name, main) === main && DIALECT.test(name);
+  return isDialect && /sqlite|postgres|mysql|maria|mssql/.test(value) && !main.pattern.test(value);
 }
 
-export function sampleValue(name: string, env: Variables): string {
+export function sampleValue(name: string, env: Variables, main: DatabaseKind = POSTGRES): string {
   const others = { ...env, [name]: '' };
   return (
-    serverValue(name, others) ?? keyValue(name) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim'
+    serverValue(name, others, main) ?? keyValue(name) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim'
   );
 }
 
 /** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
-export function isEssential(name: string, usesPostgres: boolean): boolean {
+export function isEssential(name: string, needed: DatabaseKind | undefined): boolean {
   // The service would read the file that such a variable names.
   if (/_(?:FILE|PATH)$/.test(name)) return false;
   if (
@@ -94,25 +100,31 @@ export function isEssential(name: string, usesPostgres: boolean): boolean {
     )
   )
     return true;
-  const kind = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
-  return usesPostgres && kind === POSTGRES && !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}) !== undefined;
+  if (needed === undefined || kindOfVariable(name, needed) !== needed) return false;
+  return !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}, needed) !== undefined;
 }
 
 /** Replaces placeholders such as `<password>`, and addresses that cannot work in a simulation. */
-export function withoutPlaceholders(given: Variables): Variables {
+export function withoutPlaceholders(given: Variables, main?: DatabaseKind): Variables {
   const isOpen = ([name, value]: [string, string]): boolean =>
     PLACEHOLDER.test(value) ||
-    (/^(?:postgres|redis)\w*:\/\//.test(value) && !URL.canParse(value)) ||
+    (schemeOf(value) !== undefined && (!URL.canParse(value) || value.includes('+srv:'))) ||
     (/(?:^|_)PORT$/.test(name) && !/^\d*$/.test(value));
   const entries = Object.entries(given).map(([name, value]): [string, string] => [name, simulatedAddress(value)]);
   const known = Object.fromEntries(entries.filter((entry) => !isOpen(entry)));
   const fill = (name: string, value: string): string =>
-    sampleValue(/^postgres\w*:/.test(value) ? 'POSTGRES_DSN' : name, known);
+    sampleValue(schemeOf(value)?.concat('_URL') ?? name, known, main);
   return Object.fromEntries(entries.map(([name, value]) => [name, known[name] ?? fill(name, value)]));
+}
+
+/** Returns undefined unless the value is the URL of a server. */
+function schemeOf(value: string): string | undefined {
+  const [scheme = ''] = /^[\w+]+(?=:\/\/)/.exec(value) ?? [];
+  return SERVER_KINDS.some(({ pattern }) => pattern.test(scheme)) ? scheme : undefined;
 }
 
 function simulatedAddress(value: string): string {
   return value
     .replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost')
-    .replace(/sslmode=[\w-]+/, 'sslmode=disable');
+    .replace(/sslmode=[\w-]+/, 'sslmode=disable').replace(/(?<=[?&](?:ssl|tls)=)true/, 'false');
 }

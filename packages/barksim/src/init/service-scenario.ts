@@ -5,9 +5,10 @@ import { printable, wrapped } from '@barksim/debugger';
 import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from '../templates.ts';
 import type { Draft } from './draft.ts';
-import { isLocal, needsRealRedis, POSTGRES, REDIS, SMTP, type Address, type Server } from './find-servers.ts';
+import { isLocal, mainDatabaseOf, needsRealRedis, type Address, type Server } from './find-servers.ts';
 import type { Files } from './project-files.ts';
-import { RECORDED_REQUESTS, RECORDED_ROWS, type Recording } from './recording.ts';
+import { RECORDED_REQUESTS, type Recording } from './recording.ts';
+import { REDIS, SMTP } from './server-kinds.ts';
 import { findUnbuiltSiblings, importPathOf } from './start-command.ts';
 
 export interface Workload {
@@ -96,28 +97,38 @@ function stubNameOf({ host, port }: Address): string {
 function nodeNameOf({ servers }: Draft, server: Server): string {
   const { kind, host, port } = server;
   if (!isLocal(host)) return host;
-  return servers.some((other) => other !== server && other.kind === kind) ? `${kind.node}-${port}` : kind.node;
+  return servers.some((other) => other !== server && other.kind.node === kind.node) ? `${kind.node}-${port}` : kind.node;
 }
 
 function serverLines(draft: Draft, server: Server, workload: Workload | undefined): string[] {
-  const { kind, port, user, database } = server;
-  const { migrate, sql = [] } = draft.schema;
-  const hasTables = migrate !== undefined || sql.length > 0;
+  const { kind, port, user, password, database, replicaSet } = server;
+  const isMain = server === mainDatabaseOf(draft.servers);
+  const migrate = isMain ? draft.schema.migrate : undefined;
   const options = optionLines({
     port: port === kind.ports[0] && kind !== SMTP ? undefined : port,
     user,
+    password,
     database,
+    replicaSet,
     real: (kind === REDIS && needsRealRedis(draft.service)) || undefined,
-    sql: kind === POSTGRES ? [...sql, ...only(hasTables && workload?.recording?.hasRows, RECORDED_ROWS)] : undefined,
+    ...(isMain && rowFilesOf(draft, workload?.recording)),
   });
   const start = `${key(nodeNameOf(draft, server))}: ${kind.create}(`;
-  if (kind !== POSTGRES || migrate === undefined)
+  if (migrate === undefined)
     return [`${start}${options.length === 0 ? '' : `{ ${options.join(' ').slice(0, -1)} }`}),`];
   return [
     `${start}{`,
     ...indented([...options, 'migrate: {', ...indented([...optionLines(migrate), 'env,']), '},']),
     '}),',
   ];
+}
+
+/** Returns the option of the main database that names its files. */
+function rowFilesOf({ servers, schema: { migrate, sql = [] } }: Draft, recording: Recording | undefined): object {
+  const { rowsOption } = mainDatabaseOf(servers)!.kind;
+  const recorded = recording?.rows[rowsOption];
+  const lacksTables = rowsOption === 'sql' && migrate === undefined && sql.length === 0;
+  return { [rowsOption]: [...sql, ...only(!lacksTables && recorded, recorded)] };
 }
 
 function stubLines({ stubs }: Draft): string[] {
@@ -163,7 +174,7 @@ function localhostLines(draft: Draft, workload: Workload | undefined): string[] 
 }
 
 function idleLines(draft: Draft): string[] {
-  const idle = draft.servers.filter(({ isCalled, kind }) => isCalled !== true && kind !== POSTGRES);
+  const idle = draft.servers.filter((server) => server.isCalled !== true && server !== mainDatabaseOf(draft.servers));
   const disable = idle.map((server) => `process/takes-part:${nodeNameOf(draft, server)}`);
   return only(idle[0], '// No request has made the service use these servers yet.', `rules: ${literal({ disable })},`);
 }

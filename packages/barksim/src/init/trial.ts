@@ -20,15 +20,20 @@ export interface Connection extends Address {
   readonly packages: readonly string[];
 }
 
+/** The start of a session at a database. */
+export interface Login extends Address {
+  readonly user?: string;
+  readonly database?: string;
+}
+
 /** The reports of `templates/observer.cjs`. */
 interface Observations {
   /** The variables that the service has read, and that are missing or empty. */
   readonly unset: string[];
   readonly connections: Connection[];
-  /** At PostgreSQL. */
-  readonly logins: { readonly user?: string; readonly database?: string }[];
-  /** Where the service creates tables. `late`: in PostgreSQL, while it already listens. */
-  readonly tables: ('postgres' | 'late' | 'sqlite')[];
+  readonly logins: Login[];
+  /** Where the service creates tables. `late`: in a server, while it already listens. */
+  readonly tables: ('server' | 'late' | 'sqlite')[];
   /** The missing folders in which the service wants to open a database of SQLite. */
   readonly databaseFolders: string[];
   /** The files in `/run/secrets` that the service reads. */
@@ -95,7 +100,7 @@ export async function tryFile(base: string, file: string): Promise<Trial> {
 
 /** Returns the error of the database, if the service has printed that a table is missing. */
 export function findMissingTable({ output }: Trial): string | undefined {
-  return /relation \S+ does not exist|no such table(?:: [\w.]+)?/.exec(output.join('\n'))?.[0];
+  return /relation \S+ does not exist|Table \S+ doesn't exist|no such table(?:: [\w.]+)?/.exec(output.join('\n'))?.[0];
 }
 
 export function lacksModule({ hasBooted, output }: Trial): boolean {

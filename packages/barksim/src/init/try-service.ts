@@ -4,8 +4,9 @@ import { commandsIn } from '../repository/scripts.ts';
 import { readTemplate } from '../templates.ts';
 import { amend, differs, withSamples, type Draft } from './draft.ts';
 import { variablesOf, type Schema } from './find-schema.ts';
-import { hasSqliteClient, POSTGRES } from './find-servers.ts';
+import { hasSqliteClient, mainDatabaseOf } from './find-servers.ts';
 import { TRIAL_PREFIX } from './project-files.ts';
+import type { DatabaseKind } from './server-kinds.ts';
 import { CREATE_TABLES, scenarioText, supportFiles, type Workload } from './service-scenario.ts';
 import { importPathOf, isBuild, nodeArgumentsOf } from './start-command.ts';
 import { lacksModule, tryText, type Trial } from './trial.ts';
@@ -17,6 +18,9 @@ export interface Attempt {
   readonly schemaErrors?: readonly string[];
 }
 
+/** Without a database server, the schemas are for SQLite. */
+type FindSchemas = (database?: DatabaseKind) => readonly Schema[];
+
 /** A service may name only one missing variable at each start. */
 const MAX_TRIALS = 20;
 const OBSERVER = `${TRIAL_PREFIX}observer.cjs`;
@@ -24,7 +28,7 @@ const OBSERVER = `${TRIAL_PREFIX}observer.cjs`;
 /** Returns the first of the drafts that boots, or else how far the first one gets, or its build if it lacks a module. */
 export async function tryService(
   drafts: readonly Draft[],
-  schemas: readonly Schema[],
+  findSchemas: FindSchemas,
   tell: (text: string) => void,
 ): Promise<Attempt> {
   const attempts: Attempt[] = [];
@@ -32,7 +36,7 @@ export async function tryService(
     tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
     // A migration needs the variables and the login that these trials find.
     const bare = await complete(draft);
-    const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, schemas)));
+    const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, findSchemas)));
     if (attempt.trial.hasBooted) return attempt;
     attempts.push(attempt);
   }
@@ -48,18 +52,20 @@ async function avoidStubs(attempt: Attempt): Promise<Attempt> {
   return forTests.trial.hasBooted ? { ...attempt, ...forTests } : attempt;
 }
 
-/** The migration of a service that prefers SQLite would change the user's own database file. */
-export function usesPostgres({ servers, service }: Draft): boolean {
-  return servers.some(({ kind, isCalled }) => kind === POSTGRES && (isCalled === true || !hasSqliteClient(service)));
+/** Returns undefined for a service that prefers SQLite, whose migration would change the user's own database file. */
+export function usedDatabaseOf({ servers, service }: Draft): DatabaseKind | undefined {
+  const main = mainDatabaseOf(servers);
+  return main?.isCalled === true || !hasSqliteClient(service) ? main?.kind : undefined;
 }
 
 /** Returns a draft for each schema that suits the database of the service. */
-function withSchemas({ draft, trial }: Attempt, schemas: readonly Schema[]): Draft[] {
-  if (usesPostgres(draft)) return schemas.map((schema) => ({ ...draft, schema }));
+function withSchemas({ draft, trial }: Attempt, findSchemas: FindSchemas): Draft[] {
+  const database = usedDatabaseOf(draft);
+  if (database !== undefined) return findSchemas(database).map((schema) => ({ ...draft, schema }));
   const { service } = draft;
   const lines =
     hasSqliteClient(service) && !trial.tables.includes('sqlite') && !lacksModule(trial)
-      ? schemas.flatMap(({ migrate }) => migrate?.command ?? [])
+      ? findSchemas().flatMap(({ migrate }) => migrate?.command ?? [])
       : [];
   return lines.flatMap((line) => {
     const sqliteCommands = commandsIn(service, line).map((command) => nodeArgumentsOf(service, command, draft.start));

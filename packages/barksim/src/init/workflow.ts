@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { DEFAULT_OUT_DIRECTORY, findProject } from '../config/project.ts';
 import { readTemplate } from '../templates.ts';
+import type { SystemPackage } from './server-kinds.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
 export interface WorkflowOptions {
@@ -11,19 +12,18 @@ export interface WorkflowOptions {
   /** The names of the scenarios. */
   readonly names: readonly string[];
   /** The real servers that the jobs must install. */
-  readonly debianPackages: readonly string[];
+  readonly systemPackages: readonly SystemPackage[];
 }
 
 export async function workflowOf(project: UserProject, options: WorkflowOptions): Promise<string> {
-  const { repository, names, debianPackages } = options;
+  const { repository, names, systemPackages } = options;
   const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
   const failures = hasManifest ? (await findProject(project.directory)).failures : path.resolve('sim/failures');
   // A run that is similar to a saved failure is written beside that failure, and not to --out.
   const uploaded = new Set([path.join(project.directory, DEFAULT_OUT_DIRECTORY), failures].map(inRepository));
-  const installation = `- run: sudo apt-get update && sudo apt-get install --yes ${debianPackages.join(' ')}\n      `;
   return readTemplate('workflow.yml')
-    .replace('- run: npm ci', (step) => (debianPackages.length === 0 ? step : installation + step))
+    .replace('- run: npm ci', (step) => [...installationSteps(systemPackages), step].join('\n      '))
     .replace('working-directory: .', () => `working-directory: ${inRepository(project.directory)}`)
     .replace(/(?<=path: \|\n)( +).*/s, (_all, margin: string) =>
       [...uploaded].map((each) => `${margin}${each}\n`).join(''),
@@ -32,6 +32,17 @@ export async function workflowOf(project: UserProject, options: WorkflowOptions)
     .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
     .replaceAll('npx barksim', commandLine(project, 'execute-local', 'barksim'))
     .replace('[counter]', () => `[${names.map((name) => JSON.stringify(name)).join(', ')}]`);
+}
+
+/** The runners of GitHub have conda. barksim finds servers in `~/.barksim`. */
+function installationSteps(packages: readonly SystemPackage[]): string[] {
+  const namesFrom = (wanted: SystemPackage['source']): string[] =>
+    packages.filter(({ source }) => source === wanted).map(({ name }) => name);
+  const ofDebian = namesFrom('debian').join(' ');
+  return [
+    ...(ofDebian === '' ? [] : [`sudo apt-get update && sudo apt-get install --yes ${ofDebian}`]),
+    ...namesFrom('conda').map((name) => `conda create --yes --override-channels -c conda-forge -p ~/.barksim/${name} ${name}`),
+  ].map((command) => `- run: ${command}`);
 }
 
 /** Returns the start of a command line that installs the package manager. Node.js 26 does not come with corepack. */

@@ -12,7 +12,7 @@ export interface Settings {
   readonly env: Variables;
   /** Absolute paths of the files that have supplied variables. */
   readonly files: readonly string[];
-  /** Absolute paths of the files and folders that a compose file gives PostgreSQL for its first start. */
+  /** Absolute paths of the files and folders that a compose file gives a database for its first start. */
   readonly initialSql: readonly string[];
 }
 
@@ -130,7 +130,7 @@ function environmentOf({ file, environment, env_file: envFiles }: PlacedService,
 }
 
 function initialSqlOf({ file, image, volumes }: PlacedService): string[] {
-  if (!/postg|pgvector|timescale/.test(image ?? '')) return [];
+  if (!/postg|pgvector|timescale|mysql|mariadb|percona/.test(image ?? '')) return [];
   return (volumes ?? [])
     .flatMap((volume) => /^(.*):\/docker-entrypoint-initdb\.d/.exec(String(volume))?.[1] ?? [])
     .map((source) => path.resolve(file, '..', source))
