@@ -5,7 +5,13 @@
 export const PORT = '47310';
 /** The port of the host `db`. The control must not meet a database of the machine. */
 export const DATABASE_PORT = '47313';
-export const DATABASE_URL = `postgres://postgres@db:${DATABASE_PORT}/postgres`;
+/** By the field of a case that asks for the database. */
+const DATABASE_URLS = {
+  postgres: `postgres://postgres@db:${DATABASE_PORT}/postgres`,
+  mysql: `mysql://root@db:${DATABASE_PORT}/test`,
+  mongo: `mongodb://db:${DATABASE_PORT}/test`,
+  redis: `redis://db:${DATABASE_PORT}`,
+};
 
 /**
  * A file, relative to the folder of the case, with options of `nodeProcess`.
@@ -27,11 +33,11 @@ export const DATABASE_URL = `postgres://postgres@db:${DATABASE_PORT}/postgres`;
  */
 
 /**
- * Options of `postgresServer`.
+ * Options of `postgresServer`, `mysqlServer` or `mongoServer`.
  *
- * @typedef {object} Postgres
+ * @typedef {object} Schema
  * @property {{ command: string, inputs: readonly string[] }} [migrate]
- * @property {readonly string[]} sql files
+ * @property {readonly string[]} [sql] files
  * @property {Readonly<Record<string, string>>} always
  */
 
@@ -43,7 +49,9 @@ export const DATABASE_URL = `postgres://postgres@db:${DATABASE_PORT}/postgres`;
  * @property {Program} [app] the service. Default: `app.js`
  * @property {string} [sidecar] a second program on the host of the service
  * @property {Readonly<Record<string, string>>} [otherHosts] program files by host name
- * @property {Postgres} [postgres] puts PostgreSQL on the host `db`
+ * @property {Schema} [postgres] puts PostgreSQL on the host `db`
+ * @property {Schema} [mysql] puts MySQL or MariaDB there
+ * @property {Schema} [mongo] puts MongoDB there
  * @property {object} [redis] puts the real Redis there, with these options of `redisServer`
  * @property {Readonly<Record<string, string>>} [env] for all programs
  * @property {readonly object[]} [requests] of `shared/http-client.mjs`. Default: `GET /`
@@ -54,13 +62,25 @@ export const DATABASE_URL = `postgres://postgres@db:${DATABASE_PORT}/postgres`;
  */
 
 /**
+ * Returns the database of a case, if it has one.
+ *
+ * @param {Case} each
+ */
+export function databaseOf(each) {
+  const kinds = /** @type {(keyof typeof DATABASE_URLS)[]} */ (Object.keys(DATABASE_URLS));
+  const kind = kinds.find((name) => name in each);
+  return kind && { kind, url: DATABASE_URLS[kind], options: /** @type {Partial<Schema>} */ (each[kind]) };
+}
+
+/**
  * Returns the programs of a case by host name.
  *
  * @param {Case} each
  * @returns {Record<string, Program[]>}
  */
 export function hostsOf({ app = { file: 'app.js' }, sidecar, otherHosts = {}, client, requests = [{}], ...each }) {
-  const env = { PORT, ...((each.postgres ?? each.redis) && { DATABASE_PORT, DATABASE_URL }), ...each.env };
+  const database = databaseOf(each);
+  const env = { PORT, ...(database && { DATABASE_PORT, DATABASE_URL: database.url }), ...each.env };
   const clientEnv = { ...env, REQUESTS: JSON.stringify(requests) };
   return {
     ...Object.fromEntries(Object.entries(otherHosts).map(([host, file]) => [host, [{ file, env }]])),

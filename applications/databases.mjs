@@ -1,8 +1,9 @@
 // @ts-check
-/** Services that use a client of the real PostgreSQL or Redis. Their files are in `programs/`. */
+/** Services that use a client of a real database. Their files are in `programs/`. */
 
 const BANK_TABLES = '../../shared/bank-tables.sql';
 const ACCOUNTS = '../../shared/accounts.sql';
+const BANK_COLLECTIONS = '../../shared/bank-collections.mjs';
 const ORDERS = '../../shared/orders.sql';
 
 /** The checks of `shared/bank.mjs`. A lost update or half a transaction violates them. */
@@ -24,6 +25,18 @@ export const BANK = { sql: [BANK_TABLES, ACCOUNTS], always: BANK_CHECKS };
  */
 const migratedBank = (command, inputs) => ({ migrate: { command, inputs }, sql: [ACCOUNTS], always: BANK_CHECKS });
 
+const BANK_OF_DOCUMENTS = {
+  migrate: { command: `node ${BANK_COLLECTIONS}`, inputs: [BANK_COLLECTIONS] },
+  always: {
+    'each balance follows from the transfers': `db.accounts.aggregate([
+      { $lookup: { from: 'transfers', localField: 'id', foreignField: 'target', as: 'received' } },
+      { $lookup: { from: 'transfers', localField: 'id', foreignField: 'source', as: 'sent' } },
+      { $project: { balance: 1, change: { $subtract: [{ $sum: '$received.amount' }, { $sum: '$sent.amount' }] } } },
+      { $match: { $expr: { $ne: ['$balance', { $add: [100, '$change'] }] } } }
+    ])`,
+  },
+};
+
 /**
  * Returns the checks of `shared/shop.mjs`.
  *
@@ -44,6 +57,13 @@ export const DATABASE_CLIENTS = [
     shows: '`drizzle-kit migrate`',
     build: ['drizzle-kit', 'generate', '--name', 'bank'],
     postgres: migratedBank('drizzle-kit migrate', ['drizzle']),
+  },
+  {
+    name: 'drizzle-mysql',
+    packages: ['drizzle-orm', 'drizzle-kit'],
+    shows: '`drizzle-kit migrate`',
+    build: ['drizzle-kit', 'generate', '--name', 'bank'],
+    mysql: migratedBank('drizzle-kit migrate', ['drizzle']),
   },
   {
     name: 'graphile-worker',
@@ -73,6 +93,9 @@ export const DATABASE_CLIENTS = [
     shows: 'serializable transactions, and its `Migrator`',
     postgres: migratedBank('node migrate.js', ['migrate.js']),
   },
+  { name: 'mongodb', packages: ['mongodb'], shows: 'transactions with retries', mongo: BANK_OF_DOCUMENTS },
+  { name: 'mongoose', packages: ['mongoose'], shows: 'models in transactions', mongo: BANK_OF_DOCUMENTS },
+  { name: 'mysql2', packages: ['mysql2'], shows: 'prepared statements', mysql: { ...BANK, sql: ['tables.sql', ACCOUNTS] } },
   { name: 'pg', packages: ['pg'], postgres: BANK },
   {
     name: 'pg-boss',

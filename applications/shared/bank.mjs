@@ -1,4 +1,4 @@
-/** The work of the SQL clients: concurrent transfers between three accounts. */
+/** The work of the clients of databases: concurrent transfers between three accounts. */
 import { randomInt, randomUUID } from 'node:crypto';
 import { always } from 'barksim/inside';
 

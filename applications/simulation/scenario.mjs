@@ -1,14 +1,16 @@
 /** The scenario of a case. The runner copies this file to the folder of the case, and writes `case.json` beside it. */
 import fs from 'node:fs';
 import { defineScenario, nodeProcess, stub } from 'barksim';
-import { postgresServer, redisServer } from 'barksim/servers';
+import { mongoServer, mysqlServer, postgresServer, redisServer } from 'barksim/servers';
 
-const { name, hosts, postgres, redis, port } = JSON.parse(
+const { name, hosts, database, port } = JSON.parse(
   fs.readFileSync(new URL('case.json', import.meta.url), 'utf8'),
 );
 
 /** The recorded results are for these kinds. A case with a database has the default faults. */
 const FAULTS = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
+const SERVERS = {
+postgres: postgresServer, mysql: mysqlServer, mongo: mongoServer, redis: (options) => redisServer({ ...options, real: true }) };
 
 function toProcess([{ file, ...options }, ...sidecars]) {
   // As in the control, which runs without barksim.
@@ -19,7 +21,6 @@ function toProcess([{ file, ...options }, ...sidecars]) {
 export const nodes = Object.fromEntries(Object.entries(hosts).map(([host, programs]) => [host, toProcess(programs)]));
 nodes.client = stub(nodes.client);
 
-if (postgres) nodes.db = postgresServer({ ...postgres, port });
-if (redis) nodes.db = redisServer({ ...redis, real: true, port });
+if (database) nodes.db = SERVERS[database.kind]({ ...database.options, port });
 
 export default defineScenario({ name, nodes, ...(nodes.db === undefined && { faults: FAULTS }) });

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { DATABASE_PORT, hostsOf } from '../../applications/case.mjs';
+import { DATABASE_PORT, databaseOf, hostsOf } from '../../applications/case.mjs';
 import { runChild } from '../bootstrap/child.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
@@ -92,7 +92,7 @@ function readFiles(folder) {
  * @param {Case} each
  */
 export async function prepareCase(each) {
-  const { name, build, env, postgres, redis } = each;
+  const { name, build, env } = each;
   const source = path.join(APPLICATIONS, 'programs', name);
   const folder = path.join(WORK, 'programs', name);
   const inputs = [fs.readFileSync(LOCK_FILE), String(build), ...readFiles(source)];
@@ -104,7 +104,7 @@ export async function prepareCase(each) {
     if (build !== undefined) await run(build, folder, env);
   });
   fs.cpSync(path.join(APPLICATIONS, 'simulation'), folder, { recursive: true });
-  const settings = { name, hosts: hostsOf(each), postgres, redis, port: Number(DATABASE_PORT) };
+  const settings = { name, hosts: hostsOf(each), database: databaseOf(each), port: Number(DATABASE_PORT) };
   fs.writeFileSync(path.join(folder, 'case.json'), JSON.stringify(settings));
   return folder;
 }

@@ -40,15 +40,15 @@ A case uses only a few features of its packages. Others may need something that
 | growth | kB that the heap grows with each seed of the second half. This includes code that V8 still compiles |
 `;
 
-const DATABASES = `These cases and postgraphile use the real PostgreSQL or Redis, and have the default faults. Their times and memory leave
+const DATABASES = `These cases and postgraphile use a real database, and have the default faults. Their times and memory leave
 out the processes of the server.
 
-- The SQL clients make concurrent transfers. After each commit, each balance must follow from the transfers.
+- The drivers and ORMs make concurrent transfers. After each commit, each balance must follow from the transfers.
 - The queues on PostgreSQL commit an order together with its job. No job may be lost, or given to two workers.
 - graphile-worker often gives no right answer. It caches the failure of its first query for tasks, and then runs no job
   until its restart, also in plain Node.js. After late faults, the 3 s before its retry also outlast the run.
 - BullMQ runs a job after its three children. Its Redis syncs each write.
-- A command in the table creates the schema, as the option \`migrate\` of \`postgresServer\`.
+- A command in the table creates the schema, as the option \`migrate\` of the server.
 - No case runs \`prisma migrate deploy\`, because its native engine is not on npm. It has run once by hand, with the engine
   in WebAssembly of Prisma 6.19. So has \`node-pg-migrate up\`.
 `;

@@ -1,0 +1,2 @@
+create table account (id integer primary key, balance integer not null);
+create table transfer (id char(36) primary key, source integer not null, target integer not null, amount integer not null);
