@@ -6,7 +6,7 @@ export const PORT = '47310';
 /** The port of the host `db`. The control must not meet a database of the machine. */
 export const DATABASE_PORT = '47313';
 /** By the field of a case that asks for the database. */
-const DATABASE_URLS = {
+export const DATABASE_URLS = {
   postgres: `postgres://postgres@db:${DATABASE_PORT}/postgres`,
   mysql: `mysql://root@db:${DATABASE_PORT}/test`,
   mongo: `mongodb://db:${DATABASE_PORT}/test`,

@@ -1,6 +1,6 @@
 // @ts-check
 /** Applications from npm, started by their own commands. Their settings and special clients are in `programs/`. */
-import { DATABASE_URL, PORT } from './case.mjs';
+import { DATABASE_URLS, PORT } from './case.mjs';
 import { BANK } from './databases.mjs';
 
 const WORD = { text: 'fine' };
@@ -126,7 +126,7 @@ export const PUBLISHED = [
     shows: 'GraphQL from a schema',
     app: command(
       'postgraphile/dist/cli-run.js',
-      `--preset postgraphile/presets/amber --connection ${DATABASE_URL} --host 0.0.0.0 --port ${PORT}`,
+      `--preset postgraphile/presets/amber --connection ${DATABASE_URLS.postgres} --host 0.0.0.0 --port ${PORT}`,
     ),
     postgres: { ...BANK, sql: [...BANK.sql, 'functions.sql'] },
     client: 'client.js',

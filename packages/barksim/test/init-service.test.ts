@@ -5,7 +5,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { skipUnlessLongRun } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
-import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { needMongo, needMysql, needPostgres } from '../../servers/test/installed-servers.ts';
 import { linkPackages } from './support/install-packages.ts';
 import { barksim, filesIn, workingDirectory } from './support/spawn-barksim.ts';
 import { writeProject } from './support/write-project.ts';
@@ -182,6 +182,30 @@ it.for([
     'migrate.js': `process.env.ADMIN_EMAIL.trim(); ${pool} pool.query('create table notes ()').then(() => pool.end());`,
   });
   expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+});
+
+it('migrates the MySQL that the code logs in to, although it also depends on pg', async (context) => {
+  skipUnlessLongRun(context);
+  needPostgres(context);
+  needMysql(context);
+  const pool = "const pool = require('mysql2/promise').createPool('mysql://shop:secret@sql:3307/orders');";
+  writeService(`${pool} pool.query('select * from notes').then(() => { ${LISTEN} });`, ['pg', 'mysql2'], { migrate: 'node migrate.js' });
+  writeProject({ 'migrate.js': `${pool} pool.query('create table notes (id int)').then(() => pool.end());` });
+  expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+  expect(read(SCENARIO)).not.toMatch(/postgresServer|secret/);
+});
+
+it('tests a service on MongoDB without a schema, and installs the server in its workflow', async (context) => {
+  skipUnlessLongRun(context);
+  needMongo(context);
+  writeService(
+    `const notes = new (require('mongodb').MongoClient)(process.env.DB_URI).db('shop').collection('notes');
+    require('express')().post('/notes', async (_, response) => response.json(await notes.insertOne({}))).listen(4000);`,
+    ['mongodb', 'express'],
+  );
+  await init(0);
+  expect(read(SCENARIO)).toContain("mongoServer({ database: 'shop' })");
+  expect(read('.github/workflows/barksim.yml')).toContain('-p ~/.barksim/mongodb mongodb');
 });
 
 it('makes up the secrets of Docker, and tells the service the port of its mail server', async () => {

@@ -26,9 +26,11 @@ import { defineCommand, type Command } from './command.ts';
 interface Files {
   readonly har: string;
   readonly sql: string;
+  readonly documents: string;
 }
 
 const SQL_HEADER = '-- Written by `barksim record`: the rows that were inserted outside of any request.';
+const ROW_FILES = { sql: { header: `${SQL_HEADER}\n`, noun: 'row' }, documents: { header: '', noun: 'document' } };
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 export const recordCommand: Command = defineCommand({
@@ -61,7 +63,7 @@ export const recordCommand: Command = defineCommand({
     return withSignals(async (interruption) => {
       const session = await withDatabaseCopies(surroundings, () =>
         recordSession(
-          { ...surroundings, command, rowsFile: files.sql, onMail: (mail) => printError(terminal, describeMail(mail)) },
+          { ...surroundings, command, rowsFiles: [files.sql, files.documents], onMail: (mail) => printError(terminal, describeMail(mail)) },
           interruption,
         ),
       );
@@ -75,7 +77,7 @@ async function findTarget(directory: string, name: string): Promise<{ scenario: 
   for (const { file, scenarios } of loaded) {
     const scenario = scenarios.find((each) => each.name === name);
     const stem = path.join(path.dirname(file), path.basename(name));
-    if (scenario !== undefined) return { scenario, files: { har: `${stem}.har`, sql: `${stem}.sql` } };
+    if (scenario !== undefined) return { scenario, files: { har: `${stem}.har`, sql: `${stem}.sql`, documents: `${stem}.documents.json` } };
   }
   const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
   throw unknownName('scenario', name, names, 'run `barksim init` first, or name another one with --scenario');
@@ -110,7 +112,7 @@ function report(
     settings: sharedSettings,
     real: [process.env, ...readPrivateVariables(directory)],
     exchanges,
-    issued: JSON.stringify([fixtures?.sql, mails]),
+    issued: JSON.stringify([fixtures?.text, mails]),
   });
   const gaps = describeGaps(session).map((line) => mask.apply(line));
   if (exchanges.length === 0) {
@@ -129,7 +131,7 @@ function adviseOn(exchanges: readonly Exchange[], { commandName }: Terminal): st
 
 /** Returns the lines that say what the files have. */
 function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, files: Files): string[] {
-  const { sql = '', rowCount = 0 } = fixtures ?? {};
+  const { option = 'sql', text: rows = '', rowCount = 0 } = fixtures ?? {};
   const writes = exchanges.filter(hasWritten);
   const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
   const lines = [`Wrote ${path.relative('', files.har)}: ${requests}.`];
@@ -138,9 +140,10 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
     formatHar(exchanges, mails, (text) => mask.apply(text)),
   );
   // The scenario may name an earlier file, so that one is emptied and not removed.
-  if (rowCount > 0 || fs.existsSync(files.sql)) {
-    replaceFile(files.sql, `${SQL_HEADER}\n${mask.apply(sql)}`);
-    lines.push(`Wrote ${path.relative('', files.sql)}: ${counted(rowCount, 'row')} inserted outside of any request.`);
+  if (rowCount > 0 || fs.existsSync(files[option])) {
+    const { header, noun } = ROW_FILES[option];
+    replaceFile(files[option], header + mask.apply(rows));
+    lines.push(`Wrote ${path.relative('', files[option])}: ${counted(rowCount, noun)} inserted outside of any request.`);
   }
   return mask.count === 0 ? lines : [...lines, `Masked ${counted(mask.count, 'credential')} from outside the test.`];
 }

@@ -114,7 +114,7 @@ export const SERVER_KINDS: readonly ServerKind[] = [
   REDIS,
   SMTP,
   ...DATABASE_KINDS,
-  { node: 'nats', create: 'natsServer', clients: ['nats', '@nats-io/transport-node'], ports: [4222], pattern: /nats/i },
+  { node: 'nats', create: 'natsServer', clients: ['nats', '@nats-io/transport-node'], ports: [4222], pattern: /nats/i, package: { source: 'debian', name: 'nats-server' } },
   { node: 'kafka', create: 'kafkaServer', clients: ['kafkajs'], ports: [9092], pattern: /kafka/i },
 ];
 

@@ -7,7 +7,7 @@ import type { Session } from './session.ts';
 
 const OMISSIONS: Readonly<Record<Omission, string>> = {
   'no-table':
-    "the scenario's database doesn't have the table. Create it with `migrate` in postgresServer(), and record again. If your service creates its tables, make it the `command`, with `stopAfter`",
+    "the scenario's database doesn't have the table. Create it with the option `migrate`, and record again. If your service creates its tables, make it the `command`, with `stopAfter`",
   conflict: 'an earlier row has the same key',
   invalid: "the table in the scenario's database doesn't accept the values",
   dangling: 'a foreign key points to a row that a request created, or that was left out',
@@ -43,7 +43,7 @@ export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }
     lines.push(`The command failed with ${typeof end === 'number' ? `status ${end}` : end}.`);
   if (refusedPorts.length > 0)
     lines.push(
-      `barksim refused connections to port ${refusedPorts.join(', ')}. The command can only reach its own processes and the scenario's PostgreSQL, Redis and SMTP servers. ` +
+      `barksim refused connections to port ${refusedPorts.join(', ')}. The command can only reach its own processes and the scenario's PostgreSQL, MySQL, MongoDB, Redis and SMTP servers. ` +
         'If it expects one of those there, add the port to `localhost` in the scenario.',
     );
   if (others.length > 0) lines.push(describeRequests(others, 'to other servers than the service'));

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { TemporaryNetwork, TemporaryPostgres, type Fixtures, type Mail } from '@barksim/servers/internal';
+import { TemporaryNetwork, type Fixtures, type Mail, type TemporaryServer } from '@barksim/servers/internal';
 import { PACKAGE } from '../templates.ts';
 import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
 import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
@@ -12,8 +12,8 @@ import type { Surroundings } from './surroundings.ts';
 
 export interface SessionOptions extends Surroundings {
   readonly command: readonly string[];
-  /** The absolute path of the rows of an earlier recording. */
-  readonly rowsFile: string;
+  /** The absolute paths of the rows of an earlier recording. */
+  readonly rowsFiles: readonly string[];
   readonly onMail: (mail: Mail) => void;
 }
 
@@ -21,7 +21,7 @@ export interface Session extends Traffic {
   /** The exit status or the signal of the command. Undefined if the user has ended it. */
   readonly end: number | string | undefined;
   readonly mails: readonly SentMail[];
-  /** Undefined without PostgreSQL, or without requests. */
+  /** Undefined without a database, or without requests. */
   readonly fixtures: Fixtures | undefined;
   readonly refusedPorts: readonly number[];
 }
@@ -36,11 +36,11 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     options.onMail(mail);
   };
   try {
-    let database: TemporaryPostgres | undefined;
+    let database: TemporaryServer | undefined;
     for (const { setup, ports } of options.servers) {
-      const server = await setup.start({ rowsFile: options.rowsFile, onMail });
+      const server = await setup.start({ rowsFiles: options.rowsFiles, onMail });
       await network.add(server, ports);
-      if (server instanceof TemporaryPostgres) database ??= server;
+      if (server.fixtures !== undefined) database ??= server;
     }
     interruption.throwIfAborted();
     const eventsFile = path.join(network.directory, 'events');
@@ -50,7 +50,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const { exchanges } = traffic;
     const fixtures =
-      exchanges.length === 0 ? undefined : await database?.fixtures((write) => isDirectWrite(exchanges, write));
+      exchanges.length === 0 ? undefined : await database?.fixtures?.((write) => isDirectWrite(exchanges, write));
     return { ...traffic, end, mails, fixtures, refusedPorts: network.refusedPorts };
   } finally {
     await network.close();

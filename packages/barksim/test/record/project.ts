@@ -30,7 +30,7 @@ export function writeScenario(servers = ''): void {
   write(
     'sim/service.sim.mjs',
     `import { defineScenario, nodeProcess } from 'barksim';
-    import { postgresServer, redisServer, smtpServer } from 'barksim/servers';
+    import { mongoServer, mysqlServer, postgresServer, redisServer, smtpServer } from 'barksim/servers';
     const env = { JWT_SECRET: 'secret-of-the-test', DATABASE_URL: 'postgres://postgres@db/postgres', NODE_ENV: 'development' };
     export default defineScenario({ name: 'service', nodes: { service: nodeProcess('shop.mjs', { env, nodeOptions: ['--env-file=.env'] }), ${servers} } });`,
   );

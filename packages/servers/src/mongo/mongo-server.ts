@@ -5,12 +5,14 @@ import { findDatabaseFiles } from '../database/options.ts';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
 import { withDatabaseProperties } from '../sessions/properties.ts';
+import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { MONGO } from './launch.ts';
 import { checkQueriesOf } from './mongo-checks.ts';
 import { MongoProtocol, type WatchedMongo } from './mongo-protocol.ts';
 import { checkMongoOptions, withDefaults, type MongoOptions } from './options.ts';
 import { describeMongo } from './setup.ts';
 import { looksLikeShell } from './shell-query.ts';
+import { TemporaryMongo } from './temporary-mongo.ts';
 
 /**
  * The real MongoDB 7 or 8, on virtual time. Port 27017. It is a replica set with one member, so transactions and change
@@ -46,5 +48,6 @@ export function mongoServer(options: MongoOptions = {}): NodeProcess {
     isQuery: looksLikeShell,
     isDatabase: true,
   });
-  return withDatabaseProperties(server, watched);
+  const temporary: TemporarySetup = { port, start: ({ rowsFiles }) => TemporaryMongo.start(options, base, rowsFiles) };
+  return Object.assign(withDatabaseProperties(server, watched), { temporary });
 }

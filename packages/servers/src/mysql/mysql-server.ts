@@ -4,10 +4,12 @@ import type { NodeProcess } from '@barksim/services/internal';
 import { findDatabaseFiles } from '../database/options.ts';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { sqlServer } from '../sql/sql-server.ts';
+import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
 import { checkSettings, MYSQL } from './launch.ts';
 import { checkMysqlOptions, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
 import { describeMysql } from './setup.ts';
+import { TemporaryMysql } from './temporary-mysql.ts';
 
 /** Ends the sessions of a client that has lost its power. Linux takes two hours. */
 const KEEP_ALIVE_MILLIS = 10_000;
@@ -38,10 +40,12 @@ export function mysqlServer(options: MysqlOptions = {}): NodeProcess {
     findDatabaseFiles(options, base);
   });
   const { port = DEFAULT_PORT, failures = {}, database = DEFAULT_DATABASE, always, eventually } = options;
-  return sqlServer({
+  const server = sqlServer({
     dialect: MYSQL_DIALECT,
     listening: { port, failures, keepAliveMillis: KEEP_ALIVE_MILLIS },
     describe: () => describeMysql(options, base),
     checks: { database, always, eventually, locate },
   });
+  const temporary: TemporarySetup = { port, start: ({ rowsFiles }) => TemporaryMysql.start(options, base, rowsFiles) };
+  return Object.assign(server, { temporary });
 }

@@ -58,7 +58,7 @@ function clientOf(installation: Installation, database: string): string[] {
   return [toolOf(installation, tool), ...argumentsOf(settings), '--default-character-set=utf8mb4', noTls];
 }
 
-function createUser(name: string): string {
+export function createUser(name: string): string {
   const user = quoteText(name);
   return `create user if not exists ${user};\ngrant all on *.* to ${user} with grant option;\n`;
 }

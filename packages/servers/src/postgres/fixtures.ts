@@ -1,33 +1,10 @@
 /**
  * Turns the rows that tests write into SQL that runs after the migrations. Triggers write each row to the log of the
- * server, where it outlasts a rollback, a truncation and the end of its database.
+ * server, where it outlasts a rollback, a truncation and the end of its database. A row is in JSON.
  */
 import fs from 'node:fs';
 import readline from 'node:readline';
-
-export interface RowWrite {
-  /** The process of the client. */
-  readonly pid: number;
-  /** Wall-clock time. */
-  readonly atMillis: number;
-  /** With its schema, and quoted. */
-  readonly table: string;
-  /** The row in JSON. It stays a string, because JavaScript would round large numbers. Null for an insert. */
-  readonly before: string | null;
-  readonly after: string;
-}
-
-/** Why a write is not among the fixtures. */
-export type Omission = 'no-table' | 'conflict' | 'invalid' | 'dangling' | 'update';
-
-export interface Fixtures {
-  /** Empty without rows. */
-  readonly sql: string;
-  readonly rowCount: number;
-  readonly omitted: readonly { readonly table: string; readonly omission: Omission }[];
-}
-
-type Row = Pick<RowWrite, 'table' | 'after'>;
+import { applyUpdates, type Fixtures, type RowWrite } from '../temporary/fixtures.ts';
 
 export const PID_SETTING = 'barksim.pid';
 const MARK = 'barksim-write ';
@@ -136,7 +113,7 @@ export async function readWrites(logFile: string): Promise<RowWrite[]> {
 
 /** `run` executes SQL in a migrated database. The result has only the rows that this database accepts. */
 export function exportFixtures(writes: readonly RowWrite[], run: (sql: string) => string): Fixtures {
-  const { rows, otherUpdates } = applyUpdates(writes);
+  const { rows, omitted: otherUpdates } = applyUpdates(writes);
   const { inserts, sequences, omitted } = JSON.parse(
     run(`
       ${WITHOUT_TRIGGERS}
@@ -151,24 +128,10 @@ export function exportFixtures(writes: readonly RowWrite[], run: (sql: string) =
         'omitted', array(select json_build_object('table', "table", 'omission', omission) from fixture where omission is not null));`),
   ) as { inserts: string[]; sequences: string[]; omitted: Fixtures['omitted'] };
   return {
-    sql: inserts.length === 0 ? '' : [WITHOUT_TRIGGERS, ...inserts, ...sequences, ''].join('\n'),
+    option: 'sql',
+    text: inserts.length === 0 ? '' : [WITHOUT_TRIGGERS, ...inserts, ...sequences, ''].join('\n'),
     rowCount: inserts.length,
-    omitted: [...omitted, ...otherUpdates.map(({ table }) => ({ table, omission: 'update' as const }))],
+    omitted: [...omitted, ...otherUpdates],
   };
 }
 
-/** Returns each inserted row once, with its last values, and the updates of rows that these writes have not inserted. */
-function applyUpdates(writes: readonly RowWrite[]): { rows: Row[]; otherUpdates: Row[] } {
-  const [rows, otherUpdates]: [Row[], Row[]] = [[], []];
-  const positions = new Map<string, number>();
-  for (const { table, before, after } of writes) {
-    const position = before === null ? rows.length : positions.get(table + before);
-    if (position === undefined) {
-      otherUpdates.push({ table, after });
-      continue;
-    }
-    rows[position] = { table, after };
-    positions.set(table + after, position);
-  }
-  return { rows: [...new Map(rows.map((row) => [row.table + row.after, row])).values()], otherUpdates };
-}

@@ -5,6 +5,7 @@ import type net from 'node:net';
 import path from 'node:path';
 import { encodeLogin } from '@barksim/wire/postgres';
 import { ServerError } from '../real/server-error.ts';
+import { withoutRecorded, type Fixtures, type IsDirect } from '../temporary/fixtures.ts';
 import {
   readBytes,
   startServerProcess,
@@ -17,8 +18,6 @@ import {
   PID_SETTING,
   quoteText,
   readWrites,
-  type Fixtures,
-  type RowWrite,
 } from './fixtures.ts';
 import type { PostgresOptions } from './options.ts';
 import { describePostgres, quoteName, toolOf } from './setup.ts';
@@ -43,9 +42,9 @@ export class TemporaryPostgres implements TemporaryServer {
     this.#psql = psql;
   }
 
-  /** `base` is the directory that the paths of the options are relative to. The image leaves out `rowsFile`. */
-  static async start(options: PostgresOptions, base: string, rowsFile: string): Promise<TemporaryPostgres> {
-    const sql = [options.sql ?? []].flat().filter((file) => path.resolve(base, file) !== rowsFile);
+  /** `base` is the directory that the paths of the options are relative to. The image leaves out `rowsFiles`. */
+  static async start(options: PostgresOptions, base: string, rowsFiles: readonly string[]): Promise<TemporaryPostgres> {
+    const sql = withoutRecorded(options.sql, base, rowsFiles);
     const { launch, image } = describePostgres({ ...options, sql }, base).prepare();
     const process = await startServerProcess(
       { launch: { ...launch, args: [...launch.args, ...ONLY_UNIX_SOCKET, ...SETTINGS] }, image },
@@ -68,8 +67,7 @@ export class TemporaryPostgres implements TemporaryServer {
     this.#logIn(client, pid).catch(() => client.destroy());
   }
 
-  /** Returns the rows of the writes that `isDirect` accepts. */
-  async fixtures(isDirect: (write: RowWrite) => boolean): Promise<Fixtures> {
+  async fixtures(isDirect: IsDirect): Promise<Fixtures> {
     const writes = await readWrites(this.#process.logFile);
     return exportFixtures(writes.filter(isDirect), (sql) => this.#run(MIGRATED, sql));
   }

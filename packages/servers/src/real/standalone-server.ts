@@ -20,13 +20,13 @@ export class StandaloneServer {
   #nowMicros: Micros = 0;
 
   /** Boots the server, and runs it until it listens on its main port. */
-  constructor(launch: Launch, image: Image) {
+  constructor(launch: Launch, image: Image, readWallMicros?: () => number) {
     this.#server = new SupervisedServer(launch, image);
     this.link = new ServerLink({
       exchange: (request) => this.#exchange(request),
       readClock: () => ({
         monotonicMicros: this.#nowMicros,
-        wallMicros: START_MICROS + this.#nowMicros,
+        wallMicros: readWallMicros?.() ?? START_MICROS + this.#nowMicros,
         syncMicros: 0,
       }),
       identity: IDENTITY,

@@ -10,16 +10,19 @@ import { restoreImage, type Image } from '../real/image.ts';
 import type { Launch } from '../real/launch.ts';
 import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
 import { ServerError } from '../real/server-error.ts';
+import type { Fixtures, IsDirect } from './fixtures.ts';
 
 export interface TemporaryServer {
   /** Takes over a connection from the process `pid`. */
   serve(client: net.Socket, pid: number): void;
+  /** Only databases have it. Returns the rows of the writes that `isDirect` accepts. */
+  fixtures?(isDirect: IsDirect): Promise<Fixtures>;
   stop?(): Promise<void>;
 }
 
 export interface TemporaryOptions {
-  /** The absolute path of the rows of an earlier recording. A database starts without them. */
-  readonly rowsFile: string;
+  /** The absolute paths of the rows of an earlier recording. A database starts without them. */
+  readonly rowsFiles: readonly string[];
   readonly onMail: (mail: Mail) => void;
 }
 
@@ -29,7 +32,7 @@ export interface TemporarySetup {
   start(options: TemporaryOptions): Promise<TemporaryServer> | TemporaryServer;
 }
 
-export interface ServerProcess extends Required<TemporaryServer> {
+export interface ServerProcess extends Required<Omit<TemporaryServer, 'fixtures'>> {
   readonly socket: string;
   readonly logFile: string;
 }

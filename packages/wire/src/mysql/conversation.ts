@@ -41,6 +41,8 @@ export class MysqlConversation implements SqlConversation {
   status: TransactionStatus = 'idle';
   isAutocommit = true;
   greeting: Greeting | undefined = undefined;
+  /** That of the first login. */
+  user: string | undefined = undefined;
   database: string | undefined = undefined;
   readonly pending: SqlBatch[] = [];
   readonly #events: ConversationEvents;
@@ -83,6 +85,7 @@ export class MysqlConversation implements SqlConversation {
   #logIn(body: string): void {
     const login = this.greeting && readLogin(body, this.greeting);
     if (login === undefined) return;
+    this.user = login.user;
     this.database = login.database;
     this.#framing = login.framing;
     this.#beginLogin();

@@ -82,7 +82,7 @@ export function readGreeting(body: string): Greeting {
 export function readLogin(
   body: string,
   greeting: Greeting,
-): { database: string | undefined; framing: Framing } | undefined {
+): { user: string; database: string | undefined; framing: Framing } | undefined {
   if (body.length <= USER_START) return undefined;
   const shared = new FieldReader(body).integer(4) & greeting.capabilities;
   const has = (capability: number): boolean => (shared & capability) !== 0;
@@ -93,7 +93,8 @@ export function readLogin(
     hasQueryAttributes: has(CAPABILITY.queryAttributes),
     cachesColumns: (fields.integer(4) & greeting.capabilitiesOfMariaDb & CACHED_COLUMNS_OF_MARIADB) !== 0,
   };
-  return { database: has(CAPABILITY.database) ? readDatabase(fields) : undefined, framing };
+  const user = new FieldReader(body, USER_START).text();
+  return { user, database: has(CAPABILITY.database) ? readDatabase(fields) : undefined, framing };
 }
 
 export function asksForCompression(login: string): boolean {
