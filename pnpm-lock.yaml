@@ -181,6 +181,12 @@ importers:
       fflate:
         specifier: 0.8.4
         version: 0.8.4
+      mongodb:
+        specifier: 7.9.1
+        version: 7.9.1(socks@2.8.11)
+      mysql2:
+        specifier: 3.27.0
+        version: 3.27.0(@types/node@20.19.43)
       oxc-resolver:
         specifier: 11.25.0
         version: 11.25.0

@@ -95,7 +95,12 @@ export const DATABASE_CLIENTS = [
   },
   { name: 'mongodb', packages: ['mongodb'], shows: 'transactions with retries', mongo: BANK_OF_DOCUMENTS },
   { name: 'mongoose', packages: ['mongoose'], shows: 'models in transactions', mongo: BANK_OF_DOCUMENTS },
-  { name: 'mysql2', packages: ['mysql2'], shows: 'prepared statements', mysql: { ...BANK, sql: ['tables.sql', ACCOUNTS] } },
+  {
+    name: 'mysql2',
+    packages: ['mysql2'],
+    shows: 'prepared statements',
+    mysql: { ...BANK, sql: ['tables.sql', ACCOUNTS] },
+  },
   { name: 'pg', packages: ['pg'], postgres: BANK },
   {
     name: 'pg-boss',

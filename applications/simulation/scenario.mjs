@@ -3,14 +3,16 @@ import fs from 'node:fs';
 import { defineScenario, nodeProcess, stub } from 'barksim';
 import { mongoServer, mysqlServer, postgresServer, redisServer } from 'barksim/servers';
 
-const { name, hosts, database, port } = JSON.parse(
-  fs.readFileSync(new URL('case.json', import.meta.url), 'utf8'),
-);
+const { name, hosts, database, port } = JSON.parse(fs.readFileSync(new URL('case.json', import.meta.url), 'utf8'));
 
 /** The recorded results are for these kinds. A case with a database has the default faults. */
 const FAULTS = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
 const SERVERS = {
-postgres: postgresServer, mysql: mysqlServer, mongo: mongoServer, redis: (options) => redisServer({ ...options, real: true }) };
+  postgres: postgresServer,
+  mysql: mysqlServer,
+  mongo: mongoServer,
+  redis: (options) => redisServer({ ...options, real: true }),
+};
 
 function toProcess([{ file, ...options }, ...sidecars]) {
   // As in the control, which runs without barksim.

@@ -6,7 +6,12 @@ import { serveGracefully } from '../../shared/serve.mjs';
 await keepTrying(() => mongoose.connect(process.env.DATABASE_URL));
 
 const Account = mongoose.model('Account', { id: Number, balance: Number });
-const Transfer = mongoose.model('Transfer', { id: { type: String, unique: true }, source: Number, target: Number, amount: Number });
+const Transfer = mongoose.model('Transfer', {
+  id: { type: String, unique: true },
+  source: Number,
+  target: Number,
+  amount: Number,
+});
 
 function transfer(row) {
   return mongoose.connection.transaction(async (session) => {

@@ -189,7 +189,9 @@ it('migrates the MySQL that the code logs in to, although it also depends on pg'
   needPostgres(context);
   needMysql(context);
   const pool = "const pool = require('mysql2/promise').createPool('mysql://shop:secret@sql:3307/orders');";
-  writeService(`${pool} pool.query('select * from notes').then(() => { ${LISTEN} });`, ['pg', 'mysql2'], { migrate: 'node migrate.js' });
+  writeService(`${pool} pool.query('select * from notes').then(() => { ${LISTEN} });`, ['pg', 'mysql2'], {
+    migrate: 'node migrate.js',
+  });
   writeProject({ 'migrate.js': `${pool} pool.query('create table notes (id int)').then(() => pool.end());` });
   expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
   expect(read(SCENARIO)).not.toMatch(/postgresServer|secret/);

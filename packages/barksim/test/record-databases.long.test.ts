@@ -40,7 +40,13 @@ it('saves the rows that tests write to their own database of MySQL, so that they
     await db.query('insert into extra values (1)');
     await post('/login');
     await db.end();`);
-  for (const line of ['2 rows', 'customers: an earlier row', 'orders: a foreign key', 'customers: the tests changed', 'extra: the scenario'])
+  for (const line of [
+    '2 rows',
+    'customers: an earlier row',
+    'orders: a foreign key',
+    'customers: the tests changed',
+    'extra: the scenario',
+  ])
     expect(stdout + stderr).toContain(line);
 
   write('loaded.sql', read('sim/service.sql'));
@@ -56,7 +62,9 @@ it('saves the documents that tests write to their own database of MongoDB, and r
   needMongo(context);
   write('first.json', '{ "customers": [{ "name": "migrated" }] }');
   write('sim/service.documents.json', '{ "customers": [{ "name": "of an earlier recording" }] }');
-  writeScenario("db: mongoServer({ user: 'ann', password: 'secret', documents: ['first.json', 'sim/service.documents.json'] })");
+  writeScenario(
+    "db: mongoServer({ user: 'ann', password: 'secret', documents: ['first.json', 'sim/service.documents.json'] })",
+  );
   const { stdout, stderr } = await record(`${WITH_MONGO}
     console.log(JSON.stringify(await customers.distinct('name')));
     await customers.createIndex({ name: 1 }, { unique: true });
@@ -70,7 +78,12 @@ it('saves the documents that tests write to their own database of MongoDB, and r
     console.log('id ' + upsertedId);
     await post('/login');
     await client.close();`);
-  for (const line of ['["migrated"]', '2 documents', 'customers: an earlier row', '2 writes to customers: the tests changed'])
+  for (const line of [
+    '["migrated"]',
+    '2 documents',
+    'customers: an earlier row',
+    '2 writes to customers: the tests changed',
+  ])
     expect(stdout + stderr).toContain(line);
   expect(JSON.parse(read('sim/service.documents.json')).customers).toEqual([
     { _id: 1, name: 'ann', since: { $date: '1970-01-01T00:00:00.000Z' } },

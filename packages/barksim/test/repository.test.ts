@@ -49,9 +49,17 @@ describe('the settings', () => {
   });
 
   it.each([
-    [{ DB_HOST: 'sql', DB_USER: 'shop', MONGO_DB_NAME: 'logs' }, MYSQL, { host: 'sql', port: 3306, user: 'shop', database: undefined }],
+    [
+      { DB_HOST: 'sql', DB_USER: 'shop', MONGO_DB_NAME: 'logs' },
+      MYSQL,
+      { host: 'sql', port: 3306, user: 'shop', database: undefined },
+    ],
     [{ DATABASE_URL: '<url>' }, MYSQL, { host: 'localhost', user: 'root', database: 'test' }],
-    [{ STORE: 'mongodb://ann:a%40b@docs/shop?replicaSet=main' }, MONGO, { user: 'ann', password: 'a@b', replicaSet: 'main' }],
+    [
+      { STORE: 'mongodb://ann:a%40b@docs/shop?replicaSet=main' },
+      MONGO,
+      { user: 'ann', password: 'a@b', replicaSet: 'main' },
+    ],
     [{ STORE: 'mongodb+srv://cluster0.example.net/shop' }, MONGO, { host: 'localhost', port: 27_017 }],
   ])('%j say where MySQL or MongoDB is', (env, kind, server) => {
     expect(expectServer(kind, withoutPlaceholders(env, kind), kind)).toMatchObject(server);

@@ -63,7 +63,12 @@ export const recordCommand: Command = defineCommand({
     return withSignals(async (interruption) => {
       const session = await withDatabaseCopies(surroundings, () =>
         recordSession(
-          { ...surroundings, command, rowsFiles: [files.sql, files.documents], onMail: (mail) => printError(terminal, describeMail(mail)) },
+          {
+            ...surroundings,
+            command,
+            rowsFiles: [files.sql, files.documents],
+            onMail: (mail) => printError(terminal, describeMail(mail)),
+          },
           interruption,
         ),
       );
@@ -77,7 +82,8 @@ async function findTarget(directory: string, name: string): Promise<{ scenario: 
   for (const { file, scenarios } of loaded) {
     const scenario = scenarios.find((each) => each.name === name);
     const stem = path.join(path.dirname(file), path.basename(name));
-    if (scenario !== undefined) return { scenario, files: { har: `${stem}.har`, sql: `${stem}.sql`, documents: `${stem}.documents.json` } };
+    if (scenario !== undefined)
+      return { scenario, files: { har: `${stem}.har`, sql: `${stem}.sql`, documents: `${stem}.documents.json` } };
   }
   const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
   throw unknownName('scenario', name, names, 'run `barksim init` first, or name another one with --scenario');
@@ -143,7 +149,9 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
   if (rowCount > 0 || fs.existsSync(files[option])) {
     const { header, noun } = ROW_FILES[option];
     replaceFile(files[option], header + mask.apply(rows));
-    lines.push(`Wrote ${path.relative('', files[option])}: ${counted(rowCount, noun)} inserted outside of any request.`);
+    lines.push(
+      `Wrote ${path.relative('', files[option])}: ${counted(rowCount, noun)} inserted outside of any request.`,
+    );
   }
   return mask.count === 0 ? lines : [...lines, `Masked ${counted(mask.count, 'credential')} from outside the test.`];
 }

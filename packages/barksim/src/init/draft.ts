@@ -7,7 +7,14 @@ import type { Package } from '../repository/packages.ts';
 import { readConfigTemplates, type Variables } from '../repository/settings.ts';
 import type { Schema } from './find-schema.ts';
 import {
-databasesOf, expectKinds, expectServer, isLocal, isNamedIn, LACKING, mainDatabaseOf,  type Address,
+  databasesOf,
+  expectKinds,
+  expectServer,
+  isLocal,
+  isNamedIn,
+  LACKING,
+  mainDatabaseOf,
+  type Address,
   type Server,
 } from './find-servers.ts';
 import { isEssential, nextValue, sampleValue, selectsOtherDatabase, withoutPlaceholders } from './sample-values.ts';

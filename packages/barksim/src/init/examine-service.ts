@@ -49,7 +49,11 @@ export async function examineService(
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
   const drafts = starts.map((start) => firstDraft(project.directory, service, start, settings.env));
   const changedBefore = listChangedFiles(project.directory);
-  const boot = await tryService(drafts, (database) => findSchemas(service, project, settings.initialSql, database), tell);
+  const boot = await tryService(
+    drafts,
+    (database) => findSchemas(service, project, settings.initialSql, database),
+    tell,
+  );
   const workload = workloadOf(boot);
   const mayWrite = boot.trial.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
   const attempt = mayWrite ? { ...boot, ...(await complete(boot.draft, workload)) } : boot;

@@ -55,7 +55,12 @@ const DUMP = /pg_catalog\.set_config\('search_path'|SET @OLD_CHARACTER_SET_CLIEN
 const MAX_SCRIPTS = 2;
 
 /** Returns the schemas to try, in order. Their paths are relative to `base`, and those of `initialSql` are absolute. */
-export function findSchemas(service: Package, base: Package, initialSql: readonly string[], database?: DatabaseKind): Schema[] {
+export function findSchemas(
+  service: Package,
+  base: Package,
+  initialSql: readonly string[],
+  database?: DatabaseKind,
+): Schema[] {
   const owners = [...withSiblings(service), ...(base.directory === service.directory ? [] : [base])];
   const ofFiles = (files: readonly string[]): Schema[] =>
     files.length === 0 ? [] : [{ sql: files.map((file) => relativePath(base.directory, file)) }];

@@ -2,7 +2,16 @@
 import { unescape } from 'node:querystring';
 import { withSiblings, type Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
-import { isDatabase, kindOfVariable, POSTGRES, REAL_REDIS_CLIENTS, SERVER_KINDS, type DatabaseKind, type ServerKind, type SystemPackage } from './server-kinds.ts';
+import {
+  isDatabase,
+  kindOfVariable,
+  POSTGRES,
+  REAL_REDIS_CLIENTS,
+  SERVER_KINDS,
+  type DatabaseKind,
+  type ServerKind,
+  type SystemPackage,
+} from './server-kinds.ts';
 
 export interface Address {
   readonly host: string;
@@ -31,14 +40,18 @@ export const LACKING: readonly { name: string; clients: readonly string[]; port?
   { name: 'Memcached', clients: ['memcached', 'memjs'], port: 11_211, remedy: SUBSTITUTE },
   { name: 'the native client pg-native', clients: ['pg-native'], remedy: 'Use the default client of pg' },
   { name: 'librdkafka', clients: ['node-rdkafka', '@confluentinc/kafka-javascript'], remedy: 'Use kafkajs' },
-  { name: 'the native engine of Prisma', clients: ['@prisma/client'], remedy: 'Use Prisma 7 with a driver adapter, such as @prisma/adapter-pg' },
+  {
+    name: 'the native engine of Prisma',
+    clients: ['@prisma/client'],
+    remedy: 'Use Prisma 7 with a driver adapter, such as @prisma/adapter-pg',
+  },
 ];
 
 function dependenciesOf(service: Package): string[] {
   return withSiblings(service).flatMap(({ packages }) => Object.keys(packages));
 }
 
-function serverKindsOf(service: Package): ServerKind[] {
+export function serverKindsOf(service: Package): ServerKind[] {
   const names = dependenciesOf(service);
   return SERVER_KINDS.filter(({ clients }) => clients.some((name) => names.includes(name)));
 }
@@ -77,7 +90,10 @@ export function needsRealRedis(service: Package): boolean {
   return dependenciesOf(service).some((name) => REAL_REDIS_CLIENTS.includes(name));
 }
 
-export function systemPackagesOf(service: Package, kinds: readonly ServerKind[] = serverKindsOf(service)): SystemPackage[] {
+export function systemPackagesOf(
+  service: Package,
+  kinds: readonly ServerKind[] = serverKindsOf(service),
+): SystemPackage[] {
   const packages = [...new Set(kinds)].flatMap((kind) => kind.package ?? []);
   return needsRealRedis(service) ? [...packages, { source: 'debian', name: 'redis-server' }] : packages;
 }

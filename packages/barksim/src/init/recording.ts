@@ -45,6 +45,8 @@ export function linesToAdd(text: string, { startDate, hasMails, rows }: Recordin
   ];
   return [
     ...(text.includes(RECORDED_REQUESTS) ? [] : forRequests),
-    ...Object.entries(rows).filter(([, file]) => !text.includes(file)).map(([option, file]) => `${option}: '${file}', // in the options of the database, after other files`),
+    ...Object.entries(rows)
+      .filter(([, file]) => !text.includes(file))
+      .map(([option, file]) => `${option}: '${file}', // in the options of the database, after other files`),
   ];
 }

@@ -86,7 +86,10 @@ export function selectsOtherDatabase(name: string, value: string, main: Database
 export function sampleValue(name: string, env: Variables, main: DatabaseKind = POSTGRES): string {
   const others = { ...env, [name]: '' };
   return (
-    serverValue(name, others, main) ?? keyValue(name) ?? SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ?? 'barksim'
+    serverValue(name, others, main) ??
+    keyValue(name) ??
+    SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ??
+    'barksim'
   );
 }
 
@@ -126,5 +129,6 @@ function schemeOf(value: string): string | undefined {
 function simulatedAddress(value: string): string {
   return value
     .replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost')
-    .replace(/sslmode=[\w-]+/, 'sslmode=disable').replace(/(?<=[?&](?:ssl|tls)=)true/, 'false');
+    .replace(/sslmode=[\w-]+/, 'sslmode=disable')
+    .replace(/(?<=[?&](?:ssl|tls)=)true/, 'false');
 }

@@ -64,7 +64,15 @@ export const POSTGRES: DatabaseKind = {
 export const MYSQL: DatabaseKind = {
   node: 'db',
   create: 'mysqlServer',
-  clients: ['mysql2', 'mysql', 'mariadb', '@prisma/adapter-mariadb', '@mikro-orm/mysql', '@mikro-orm/mariadb', '@fastify/mysql'],
+  clients: [
+    'mysql2',
+    'mysql',
+    'mariadb',
+    '@prisma/adapter-mariadb',
+    '@mikro-orm/mysql',
+    '@mikro-orm/mariadb',
+    '@fastify/mysql',
+  ],
   ports: [3306],
   pattern: /mysql|maria/i,
   // The runners of GitHub have MySQL, whose packages conflict with those of MariaDB.
@@ -114,7 +122,14 @@ export const SERVER_KINDS: readonly ServerKind[] = [
   REDIS,
   SMTP,
   ...DATABASE_KINDS,
-  { node: 'nats', create: 'natsServer', clients: ['nats', '@nats-io/transport-node'], ports: [4222], pattern: /nats/i, package: { source: 'debian', name: 'nats-server' } },
+  {
+    node: 'nats',
+    create: 'natsServer',
+    clients: ['nats', '@nats-io/transport-node'],
+    ports: [4222],
+    pattern: /nats/i,
+    package: { source: 'debian', name: 'nats-server' },
+  },
   { node: 'kafka', create: 'kafkaServer', clients: ['kafkajs'], ports: [9092], pattern: /kafka/i },
 ];
 

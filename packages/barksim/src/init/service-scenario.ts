@@ -97,7 +97,9 @@ function stubNameOf({ host, port }: Address): string {
 function nodeNameOf({ servers }: Draft, server: Server): string {
   const { kind, host, port } = server;
   if (!isLocal(host)) return host;
-  return servers.some((other) => other !== server && other.kind.node === kind.node) ? `${kind.node}-${port}` : kind.node;
+  return servers.some((other) => other !== server && other.kind.node === kind.node)
+    ? `${kind.node}-${port}`
+    : kind.node;
 }
 
 function serverLines(draft: Draft, server: Server, workload: Workload | undefined): string[] {

@@ -41,7 +41,9 @@ function installationSteps(packages: readonly SystemPackage[]): string[] {
   const ofDebian = namesFrom('debian').join(' ');
   return [
     ...(ofDebian === '' ? [] : [`sudo apt-get update && sudo apt-get install --yes ${ofDebian}`]),
-    ...namesFrom('conda').map((name) => `conda create --yes --override-channels -c conda-forge -p ~/.barksim/${name} ${name}`),
+    ...namesFrom('conda').map(
+      (name) => `conda create --yes --override-channels -c conda-forge -p ~/.barksim/${name} ${name}`,
+    ),
   ].map((command) => `- run: ${command}`);
 }
 

@@ -20,10 +20,16 @@ export function writesOf({ name, collection, body }: MongoCommand, reply: BsonDo
   });
   switch (name) {
     case 'insert':
-      return asDocuments(body['documents']).filter(hasRun).map((document) => ({ insert: collection, documents: [document] }));
+      return asDocuments(body['documents'])
+        .filter(hasRun)
+        .map((document) => ({ insert: collection, documents: [document] }));
     case 'update': {
       const ids = new Map(asDocuments(reply['upserted']).map(({ index, _id }) => [index, _id]));
-      return reply['n'] === 0 ? [] : asDocuments(body['updates']).map((update, at) => updateOf(update, ids.get(at))).filter(hasRun);
+      return reply['n'] === 0
+        ? []
+        : asDocuments(body['updates'])
+            .map((update, at) => updateOf(update, ids.get(at)))
+            .filter(hasRun);
     }
     case 'findAndModify': {
       const { query: q = {}, update: u, upsert, arrayFilters } = body;
@@ -31,7 +37,9 @@ export function writesOf({ name, collection, body }: MongoCommand, reply: BsonDo
       return u === undefined || n === 0 ? [] : [updateOf({ q, u, upsert, arrayFilters }, upserted)];
     }
     case 'createIndexes':
-      return asDocuments(body['indexes']).filter(({ unique }) => unique).map((index) => ({ createIndexes: collection, indexes: [index] }));
+      return asDocuments(body['indexes'])
+        .filter(({ unique }) => unique)
+        .map((index) => ({ createIndexes: collection, indexes: [index] }));
     default:
       return [];
   }
@@ -53,7 +61,12 @@ export function exportFixtures(writes: readonly BsonDocument[], migrated: Monito
       omitted.push({ table, omission: 'update' });
     }
   }
-  return { option: 'documents', text: `${JSON.stringify(Object.fromEntries(added), undefined, 2)}\n`, rowCount, omitted };
+  return {
+    option: 'documents',
+    text: `${JSON.stringify(Object.fromEntries(added), undefined, 2)}\n`,
+    rowCount,
+    omitted,
+  };
 }
 
 /** Returns the writes that have failed. Many test cases insert the same document, which counts once. */

@@ -59,7 +59,9 @@ export class TemporaryMongo implements TemporaryServer {
     // A service that creates a unique index at its start would fail with two equal keys from different test cases.
     const indexes = this.#writes.filter(({ write }) => 'createIndexes' in write);
     const writes = [...indexes, ...this.#writes.filter(isDirect)].map(({ write }) => write);
-    return LiveServer.run(this.#prepared, (server) => exportFixtures(writes, openMonitor(server), this.#options.database));
+    return LiveServer.run(this.#prepared, (server) =>
+      exportFixtures(writes, openMonitor(server), this.#options.database),
+    );
   }
 
   async stop(): Promise<void> {
@@ -73,7 +75,9 @@ export class TemporaryMongo implements TemporaryServer {
     const { database, user, password } = this.#options;
     const monitor = this.#monitor;
     if (user !== undefined) monitor.ask(copy, { createUser: user, pwd: password, roles: [] });
-    for (const { name } of asDocuments(monitor.list(database, { listCollections: 1, filter: { type: 'collection' } }))) {
+    for (const { name } of asDocuments(
+      monitor.list(database, { listCollections: 1, filter: { type: 'collection' } }),
+    )) {
       monitor.ask(copy, { createIndexes: name, indexes: monitor.list(database, { listIndexes: name }) });
       monitor.list(database, { aggregate: name, pipeline: [{ $merge: { into: { db: copy, coll: name } } }] });
     }

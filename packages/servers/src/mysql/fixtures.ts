@@ -41,7 +41,9 @@ export function listTables(administrator: Administrator): Table[] {
 
 /** Gives each table the triggers for its present columns. MySQL has no triggers for changes of a schema. */
 export function watchTables(administrator: Administrator): void {
-  const wanted = new Map(listTables(administrator).flatMap((table) => [triggerOf(table, 'insert'), triggerOf(table, 'update')]));
+  const wanted = new Map(
+    listTables(administrator).flatMap((table) => [triggerOf(table, 'insert'), triggerOf(table, 'update')]),
+  );
   const existing = administrator.run<[string, string]>(LIST_TRIGGERS).map((names) => names.map(quoteName).join('.'));
   for (const name of existing) if (!wanted.delete(name)) administrator.attempt(`drop trigger ${name}`);
   for (const [name, definition] of wanted) administrator.attempt(`create trigger ${name} ${definition}`);
@@ -74,9 +76,12 @@ function literalOf(value: string, type: string): string {
 
 /** `pids` has the process of each client by the number of its session. */
 export function readWrites(administrator: Administrator, pids: ReadonlyMap<number, number>): RowWrite[] {
-  const decode = (hex: string): string => Buffer.from(hex, 'hex').toString().replaceAll('\r', '\\r').replaceAll('\n', '\\n');
+  const decode = (hex: string): string =>
+    Buffer.from(hex, 'hex').toString().replaceAll('\r', '\\r').replaceAll('\n', '\\n');
   return administrator
-    .run<[string, string, string, string | null, string]>('select session, at_millis, name, hex(old_row), hex(new_row) from barksim_log.writes')
+    .run<[string, string, string, string | null, string]>(
+      'select session, at_millis, name, hex(old_row), hex(new_row) from barksim_log.writes',
+    )
     .filter(([session]) => pids.has(Number(session)))
     .map(([session, atMillis, table, before, after]) => ({
       pid: pids.get(Number(session))!,
@@ -93,7 +98,7 @@ export function exportFixtures(writes: readonly RowWrite[], migrated: Administra
   const inserts: string[] = [];
   const open = new Map(rows.map((row) => [row, 'dangling' as Omission]));
   migrated.run(`${LOAD_SETTINGS} use ${quoteName(database)}`);
-  for (let earlierSize = Infinity; open.size < earlierSize; ) {
+  for (let earlierSize = Infinity; open.size < earlierSize;) {
     earlierSize = open.size;
     for (const row of rows.filter((each) => open.get(each) === 'dangling')) {
       const insert = `insert into ${quoteName(row.table)} set ${row.after};`;

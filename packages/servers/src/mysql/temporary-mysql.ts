@@ -68,7 +68,9 @@ export class TemporaryMysql implements TemporaryServer {
   async fixtures(isDirect: IsDirect): Promise<Fixtures> {
     this.#server.check();
     const writes = readWrites(this.#administrator, this.#pids).filter(isDirect);
-    return LiveServer.run(this.#prepared, (server) => exportFixtures(writes, new Administrator(server), this.#database));
+    return LiveServer.run(this.#prepared, (server) =>
+      exportFixtures(writes, new Administrator(server), this.#database),
+    );
   }
 
   async stop(): Promise<void> {

@@ -134,4 +134,3 @@ export function exportFixtures(writes: readonly RowWrite[], run: (sql: string) =
     omitted: [...omitted, ...otherUpdates],
   };
 }
-

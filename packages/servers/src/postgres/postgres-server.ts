@@ -46,6 +46,9 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     describe: () => describe(options, base),
     checks: { database, always, eventually, locate },
   });
-  const temporary: TemporarySetup = { port, start: ({ rowsFiles }) => TemporaryPostgres.start(options, base, rowsFiles) };
+  const temporary: TemporarySetup = {
+    port,
+    start: ({ rowsFiles }) => TemporaryPostgres.start(options, base, rowsFiles),
+  };
   return Object.assign(server, { temporary });
 }

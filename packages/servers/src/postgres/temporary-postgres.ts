@@ -12,13 +12,7 @@ import {
   type ServerProcess,
   type TemporaryServer,
 } from '../temporary/temporary-server.ts';
-import {
-  exportFixtures,
-  LOG_WRITES,
-  PID_SETTING,
-  quoteText,
-  readWrites,
-} from './fixtures.ts';
+import { exportFixtures, LOG_WRITES, PID_SETTING, quoteText, readWrites } from './fixtures.ts';
 import type { PostgresOptions } from './options.ts';
 import { describePostgres, quoteName, toolOf } from './setup.ts';
 

@@ -36,7 +36,11 @@ export interface Fixtures {
 type Row = Pick<RowWrite, 'table' | 'after'>;
 
 /** Returns the paths of an option, which are relative to `base`, without those of an earlier recording. */
-export function withoutRecorded(files: string | readonly string[] | undefined, base: string, rowsFiles: readonly string[]): string[] {
+export function withoutRecorded(
+  files: string | readonly string[] | undefined,
+  base: string,
+  rowsFiles: readonly string[],
+): string[] {
   return [files ?? []].flat().filter((file) => !rowsFiles.includes(path.resolve(base, file)));
 }
 
