@@ -7,6 +7,8 @@
 
 #if defined(__x86_64__)
 #include "x86-64.h"
+#elif defined(__aarch64__)
+#include "arm64.h"
 #else
 #error "the supervisor does not support this processor"
 #endif

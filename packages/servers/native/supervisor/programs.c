@@ -95,6 +95,7 @@ static uint64_t adapt_auxiliary(struct program *program, uint64_t type, uint64_t
     case AT_EXECFN:
     case AT_PLATFORM: return push_string(program, value);
     case AT_RANDOM: return push_random(program);
+    case AT_HWCAP2: return value & ~ARCH_HIDDEN_FEATURES;
     case AT_SYSINFO_EHDR: return SHARED_ADDRESS + offsetof(struct shared, vdso);
     case AT_UID:
     case AT_EUID:

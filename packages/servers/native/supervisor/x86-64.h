@@ -7,6 +7,8 @@
 #define ARCH_VDSO_NAME(name) __vdso_##name
 /* The index of the argument `child_tid` of clone. */
 #define ARCH_CLONE_CHILD_TID 3
+/* The bits of AT_HWCAP2 that a server must not see. */
+#define ARCH_HIDDEN_FEATURES 0UL
 
 #define ARCH_PC(registers) ((registers).rip)
 #define ARCH_SP(registers) ((registers).rsp)
