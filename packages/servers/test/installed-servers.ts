@@ -5,6 +5,7 @@ import { skipForMissing } from '../../../test-kit.ts';
 import { ETCD } from '../src/clusters/etcd-server.ts';
 import { NATS } from '../src/clusters/nats-server.ts';
 import { MYSQL } from '../src/mysql/launch.ts';
+import { MONGO } from '../src/mongo/launch.ts';
 import { POSTGRES } from '../src/postgres/launch.ts';
 import { findInstallation, type Installation, type Product } from '../src/real/installation.ts';
 import { REDIS } from '../src/redis/real-redis.ts';
@@ -24,6 +25,11 @@ export function needMysql(context: TestContext): Installation {
 /** Skips the test unless Redis is installed. For a whole file: `beforeEach(needRedis)`. */
 export function needRedis(context: TestContext): Installation {
   return need(context, REDIS);
+}
+
+/** Skips the test unless MongoDB is installed. */
+export function needMongo(context: TestContext): Installation {
+  return need(context, MONGO);
 }
 
 /** Skips the test unless etcd is installed. */

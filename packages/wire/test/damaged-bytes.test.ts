@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { sized } from '../../../test-kit.ts';
 import { CLOSED } from '../src/call.ts';
+import { encodeMessage as encodeMongo } from '../src/mongo/messages.ts';
 import { encodeLogin, encodeMessage } from '../src/postgres/messages.ts';
 import { namePacket, summarizePacket } from '../src/protocols.ts';
 import { linesOf, type Step } from './connection.ts';
@@ -43,6 +44,12 @@ const CONVERSATIONS: Readonly<Record<string, readonly string[]>> = {
     encodeMessage('E', 'SERROR\0C40001\0Mno\0\0') + encodeMessage('Z', 'I'),
   ],
   ...sized({}, RECORDED),
+  MongoDB: [
+    encodeMongo({ find: 'a', filter: { at: { $date: '2030-01-01' } } }),
+    encodeMongo({ cursor: { firstBatch: [{ id: { $uuid: '7'.repeat(32) }, n: { $numberDecimal: '0.5' } }] }, ok: 1 }),
+    encodeMongo({ update: 'a', updates: [{ q: {}, u: { $inc: { n: 0.5 } } }] }),
+    encodeMongo({ ok: 0, code: 112, errmsg: 'no' }),
+  ],
   Redis: [
     '*2\r\n$3\r\nGET\r\n$1\r\na\r\n',
     '$-1\r\n',
