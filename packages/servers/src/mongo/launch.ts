@@ -38,9 +38,16 @@ const PARAMETERS: MongoOptions['settings'] = {
   storageEngineConcurrencyAdjustmentAlgorithm: 'fixedConcurrentTransactions',
 };
 
+const PARAMETERS_SINCE_8: MongoOptions['settings'] = {
+  // It only concerns secondaries. After an election, its thread waits in a loop without a system call.
+  featureFlagReduceMajorityWriteLatency: false,
+  tcmallocEnableBackgroundThread: false,
+};
+
 export function launchOf(installation: Installation, options: MongoOptions): Launch {
   const { port, replicaSet, settings } = withDefaults(options);
   const replication = replicaSet === false ? [] : [`--replSet=${replicaSet}`, '--oplogSize=100'];
-  const parameters = Object.entries({ ...PARAMETERS, ...settings }).map((pair) => `--setParameter=${pair.join('=')}`);
+  const all = { ...PARAMETERS, ...(installation.major >= 8 && PARAMETERS_SINCE_8), ...settings };
+  const parameters = Object.entries(all).map((pair) => `--setParameter=${pair.join('=')}`);
   return { installation, port, args: [...FLAGS, `--port=${port}`, ...replication, ...parameters] };
 }

@@ -147,6 +147,6 @@ describe('checks', () => {
     ['db.acounts.find()', 'reads the collection acounts, which does not exist'],
     ['db.accounts.find({ balance: { $less: 0 } })', 'unknown operator'],
   ])('refuses %s', async (query, message) => {
-    await expect(run(bank('await add(1, 1)', { always: { query } }))).rejects.toThrow(message);
+    await expect(run(bank('await add(1, 1)', { always: { query } }), 'no-faults')).rejects.toThrow(message);
   });
 });
