@@ -188,7 +188,7 @@ export class Cluster {
         throw new ContractError(
           `group ${name} has \`options\`, which only programs on the node contract get: expected \`env\` for a process, or a function that returns the program`,
         );
-      if (test === undefined && isPlaced(program) && program.ready !== undefined)
+      if (test === undefined && isPlaced(program) && program.ready !== undefined && program.isReadyMade !== true)
         throw new ContractError(
           `${name} has \`ready\`, for which only \`setup\` and \`workload\` wait: expected \`waitFor\` in the programs that call it`,
         );
