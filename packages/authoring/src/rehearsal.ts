@@ -123,7 +123,11 @@ class Notes {
         moments.push({ atMicros: host.clock.monotonic(), timer });
         return () => void (timer.isTimeout = true);
       };
-      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, ...addedToProbe };
+      const attachFiles: RuntimeProbe['attachFiles'] = (files) => {
+        this.diskUsers.add(group);
+        return (host.probe as RuntimeProbe).attachFiles(files);
+      };
+      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, attachFiles, ...addedToProbe };
       const { reportsCalls = false } = nodeKindOf(node.program);
       return {
         ...(reportsCalls

@@ -12,6 +12,7 @@ export * from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';
 export * from './timeline/inspection.ts';
 export type { DiskSave } from './disk/disk-save.ts';
+export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 export * from './timeline/state-path.ts';
 export { OutsideError } from './validation/contract-error.ts';
 export { StaleTapeError, type Tape } from './tapes.ts';

@@ -1,5 +1,6 @@
 /** The additions to the node contract for programs that run other code. */
 import type { Call, Interference } from './calls.ts';
+import type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 import type { AddedCounts } from './extension-types.ts';
 import type { AnyFault } from './fault-data.ts';
 import type { NodeId } from './ids.ts';
@@ -56,6 +57,8 @@ export interface RuntimeProbe extends Probe {
    * object that is the same for all tapes of the run.
    */
   openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T;
+  /** Puts files outside of the simulation on the disk of this node, in place of those of an earlier call. */
+  attachFiles(files: ExternalFiles): ExternalSyncs;
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
   /** Masks the value of a secret column in all reports, from now on. */

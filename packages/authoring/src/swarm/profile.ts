@@ -8,7 +8,7 @@ export interface ActivityProfile extends Profile {
   readonly timeouts: readonly Micros[];
   /** In the order of their first occurrence. */
   readonly calls: readonly RehearsedCall[];
-  /** The groups of processes that change files, and of state machines that touch their disks. */
+  /** The groups of real servers, of processes that change files, and of state machines that touch their disks. */
   readonly diskUsers: readonly string[];
   readonly readsWallClock: boolean;
   /** Whether any node has sent a message to another one. */

@@ -1,5 +1,6 @@
-/** Describes the writes of a state machine that a power loss has undone. */
+/** Describes the writes of a state machine or a real server that a power loss has undone. */
 import type { LostWrite } from '@barksim/sim-core';
+import { describeEntryChange } from './file-text.ts';
 import { inOneLine } from './values.ts';
 
 const MAX_WRITES = 3;
@@ -12,6 +13,9 @@ export function describeLostWrites(writes: readonly LostWrite[]): string {
 }
 
 function describeWrite(write: LostWrite): string {
+  if (write.type === 'entry') return describeEntryChange(write);
+  if (write.type === 'resize') return `the resizing of ${write.name} to ${write.bytes} bytes`;
+  if (write.type === 'write') return `${write.isTorn ? 'a part of ' : ''}${write.bytes} bytes of ${write.name}`;
   if ('first' in write) {
     const { type, name, first, last } = write;
     const records = first === last ? `record ${first}` : `records ${first} to ${last}`;

@@ -12,6 +12,7 @@
 import type { RandomStream } from '../random/stream.ts';
 import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions } from './disk-conditions.ts';
+import type { DiskOwner } from './disk-owner.ts';
 import {
   APPEND,
   CELL_WRITE,
@@ -28,9 +29,11 @@ import { NOT_WRITTEN, type SimLog } from './sim-log.ts';
 
 const DATA_WRITES: ReadonlySet<number> = new Set([APPEND, REWRITE, FILE_WRITE]);
 
-const LOST = 0;
-const KEPT = 1;
-const TORN = 2;
+export const LOST = 0;
+export const KEPT = 1;
+export const TORN = 2;
+
+export type Survival = typeof LOST | typeof KEPT | typeof TORN;
 
 export interface Survivors {
   /** Number of writes that survived completely. */
@@ -60,6 +63,13 @@ export function writeBackPartially(
     }
   }
   return { kept, torn };
+}
+
+/** Counts the effects of the faults that have let writes survive. */
+export function countEffects({ kept, torn }: Survivors, conditions: DiskConditions, owner: DiskOwner): void {
+  if (kept > 0 && conditions.keepsPrefix) owner.hadEffect('partial-sync');
+  if (kept > 0 && conditions.scatterPpm > 0) owner.hadEffect('reordered-writes');
+  if (torn > 0) owner.hadEffect('torn-write');
 }
 
 /** Makes a part of the oldest write durable. Returns false, and does nothing, if the write is atomic. */
@@ -105,17 +115,24 @@ function garbled(bytes: Uint8Array, stream: RandomStream): Uint8Array {
   return bytes;
 }
 
-function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskConditions, stream: RandomStream): number[] {
+/** Draws an outcome for each unsynced write, oldest first. `areData` is false for writes of metadata. */
+export function drawSurvival(areData: readonly boolean[], conditions: DiskConditions, stream: RandomStream): Survival[] {
   const { keepsPrefix, scatterPpm, scattersData, tears } = conditions;
-  const length = keepsPrefix || tears ? stream.int(0, writes.length) : 0;
-  const outcomes: number[] = writes.map((_, position) => (position < length ? KEPT : LOST));
+  const length = keepsPrefix || tears ? stream.int(0, areData.length) : 0;
+  const outcomes: Survival[] = areData.map((_, position) => (position < length ? KEPT : LOST));
   if (scatterPpm > 0) {
-    for (const [position, { kind }] of writes.entries()) {
+    for (const [position, isData] of areData.entries()) {
       const survives = stream.chance(scatterPpm);
-      if (survives && (scattersData || !DATA_WRITES.has(kind))) outcomes[position] = KEPT;
+      if (survives && (scattersData || !isData)) outcomes[position] = KEPT;
     }
   }
-  if (tears && length < writes.length && outcomes[length] === LOST) outcomes[length] = TORN;
+  if (tears && length < areData.length && outcomes[length] === LOST) outcomes[length] = TORN;
+  return outcomes;
+}
+
+function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskConditions, stream: RandomStream): Survival[] {
+  const areData = writes.map(({ kind }) => DATA_WRITES.has(kind));
+  const outcomes = drawSurvival(areData, conditions, stream);
   // An append can only survive if the truncations and compactions before it do.
   const survivingLogs = new Set<unknown>();
   for (let position = writes.length - 1; position >= 0; position -= 1) {

@@ -27,8 +27,9 @@ import type { DiskOwner } from './disk-owner.ts';
 import { durableImageOf, type DiskContents, type DiskImage, type DiskSave } from './disk-save.ts';
 import type { Cell, Disk, File, Log } from './disk.ts';
 import { DurableImage } from './durable-image.ts';
+import { ExternalDisk, type ExternalFiles } from './external-files.ts';
 import { CELL_WRITE, FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE, PendingWrites, type Stored } from './pending-writes.ts';
-import { writeBackPartially } from './power-loss.ts';
+import { countEffects, writeBackPartially } from './power-loss.ts';
 import { ReadTimer } from './read-timer.ts';
 import { SimCell } from './sim-cell.ts';
 import { SimFile } from './sim-file.ts';
@@ -45,6 +46,8 @@ export class SimDisk implements Disk {
   conditions: DiskConditions | null = null;
   /** Number of power losses. Identifies sync ends that are obsolete because the power was lost. */
   powerLossCount = 0;
+  /** Set if the node also has files outside of the simulation. */
+  external: ExternalDisk | null = null;
   readonly syncTimer: SyncTimer;
   readonly readTimer: ReadTimer;
   readonly #owner: DiskOwner;
@@ -141,6 +144,11 @@ export class SimDisk implements Disk {
 
   barrier(): void {
     this.#pending.addBarrier();
+  }
+
+  attachFiles(files: ExternalFiles): ExternalDisk {
+    this.external = new ExternalDisk(files, this, this.#owner);
+    return this.external;
   }
 
   /** Time from a stop because of a disk error to the restart. */
@@ -261,10 +269,8 @@ export class SimDisk implements Disk {
       this.#pending.length > 0 &&
       (conditions.keepsPrefix || conditions.tears || conditions.scatterPpm > 0)
     ) {
-      const { kept, torn } = writeBackPartially(this.#pending, conditions, this.#owner.stream('power-loss'));
-      if (kept > 0 && conditions.keepsPrefix) this.#owner.hadEffect('partial-sync');
-      if (kept > 0 && conditions.scatterPpm > 0) this.#owner.hadEffect('reordered-writes');
-      if (torn > 0) this.#owner.hadEffect('torn-write');
+      const survivors = writeBackPartially(this.#pending, conditions, this.#owner.stream('power-loss'));
+      countEffects(survivors, conditions, this.#owner);
     }
     this.powerLossCount += 1;
     this.readTimer.clear();

@@ -18,17 +18,22 @@ export const FAILED_AND_REVERTED = 3;
  * Draws the outcome of a sync. Every active fault draws a random number, so that removing one fault does not change the
  * others. If a sync would both fail and be lost silently, it fails.
  */
-export function drawSyncOutcome({ syncFailures, syncLies }: DiskConditions, owner: DiskOwner): number {
-  let outcome = DONE;
-  for (const ppm of syncLies) if (owner.stream('sync-lies').chance(ppm)) outcome = LIE;
+export function drawSyncOutcome(conditions: DiskConditions, owner: DiskOwner): number {
+  let outcome = drawLie(conditions, owner) ? LIE : DONE;
   let failure = DONE;
-  for (const { ppm, revertsCache } of syncFailures) {
+  for (const { ppm, revertsCache } of conditions.syncFailures) {
     if (owner.stream('sync-fails').chance(ppm))
       failure = Math.max(failure, revertsCache ? FAILED_AND_REVERTED : FAILED);
   }
   if (failure !== DONE) outcome = failure;
   if (outcome !== DONE) owner.hadEffect(outcome === LIE ? 'sync-lies' : 'sync-fails');
   return outcome;
+}
+
+export function drawLie({ syncLies }: DiskConditions, owner: DiskOwner): boolean {
+  let isLie = false;
+  for (const ppm of syncLies) if (owner.stream('sync-lies').chance(ppm)) isLie = true;
+  return isLie;
 }
 
 /** Makes the oldest writes durable, until `left` writes remain. */

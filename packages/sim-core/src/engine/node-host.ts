@@ -3,6 +3,7 @@ import { type Violation } from '../properties/observer.ts';
 import type { Call, Interference } from '../calls.ts';
 import type { SimClock } from '../clock/sim-clock.ts';
 import type { Disk } from '../disk/disk.ts';
+import type { ExternalFiles, ExternalSyncs } from '../disk/external-files.ts';
 import { SYNC, TIMER } from '../events/event-kind.ts';
 import type { EventQueue } from '../events/event-queue.ts';
 import type { AddedCounts } from '../extension-types.ts';
@@ -311,6 +312,10 @@ class HostProbe implements RuntimeProbe {
 
   openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T {
     return this.#world.tapes.open(this.#node.name, create);
+  }
+
+  attachFiles(files: ExternalFiles): ExternalSyncs {
+    return this.#node.disk.attachFiles(files);
   }
 
   stall(delay: Micros): void {

@@ -41,7 +41,17 @@ export type ProgramEndFact =
   | { readonly type: 'exit'; readonly code: number }
   | { readonly type: 'disk-error'; readonly message: string };
 
+/** A change of a file outside of the simulation, such as one of a real server. */
+export type UnsyncedChange =
+  /** `isTorn`: a power loss has kept some of its sectors. */
+  | { readonly type: 'write'; readonly name: string; readonly bytes: number; readonly isTorn?: boolean }
+  /** `bytes` is the new length. */
+  | { readonly type: 'resize'; readonly name: string; readonly bytes: number }
+  /** A rename. `from` is null for a creation, and `to` for a deletion. */
+  | { readonly type: 'entry'; readonly from: string | null; readonly to: string | null };
+
 export type LostWrite =
+  | UnsyncedChange
   /** The records from `first` to `last` are gone, or have their earlier content. */
   | { readonly type: 'records'; readonly name: string; readonly first: number; readonly last: number }
   /** The records from `first` to `last` were removed, and are back. */
@@ -51,7 +61,7 @@ export type LostWrite =
   /** A length is null if the file does not exist. */
   | { readonly type: 'file'; readonly name: string; readonly before: number | null; readonly after: number | null };
 
-/** The fact of `lost-writes`: a power loss has undone writes of a state machine. */
+/** The fact of `lost-writes`: a power loss has undone writes of a state machine or a real server. */
 export interface LostWritesFact {
   readonly type: 'lost-writes';
   readonly writes: readonly LostWrite[];

@@ -9,6 +9,7 @@ import {
   type CallFaultFact,
   type Fault,
   type FaultDefinition,
+  type LostWritesFact,
   type ProgramEndFact,
   type SourcePlace,
   type TimelineEvent,
@@ -78,7 +79,7 @@ export interface CrashEffect {
 /** A crash, an exit or a restart. */
 export interface LifeFact extends FactBase {
   readonly kind: 'life';
-  readonly change: { readonly type: 'restart' } | ProgramEndFact | ToldExit | CrashEffect;
+  readonly change: { readonly type: 'restart' } | ProgramEndFact | ToldExit | CrashEffect | LostWritesFact;
 }
 
 /** A server of SQL executes a statement, or something else happens to a session. */
@@ -244,7 +245,7 @@ function findBrokenAt({ eventIndex }: Moment, connections: readonly RunConnectio
 
 function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: readonly RunConnection[]): Fact[] {
   const { kind, type, node = '', data } = line;
-  const [hit, end] = [factOf(line, 'call-fault'), factOf(line, 'exit', 'disk-error')];
+  const [hit, end] = [factOf(line, 'call-fault'), factOf(line, 'exit', 'disk-error', 'lost-writes')];
   const step = sessionFactOf(line);
   if (step !== undefined) return [{ kind: 'statement', at, node, step }];
   if (hit !== undefined)

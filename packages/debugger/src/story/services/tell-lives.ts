@@ -5,6 +5,7 @@ import type { CrashedFile } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { explainFault } from '../../rendering/fault-text.ts';
 import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
+import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 import { describeExit } from '../exits.ts';
 import { excerptChange, excerptContent, shownFilesOf } from './excerpts.ts';
@@ -58,6 +59,8 @@ export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): E
     case 'exit':
     case 'disk-error':
       return { text: `${node} ${describeProgramEnd(change)}` };
+    case 'lost-writes':
+      return { text: `${node} ${describeLostWrites(change.writes)}` };
     case 'lost-write':
       return { text: `${node} loses writes that were not synced: ${listChanges(change)}` };
     case 'lost-entry': {

@@ -1,0 +1,85 @@
+/**
+ * Files that a node keeps outside of the simulation, such as those of a real server. Their owner knows which changes are
+ * unsynced. The faults of the node's disk decide which of them survive a power loss.
+ */
+import type { Micros } from '../time.ts';
+import type { UnsyncedChange } from '../trace/facts.ts';
+import { DiskConditions } from './disk-conditions.ts';
+import type { DiskOwner } from './disk-owner.ts';
+import { countEffects, drawSurvival, KEPT, LOST, TORN, type Survival } from './power-loss.ts';
+import { drawLie } from './sync-outcome.ts';
+
+export interface ExternalFiles {
+  /** Stops the program that writes the files. Returns its unsynced changes, oldest first. */
+  listUnsynced(): readonly UnsyncedChange[];
+  /** Gets one outcome for each of these changes. `seed` chooses the surviving sectors of a torn write. */
+  losePower(outcomes: readonly Survival[], seed: number): void;
+}
+
+/** The effects of faults on the syncs of external files. */
+export interface ExternalSyncs {
+  readonly extraSyncMicros: Micros;
+  /** Draws whether a sync that starts now reports success without making anything durable. */
+  drawLie(): boolean;
+}
+
+interface FaultyDisk {
+  readonly extraSyncMicros: Micros;
+  readonly conditions: DiskConditions | null;
+}
+
+export class ExternalDisk implements ExternalSyncs {
+  readonly #files: ExternalFiles;
+  readonly #disk: FaultyDisk;
+  readonly #owner: DiskOwner;
+
+  constructor(files: ExternalFiles, disk: FaultyDisk, owner: DiskOwner) {
+    this.#files = files;
+    this.#disk = disk;
+    this.#owner = owner;
+  }
+
+  get extraSyncMicros(): Micros {
+    return this.#disk.extraSyncMicros;
+  }
+
+  drawLie(): boolean {
+    return this.#disk.conditions !== null && drawLie(this.#disk.conditions, this.#owner);
+  }
+
+  /** Returns a summary of the lost changes. */
+  losePower(): UnsyncedChange[] {
+    const changes = this.#files.listUnsynced();
+    if (changes.length === 0) return [];
+    const conditions = this.#disk.conditions ?? new DiskConditions();
+    const stream = this.#owner.stream('power-loss');
+    const areData = changes.map(({ type }) => type === 'write');
+    const outcomes = withJournaledMetadata(changes, drawSurvival(areData, conditions, stream));
+    const count = (outcome: Survival): number => outcomes.filter((each) => each === outcome).length;
+    countEffects({ kept: count(KEPT), torn: count(TORN) }, conditions, this.#owner);
+    this.#files.losePower(outcomes, stream.next() >>> 0);
+    return summarize(changes, outcomes);
+  }
+}
+
+/** As in the journal of a file system, metadata is never torn, and names become durable in order. */
+function withJournaledMetadata(changes: readonly UnsyncedChange[], drawn: readonly Survival[]): Survival[] {
+  const lastKeptEntry = changes.findLastIndex(({ type }, at) => type === 'entry' && drawn[at] === KEPT);
+  return changes.map(({ type }, at) => {
+    if (type === 'entry') return at <= lastKeptEntry ? KEPT : LOST;
+    return type === 'resize' && drawn[at] === TORN ? LOST : drawn[at]!;
+  });
+}
+
+/** Adds up the lost writes of each file. The file with the last write comes first, and metadata comes last. */
+function summarize(changes: readonly UnsyncedChange[], outcomes: readonly Survival[]): UnsyncedChange[] {
+  const lost = changes.filter((_, at) => outcomes[at] === LOST);
+  const bytesByName = new Map<string, number>();
+  for (const { name, bytes } of lost.filter((change) => change.type === 'write').reverse())
+    bytesByName.set(name, (bytesByName.get(name) ?? 0) + bytes);
+  return [
+    ...changes.filter((_, at) => outcomes[at] === TORN).map((change) => ({ ...change, isTorn: true })),
+    ...Array.from(bytesByName, ([name, bytes]) => ({ type: 'write', name, bytes }) as const),
+    ...lost.filter(({ type }) => type !== 'write'),
+  ];
+}
