@@ -4,11 +4,13 @@
 #include <sys/mman.h>
 
 #include "clock.h"
+#include "journal.h"
 #include "tracee.h"
 
 enum { LOCK_RETRY_NANOS = 10 * MILLISECOND, MAX_WRITE_BYTES = 1 << 30 };
 
 int64_t sync_nanos;
+bool sync_lies;
 
 static void close_disk_file(struct file *file) { free(((struct disk_file *)file)->listing); }
 
@@ -16,31 +18,67 @@ const struct file_type DISK_FILE = {.close = close_disk_file};
 
 /* ---- Syncs ---- */
 
-/* Returns 0 at the end of the sync. That goes by the time of requests, so the lead of the server does not change it. */
-static long await_sync(void) {
+/*
+ * Syncs a file, or everything for NULL. Returns 0 at the end of the sync. That goes by the time of requests, so the
+ * lead of the server does not change it.
+ */
+static long await_sync(const struct disk_file *file) {
   struct call *call = &current->call;
   if (!call->is_retry) {
     call->sync_end_nanos = request_nanos + sync_nanos;
+    bool has_effect = !sync_lies && (file == NULL || file->area == AREA_DATA);
+    if (has_effect) call->sync_scope = scope_of_sync(file == NULL ? NULL : &file->status);
     reply(RECORD_SYNCED, 0);
   }
-  return call->sync_end_nanos <= request_nanos ? 0 : park(NULL, UNINTERRUPTIBLE);
+  if (call->sync_end_nanos > request_nanos) return park(NULL, UNINTERRUPTIBLE);
+  make_durable(call->sync_scope);
+  return 0;
 }
 
 long on_fsync(int fd) {
   if (!current->call.is_retry && file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, EINVAL);
-  return await_sync();
+  return await_sync(file_of_type(fd, &DISK_FILE));
 }
 
-long on_sync(void) { return await_sync(); }
+long on_sync(void) { return await_sync(NULL); }
 
-long on_msync(address_t address, size_t length, int flags) { return flags & MS_SYNC ? await_sync() : PASS; }
+long on_msync(address_t address, size_t length, int flags) { return flags & MS_SYNC ? await_sync(NULL) : PASS; }
 
 /* ---- Writes ---- */
+
+static off_t read_position(int fd) {
+  char name[32], text[64] = "";
+  snprintf(name, sizeof name, "fdinfo/%d", fd);
+  int info = open(real_process_path(name), O_RDONLY | O_CLOEXEC);
+  require(info >= 0 && read(info, text, sizeof text - 1) > 0, "read the position of a file");
+  close(info);
+  return atol(text + strlen("pos:"));
+}
+
+/* Returns the file of a descriptor through which the server can change /data, or NULL. */
+static struct disk_file *journaled_file(int fd) {
+  struct disk_file *file = file_of_type(fd, &DISK_FILE);
+  return file != NULL && file->area == AREA_DATA && (file->file.flags & O_ACCMODE) != O_RDONLY ? file : NULL;
+}
+
+static void note_write(int fd, size_t length, off_t offset) {
+  struct disk_file *file = journaled_file(fd);
+  if (file == NULL || length == 0) return;
+  if (file->file.flags & O_APPEND) offset = AT_END;
+  else if (offset == AT_POSITION) offset = read_position(fd);
+  journal_write(real_descriptor_path(fd), file->status.st_ino, offset, length);
+}
+
+void note_resize(const struct path *path, off_t length) {
+  if (path->area != AREA_DATA || !S_ISREG(path->status.st_mode) || !(path->status.st_mode & S_IWUSR)) return;
+  if (length >= 0 && length != path->status.st_size) journal_resize(path->real, path->status.st_ino, length);
+}
 
 long write_to_disk(int fd, size_t length, off_t offset) {
   struct call *call = &current->call;
   if (!call->is_retry) {
     if (file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, ESPIPE);
+    note_write(fd, length, offset);
     long count = check_space(run_call());
     TRY(count);
     /* A write that fills the disk succeeds, with fewer bytes. */
@@ -48,11 +86,15 @@ long write_to_disk(int fd, size_t length, off_t offset) {
     if (!(file_of(fd)->flags & O_DSYNC)) return count;
     call->progress = count;
   }
-  TRY(await_sync());
+  TRY(await_sync(file_of_type(fd, &DISK_FILE)));
   return call->progress;
 }
 
-long on_ftruncate(int fd, off_t length) { return check_space(INJECT(SYS_ftruncate, fd, length)); }
+long on_ftruncate(int fd, off_t length) {
+  struct disk_file *file = journaled_file(fd);
+  if (file != NULL && length >= 0) journal_resize(real_descriptor_path(fd), file->status.st_ino, length);
+  return check_space(INJECT(SYS_ftruncate, fd, length));
+}
 
 /* Servers reserve hundreds of megabytes for their logs. A hole costs nothing. */
 long on_fallocate(int fd, int mode, off_t offset, off_t length) {

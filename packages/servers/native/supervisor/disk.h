@@ -17,12 +17,17 @@ extern const struct file_type DISK_FILE;
 
 /* The duration of a sync that starts in this request. */
 extern int64_t sync_nanos;
+/* Whether such a sync makes nothing durable. */
+extern bool sync_lies;
 
 /* Stands for an offset where a write goes to the position of its file. */
 enum { AT_POSITION = -1 };
 
 /* Makes the current call, which writes this many bytes. */
 long write_to_disk(int fd, size_t length, off_t offset);
+
+/* Call this before an existing path gets a new length. */
+void note_resize(const struct path *path, off_t length);
 
 /* These carry out the commands of fcntl for locks. `command` is one that does not wait. */
 long find_lock(int fd, address_t lock);

@@ -9,10 +9,12 @@
 #include "calls.h"
 #include "clock.h"
 #include "disk.h"
+#include "journal.h"
 #include "launch.h"
 #include "machine.h"
 #include "memory.h"
 #include "paths.h"
+#include "power-loss.h"
 #include "random.h"
 #include "scheduler.h"
 #include "signals.h"
@@ -62,13 +64,19 @@ static void signal_server(int connection, int signal) {
 static void carry_out(const struct request *request, const char *bytes) {
   switch (request->operation) {
     case REQUEST_BOOT: return boot(request->argument, bytes);
-    case REQUEST_KILL: return crash();
+    case REQUEST_KILL:
+      crash();
+      return clear_journal();
     case REQUEST_TICK: return;
     case REQUEST_OPEN: return open_connection(request->connection, bytes);
     case REQUEST_SEND: return receive_input(request->connection, bytes, request->length);
     case REQUEST_CLOSE: return close_connection(request->connection, request->argument == 1);
     case REQUEST_SIGNAL: return signal_server(request->connection, request->argument);
     case REQUEST_CONNECTED: return establish_connection(request->connection);
+    case REQUEST_LIST_UNSYNCED:
+      crash();
+      return list_unsynced();
+    case REQUEST_LOSE_POWER: return lose_power(bytes, request->length, request->argument);
     default: fail(RECORD_FAILED, 0, "the supervisor does not know the request %d", request->operation);
   }
 }
@@ -97,6 +105,7 @@ static void serve_request(void) {
   free(bytes);
   advance_clock(&request);
   sync_nanos = request.sync_micros * MICROSECOND;
+  sync_lies = request.sync_lies;
   run_and_reply();
 }
 

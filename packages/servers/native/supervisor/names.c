@@ -3,6 +3,7 @@
 #include <sys/mman.h>
 
 #include "disk.h"
+#include "journal.h"
 #include "machine.h"
 #include "random.h"
 #include "status.h"
@@ -21,6 +22,7 @@ static long note_creation(struct path *path) {
   TRY(result_of(lstat(path->real, &path->status)));
   path->exists = true;
   renumber_inode(&path->status);
+  journal_creation(path);
   return 0;
 }
 
@@ -61,8 +63,10 @@ long on_openat(int directory_fd, address_t name, int flags, mode_t mode) {
   if (path.file != NULL) return add_descriptor(retain_file(path.file), flags);
   if (path.area == AREA_RANDOM) return add_descriptor(create_file(&RANDOM_DEVICE, sizeof(struct file), flags), flags);
   if (path.area == AREA_INVENTED) refresh_invented_file(path.virtual);
+  if (path.exists && flags & O_TRUNC) note_resize(&path, 0);
   long fd = INJECT(SYS_openat, AT_FDCWD, lend_path(&path), flags & ~SIMULATED_FLAGS, masked(mode));
   TRY(check_space(fd));
+  if (!path.exists) journal_creation(&path);
   return add_disk_file(fd, flags, path.area, path.exists ? &path.status : NULL);
 }
 
@@ -106,14 +110,16 @@ long on_linkat(int from_fd, address_t from_name, int to_fd, address_t to_name, i
   TRY(resolve_existing(from_fd, from_name, flags & AT_SYMLINK_FOLLOW ? 0 : AT_SYMLINK_NOFOLLOW, &from));
   TRY(resolve_new(to_fd, to_name, &to));
   if (from.area != to.area) return -EXDEV;
-  return result_of(link(from.real, to.real));
+  TRY(result_of(link(from.real, to.real)));
+  journal_creation(&to);
+  return 0;
 }
 
 long on_unlinkat(int directory_fd, address_t name, int flags) {
   struct path path;
   TRY(resolve_existing(directory_fd, name, AT_SYMLINK_NOFOLLOW, &path));
   TRY(check_removable(&path));
-  return result_of(unlinkat(AT_FDCWD, path.real, flags));
+  return unlink_with_journal(&path, flags);
 }
 
 long on_renameat2(int from_fd, address_t from_name, int to_fd, address_t to_name, int flags) {
@@ -125,7 +131,7 @@ long on_renameat2(int from_fd, address_t from_name, int to_fd, address_t to_name
   TRY(check_removable(&from));
   TRY(check_removable(&to));
   if (flags & RENAME_NOREPLACE && to.exists) return -EEXIST;
-  return result_of(rename(from.real, to.real));
+  return rename_with_journal(&from, &to);
 }
 
 long on_renameat(int from_fd, address_t from_name, int to_fd, address_t to_name) {
@@ -142,6 +148,7 @@ static long resolve_writable(int directory_fd, address_t name, int flags, struct
 long on_truncate(address_t name, off_t length) {
   struct path path;
   TRY(resolve_writable(AT_FDCWD, name, 0, &path));
+  note_resize(&path, length);
   return result_of(truncate(path.real, length));
 }
 

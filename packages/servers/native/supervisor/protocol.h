@@ -22,6 +22,7 @@ enum { FIRST_OUTBOUND_CONNECTION = 1 << 30 };
 enum operation {
   /* First kills a server that still runs. `argument` is the seed. The bytes are "ADDRESS NAME\n" and /etc/hosts. */
   REQUEST_BOOT,
+  /* Also forgets the unsynced changes, so that barksim can replace the files. */
   REQUEST_KILL,
   REQUEST_TICK,
   /* The bytes are "PEER_ADDRESS PEER_PORT PORT". Without a listener, the reply has RECORD_CLOSED. */
@@ -33,11 +34,24 @@ enum operation {
   REQUEST_SIGNAL,
   /* Accepts the connection of a RECORD_CONNECTS. */
   REQUEST_CONNECTED,
+  /* Kills the server. The reply has a RECORD_UNSYNCED for each change that is not durable, oldest first. */
+  REQUEST_LIST_UNSYNCED,
+  /* Follows REQUEST_LIST_UNSYNCED, with a byte of `enum survival` for each change. `argument` seeds torn writes. */
+  REQUEST_LOSE_POWER,
+};
+
+/* Only a write can be torn. A change of a name can only be kept if all earlier changes of names are. */
+enum survival {
+  SURVIVAL_LOST,
+  SURVIVAL_KEPT,
+  SURVIVAL_TORN,
 };
 
 /* `length` bytes follow it. */
 struct request {
-  int32_t operation;
+  int16_t operation;
+  /* 1 if a sync that starts in this request makes nothing durable. */
+  int16_t sync_lies;
   int32_t connection;
   uint32_t argument;
   uint32_t length;
@@ -80,6 +94,11 @@ enum record_kind {
   RECORD_FAILED,
   /* A process has died of a fault of its own. `value` is the signal, such as SIGSEGV or SIGABRT. */
   RECORD_CRASHED,
+  /*
+   * The bytes are "write\0NAME\0", "resize\0NAME\0" or "entry\0OLD_NAME\0NEW_NAME". `value` is the length of the write,
+   * or the new length of the file. A creation has an empty old name, and a removal an empty new one.
+   */
+  RECORD_UNSYNCED,
 };
 
 /* `length` bytes follow it. */

@@ -25,6 +25,13 @@ typedef uint64_t signals_t;
 struct thread;
 typedef bool condition_t(struct thread *thread);
 
+/* The changes of journal.h that a sync covers, by their numbers. A zeroed one covers nothing. */
+struct sync_scope {
+  uint64_t last_entry, last_write;
+  /* The file whose writes and resizes it covers, or 0 for all files. */
+  ino_t inode;
+};
+
 /* The call that a thread is in. All fields are reset for each call. */
 struct call {
   long number;
@@ -44,6 +51,7 @@ struct call {
 
   /* The number of bytes that earlier tries have transferred. */
   size_t progress;
+  struct sync_scope sync_scope;
   /* The things that conditions look at. The call owns `polled`, and a reference to `file`. */
   struct file *file;
   int events;

@@ -40,7 +40,6 @@ const DEFAULTS: Settings = {
   max_files_per_process: 100,
   max_logical_replication_workers: 0,
   max_parallel_workers_per_gather: 0,
-  full_page_writes: 'off',
   autovacuum: 'off',
   jit: 'off',
   huge_pages: 'off',

@@ -11,6 +11,7 @@ import { MILLISECOND, SeededStreams, type Micros, type RandomStream } from '@bar
 import type { ServerSetup } from './launch.ts';
 import type { CreateProtocol, Protocol, Session } from './protocol.ts';
 import type { Endpoint, RelayAction, RelayInput } from './relay-contract.ts';
+import { ServerDisk } from './server-disk.ts';
 import { failureOf } from './server-error.ts';
 import { ServerLink, type Receiver } from './server-link.ts';
 import { ServerTape } from './server-tape.ts';
@@ -36,6 +37,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #host: DeviceHost;
   readonly #port: number;
   readonly #tape: ServerTape;
+  readonly #disk: ServerDisk;
   readonly #link: ServerLink;
   readonly #isFirstLife: boolean;
   readonly #sockets = new Map<number, Socket>();
@@ -61,6 +63,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#host = host;
     this.#port = port;
     this.#tape = host.probe.openTape((recorded, run) => new ServerTape(setup, host.place, recorded, run));
+    this.#disk = new ServerDisk(this.#tape.exchange, host.probe);
     this.#bootSeed = host.random.next() >>> 0;
     this.#syncRandom = new SeededStreams(String(this.#bootSeed)).stream('syncs');
     this.#link = new ServerLink({
@@ -244,7 +247,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #exchange(request: ServerRequest): ServerReply {
     const { probe } = this.#host;
-    const reply = this.#tape.exchange(request);
+    const reply = this.#disk.exchange(request);
     for (const name of reply.refusedCalls ?? []) probe.note(`makes a system call that barksim refuses: ${name}`);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;

@@ -22,6 +22,7 @@ import { failureOf, summarizeInput } from './server-error.ts';
 import {
   addRecord,
   encodeRequest,
+  NO_CLOCK,
   readRecord,
   type ServerReply,
   type ServerRequest,
@@ -70,7 +71,7 @@ export class SupervisedServer {
 
   /** Kills the server, and restores its data directory. */
   reset(): void {
-    this.exchange({ operation: 'kill', monotonicMicros: 0, wallMicros: 0, syncMicros: 0 });
+    this.exchange({ operation: 'kill', ...NO_CLOCK });
     inTemporaryFolder(() => restoreImage(this.#data, this.#image));
   }
 

@@ -1,9 +1,20 @@
 /** The requests to the supervisor, and its replies. `native/supervisor/protocol.h` is the other end. */
-import { MINUTE, type Micros } from '@barksim/sim-core';
+import { MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
 import type { Endpoint } from './relay-contract.ts';
 
 /** In the order of `enum operation`. `boot` first kills a server that still runs. */
-const OPERATIONS = ['boot', 'kill', 'tick', 'open', 'send', 'close', 'signal', 'connected'] as const;
+const OPERATIONS = [
+  'boot',
+  'kill',
+  'tick',
+  'open',
+  'send',
+  'close',
+  'signal',
+  'connected',
+  'list-unsynced',
+  'lose-power',
+] as const;
 /** In the order of `enum record_kind`. */
 const RECORD_KINDS = [
   'data',
@@ -21,6 +32,7 @@ const RECORD_KINDS = [
   'forbidden',
   'failed',
   'crashed',
+  'unsynced',
 ] as const;
 const REQUEST_BYTES = 40;
 const RECORD_BYTES = 16;
@@ -35,14 +47,19 @@ export interface ServerClock {
   readonly syncMicros: Micros;
 }
 
+/** For the requests that kill the server. */
+export const NO_CLOCK: ServerClock = { monotonicMicros: 0, wallMicros: 0, syncMicros: 0 };
+
 export interface ServerRequest extends ServerClock {
   readonly operation: (typeof OPERATIONS)[number];
   /** Numbered from 0 in each boot. Without it, a signal is for the main process. */
   readonly connection?: number | undefined;
-  /** The seed of `boot`, or the number of a signal. */
+  /** The seed of `boot` or `lose-power`, or the number of a signal. */
   readonly argument?: number;
   /** One character for each byte. */
   readonly bytes?: string;
+  /** Set if a sync that starts now makes nothing durable. */
+  readonly syncLies?: true;
 }
 
 /** The bytes that the server has sent on one connection. */
@@ -74,6 +91,8 @@ export interface ServerReply {
   /** The unsupported system calls that it has made for the first time in this boot. */
   refusedCalls?: string[];
   exit?: ServerExit;
+  /** The result of `list-unsynced`. */
+  unsynced?: UnsyncedChange[];
 }
 
 /** A part of a reply. */
@@ -104,7 +123,8 @@ export function encodeOpening(peer: Endpoint, port: number): string {
 export function encodeRequest(request: ServerRequest): Buffer {
   const { operation, connection = -1, argument = 0, bytes = '' } = request;
   const buffer = Buffer.allocUnsafe(REQUEST_BYTES + bytes.length);
-  buffer.writeInt32LE(OPERATIONS.indexOf(operation), 0);
+  buffer.writeInt16LE(OPERATIONS.indexOf(operation), 0);
+  buffer.writeInt16LE(request.syncLies ? 1 : 0, 2);
   buffer.writeInt32LE(connection, 4);
   buffer.writeUInt32LE(argument, 8);
   buffer.writeUInt32LE(bytes.length, 12);
@@ -134,14 +154,19 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'listens') (reply.listens ??= []).push(value);
   else if (kind === 'connects') (reply.connects ??= []).push({ connection: value, peer: decodeEndpoint(bytes) });
   else if (kind === 'refused') (reply.refusedCalls ??= []).push(bytes);
+  else if (kind === 'unsynced') (reply.unsynced ??= []).push(decodeChange(bytes, value));
   else if (kind === 'exited') reply.exit = { code: exitCodeOf(value), log: readLog() };
 }
 
 /** Checks a reply from a failure file. Throws TypeError if it lacks a list or an object. */
 export function hasShapeOfReply(reply: ServerReply): boolean {
-  const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], exit } = reply;
+  const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], unsynced = [], exit } = reply;
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
+  const isChange = (change: UnsyncedChange): boolean =>
+    change.type === 'entry'
+      ? [change.from, change.to].every((name) => name === null || isText(name)) && change.from !== change.to
+      : ['write', 'resize'].includes(change.type) && isText(change.name) && Number.isInteger(change.bytes);
   return (
     outputs.every(({ connection, bytes }) => Number.isInteger(connection) && isText(bytes)) &&
     (wakeMicros === null || Number.isSafeInteger(wakeMicros)) &&
@@ -150,6 +175,7 @@ export function hasShapeOfReply(reply: ServerReply): boolean {
       ({ connection, peer }) => Number.isInteger(connection) && isText(peer.address) && isPort(peer.port),
     ) &&
     refusedCalls.every(isText) &&
+    unsynced.every(isChange) &&
     (exit === undefined || (Number.isInteger(exit.code) && isText(exit.log)))
   );
 }
@@ -163,6 +189,12 @@ function outputOf({ outputs }: ServerReply, connection: number): ServerOutput {
 function decodeEndpoint(text: string): Endpoint {
   const [address, port] = text.split(' ');
   return { address: address!, port: Number(port) };
+}
+
+function decodeChange(fields: string, bytes: number): UnsyncedChange {
+  const [type, name = '', newName = ''] = Buffer.from(fields, 'latin1').toString().split('\0');
+  if (type === 'write' || type === 'resize') return { type, name, bytes };
+  return { type: 'entry', from: name || null, to: newName || null };
 }
 
 /** `status` is that of waitpid(2). */

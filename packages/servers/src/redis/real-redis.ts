@@ -81,11 +81,10 @@ export function realRedis(
   base: string,
 ): NodeProcess {
   checkInstallationOptions(REDIS, choice);
-  if (persistence === 'everysec')
-    throw new ContractError("the real Redis cannot lose unsynced writes: expected persistence 'always' or 'never'");
   checkSettings(settings);
   const { port } = listening;
-  const all = { save: '', ...settings, appendonly: persistence === 'always' ? 'yes' : 'no', appendfsync: 'always' };
+  const durability = persistence === 'never' ? { appendonly: 'no' } : { appendonly: 'yes', appendfsync: persistence };
+  const all = { save: '', ...settings, ...durability };
   const args = Object.entries(all).flatMap(([name, value]) => [`--${name}`, String(value)]);
   const setup = describeRedis(choice, base, port, args);
   const server = realServer({

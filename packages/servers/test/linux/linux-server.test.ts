@@ -1,23 +1,16 @@
 /** `linuxServer` and the relay, with `line-server.c` as the program. */
-import { spawnSync } from 'node:child_process';
-import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/services';
 import { SECOND, type Fault, type Scenario } from '@barksim/sim-core';
-import { skipForMissing } from '../../../../test-kit.ts';
 import { linuxServer, type LinuxServerOptions } from '../../src/index.ts';
 import { ServerLink } from '../../src/real/server-link.ts';
 import { SupervisedServer } from '../../src/real/supervised-server.ts';
 import { run, writeFiles } from '../postgres/run-sql.ts';
+import { testProgram } from './test-program.ts';
 
-/** The user of a server must be able to enter it. */
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-program-'));
-fs.chmodSync(folder, 0o755);
-afterAll(() => fs.rmSync(folder, { recursive: true }));
-const command = path.join(folder, 'line-server');
+const { command, compile } = testProgram('line-server');
 
 /** `ask` sends its line after the greeting, and prints all that it gets. */
 const PRELUDE = `
@@ -58,11 +51,7 @@ it('names a program that is not installed', () => {
 });
 
 describe('a Linux program', () => {
-  beforeEach((context) => {
-    if (process.platform === 'linux' && !fs.existsSync(command))
-      spawnSync('cc', ['-o', command, path.join(import.meta.dirname, 'line-server.c')]);
-    if (!fs.existsSync(command)) skipForMissing(context, 'a C compiler', 'run `npm run install-test-tools` on Linux');
-  });
+  beforeEach(compile);
 
   it('greets its clients at all its ports, once it has booted', async () => {
     const code = `console.log('> ' + (performance.timeOrigin + performance.now()) % 10_000);

@@ -24,10 +24,6 @@ function run(program: string, faults: Fault[] = [], options: RedisOptions = {}):
   return printedBy(PRELUDE + program, redisServer({ real: true, ...options }), 6379, faults);
 }
 
-it('refuses a persistence that the real server cannot have', () => {
-  expect(() => redisServer({ real: true, persistence: 'everysec' })).toThrow('cannot lose unsynced writes');
-});
-
 describe('the real Redis', () => {
   beforeEach(needRedis);
 

@@ -116,7 +116,11 @@ function garbled(bytes: Uint8Array, stream: RandomStream): Uint8Array {
 }
 
 /** Draws an outcome for each unsynced write, oldest first. `areData` is false for writes of metadata. */
-export function drawSurvival(areData: readonly boolean[], conditions: DiskConditions, stream: RandomStream): Survival[] {
+export function drawSurvival(
+  areData: readonly boolean[],
+  conditions: DiskConditions,
+  stream: RandomStream,
+): Survival[] {
   const { keepsPrefix, scatterPpm, scattersData, tears } = conditions;
   const length = keepsPrefix || tears ? stream.int(0, areData.length) : 0;
   const outcomes: Survival[] = areData.map((_, position) => (position < length ? KEPT : LOST));

@@ -1,0 +1,169 @@
+#include "journal.h"
+
+#include <inttypes.h>
+
+struct change *changes;
+size_t change_count;
+
+static size_t capacity;
+static uint64_t next_number = 1;
+static struct dirty_file *dirty_files;
+
+static struct change *add_change(enum change_kind kind, ino_t inode) {
+  if (change_count == capacity) {
+    capacity = MAX(2 * capacity, 64);
+    changes = reallocate(changes, capacity * sizeof *changes);
+  }
+  changes[change_count] = (struct change){.kind = kind, .number = next_number++, .inode = inode};
+  return &changes[change_count++];
+}
+
+/* ---- Bytes and lengths ---- */
+
+/* A server may write to a file that it has created without the permission to. */
+static int open_despite_mode(const char *real) {
+  struct stat status;
+  int fd = open(real, O_RDWR | O_CLOEXEC);
+  if (fd >= 0 || errno != EACCES || stat(real, &status) != 0) return fd;
+  chmod(real, S_IRUSR | S_IWUSR);
+  fd = open(real, O_RDWR | O_CLOEXEC);
+  chmod(real, status.st_mode);
+  return fd;
+}
+
+static struct dirty_file *find_dirty_file(const char *real, ino_t inode) {
+  FOR_EACH(file, dirty_files)
+    if (file->inode == inode) return file;
+  struct dirty_file *file = allocate(sizeof *file);
+  *file = (struct dirty_file){.next = dirty_files, .inode = inode, .fd = open_despite_mode(real)};
+  require(file->fd >= 0, "keep a file with unsynced writes open");
+  dirty_files = file;
+  return file;
+}
+
+static struct change *add_file_change(enum change_kind kind, const char *real, ino_t inode, off_t length) {
+  struct change *change = add_change(kind, inode);
+  change->file = find_dirty_file(real, inode);
+  change->file->change_count += 1;
+  change->length = length;
+  change->old_length = lseek(change->file->fd, 0, SEEK_END);
+  return change;
+}
+
+struct extent read_extent(int fd, off_t offset, off_t end) {
+  if (end <= offset) return (struct extent){.offset = offset};
+  char *bytes = reallocate(NULL, end - offset);
+  ssize_t length = pread(fd, bytes, end - offset, offset);
+  require(length >= 0, "read a file of the server");
+  return (struct extent){offset, length, bytes};
+}
+
+void journal_write(const char *real, ino_t inode, off_t offset, size_t length) {
+  struct change *change = add_file_change(CHANGE_WRITE, real, inode, length);
+  if (offset == AT_END) offset = change->old_length;
+  change->overwritten = read_extent(change->file->fd, offset, MIN(offset + change->length, change->old_length));
+}
+
+/* A preallocated log ends with a large hole, which needs no copy. */
+static off_t find_end_of_data(int fd, off_t offset) {
+  for (off_t data; (data = lseek(fd, offset, SEEK_DATA)) >= 0;) offset = lseek(fd, data, SEEK_HOLE);
+  return offset;
+}
+
+void journal_resize(const char *real, ino_t inode, off_t length) {
+  struct change *change = add_file_change(CHANGE_RESIZE, real, inode, length);
+  change->overwritten = read_extent(change->file->fd, length, find_end_of_data(change->file->fd, length));
+}
+
+/* ---- Names ---- */
+
+const char *backup_path(uint64_t change_number) {
+  static char text[PATH_MAX + 32];
+  snprintf(text, sizeof text, "%s/removed-%" PRIu64, real_directory, change_number);
+  return text;
+}
+
+static bool has_backup(const struct change *change) {
+  return change->removed_mode != 0 && !S_ISDIR(change->removed_mode);
+}
+
+static char *copy_path(const struct path *path) {
+  return path == NULL ? NULL : strcpy(allocate(strlen(path->real) + 1), path->real);
+}
+
+/* Each path may be NULL. */
+static void add_entry(ino_t inode, const struct path *from, const struct path *to, const struct path *removed) {
+  struct change *change = add_change(CHANGE_ENTRY, inode);
+  change->from = copy_path(from);
+  change->to = copy_path(to);
+  change->removed_mode = removed == NULL ? 0 : removed->status.st_mode;
+  if (has_backup(change)) require(link(removed->real, backup_path(change->number)) == 0, "keep a removed file");
+}
+
+static void free_change(struct change *change) {
+  if (has_backup(change)) unlink(backup_path(change->number));
+  free(change->from);
+  free(change->to);
+  free(change->overwritten.bytes);
+  struct dirty_file *file = change->file;
+  if (file == NULL || --file->change_count > 0) return;
+  REMOVE(dirty_files, file);
+  close(file->fd);
+  free(file);
+}
+
+/* Takes the last change back if its call has failed. */
+static long confirm_change(long result) {
+  if (result < 0) free_change(&changes[--change_count]);
+  return result;
+}
+
+void journal_creation(const struct path *path) {
+  struct stat status;
+  if (path->area != AREA_DATA) return;
+  require(lstat(path->real, &status) == 0, "look at a new file");
+  add_entry(status.st_ino, NULL, path, NULL);
+}
+
+long unlink_with_journal(const struct path *path, int flags) {
+  bool is_journaled = path->area == AREA_DATA;
+  if (is_journaled) add_entry(path->status.st_ino, path, NULL, path);
+  long result = result_of(unlinkat(AT_FDCWD, path->real, flags));
+  return is_journaled ? confirm_change(result) : result;
+}
+
+long rename_with_journal(const struct path *from, const struct path *to) {
+  /* A rename between two names of one file does nothing. */
+  bool is_journaled = from->area == AREA_DATA && !(to->exists && to->status.st_ino == from->status.st_ino);
+  if (is_journaled) add_entry(from->status.st_ino, from, to, to->exists ? to : NULL);
+  long result = result_of(rename(from->real, to->real));
+  return is_journaled ? confirm_change(result) : result;
+}
+
+/* ---- Syncs ---- */
+
+struct sync_scope scope_of_sync(const struct stat *status) {
+  uint64_t last = next_number - 1;
+  if (status == NULL) return (struct sync_scope){.last_entry = last, .last_write = last};
+  if (S_ISDIR(status->st_mode)) return (struct sync_scope){.last_entry = last};
+  struct sync_scope scope = {.last_write = last, .inode = status->st_ino};
+  for (size_t i = 0; i < change_count; i += 1)
+    if (changes[i].kind == CHANGE_ENTRY && changes[i].inode == scope.inode) scope.last_entry = changes[i].number;
+  return scope;
+}
+
+static bool covers(struct sync_scope scope, const struct change *change) {
+  if (change->kind == CHANGE_ENTRY) return change->number <= scope.last_entry;
+  return change->number <= scope.last_write && (scope.inode == 0 || scope.inode == change->inode);
+}
+
+void make_durable(struct sync_scope scope) {
+  size_t left = 0;
+  for (size_t i = 0; i < change_count; i += 1) {
+    if (covers(scope, &changes[i])) free_change(&changes[i]);
+    else changes[left++] = changes[i];
+  }
+  change_count = left;
+}
+
+void clear_journal(void) { make_durable(scope_of_sync(NULL)); }

@@ -1,0 +1,78 @@
+/*
+ * The changes below /data that are not durable yet. The real files are the page cache: they have all changes, also
+ * after a kill. The journal has what a power loss needs to undo them.
+ *
+ * A sync covers changes from before its start, and makes them durable at its end. Changes of names become durable in
+ * order, as on ext4 and XFS.
+ *
+ * - A sync of a file covers its bytes and its length, and all names up to the last change of its own.
+ * - A sync of a directory covers all names.
+ * - sync, syncfs and msync cover everything.
+ *
+ * It leaves out permissions, and stores into shared mappings, which make no call.
+ */
+#pragma once
+
+#include "paths.h"
+
+/* A file with unsynced changes. Its descriptor belongs to the supervisor, and stays valid if its names change. */
+struct dirty_file {
+  struct dirty_file *next;
+  ino_t inode;
+  int fd;
+  size_t change_count;
+};
+
+/* A copy of a part of a file. */
+struct extent {
+  off_t offset;
+  size_t length;
+  char *bytes;
+};
+
+struct change {
+  enum change_kind { CHANGE_WRITE, CHANGE_RESIZE, CHANGE_ENTRY } kind;
+  uint64_t number;
+  ino_t inode;
+
+  /* Of a write or a resize. `length` is that of the write, or the new one of the file. */
+  struct dirty_file *file;
+  off_t length, old_length;
+  struct extent overwritten;
+
+  /* The real paths of an entry. `from` is NULL for a creation, and `to` for a removal. */
+  char *from, *to;
+  /* The mode of the file or directory that it has removed or replaced, or 0. Such a file has a backup. */
+  mode_t removed_mode;
+};
+
+/* Oldest first. */
+extern struct change *changes;
+extern size_t change_count;
+
+/* Call these before the change. `real` is a path of a regular file in AREA_DATA. */
+void journal_write(const char *real, ino_t inode, off_t offset, size_t length);
+void journal_resize(const char *real, ino_t inode, off_t length);
+
+/* The offset of a write that goes to the end of its file. */
+enum { AT_END = -2 };
+
+/* Call this after the creation. It ignores other areas than AREA_DATA, as do the next two. */
+void journal_creation(const struct path *path);
+
+/* These make the change themselves, and return the result of its call. */
+long unlink_with_journal(const struct path *path, int flags);
+long rename_with_journal(const struct path *from, const struct path *to);
+
+/* Returns what a sync covers that starts now. `status` is that of its file or directory, or NULL for everything. */
+struct sync_scope scope_of_sync(const struct stat *status);
+void make_durable(struct sync_scope scope);
+
+/* Takes all changes for durable. */
+void clear_journal(void);
+
+/* The result is shorter at the end of the file. The caller frees its bytes. */
+struct extent read_extent(int fd, off_t offset, off_t end);
+
+/* Returns the real path of the hard link that keeps a removed file, in a buffer that its next use overwrites. */
+const char *backup_path(uint64_t change_number);

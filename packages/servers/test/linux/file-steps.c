@@ -1,0 +1,84 @@
+/* file-steps PORT: carries out the lines of its clients, such as "write log 0 abc", and replies to each with a line. */
+#define _GNU_SOURCE
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+static char verb[32], name[64], second[64], text[8192], content[8192];
+
+static int is(const char *wanted) { return strcmp(verb, wanted) == 0; }
+
+static int open_with(int flags) { return open(name, O_RDWR | O_CREAT | flags, 0600); }
+
+static long write_at_position(int flags) {
+  int fd = open_with(flags);
+  lseek(fd, atol(second), SEEK_SET);
+  return writev(fd, (struct iovec[]){{text, 1}, {text + 1, strlen(text) - 1}}, 2);
+}
+
+static void *store(void) {
+  return memcpy(mmap(NULL, 1, PROT_WRITE, MAP_SHARED, open_with(0), 0), second, strlen(second));
+}
+
+/* Returns while a child is in the sync. */
+static long start_sync(void) {
+  if (fork() == 0) _exit(fsync(open_with(0)));
+  return usleep(10000);
+}
+
+/* Shows zeros as dots. */
+static long read_content(void) {
+  long length = read(open(name, O_RDONLY), content, sizeof content - 1);
+  for (long i = 0; i < length; i += 1)
+    if (content[i] == 0) content[i] = '.';
+  return length;
+}
+
+static long carry_out(void) {
+  if (is("write")) return write_at_position(0);
+  if (is("write-dsync")) return write_at_position(O_DSYNC);
+  if (is("write-sync")) return write_at_position(O_SYNC);
+  if (is("pwrite")) return pwrite(open_with(0), text, strlen(text), atol(second));
+  if (is("append")) return write(open_with(O_APPEND), second, strlen(second));
+  if (is("replace")) return write(open_with(O_TRUNC), second, strlen(second));
+  if (is("create-read-only")) return write(creat(name, 0400), second, strlen(second));
+  if (is("store")) return store() != NULL;
+  if (is("store-msync")) return msync(store(), 1, MS_SYNC);
+  if (is("truncate")) return truncate(name, atol(second));
+  if (is("ftruncate")) return ftruncate(open_with(0), atol(second));
+  if (is("fallocate")) return fallocate(open_with(0), 0, 0, atol(second));
+  if (is("read")) return read_content();
+  if (is("mkdir")) return mkdir(name, 0700);
+  if (is("link")) return link(name, second);
+  if (is("symlink")) return symlink(name, second);
+  if (is("rename")) return rename(name, second);
+  if (is("remove")) return remove(name);
+  if (is("fsync")) return fsync(open(name, O_RDONLY));
+  if (is("fdatasync")) return fdatasync(open(name, O_RDONLY));
+  if (is("syncfs")) return syncfs(open(".", O_RDONLY));
+  if (is("start-sync")) return start_sync();
+  return is("sleep") ? (long)sleep(1) : -1;
+}
+
+static void serve(int client) {
+  char line[sizeof text];
+  for (FILE *lines = fdopen(client, "r"); fgets(line, sizeof line, lines) != NULL;) {
+    sscanf(line, "%31s %63s %63s %s", verb, name, second, text);
+    memset(content, 0, sizeof content);
+    if (carry_out() < 0) dprintf(client, "failed\n");
+    else dprintf(client, "%s\n", content);
+  }
+}
+
+int main(int count, char **arguments) {
+  int listener = socket(AF_INET, SOCK_STREAM, 0);
+  struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(atoi(arguments[1]))};
+  if (bind(listener, (void *)&address, sizeof address) != 0 || listen(listener, 8) != 0) abort();
+  for (;;) serve(accept(listener, NULL, NULL));
+}
