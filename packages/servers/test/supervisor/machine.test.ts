@@ -1,0 +1,109 @@
+/** The supervisor hides the real machine, keeps the server inside, and says what it cannot do. */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { sized, temporaryFolder } from '../../../../test-kit.ts';
+import { giveToServer } from '../../src/real/server-directory.ts';
+import { encodeRequest } from '../../src/real/supervisor-messages.ts';
+import { listServerProcesses, type ServerProcess } from '../server-processes.ts';
+import { SupervisedCase, useProgram } from './run-case.ts';
+
+const program = useProgram('machine');
+const supervise = (...args: string[]): SupervisedCase => new SupervisedCase(program(), args);
+
+function processesOf({ server }: SupervisedCase): ServerProcess[] {
+  return listServerProcesses(process.pid).filter(({ directory }) => directory === server.directory);
+}
+
+function supervisorOf(supervised: SupervisedCase): number {
+  return processesOf(supervised).find(({ parent }) => parent === process.pid)!.pid;
+}
+
+it('shows a fixed user and folder, the network of the node, and an empty /tmp in each boot', () => {
+  const identity = supervise('identity');
+  const expected =
+    'barksim@node:/data, process 100\npeer 10.0.0.2\nlo 127.0.0.1\neth0 10.0.0.1\n/tmp/new\n1 processor\n';
+  expect([identity.run(), identity.run()]).toEqual([expected, expected]);
+});
+
+it('gives a seed the same run in another directory, and after another run', () => {
+  const [first, second] = [supervise('entropy'), supervise('entropy')];
+  const [output, other] = [first.run(1), second.run(2)];
+  expect(second.server.history).not.toBe(first.server.history);
+  expect([second.run(1), second.server.history]).toEqual([output, first.server.history]);
+  for (const line of [/^random .*/, /^[\d ]+$/m]) expect(line.exec(other)![0]).not.toBe(line.exec(output)![0]);
+  expect(output.match(/(?<=^entry )\S+/gm)).toEqual(['.', '..', ...'abcdef']);
+});
+
+it('lets the server change nothing outside, although its real user could', () => {
+  const folder = path.dirname(program());
+  const victim = path.join(folder, 'victim');
+  fs.writeFileSync(victim, 'intact');
+  giveToServer(victim);
+  const look = (): unknown => [fs.readdirSync(folder), fs.readFileSync(victim, 'utf8'), fs.statSync(victim).mode];
+  const before = look();
+  expect(supervise('escapes', folder, String(process.pid)).run()).not.toContain(' = ');
+  expect(look()).toEqual(before);
+});
+
+it('refuses unsupported calls, and names each once', () => {
+  const refusals = supervise('refusals');
+  expect(refusals.boot().refusedCalls).toEqual(['chroot', 'number 999']);
+  expect(refusals.output.match(/Function not implemented/g)).toHaveLength(3);
+});
+
+it('lets barksim refuse or accept a connection of the server', () => {
+  const client = supervise('client');
+  const refused = client.boot().connects![0]!;
+  expect(refused.peer).toEqual({ address: '10.0.0.2', port: 80 });
+  const { connection } = client.request({ operation: 'close', connection: refused.connection }).connects![0]!;
+  client.request({ operation: 'connected', connection });
+  const { outputs } = client.request({ operation: 'send', connection, bytes: 'echo' });
+  expect(outputs).toEqual([{ connection, bytes: 'echo', isClosed: true }]);
+  expect(client.output).toMatch(/: Connection refused\n.* = 0\n$/);
+});
+
+it('ends a loop that waits for another thread without a call, at the same virtual time in each run', () => {
+  const loop = supervise('waiting_loop');
+  expect(loop.run()).toBe(loop.run());
+});
+
+it.each([
+  ['counting_loop', /thread 100 is at \S+\/machine\+0x\w+, and its last call was getppid/],
+  ['calling_loop', /thread 100 is at \S+\+0x\w+, and its last call was getppid/],
+])('says where a server spins: %s', (name, place) => {
+  expect(() => new SupervisedCase(program(), [name], ['--patience', '200']).run()).toThrow(place);
+});
+
+it('leaves no process and no shared memory if it is killed', async () => {
+  const idle = supervise('idle');
+  idle.boot();
+  expect(processesOf(idle)).toHaveLength(3);
+  process.kill(supervisorOf(idle), 'SIGKILL');
+  while (processesOf(idle).length > 0) await setTimeout(10);
+  fs.rmSync(idle.server.directory, { recursive: true });
+  expect(fs.readFileSync('/proc/sysvipc/shm', 'utf8')).not.toContain(String(0x6261726b));
+});
+
+it('does not grow with the number of boots', () => {
+  const idle = supervise('idle');
+  const sizeAfter = (boots: number): unknown => {
+    for (let count = 0; count < boots; count += 1) idle.boot();
+    const folder = `/proc/${supervisorOf(idle)}`;
+    const memory = /VmData.*/.exec(fs.readFileSync(`${folder}/status`, 'utf8'))![0];
+    return [memory, fs.readdirSync(`${folder}/fd`).length, processesOf(idle).length];
+  };
+  expect(sizeAfter(5)).toEqual(sizeAfter(sized(10, 2_000)));
+});
+
+it.each(['ptrace', 'seccomp'])('says that the machine forbids %s', (feature) => {
+  const supervisor = path.join(supervise('idle').server.directory, 'supervisor');
+  const directory = temporaryFolder('forbidden-');
+  fs.mkdirSync(path.join(directory, 'data'));
+  const input = encodeRequest({ operation: 'boot', monotonicMicros: 0, wallMicros: 0, syncMicros: 0 });
+  const command = [program(), 'forbid', feature, supervisor, directory, '/bin/true'];
+  const reply = execFileSync('/bin/sh', ['-c', 'cat | "$@" 3<&0 4>&1', 'sh', ...command], { input });
+  expect(reply.toString('latin1')).toContain(`${feature} (Operation not permitted)`);
+});
