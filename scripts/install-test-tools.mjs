@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * `npm run install-test-tools`: installs the programs without which some tests are skipped. It needs apt-get.
- * `--editor` adds code-server for a long test, and needs micromamba.
+ * `--editor` adds code-server for a long test, and needs micromamba. `--arm64` adds the tools of `npm run test:arm64`.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -27,17 +27,34 @@ const TOOLS = [
     isPresent: () => POSTGRES_PROGRAMS.some((program) => hasVersion(program, /\) 1[5-8]/)),
   },
   { name: 'Redis 7 or 8', packages: ['redis-server'], isPresent: () => hasVersion('redis-server', /v=[78]\./) },
+  {
+    name: 'MariaDB or MySQL',
+    packages: ['mariadb-server-core', 'mariadb-client-core'],
+    isPresent: () => ['mariadbd', 'mysqld'].some((program) => hasVersion(program, /Ver /)),
+  },
+  { name: 'etcd', packages: ['etcd-server'], isPresent: () => hasVersion('etcd', /Version: 3\./) },
+  { name: 'NATS', packages: ['nats-server'], isPresent: () => hasVersion('nats-server', /v2\./) },
 ];
 
+if (process.argv.includes('--arm64')) {
+  TOOLS.push({
+    name: 'an emulator and a compiler for arm64',
+    packages: ['qemu-system-arm', 'gcc-aarch64-linux-gnu', 'libc6-dev-arm64-cross', 'cpio'],
+    isPresent: () => ['qemu-system-aarch64', 'aarch64-linux-gnu-gcc', 'cpio'].every((name) => hasVersion(name, /\d/)),
+  });
+}
+
 /** Debian starts these when it installs them. barksim needs only their programs. */
-const SERVICES = ['postgresql', 'redis-server'];
+const SERVICES = ['postgresql', 'redis-server', 'etcd', 'nats-server'];
 
 /**
  * @param {string} program
  * @param {RegExp} pattern
  */
 function hasVersion(program, pattern) {
-  return pattern.test(spawnSync(program, ['--version'], { encoding: 'utf8' }).stdout ?? '');
+  // Only root has this folder on its PATH.
+  const env = { ...process.env, PATH: `${process.env['PATH']}:/usr/sbin` };
+  return pattern.test(spawnSync(program, ['--version'], { env, encoding: 'utf8' }).stdout ?? '');
 }
 
 /** @param {string[]} args */

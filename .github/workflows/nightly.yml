@@ -35,6 +35,16 @@ jobs:
         env:
           BARKSIM_SKIP_NOTHING: 1
 
+  arm64:
+    runs-on: ubuntu-latest
+    # The emulated machine gets the kernel and the packages of this Debian.
+    container: node:24-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - run: npm run install-test-tools -- --arm64
+      - run: npm run -s test:arm64
+
   tests-of-node:
     runs-on: ubuntu-latest
     timeout-minutes: 90

@@ -32,7 +32,8 @@ jobs:
           VERSION: ${{ inputs.publish }}
       - run: .ci/run
       - run: npm run -s try-as-user -- --nodes 20,22
-      # Packing builds the library for real servers, for x64. Other processors compile it on first use.
+      # Packing builds the supervisor for each processor for which a compiler is installed.
+      - run: npm run install-test-tools -- --arm64
       - run: npm run -s check-packages -- --out tarballs
       - uses: actions/upload-artifact@v7
         with:

@@ -32,6 +32,7 @@ export const TASKS = {
   test: (args) => inSetup('all', () => test(args, {})),
   'test:long': (args) => inSetup('all', () => test(args, { BARKSIM_LONG_TESTS: '1' })),
   'test:applications': (args) => script('barksim', 'scripts/test-applications.mjs', args),
+  'test:arm64': (args) => script('barksim', 'scripts/test-arm64.mjs', args),
   lint: () => inSetup('all', lint),
   format: () => inSetup('all', () => tool('oxfmt')),
   typecheck: () => inSetup('all', typecheck),

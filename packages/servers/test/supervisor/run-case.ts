@@ -5,11 +5,7 @@ import path from 'node:path';
 import { afterAll, beforeEach, onTestFinished } from 'vitest';
 import { skipForMissing } from '../../../../test-kit.ts';
 import { createServerDirectory } from '../../src/real/server-directory.ts';
-import { SupervisedServer } from '../../src/real/supervised-server.ts';
-import { encodeIdentity, type ServerReply, type ServerRequest } from '../../src/real/supervisor-messages.ts';
-
-const IDENTITY = encodeIdentity({ name: 'node', addresses: { node: '10.0.0.1', peer: '10.0.0.2' } });
-const EPOCH_MICROS = 1_800_000_000_000_000;
+import { SupervisedCase } from './supervised-case.ts';
 
 /** Compiles a program before the first test of the file. Returns a function that gives its path. */
 export function useProgram(name: string): () => string {
@@ -27,35 +23,9 @@ export function useProgram(name: string): () => string {
   return () => binary!;
 }
 
-/** A case under a supervisor that lasts until the end of the test. */
-export class SupervisedCase {
-  readonly server: SupervisedServer;
-
-  constructor(binary: string, args: readonly string[], options: readonly string[] = []) {
-    const installation = { name: 'the case', major: 0, binary, identity: '' };
-    this.server = new SupervisedServer({ installation, args, port: 0 }, new Map(), options);
-    onTestFinished(() => this.server.close());
-  }
-
-  get output(): string {
-    return fs.readFileSync(path.join(this.server.directory, 'log'), 'utf8');
-  }
-
-  request(request: Partial<ServerRequest>, monotonicMicros = 0): ServerReply {
-    const clock = { monotonicMicros, wallMicros: EPOCH_MICROS + monotonicMicros, syncMicros: 100 };
-    return this.server.exchange({ operation: 'tick', ...clock, ...request });
-  }
-
-  boot(seed = 1): ServerReply {
-    this.server.reset();
-    return this.request({ operation: 'boot', argument: seed, bytes: IDENTITY });
-  }
-
-  /** Returns the output of a whole run. Throws unless the case exits with 0. */
-  run(seed = 1): string {
-    let reply = this.boot(seed);
-    while (reply.wakeMicros !== null) reply = this.request({}, reply.wakeMicros);
-    if (reply.exit?.code !== 0) this.server.fail(reply.exit ? `has exited with ${reply.exit.code}` : 'waits forever');
-    return this.output;
-  }
+/** Returns a case whose supervisor lasts until the end of the test. */
+export function supervise(...args: ConstructorParameters<typeof SupervisedCase>): SupervisedCase {
+  const supervised = new SupervisedCase(...args);
+  onTestFinished(() => supervised.server.close());
+  return supervised;
 }
