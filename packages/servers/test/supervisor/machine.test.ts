@@ -8,10 +8,11 @@ import { sized, temporaryFolder } from '../../../../test-kit.ts';
 import { giveToServer } from '../../src/real/server-directory.ts';
 import { encodeRequest } from '../../src/real/supervisor-messages.ts';
 import { listServerProcesses, type ServerProcess } from '../server-processes.ts';
-import { supervise, useProgram } from './run-case.ts';
+import { superviseCase, useProgram } from './run-case.ts';
+import type { SupervisedCase } from './supervised-case.ts';
 
 const program = useProgram('machine');
-const supervise = (...args: string[]): SupervisedCase => supervise(program(), args);
+const supervise = (...args: string[]): SupervisedCase => superviseCase(program(), args);
 
 function processesOf({ server }: SupervisedCase): ServerProcess[] {
   return listServerProcesses(process.pid).filter(({ directory }) => directory === server.directory);
@@ -74,7 +75,7 @@ it.each([
   ['counting_loop', /thread 100 is at \S+\/machine\+0x\w+, and its last call was getppid/],
   ['calling_loop', /thread 100 is at \S+\+0x\w+, and its last call was getppid/],
 ])('says where a server spins: %s', (name, place) => {
-  expect(() => supervise(program(), [name], ['--patience', '200']).run()).toThrow(place);
+  expect(() => superviseCase(program(), [name], ['--patience', '200']).run()).toThrow(place);
 });
 
 it('leaves no process and no shared memory if it is killed', async () => {

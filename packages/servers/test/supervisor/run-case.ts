@@ -24,7 +24,7 @@ export function useProgram(name: string): () => string {
 }
 
 /** Returns a case whose supervisor lasts until the end of the test. */
-export function supervise(...args: ConstructorParameters<typeof SupervisedCase>): SupervisedCase {
+export function superviseCase(...args: ConstructorParameters<typeof SupervisedCase>): SupervisedCase {
   const supervised = new SupervisedCase(...args);
   onTestFinished(() => supervised.server.close());
   return supervised;
