@@ -226,7 +226,7 @@ describe('a server', () => {
     const ended = inTemporaryFolder(['run', 'hanging'], (child) => void (pid = child.pid!));
     const supervisor = await vi.waitFor(() => {
       const processes = listServerProcesses(pid);
-      expect(processes.map(({ title }) => title).join()).toContain('[local] DO');
+      expect(processes.some(({ parent, userSeconds }) => parent !== pid && userSeconds > 0.5)).toBe(true);
       return processes.find(({ parent }) => parent === pid)!;
     }, WAITING);
     process.kill(target === 'barksim' ? pid : supervisor.pid, signal);

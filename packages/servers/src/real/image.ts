@@ -18,24 +18,35 @@ export function captureImage(directory: string): Image {
   return new Map(entries);
 }
 
-/** Makes the directory equal to the image. Restored files get the modification time 0, so only changed ones are written. */
-export function restoreImage(directory: string, image: Image): void {
-  if (fs.mkdirSync(directory, { recursive: true, mode: 0o700 }) !== undefined) giveToServer(directory);
+const FILE_MODE = fs.constants.S_IFREG | 0o600;
+
+/**
+ * Makes the directory equal to the image, and follows no link that a server has left. Each file gets its number as its
+ * modification time, so only those that were changed or replaced are written again.
+ */
+export function restoreImage(directory: string, image: Image, files = { count: 0 }): void {
+  if (fs.lstatSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) {
+    fs.rmSync(directory, { recursive: true, force: true });
+    fs.mkdirSync(directory, { recursive: true });
+    giveToServer(directory);
+  }
+  fs.chmodSync(directory, 0o700);
   for (const name of fs.readdirSync(directory))
     if (!image.has(name)) fs.rmSync(`${directory}/${name}`, { recursive: true });
   for (const [name, content] of image) {
-    const file = `${directory}/${name}`;
-    if (!ArrayBuffer.isView(content)) restoreImage(file, content);
-    else if (fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs !== 0) restoreFile(file, content);
+    if (ArrayBuffer.isView(content)) restoreFile(`${directory}/${name}`, content, (files.count += 1));
+    else restoreImage(`${directory}/${name}`, content, files);
   }
 }
 
-function restoreFile(file: string, content: Uint8Array): void {
+function restoreFile(file: string, content: Uint8Array, number: number): void {
+  const status = fs.lstatSync(file, { throwIfNoEntry: false });
+  if (status?.mtimeMs === number * 1_000 && status.mode === FILE_MODE) return;
   // ext4 writes a file to the disk at once if it is truncated and written again.
-  fs.rmSync(file, { force: true });
+  if (status !== undefined) fs.rmSync(file, { recursive: true });
   fs.writeFileSync(file, content, { mode: 0o600 });
   giveToServer(file);
-  fs.utimesSync(file, 0, 0);
+  fs.utimesSync(file, number, number);
 }
 
 /** Newer versions of V8 write what older ones cannot read. */

@@ -31,7 +31,6 @@ import {
 
 const REPLIES = 'replies';
 const SHOWN_LOG_LINES = 12;
-const LOST = 'has ended unexpectedly, or was killed from outside';
 
 export class SupervisedServer {
   readonly directory: string;
@@ -134,7 +133,7 @@ export class SupervisedServer {
   readonly #read = (length: number): Buffer => {
     while (this.#unread.length < length) {
       const count = fs.readSync(this.#descriptors.replies, this.#buffer);
-      if (count === 0) this.fail(LOST);
+      if (count === 0) this.fail('has ended unexpectedly, or was killed from outside');
       this.#unread = Buffer.concat([this.#unread, this.#buffer.subarray(0, count)]);
     }
     const bytes = this.#unread.subarray(0, length);
@@ -142,7 +141,6 @@ export class SupervisedServer {
     return bytes;
   };
 
-  /** Reads through the descriptor, because a supervisor that has ended has removed the file. */
   readonly #readLog = (): string => {
     const { log } = this.#descriptors;
     const position = Math.max(0, fs.fstatSync(log).size - this.#buffer.length);

@@ -47,9 +47,10 @@ static void serve(int client) {
   if (strcmp(verb, "visit") == 0) visit(client, first, second);
   if (strcmp(verb, "read") == 0) copy_once(fileno(fopen(first, "r")), client);
   if (strcmp(verb, "env") == 0) dprintf(client, "%s", getenv(first));
-  if (strcmp(verb, "unsupported") == 0) syscall(SYS_acct, NULL);
+  if (strcmp(verb, "unsupported") == 0) syscall(SYS_chroot, NULL);
   if (strcmp(verb, "exit") == 0) give_up(atoi(first));
-  for (volatile long count = 0; strcmp(verb, "spin") == 0; count += 1) {}
+  if (strcmp(verb, "spin") == 0)
+    for (volatile long count = 0;; count += 1) {}
   close(client);
 }
 

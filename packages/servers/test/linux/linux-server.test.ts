@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
+import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { nodeProcess } from '@barksim/services';
 import { SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { linuxServer, type LinuxServerOptions } from '../../src/index.ts';
@@ -16,6 +17,7 @@ const { command, compile } = testProgram('line-server');
 const PRELUDE = `
   import net from 'node:net';
   import { setTimeout as sleep } from 'node:timers/promises';
+  const printSeconds = () => console.log('> ' + Math.floor((Date.now() - ${DEFAULT_START_MILLIS}) / 1000));
   const ask = (line, host = 'server1', port = 7000) => new Promise((resolve) => {
     let text = '';
     const socket = net.connect(port, host).once('data', () => socket.write(line));
@@ -54,11 +56,9 @@ describe('a Linux program', () => {
   beforeEach(compile);
 
   it('greets its clients at all its ports, once it has booted', async () => {
-    const code = `console.log('> ' + (performance.timeOrigin + performance.now()) % 10_000);
+    const code = `printSeconds();
       for (const port of [7000, 7001, 7002]) await ask('hello', 'server2', port);`;
-    const [millis, ...replies] = await printedBy(code);
-    expect(Number(millis)).toBeGreaterThanOrEqual(1_000);
-    expect(replies).toEqual(['server2:', 'server2:', 'ECONNREFUSED']);
+    expect(await printedBy(code)).toEqual(['1', 'server2:', 'server2:', 'ECONNREFUSED']);
   });
 
   it('gets the files and the variables of its node', async () => {
@@ -76,7 +76,7 @@ describe('a Linux program', () => {
   });
 
   it('waits for a peer that is paused', async () => {
-    const code = "await sleep(2000); await ask('visit server2 7000'); console.log('> ' + new Date().getSeconds())";
+    const code = "await sleep(2000); await ask('visit server2 7000'); printSeconds()";
     const pause: Fault = { kind: 'pause', nodes: [1], at: 2 * SECOND, until: 6 * SECOND };
     expect(await printedBy(code, {}, [pause])).toEqual(['server1:server2:', '6']);
   });
@@ -95,7 +95,7 @@ describe('a Linux program', () => {
 
   it('is an error of the harness if it fails after a call that the supervisor refuses', async () => {
     await expect(printedBy("await ask('unsupported'); await ask('exit 1')")).rejects.toThrow(
-      /has failed. barksim does not support its calls of .*acct/,
+      /has failed. barksim does not support its calls of chroot/,
     );
   });
 

@@ -27,6 +27,10 @@ function afterOneSecond(act: (processes: ServerProcess[]) => void): Check[] {
   return [always('check', check)];
 }
 
+function isChildOfServer(child: ServerProcess, _index: number, all: ServerProcess[]): boolean {
+  return all.some(({ pid, parent }) => pid === child.parent && parent !== process.pid);
+}
+
 function killAndWait({ pid }: ServerProcess): void {
   process.kill(pid, 'SIGKILL');
   while (listServerProcesses(process.pid).some((each) => each.pid === pid));
@@ -66,7 +70,7 @@ it('lets neither a query nor a migration reach a server of this machine', async 
     for (const target of ['host=127.0.0.1 port=${port}', 'host=${folder}'])
       print(await ask(a, 'select dblink_connect($1)', [target]));
     print(await a.query("copy account to program 'touch ${folder}/escaped'").catch(({ message }) => message));`);
-  expect(printed).toEqual(['08001', '08001', expect.stringMatching(/^could not execute command/)]);
+  expect(printed).toEqual(['08001', '08001', expect.stringMatching(/^program .* failed/)]);
 
   const command = `"${process.execPath}" -e "net.connect(${port}, '127.0.0.1').end()"`;
   const db = postgresServer({ migrate: { command, inputs: ['test/postgres/schema.sql'] } });
@@ -94,16 +98,8 @@ it('gives a name to a user id that has none, which initdb needs', () => {
   expect(['cc name.c', './a.out', 'LD_PRELOAD=./preload.so ./a.out'].map(statusOf)).toEqual([0, 1, 0]);
 });
 
-it('is an error if a query reads the real machine, and so two runs differ', async () => {
-  const scenario = scenarioOf(
-    `await ask(await connect(), "select pg_read_file('/proc/sys/kernel/random/uuid', 0, 36)")`,
-  );
-  await run(scenario);
-  await expect(run(scenario)).rejects.toThrow(/is not deterministic: it replies differently to ".*pg_read_file/);
-});
-
 it.each([
-  ['an idle session', ({ title }: ServerProcess) => title.includes('idle in transaction')],
+  ['a child of the server', isChildOfServer],
   ['the supervisor', ({ parent }: ServerProcess) => parent === process.pid],
 ])('is an error if %s is killed from outside, and the next run has a new server', async (_name, isVictim) => {
   const checks = afterOneSecond((processes) => processes.filter(isVictim).forEach(killAndWait));

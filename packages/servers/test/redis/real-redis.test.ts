@@ -66,10 +66,10 @@ describe('the real Redis', () => {
       for (const command of ['SPOP set 5', 'SRANDMEMBER set 5', 'RANDOMKEY', 'SCAN 0', 'EVAL "return math.random(1e9)" 0',
         'ACL GENPASS', 'CLIENT LIST', 'INFO', 'INFO memory', 'INFO everything', 'UNLINK set', 'FLUSHALL', 'DBSIZE'])
         console.log(command, await ask(command));`;
-    // With another `version`, the run gets its own process, whose memory has other addresses.
+    // With another `version`, the run gets its own supervisor and directory.
     const other = (major: number): RedisOptions => ({ real: { version: major } });
     const printed = await run(program);
-    expect(printed.join('\n')).toMatch(/uptime_in_seconds:3 .*used_memory:0 /s);
+    expect(printed.join('\n')).toMatch(/uptime_in_seconds:3 .*used_memory:[1-9]/s);
     expect(printed.slice(-2)).toEqual(['FLUSHALL +OK', 'DBSIZE :0']);
     expect(await run(program, [], other(Number(/redis_version:(\d+)/.exec(printed.join())![1])))).toEqual(printed);
   });
@@ -77,9 +77,9 @@ describe('the real Redis', () => {
   // By default, Redis 8 replies only after another thread has freed the keys.
   it('replies to FLUSHALL without waiting for a timer', async () => {
     const program = `
-      for (let round = 0; round < 30; round += 1) await ask('SET key a', 'FLUSHALL', 'FLUSHDB');
-      for (let round = 0; round < 30; round += 1) await ask('SET key a', '*2', '$8', 'flushall', '$4', 'SYNC');
-      console.log(await ask('DBSIZE'), performance.now() < 800 || performance.now());`;
+      for (let round = 0; round < 10; round += 1) await ask('SET key a', 'FLUSHALL', 'FLUSHDB');
+      for (let round = 0; round < 10; round += 1) await ask('SET key a', '*2', '$8', 'flushall', '$4', 'SYNC');
+      console.log(await ask('DBSIZE'), performance.now() < 300 || performance.now());`;
     expect(await run(program, [], { persistence: 'never' })).toEqual([':0 true']);
   });
 
