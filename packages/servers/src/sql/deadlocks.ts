@@ -21,12 +21,10 @@ export class Deadlocks {
     this.#host = host;
   }
 
-  /** Call this at the end of the aborted batch, while the session still has its blockers. */
+  /** Call this at the end of the aborted batch, while the session still has its transaction. */
   noteAbort(session: SqlClientSession, batch: SqlBatch): void {
-    const { subject, blockers, waiters } = session;
+    const { subject, rivals: others } = session;
     const kind = (batch.statements[batch.results.length] ?? batch.statements.at(-1)!).kind.name;
-    // MySQL may abort the statement that closes the cycle, before it waits.
-    const others = (blockers.length > 0 ? blockers : waiters).map((each) => each.subject);
     const partners = others.length === 0 ? '' : ` with ${others.map(nameSession).join(' and ')}`;
     const finding: Deadlock['finding'] = {
       rule: 'database/no-deadlock',

@@ -10,6 +10,7 @@ import {
   type SentBatch,
   type SqlBatch,
   type SqlConversation,
+  type SqlSession,
   type SqlStatement,
 } from '@barksim/wire';
 import type { Session } from '../real/protocol.ts';
@@ -18,13 +19,16 @@ import type { Dialect, InputFilter } from './dialect.ts';
 
 export interface SqlSessionEvents extends SessionEvents {
   onStatement(statement: SqlStatement, database: string | undefined): void;
-  /** The session still has the transaction and the blockers of the batch. */
+  /** The session still has the transaction of the batch. */
   onBatch(session: SqlClientSession, batch: SqlBatch): void;
 }
 
 export class SqlClientSession extends ClientSession<SqlBatch> implements Session {
-  /** The sessions that waited for its locks when the server was last asked. */
-  waiters: readonly ClientSession[] = [];
+  /**
+   * The sessions that its transaction has last waited for, or else held up. MySQL may abort the statement that closes a
+   * cycle before it waits, and replies only after the rollback.
+   */
+  rivals: readonly SqlSession[] = [];
   readonly #conversation: SqlConversation;
   readonly #inputFilter: InputFilter | undefined;
 
@@ -34,6 +38,7 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
     this.#conversation = dialect.follow({
       onStatement: (statement, batch) => {
         events.onStatement(statement, this.#conversation.database);
+        if (this.transaction === undefined) this.rivals = [];
         this.beginBatch(batch);
       },
       onBatch: (batch) => {

@@ -142,7 +142,11 @@ export class SqlProtocol implements Protocol {
       session.blockers = blockers;
       if (added.length > 0) session.tellWait(added);
     }
-    for (const session of sessions) session.waiters = waiting.filter(({ blockers }) => blockers.includes(session));
+    for (const session of sessions) {
+      const waiters = waiting.filter(({ blockers }) => blockers.includes(session));
+      const rivals = session.blockers.length > 0 ? session.blockers : waiters;
+      if (rivals.length > 0) session.rivals = rivals.map(({ subject }) => subject);
+    }
   }
 
   #findLocks(): void {

@@ -6,7 +6,7 @@ const DOLLAR_QUOTED = /(\$(?:[a-z_]\w*)?\$)[^]*?\1/gi;
 const NAME = String.raw`(?:only\s+)?(?:(?:"[^"]+"|\w+)\.)?("[^"]+"|\w+)`;
 /** Not the UPDATE of `FOR UPDATE` or `DO UPDATE`. */
 const WRITE = new RegExp(
-  String.raw`(?<!\b(?:for|key|do)\s+)\b(insert|delete|merge|update|replace)\s+(?:(?:or\s+\w+|ignore|low_priority)\s+)*(?:into\s+|from\s+)?${NAME}`,
+  String.raw`(?<!\b(?:for|key|do)\s+)\b(insert|delete|merge|update|(?<=^\s*)replace)\s+(?:(?:or\s+\w+|ignore|low_priority)\s+)*(?:into\s+|from\s+)?${NAME}`,
   'i',
 );
 /** A table, or else a function. The second group is set for a function with arguments. */
