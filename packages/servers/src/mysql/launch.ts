@@ -56,7 +56,8 @@ const DEFAULTS: Settings = {
   innodb_purge_threads: 1,
   innodb_read_io_threads: 1,
   innodb_write_io_threads: 2,
-  innodb_sync_spin_loops: 0,
+  // No other thread runs meanwhile. With 0, MariaDB would spin forever.
+  innodb_sync_spin_loops: 1,
 };
 
 const DEFAULTS_OF_MARIADB: Settings = {
@@ -69,7 +70,6 @@ const DEFAULTS_OF_MYSQL: Settings = {
   tls_version: '',
   mysqlx: 'OFF',
   innodb_log_writer_threads: false,
-  innodb_temp_data_file_path: 'ibtmp1:5M:autoextend',
 };
 
 /** Returns the settings that keep the files small, because each run restores them. They also apply to their creation. */
