@@ -273,7 +273,7 @@ export class FaultPlan {
 
   /** The time that the faults of a run with failovers need. A rehearsal cannot see the timeouts of a real server. */
   get failoverMicros(): Micros {
-    return failoverMicrosFor(this.#timeouts ?? []);
+    return failoverMicrosFor(this.#timeouts);
   }
 
   draw(streams: RandomStreams, targets: FaultTargets, profile: ActivityProfile): Fault[] {

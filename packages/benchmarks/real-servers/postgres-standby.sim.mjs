@@ -5,7 +5,7 @@ import { query } from './lib/postgres-client.mjs';
 export default defineScenario({
   name: 'postgres-standby',
   nodes: { db: [2, postgresServer({ sql: 'real-servers/lib/items.sql', replication: true })] },
-  faults: ['crash', 'partition', 'pause'],
+  faults: { kinds: ['crash', 'partition', 'pause'], timeouts: ['1s'] },
   test: { steps: 12 },
   workload: {
     add: ({ id, attempt }) => attempt(() => query('db1', 'insert into item values ($1)', [id])),

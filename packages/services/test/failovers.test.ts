@@ -24,14 +24,20 @@ function victimOf(fault: Fault): unknown {
 }
 
 it('every other seed takes away the servers that connect to each other, in turn and one at a time', async () => {
-  const plans = await drawOddSeeds();
+  const plans = await drawOddSeeds({ faults: { except: ['crash'] } });
   expect(plans.slice(0, 6).map(([first]) => victimOf(first!))).toEqual([0, 1, 2, 0, 1, 2]);
-  expect(new Set(plans.flat().map(({ kind }) => kind))).toEqual(new Set(['partition', 'crash', 'pause']));
+  expect(new Set(plans.flat().map(({ kind }) => kind))).toEqual(new Set(['partition', 'pause']));
   for (const faults of plans as { at: number; until: number }[][])
     for (const [position, { at, until }] of faults.entries()) {
       expect(until - at).toBeGreaterThanOrEqual(3.5 * SECOND);
       expect(at).toBeGreaterThan(faults[position - 1]?.until ?? 0);
     }
+});
+
+it('a member that is cut off from the others sometimes crashes before they have its data', async () => {
+  const plans = await drawOddSeeds();
+  const twice = plans.find(([first, second]) => second !== undefined && victimOf(first!) === victimOf(second));
+  expect(twice?.slice(0, 2).map(({ kind }) => kind)).toEqual(['partition', 'crash']);
 });
 
 it('failovers have only the kinds and the groups that the scenario allows', async () => {

@@ -18,10 +18,12 @@ const MAX_OUTAGES = 3;
 const OUTAGE_PERCENT = { least: 70, most: 85 };
 /** A leader that keeps its clients may go on serving them beside the next one. */
 const KEEPS_CLIENTS_PPM = 750_000;
+/** It then has data that no other member has. A manager that still reaches it acts only if it fails too. */
+const THEN_CRASHES_PPM = 400_000;
 
 /** Returns the time that the faults of such a run need. A single outage then lasts twice as long as each timeout. */
-export function failoverMicrosFor(timeouts: readonly Micros[]): Micros {
-  return MAX_OUTAGES * Math.max(MIN_SLOT_MICROS, ...timeouts);
+export function failoverMicrosFor(timeouts: readonly Micros[] = [MIN_SLOT_MICROS]): Micros {
+  return Math.max(MIN_SLOT_MICROS, MAX_OUTAGES * Math.max(0, ...timeouts));
 }
 
 /** `turn` counts these runs, and chooses the first member. `kinds` is not empty, and neither is `targets.replicated`. */
@@ -38,7 +40,7 @@ export function drawFailovers(
   const mostOutages = Math.max(1, Math.min(MAX_OUTAGES, Math.floor(endMicros / MIN_SLOT_MICROS)));
   const victims = [first, ...shuffled(random, later)].slice(0, random.int(1, mostOutages));
   const slotMicros = Math.floor(endMicros / victims.length);
-  return victims.map((victim, position) => {
+  const outages = victims.map((victim, position): Fault => {
     const until = (position + 1) * slotMicros;
     const at = until - Math.floor((slotMicros * random.int(OUTAGE_PERCENT.least, OUTAGE_PERCENT.most)) / 100);
     const kind = random.pick(kinds);
@@ -46,4 +48,12 @@ export function drawFailovers(
     const groups: NodeId[][] = [[victim], members.filter((node) => node !== victim)];
     return { kind, groups, ...(!random.chance(KEEPS_CLIENTS_PPM) && { othersJoin: 1 }), at, until };
   });
+  return kinds.includes('crash') ? outages.flatMap((outage) => [outage, ...drawLateCrash(random, outage)]) : outages;
+}
+
+/** May crash a member for the second half of a partition in which it keeps its clients. */
+function drawLateCrash(random: RandomStream, outage: Fault): Fault[] {
+  if (outage.kind !== 'partition' || outage.othersJoin !== undefined || !random.chance(THEN_CRASHES_PPM)) return [];
+  const until = outage.until!;
+  return [{ kind: 'crash', nodes: outage.groups[0]!, at: Math.floor((outage.at + until) / 2), until }];
 }
