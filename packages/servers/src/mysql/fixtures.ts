@@ -68,7 +68,7 @@ function triggerOf({ database, name, columns }: Table, event: 'insert' | 'update
 
 /** Returns an expression whose result is the value in SQL. */
 function literalOf(value: string, type: string): string {
-  if (BINARY_TYPE.test(type)) return `coalesce(concat('x', quote(hex(${value}))), 'NULL')`;
+  if (BINARY_TYPE.test(type)) return `if(${value} is null, 'NULL', concat('x', quote(hex(${value}))))`;
   if (type === 'bit') return `coalesce(${value} + 0, 'NULL')`;
   const inUtc = type === 'timestamp' ? `convert_tz(${value}, @@time_zone, '+00:00')` : value;
   return `quote(convert(${inUtc} using utf8mb4))`;
