@@ -15,6 +15,7 @@ enum { MAX_SEGMENTS = 64, STACK_ALIGNMENT = 16, RANDOM_BYTES = 16 };
 struct program {
   /* The path that the server has asked for, and the one that the kernel has got. */
   const char *name, *real_name;
+  bool is_script;
   /* A copy of the kernel's stack: the number of arguments, pointers to strings, the auxiliary vector, the strings. */
   uint64_t *words;
   address_t old_stack;
@@ -77,7 +78,7 @@ static address_t push(struct program *program, const void *bytes, size_t length)
 /* The kernel passes the real path of a script to its interpreter. */
 static address_t push_string(struct program *program, address_t old_address) {
   const char *text = (char *)program->words + (old_address - program->old_stack);
-  if (strcmp(text, program->real_name) == 0) text = program->name;
+  if (program->is_script && strcmp(text, program->real_name) == 0) text = program->name;
   return push(program, text, strlen(text) + 1);
 }
 
@@ -92,7 +93,7 @@ static uint64_t adapt_auxiliary(struct program *program, uint64_t type, uint64_t
     case AT_PHDR:
     case AT_ENTRY: return value + program->program_shift;
     case AT_BASE: return value + program->linker_shift;
-    case AT_EXECFN:
+    case AT_EXECFN: return push(program, program->name, strlen(program->name) + 1);
     case AT_PLATFORM: return push_string(program, value);
     case AT_RANDOM: return push_random(program);
     case AT_HWCAP2: return value & ~ARCH_HIDDEN_FEATURES;
@@ -142,6 +143,11 @@ static void prepare_program(struct program *program) {
   free(program->words);
 }
 
+static bool is_running(const struct path *path) {
+  char real[PATH_MAX] = "";
+  return readlink(real_process_path("exe"), real, sizeof real - 1) > 0 && strcmp(real, path->real) == 0;
+}
+
 long on_execve(address_t name, address_t arguments, address_t environment) {
   struct process *process = current->process;
   if (current->tid != process->pid) return refuse("execve in another thread than the first");
@@ -150,7 +156,7 @@ long on_execve(address_t name, address_t arguments, address_t environment) {
   TRY(read_path(name, text));
   TRY(resolve_existing(AT_FDCWD, name, 0, &path));
   TRY(INJECT(SYS_execve, lend_path(&path), arguments, environment));
-  prepare_program(&(struct program){.name = text, .real_name = path.real});
+  prepare_program(&(struct program){.name = text, .real_name = path.real, .is_script = !is_running(&path)});
   close_descriptors_at_exec();
   process->inherited.heap_end = HEAP_ADDRESS;
   process->inherited.next_mapping = MAPPINGS_ADDRESS;

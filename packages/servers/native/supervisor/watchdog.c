@@ -12,7 +12,9 @@
 #include "tracee.h"
 
 enum { TICK_MICROS = 25000, TICKS_PER_BUSY = 10 };
-enum { FIRST_SUSPICION_MILLIS = 20, MAX_LOOP_STEPS = 250, COMPARED_STACK_BYTES = 512 };
+enum { FIRST_SUSPICION_MILLIS = 20, COMPARED_STACK_BYTES = 512 };
+/* Steps are slow. Their number grows with the time since the last progress, so they add little to a computation. */
+enum { STEPS_PER_MILLI = 10, MAX_LOOP_STEPS = 10000 };
 
 /* A loop that counts in other memory than this may be taken for one that waits. */
 struct state {
@@ -110,7 +112,8 @@ int look_for_loop(void) {
   bool has_cycled = false;
   /* An interrupt may arrive after the thread has gone on by itself. */
   if (stuck_millis < FIRST_SUSPICION_MILLIS) return STOP_INTERRUPT;
-  for (int step = 0; step < (has_cycled ? 2 : 1) * MAX_LOOP_STEPS; step += 1) {
+  int max_steps = MIN(STEPS_PER_MILLI * stuck_millis, MAX_LOOP_STEPS);
+  for (int step = 0; step < (has_cycled ? 2 : 1) * max_steps; step += 1) {
     int stop = resume(PTRACE_SINGLESTEP, 0);
     if (stop != SIGTRAP) return stop;
     struct state state = read_state();
