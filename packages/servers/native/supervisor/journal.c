@@ -21,12 +21,12 @@ static struct change *add_change(enum change_kind kind, ino_t inode) {
 /* ---- Bytes and lengths ---- */
 
 /* A server may write to a file that it has created without the permission to. */
-static int open_despite_mode(const char *real) {
+static int open_despite_mode(const char *real, int access) {
   struct stat status;
-  int fd = open(real, O_RDWR | O_CLOEXEC);
+  int fd = open(real, access | O_CLOEXEC);
   if (fd >= 0 || errno != EACCES || stat(real, &status) != 0) return fd;
   chmod(real, S_IRUSR | S_IWUSR);
-  fd = open(real, O_RDWR | O_CLOEXEC);
+  fd = open(real, access | O_CLOEXEC);
   chmod(real, status.st_mode);
   return fd;
 }
@@ -35,10 +35,21 @@ static struct dirty_file *find_dirty_file(const char *real, ino_t inode) {
   FOR_EACH(file, dirty_files)
     if (file->inode == inode) return file;
   struct dirty_file *file = allocate(sizeof *file);
-  *file = (struct dirty_file){.next = dirty_files, .inode = inode, .fd = open_despite_mode(real)};
+  *file = (struct dirty_file){.next = dirty_files, .inode = inode, .fd = open_despite_mode(real, O_RDONLY)};
   require(file->fd >= 0, "keep a file with unsynced writes open");
   dirty_files = file;
   return file;
+}
+
+void open_dirty_files_for_writing(void) {
+  FOR_EACH(file, dirty_files) {
+    char real[32];
+    snprintf(real, sizeof real, "/proc/self/fd/%d", file->fd);
+    int fd = open_despite_mode(real, O_RDWR);
+    require(fd >= 0, "open a file with unsynced writes");
+    close(file->fd);
+    file->fd = fd;
+  }
 }
 
 static struct change *add_file_change(enum change_kind kind, const char *real, ino_t inode, off_t length) {
@@ -97,7 +108,14 @@ static void add_entry(ino_t inode, const struct path *from, const struct path *t
   change->from = copy_path(from);
   change->to = copy_path(to);
   change->removed_mode = removed == NULL ? 0 : removed->status.st_mode;
+  change->removed_inode = removed == NULL ? 0 : removed->status.st_ino;
   if (has_backup(change)) require(link(removed->real, backup_path(change->number)) == 0, "keep a removed file");
+}
+
+int count_backups(ino_t inode) {
+  int count = 0;
+  for (size_t i = 0; i < change_count; i += 1) count += has_backup(&changes[i]) && changes[i].removed_inode == inode;
+  return count;
 }
 
 static void free_change(struct change *change) {

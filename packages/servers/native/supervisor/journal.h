@@ -44,6 +44,7 @@ struct change {
   char *from, *to;
   /* The mode of the file or directory that it has removed or replaced, or 0. Such a file has a backup. */
   mode_t removed_mode;
+  ino_t removed_inode;
 };
 
 /* Oldest first. */
@@ -67,6 +68,12 @@ long rename_with_journal(const struct path *from, const struct path *to);
 /* Returns what a sync covers that starts now. `status` is that of its file or directory, or NULL for everything. */
 struct sync_scope scope_of_sync(const struct stat *status);
 void make_durable(struct sync_scope scope);
+
+/* Until this, their descriptors are read-only, because Linux does not run a file that is open for writing. */
+void open_dirty_files_for_writing(void);
+
+/* Returns the number of hard links that the journal has to a file. */
+int count_backups(ino_t inode);
 
 /* Takes all changes for durable. */
 void clear_journal(void);

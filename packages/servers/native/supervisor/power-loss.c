@@ -75,6 +75,7 @@ static void redo_file_change(const struct change *change, struct extent sectors,
 
 /* Goes back to the durable bytes, and copies those of each surviving write on the way. Then repeats the survivors. */
 void lose_power(const char *survivals, size_t count, uint32_t seed) {
+  open_dirty_files_for_writing();
   if (count != change_count) fail(RECORD_FAILED, 0, "a power loss has %zu of %zu changes", count, change_count);
   struct extent *sectors = allocate(count * sizeof *sectors);
   for (size_t i = count; i-- > 0;) {

@@ -7,6 +7,7 @@
 #include <sys/sysmacros.h>
 
 #include "disk.h"
+#include "journal.h"
 #include "machine.h"
 #include "tracee.h"
 
@@ -64,6 +65,7 @@ static void describe_real_file(const struct path *path, struct stat *status) {
   status->st_blocks = howmany(status->st_size, SECTOR_BYTES);
   if (!is_writable(path->area)) status->st_uid = status->st_gid = 0;
   else if (!S_ISDIR(real->st_mode)) status->st_nlink = real->st_nlink;
+  if (path->area == AREA_DATA) status->st_nlink -= count_backups(real->st_ino);
 }
 
 long on_newfstatat(int directory_fd, address_t name, address_t status, int flags) {

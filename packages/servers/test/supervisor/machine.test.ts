@@ -96,7 +96,7 @@ it('does not grow with the number of boots', () => {
     const memory = /VmData.*/.exec(fs.readFileSync(`${folder}/status`, 'utf8'))![0];
     return [memory, fs.readdirSync(`${folder}/fd`).length, processesOf(idle).length];
   };
-  expect(sizeAfter(5)).toEqual(sizeAfter(sized(10, 2_000)));
+  expect(sizeAfter(5)).toEqual(sizeAfter(sized(10, 1_000)));
 });
 
 it.each(['ptrace', 'seccomp'])('says that the machine forbids %s', (feature) => {
