@@ -32,7 +32,14 @@ static int ticks_in_request;
 static int64_t last_total_millis = -1, busy_millis, stuck_millis;
 static int64_t suspicion_millis;
 
+/* Some servers wait in the same loops again and again, as MySQL does for each new thread. These are found sooner. */
+enum { MAX_KNOWN_LOOPS = 64, LOOP_BYTES = 32, FAST_TICK_MICROS = 1000, FAST_SUSPICION_MILLIS = 2 };
+static address_t known_loops[MAX_KNOWN_LOOPS];
+static int known_loop_count;
+
 static void note_tick(int signal) { is_tick_due = true; }
+
+static int tick_micros(void) { return known_loop_count == 0 ? TICK_MICROS : FAST_TICK_MICROS; }
 
 static void set_ticks(int micros) {
   sigaction(SIGALRM, &(struct sigaction){.sa_handler = note_tick}, NULL);
@@ -42,7 +49,7 @@ static void set_ticks(int micros) {
 
 void start_watchdog(void) {
   ticks_in_request = 0;
-  if (!is_ticking) set_ticks(TICK_MICROS);
+  if (!is_ticking) set_ticks(tick_micros());
 }
 
 void stop_watchdog(void) { set_ticks(0); }
@@ -54,7 +61,7 @@ void note_rest(void) {
 
 void note_progress(void) {
   stuck_millis = -1;
-  suspicion_millis = FIRST_SUSPICION_MILLIS;
+  suspicion_millis = known_loop_count == 0 ? FIRST_SUSPICION_MILLIS : FAST_SUSPICION_MILLIS;
 }
 
 static int64_t processor_millis_of(pid_t pid) {
@@ -88,7 +95,7 @@ void watch_running_thread(void) {
   is_tick_due = false;
   if (poll(&(struct pollfd){.fd = REQUESTS_FD}, 1, 0) > 0) quit();
   ticks_in_request += 1;
-  if (ticks_in_request % TICKS_PER_BUSY == 0) {
+  if (ticks_in_request % (TICKS_PER_BUSY * TICK_MICROS / tick_micros()) == 0) {
     reply(RECORD_BUSY, 0);
     flush_replies();
   }
@@ -107,11 +114,26 @@ static struct state read_state(void) {
   return state;
 }
 
+static bool is_in_known_loop(void) {
+  address_t address = ARCH_PC(read_registers());
+  for (int i = 0; i < known_loop_count; i += 1)
+    if (labs((long)(address - known_loops[i])) < LOOP_BYTES) return true;
+  return false;
+}
+
+static int remember_loop(void) {
+  if (known_loop_count < MAX_KNOWN_LOOPS && !is_in_known_loop()) {
+    known_loops[known_loop_count++] = ARCH_PC(read_registers());
+    set_ticks(FAST_TICK_MICROS);
+  }
+  return STOP_LOOP;
+}
+
 int look_for_loop(void) {
   struct state first, least;
   bool has_cycled = false;
   /* An interrupt may arrive after the thread has gone on by itself. */
-  if (stuck_millis < FIRST_SUSPICION_MILLIS) return STOP_INTERRUPT;
+  if (stuck_millis < FIRST_SUSPICION_MILLIS && !is_in_known_loop()) return STOP_INTERRUPT;
   int max_steps = MIN(STEPS_PER_MILLI * stuck_millis, MAX_LOOP_STEPS);
   for (int step = 0; step < (has_cycled ? 2 : 1) * max_steps; step += 1) {
     int stop = resume(PTRACE_SINGLESTEP, 0);
@@ -120,7 +142,7 @@ int look_for_loop(void) {
     if (step == 0) first = least = state;
     else has_cycled |= memcmp(&state, &first, sizeof state) == 0;
     int order = memcmp(&state, &least, sizeof state);
-    if (order == 0 && has_cycled) return STOP_LOOP;
+    if (order == 0 && has_cycled) return remember_loop();
     if (order < 0) least = state;
   }
   return STOP_INTERRUPT;
