@@ -1,7 +1,7 @@
 /** Removes the faults that a failure does not need, and makes the others shorter and smaller. */
-import { fieldsOf, type Fault, type Micros } from '@barksim/sim-core';
+import { fieldsOf, nodeKindOf, type Fault, type Micros } from '@barksim/sim-core';
 import { timesOf } from './earlier-times.ts';
-import { changePlan, type FailingRun, type Stage } from './failing-run.ts';
+import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 const SHORTEST_FAULT_MICROS = 1_000;
 const LATER_MICROS = [200_000, 1_000_000];
@@ -49,6 +49,23 @@ function variantsOf(fault: Fault): Fault[] {
     { ...fault, count: 8 * count },
     { ...fault, occurrence: occurrence + 3 },
   ];
+}
+
+/**
+ * Replaces power losses of real servers by kills. Such a server nearly always loses some unsynced writes, which the story
+ * would tell although the failure does not need them.
+ */
+export function* keepPower(start: FailingRun, { scenario }: StageContext): Stage {
+  let smallest = start;
+  for (const [position, fault] of start.plan.faults.entries()) {
+    if (fault.kind !== 'crash') continue;
+    const kinds = scenario.build(start.plan).nodes.map(({ program }) => nodeKindOf(program));
+    if (!fault.nodes.every((node) => typeof node === 'number' && kinds[node]!.isUnconfined === true)) continue;
+    const faults = smallest.plan.faults.with(position, { ...fault, kind: 'kill' });
+    // Clients notice a kill at once, and their retries add events.
+    smallest = (yield changePlan(smallest, { faults }, 2 * smallest.events)) ?? smallest;
+  }
+  return smallest;
 }
 
 /** `mayHalve` decides which faults get shorter. */

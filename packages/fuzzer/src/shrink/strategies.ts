@@ -14,7 +14,7 @@ import {
 import { startEarlier } from './earlier-times.ts';
 import { changePlan, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
 import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
-import { keepOneFault, removeFaults, simplifyFaults } from './fewer-faults.ts';
+import { keepOneFault, keepPower, removeFaults, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
 import { overlapWork, removeSortsOfWork, removeWork } from './less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
@@ -125,7 +125,7 @@ const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
         for (const stage of [overlapWork, replaceFaultsByChance, replaceFaultsByOne]) smallest = yield stage;
       }
       yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);
-      for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused]) yield stage;
+      for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused, keepPower]) yield stage;
     },
   ],
   patiencesMicros: [5 * SECOND, MINUTE],
