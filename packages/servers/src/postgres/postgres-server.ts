@@ -15,7 +15,7 @@ import { TemporaryPostgres } from './temporary-postgres.ts';
 
 /**
  * The real PostgreSQL 15 to 18, on virtual time. Port 5432. The user `postgres` connects without a password. It must be
- * installed, and runs only on Linux. A crash loses no write that the server has made, synced or not.
+ * installed, and runs only on Linux. A crash loses its unsynced writes, and it recovers from its log.
  *
  * Throws ScenarioError if an option is invalid. A missing server or a failing migration is an error of the first run.
  *

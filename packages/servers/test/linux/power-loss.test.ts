@@ -110,7 +110,7 @@ describe('a power loss', () => {
 
   it('says in the trace what it has undone', async () => {
     const lines: TraceLine[] = [];
-    const scenario = scenarioOf(['append a X; append a YZ; truncate a 1; remove folder/b'], [CRASH]);
+    const scenario = scenarioOf(['append a X; append a YZ; truncate a 1; mkdir c; remove folder/b; remove c'], [CRASH]);
     await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => void lines.push(line) }));
     expect(lines.find(({ kind }) => kind === 'lost-writes')!.fact).toMatchObject({
       writes: [

@@ -80,6 +80,22 @@ function summarize(changes: readonly UnsyncedChange[], outcomes: readonly Surviv
   return [
     ...changes.filter((_, at) => outcomes[at] === TORN).map((change) => ({ ...change, isTorn: true })),
     ...Array.from(bytesByName, ([name, bytes]) => ({ type: 'write', name, bytes }) as const),
-    ...lost.filter(({ type }) => type !== 'write'),
+    ...withoutTemporaryFiles(lost.filter(({ type }) => type !== 'write')),
   ];
+}
+
+/** Leaves out each creation that a deletion cancels. */
+function withoutTemporaryFiles(changes: readonly UnsyncedChange[]): Set<UnsyncedChange> {
+  const left = new Set(changes);
+  const creations = new Map<string, UnsyncedChange>();
+  for (const change of changes.filter((each) => each.type === 'entry')) {
+    if (change.from === null) {
+      creations.set(change.to!, change);
+      continue;
+    }
+    const creation = creations.get(change.from);
+    creations.delete(change.from);
+    if (creation !== undefined && change.to === null) for (const each of [creation, change]) left.delete(each);
+  }
+  return left;
 }
