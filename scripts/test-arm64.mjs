@@ -31,7 +31,9 @@ async function createProject() {
   fs.writeFileSync(path.join(PROJECT, 'run'), SCRIPT);
   runIn(PROJECT, ['npm', 'install', '--cpu=arm64', '--ignore-scripts', ...(await packPackages(['barksim'], MACHINE))]);
   runIn(PROJECT, [COMPILER, '-pthread', '-o', 'calls', path.join(CALL_TESTS, 'calls.c')]);
-  runIn(PROJECT, [ROLLDOWN, path.join(CALL_TESTS, 'compare-calls.ts'), '--platform', 'node', '-o', COMPARE_CALLS]);
+  const installed = fs.readdirSync(path.join(PROJECT, 'node_modules')).map((name) => `--external=${name}`);
+  const options = ['--platform', 'node', ...installed, '--no-codeSplitting', '-o', COMPARE_CALLS];
+  runIn(PROJECT, [ROLLDOWN, path.join(CALL_TESTS, 'compare-calls.ts'), ...options]);
 }
 
 const missing = [COMPILER, 'qemu-system-aarch64', 'cpio'].filter((name) => spawnSync(name, ['--version']).status !== 0);
