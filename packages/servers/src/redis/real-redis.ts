@@ -43,6 +43,8 @@ export interface RealRedisOptions {
 }
 
 const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
+/** On arm64, Redis looks for a bug of old kernels in `/proc/self/smaps`, and exits if it cannot. */
+const WITHOUT_KERNEL_TEST = ['--ignore-warnings', 'ARM64-COW-BUG'];
 const SOCKET = '../redis';
 /** A temporary server is alone. */
 const WITHOUT_REPLICAS = ['--min-replicas-to-write', '0'];
@@ -130,13 +132,13 @@ export function describeRedis(
         ...choice,
         ...(binary && { binary: path.resolve(base, binary) }),
       });
-      const network = ['--port', String(port), '--bind', '0.0.0.0', '--protected-mode', 'no'];
+      const basic = ['--port', String(port), '--bind', '0.0.0.0', '--protected-mode', 'no', ...WITHOUT_KERNEL_TEST];
       // The file says that this program has passed the test.
       cached(nameOfImage('redis', installation), () => {
-        runSelfTest({ installation, args: network, port }, EMPTY, SELF_TEST);
+        runSelfTest({ installation, args: basic, port }, EMPTY, SELF_TEST);
         return packImage(EMPTY);
       });
-      return { launch: { installation, args: [...network, ...args], port }, image: EMPTY };
+      return { launch: { installation, args: [...basic, ...args], port }, image: EMPTY };
     },
   };
 }
