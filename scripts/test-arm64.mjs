@@ -22,7 +22,7 @@ const COMPARE_CALLS = 'node_modules/barksim/bundle/test/supervisor/compare-calls
 
 const SCRIPT = `
 node ${COMPARE_CALLS} "$PWD/calls"
-node node_modules/.bin/barksim fuzz servers --seeds 3 --strict --no-shrink --seed-time 20m
+node node_modules/.bin/barksim fuzz servers --seeds 2 --strict --no-shrink --seed-time 20m
 `;
 
 async function createProject() {

@@ -12,7 +12,7 @@ const TIMEOUT_MILLIS = 3_600_000;
 
 /** Runs `/work/run` as an ordinary user, and prints its exit status. */
 const INIT = `#!/bin/sh
-export PATH=/usr/bin:/bin HOME=/tmp
+export PATH=/usr/bin:/bin HOME=/tmp TERM=dumb NO_COLOR=1
 busybox mount -t proc proc /proc
 busybox mount -t devtmpfs dev /dev
 busybox ip link set lo up
