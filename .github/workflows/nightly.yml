@@ -30,6 +30,7 @@ jobs:
           node-version: ${{ matrix.node }}
       - uses: mamba-org/setup-micromamba@v2
       - run: npm run install-test-tools -- --editor
+      - run: micromamba create --yes -c conda-forge -p ~/.barksim/mongodb mongodb
       - run: npm run fetch-oracles
       - run: npm run test:long
         env:
@@ -44,6 +45,21 @@ jobs:
       - uses: actions/checkout@v6
       - run: npm run install-test-tools -- --arm64
       - run: npm run -s test:arm64
+
+  real-servers:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+      - run: npm run install-test-tools
+      - uses: mamba-org/setup-micromamba@v2
+      - run: micromamba create --yes -c conda-forge -p ~/.barksim/mongodb mongodb
+      - run: npm run build
+      - name: Run 200 seeds of each server and cluster twice
+        run: node packages/benchmarks/dist/real-servers/main.js
 
   tests-of-node:
     runs-on: ubuntu-latest
@@ -161,6 +177,8 @@ jobs:
         with:
           node-version: 24
       - run: npm run install-test-tools
+      - uses: mamba-org/setup-micromamba@v2
+      - run: micromamba create --yes -c conda-forge -p ~/.barksim/mongodb mongodb
       - run: npm run -s test:applications
       - run: npm run -s pack
       - run: npm install --ignore-scripts --no-package-lock && npm test

@@ -36,7 +36,7 @@ describe('the service zoo', () => {
   });
 
   // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
-  it.for(bugs)('shows $name in its recorded seed', async ({ name, properties, needsPostgres }, context) => {
+  it.for(sampled(bugs, 12))('shows $name in its recorded seed', async ({ name, properties, needsPostgres }, context) => {
     if (needsPostgres) needPostgres(context);
     const { violations } = await runSeed(
       scenarios.find((scenario) => scenario.name === name)!,

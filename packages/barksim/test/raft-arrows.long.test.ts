@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { readContent } from './support/open-page.ts';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
@@ -14,7 +13,7 @@ const FAULTS = [
   ...[0, 1, 2].map((node) => ({ kind: 'pause', nodes: [node], at: 600_000 + node, until: 700_000 })),
 ];
 
-const TRANSPORTS = sampled(['http', 'tcp', 'grpc'], 1);
+const TRANSPORTS = ['http', 'tcp', 'grpc'];
 
 it.each(TRANSPORTS)('a failure over %s names its faults, and the messages on its arrows', async (name) => {
   const at = (file: string): string => path.join(workingDirectory(), file);
