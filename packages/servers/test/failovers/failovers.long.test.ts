@@ -1,8 +1,9 @@
 /** What the default faults find in replicated servers. No scenario names a fault. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { needPostgres, needRedis } from '../installed-servers.ts';
-import { run } from '../postgres/run-sql.ts';
+// It chooses the cache of the tests.
+import '../postgres/run-sql.ts';
 import { minReplicas, sentinel } from './sentinel.sim.ts';
 import { promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';
 
@@ -12,7 +13,7 @@ const LONG = { timeout: 1_800_000 };
 async function search(scenario: Scenario): Promise<{ problem?: string; promotions: number }> {
   let promotions = 0;
   for (let seed = 1; seed <= 100; seed += 1) {
-    const { verdict, violations, remarks, coverage } = (await run(scenario, String(seed))).report;
+    const { verdict, violations, remarks, coverage } = await callFromEventLoop(() => runSeed(scenario, String(seed)));
     promotions += coverage['database/promotion'] ?? 0;
     if (verdict !== 'pass' || remarks.length > 0)
       return { problem: `seed ${seed}: ${[...violations, ...remarks][0]?.seen ?? verdict}`, promotions };
