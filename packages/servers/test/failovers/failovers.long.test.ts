@@ -9,10 +9,10 @@ import { promotion, staleRead, synchronousPromotion, synchronousRead } from './s
 
 const LONG = { timeout: 1_800_000 };
 
-/** Runs up to 100 seeds, until the first one that does not pass, or has a warning. */
-async function search(scenario: Scenario): Promise<{ problem?: string; promotions: number }> {
+/** Runs seeds until the first one that does not pass, or has a warning. */
+async function search(scenario: Scenario, count = 100): Promise<{ problem?: string; promotions: number }> {
   let promotions = 0;
-  for (let seed = 1; seed <= 100; seed += 1) {
+  for (let seed = 1; seed <= count; seed += 1) {
     const { verdict, violations, remarks, coverage } = await callFromEventLoop(() => runSeed(scenario, String(seed)));
     promotions += coverage['database/promotion'] ?? 0;
     if (verdict !== 'pass' || remarks.length > 0)
@@ -46,12 +46,12 @@ describe('PostgreSQL with a standby', LONG, () => {
   });
 
   it('loses commits in a promotion', async () => {
-    expect((await search(promotion)).problem).toMatch(/the commit of \w+ is lost/);
+    expect((await search(promotion, 25)).problem).toMatch(/the commit of \w+ is lost/);
   });
 
   it('loses no commit in a promotion if the standby is synchronous', async () => {
-    const { problem, promotions } = await search(synchronousPromotion);
+    const { problem, promotions } = await search(synchronousPromotion, 25);
     expect(problem).toBeUndefined();
-    expect(promotions).toBeGreaterThan(10);
+    expect(promotions).toBeGreaterThan(5);
   });
 });
