@@ -32,12 +32,16 @@ const OPEN_TRANSACTIONS = [
   { $currentOp: { allUsers: true, idleSessions: true } },
   { $project: { lsid: 1, txnNumber: '$transaction.parameters.txnNumber' } },
 ];
+/** A long query reads the clock often, which takes virtual time. The clock of the server then runs ahead. */
+const MONITOR_PATIENCE_MICROS: Micros = 20 * MILLISECOND;
 /** Their collections belong to the server. */
 const SYSTEM_DATABASES = ['config', 'local'];
 
 export class MongoProtocol implements Protocol {
-  /** As on a disk in the cloud, when it is busy. */
-  readonly maxSyncMicros = 10 * MILLISECOND;
+  /** A commit may wait for several syncs. */
+  readonly maxSyncMicros = 4 * MILLISECOND;
+  /** Many threads wake every 100 ms, and one polls for a second after each write. */
+  readonly timerSlackMicros = 500 * MILLISECOND;
   readonly waitsForClient = true;
   readonly headStartMicros = 3 * SECOND;
   readonly watch: DatabaseWatch<MongoSession, Aggregation>;
@@ -54,7 +58,8 @@ export class MongoProtocol implements Protocol {
     this.#database = server.database;
     this.#link = link;
     this.#host = host;
-    this.#monitor = new Monitor(link, { onSecret: (value) => host.probe.noteSecret(value) });
+    this.#monitor = new Monitor(link, {
+ waitUntil: (isDone) => link.runUntil(isDone, MONITOR_PATIENCE_MICROS), onSecret: (value) => host.probe.noteSecret(value) });
     this.#checkReader = new CheckReader(this.#monitor, server.database, server.isReplicaSet);
     const checks = new QueryChecks(server, (query) => this.#checkReader.answer(query), host);
     this.watch = new DatabaseWatch(checks, host, previous);
@@ -115,7 +120,8 @@ export class MongoProtocol implements Protocol {
 
   query(link: ServerLink, text: string): string[] {
     const command = text === 'db.getCollectionNames()' ? { listCollections: 1, nameOnly: true } : parseQuery(text);
-    const documents = new Monitor(link).list(this.#database, command);
+    const monitor = new Monitor(link, { waitUntil: (isDone) => link.runUntil(isDone, SECOND) });
+ const documents = monitor.list(this.#database, command);
     if (typeof documents === 'string') return [documents];
     return [...documents.map((document) => formatValue(document, LONG)), `(${countDocuments(documents.length)})`];
   }

@@ -27,6 +27,11 @@ export interface Protocol extends Partial<DataSource> {
    * start. It reaches no other node meanwhile.
    */
   readonly headStartMicros?: Micros | undefined;
+  /**
+   * For a server that polls. Its timers may fire late by an eighth of the time since its last input, and at most by this much.
+   * Several of them then share one event.
+   */
+  readonly timerSlackMicros?: Micros;
   /** The error that a new connection gets from a server without a free slot. */
   readonly refusal?: string;
   /**

@@ -22,6 +22,9 @@ const EVENTS_PER_BOOT = 200;
 const EVENTS_PER_SESSION = 20;
 const EVENTS_PER_INPUT = 2;
 
+/** See `Protocol.timerSlackMicros`. */
+const SILENCE_PER_SLACK = 8;
+
 const lastProtocols = new WeakMap<ServerTape, Protocol>();
 
 /** A simulated socket that has a connection of the server. */
@@ -53,6 +56,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** The clocks of the server are this far behind those of the node, during its head start. */
   #lagMicros: Micros = 0;
   #lastMicros: Micros = -Infinity;
+  /** The time of the last input other than a tick, or of the end of the boot. */
+  #lastInputMicros: Micros = 0;
   readonly #bootSeed: number;
   readonly #syncRandom: RandomStream;
   /** Stays the same until a sync has used it. Other requests, such as the queries of checks, then change no sync. */
@@ -81,12 +86,13 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   handle(input: RelayInput): RelayAction[] {
     if (this.#hasExited) return [];
     this.#host.probe.countWork(EVENTS_PER_INPUT);
+    if (input.type !== 'tick' || !this.#isReady) this.#endSilence();
     this.#carryOut(input);
     const isReady = this.#checkReady();
     const protocolMicros = isReady ? this.protocol.afterInput?.(input.type === 'tick') : undefined;
     this.#openNewPorts();
-    const { exit, wakeMicros } = this.#link;
-    if (exit === undefined) this.#tickAt(Math.min(protocolMicros ?? Infinity, wakeMicros ?? Infinity));
+    const { exit } = this.#link;
+    if (exit === undefined) this.#tickAt(Math.min(protocolMicros ?? Infinity, this.#nextTickMicros()));
     else this.#exit(exit);
     return this.#actions.splice(0);
   }
@@ -116,8 +122,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       case 'boot':
         return this.#boot();
       case 'tick':
-        if ((link.wakeMicros ?? Infinity) <= this.#host.monotonicMicros()) link.tick();
-        return;
+        return this.#tickIfDue();
       case 'stop':
         return link.signal(this.protocol.stopSignal ?? 'SIGTERM');
       case 'terminate-sessions':
@@ -153,6 +158,23 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       this.#openPorts.add(port);
       this.#actions.push({ type: 'listen', port });
     }
+  }
+
+  #tickIfDue(): void {
+    if ((this.#link.wakeMicros ?? Infinity) <= this.#host.monotonicMicros()) this.#link.tick();
+  }
+
+  /** Late timers fire before an input, so that it finds the server up to date. */
+  #endSilence(): void {
+    this.#lastInputMicros = this.#host.monotonicMicros();
+    if (this.protocol.timerSlackMicros !== undefined) this.#tickIfDue();
+  }
+
+  #nextTickMicros(): Micros {
+    const nowMicros = this.#host.monotonicMicros();
+    const shareMicros = Math.floor((nowMicros - this.#lastInputMicros) / SILENCE_PER_SLACK);
+    const slackMicros = Math.min(shareMicros, this.protocol.timerSlackMicros ?? 0);
+    return Math.max(this.#link.wakeMicros ?? Infinity, nowMicros + slackMicros);
   }
 
   #tickAt(micros: Micros): void {
