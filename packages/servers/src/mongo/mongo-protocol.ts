@@ -59,7 +59,9 @@ export class MongoProtocol implements Protocol {
     this.#link = link;
     this.#host = host;
     this.#monitor = new Monitor(link, {
- waitUntil: (isDone) => link.runUntil(isDone, MONITOR_PATIENCE_MICROS), onSecret: (value) => host.probe.noteSecret(value) });
+      waitUntil: (isDone) => link.runUntil(isDone, MONITOR_PATIENCE_MICROS),
+      onSecret: (value) => host.probe.noteSecret(value),
+    });
     this.#checkReader = new CheckReader(this.#monitor, server.database, server.isReplicaSet);
     const checks = new QueryChecks(server, (query) => this.#checkReader.answer(query), host);
     this.watch = new DatabaseWatch(checks, host, previous);
@@ -121,7 +123,7 @@ export class MongoProtocol implements Protocol {
   query(link: ServerLink, text: string): string[] {
     const command = text === 'db.getCollectionNames()' ? { listCollections: 1, nameOnly: true } : parseQuery(text);
     const monitor = new Monitor(link, { waitUntil: (isDone) => link.runUntil(isDone, SECOND) });
- const documents = monitor.list(this.#database, command);
+    const documents = monitor.list(this.#database, command);
     if (typeof documents === 'string') return [documents];
     return [...documents.map((document) => formatValue(document, LONG)), `(${countDocuments(documents.length)})`];
   }
