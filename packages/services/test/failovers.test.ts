@@ -27,7 +27,7 @@ it('every other seed takes away the servers that connect to each other, in turn 
   const plans = await drawOddSeeds({ faults: { except: ['crash'] } });
   expect(plans.slice(0, 6).map(([first]) => victimOf(first!))).toEqual([0, 1, 2, 0, 1, 2]);
   expect(new Set(plans.flat().map(({ kind }) => kind))).toEqual(new Set(['partition', 'pause']));
-  for (const faults of plans as { at: number; until: number }[][])
+  for (const faults of plans as (readonly { at: number; until: number }[])[])
     for (const [position, { at, until }] of faults.entries()) {
       expect(until - at).toBeGreaterThanOrEqual(3.5 * SECOND);
       expect(at).toBeGreaterThan(faults[position - 1]?.until ?? 0);
