@@ -134,10 +134,12 @@ describe('a failure file', () => {
 
   it('replays on a machine that forbids ptrace, where a campaign is one error', async () => {
     const [whole] = await failuresOf('race');
-    const env = { LD_PRELOAD: inProject('forbid-ptrace.so') };
-    execFileSync('cc', ['-shared', '-fPIC', '-o', env.LD_PRELOAD, path.join(PACKAGE, 'test/support/forbid-ptrace.c')]);
+    const source = path.join(PACKAGE, 'test/support/forbid-ptrace.c');
+    execFileSync('cc', ['-shared', '-fPIC', '-o', inProject('forbid-ptrace.so'), source]);
+    // This path cannot contain spaces.
+    const env = { LD_PRELOAD: './forbid-ptrace.so' };
     expect(await replay(whole, env)).toMatchObject({ outcome: 'reproduced' });
-    const ended = await barksim(['fuzz', 'race', '--workers', '2'], { env });
+    const ended = await barksim(['fuzz', 'race', '--seeds', '4', '--workers', '2'], { env });
     expect(statusWithOnly('this machine forbids ptrace', ended)).toBe(2);
   });
 

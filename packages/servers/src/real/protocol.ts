@@ -35,8 +35,8 @@ export interface Protocol extends Partial<DataSource> {
   /** The error that a new connection gets from a server without a free slot. */
   readonly refusal?: string;
   /**
-   * Whether the boot has ended. Until then, the main port of the node stays closed, and syncs take no time. It is called once
-   * the server listens on its main port, and may use the link. Default: true.
+   * Whether the boot has ended. Until then, the main port of the node stays closed, and syncs take no time. It is
+   * called once the server listens on its main port, and may use the link. Default: true.
    */
   isReady?(): boolean;
   /** Follows a connection of the node `client`. */

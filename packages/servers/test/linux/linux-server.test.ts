@@ -1,4 +1,5 @@
 /** `linuxServer` and the relay, with `line-server.c` as the program. */
+import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
@@ -100,7 +101,7 @@ describe('a Linux program', () => {
   });
 
   it('is an error of the harness if two runs differ, which says where', async () => {
-    const file = path.join(folder, 'changing');
+    const file = path.join(path.dirname(command), 'changing');
     const scenario = scenarioOf(`await ask('read ${file}')`);
     fs.writeFileSync(file, 'first');
     await run(scenario);
