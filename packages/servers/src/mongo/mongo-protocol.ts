@@ -74,6 +74,7 @@ export class MongoProtocol implements Protocol {
   openSession(client: string): Session {
     const own = this.#addSession(client);
     const running = new Map<MongoCommand, MongoSession>();
+    let isClosed = false;
     const onCommand = (command: MongoCommand): void => {
       if (command.role !== 'hello' && command.role !== 'login') running.set(command, this.#begin(command, own));
     };
@@ -89,10 +90,14 @@ export class MongoProtocol implements Protocol {
       onSecret: (value) => this.#host.probe.noteSecret(value),
     });
     return {
-      onInput: (bytes) => conversation.fromClient(bytes),
+      onInput: (bytes) => {
+        // A command that was in flight when the server closed the connection never runs.
+        if (!isClosed) conversation.fromClient(bytes);
+      },
       onData: (bytes) => conversation.fromServer(bytes),
       adaptOutput: renamingMember(this.#host.name),
       onClose: () => {
+        isClosed = true;
         for (const [command, session] of running) session.end(command, undefined);
         this.watch.tellBatches();
         this.watch.sessions.delete(own);
