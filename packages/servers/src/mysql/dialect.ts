@@ -1,6 +1,6 @@
 /** The queries and error numbers with which barksim watches MariaDB and MySQL. Both get the same ones. */
 import type { IdVariant } from '@barksim/services/internal';
-import { SECOND } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import type { SqlStatement } from '@barksim/wire';
 import {
   encodeLogin,
@@ -52,13 +52,13 @@ export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   isReady: (monitor) => monitor.ask('do 1') !== undefined,
   refusal: encodeRefusal(1040, 'Too many connections'),
   terminateSession: ({ pid = 0 }, _link, monitor) => void monitor.ask(`kill ${pid}`),
+  patienceMicros: 100 * MILLISECOND,
   deadlockCode: '1213',
   causeOf: ({ code }) =>
     DATA_ERRORS.includes(code) ? 'data' : UNDEFINED_OBJECT.includes(code) ? 'missing' : 'invalid',
-  findWaits: (monitor, waiting, all) => [
-    ...findRowLockWaits(monitor, all),
-    ...waiting.flatMap((session) => findAdvisoryWaits(monitor, session)),
-  ],
+  databaseOfWaits: 'mysql',
+  findWaits: (monitor, waiting, all) =>
+    findRowLockWaits(monitor, all)?.concat(waiting.flatMap((session) => findAdvisoryWaits(monitor, session))),
   locksNamedBy,
   findLocks,
   listTables: LIST_TABLES,
@@ -74,9 +74,10 @@ export function quoteText(text: string): string {
   return `'${withBackslashes(text)}'`;
 }
 
-function findRowLockWaits(monitor: Asker, sessions: readonly SessionState[]): LockWait[] {
+function findRowLockWaits(monitor: Asker, sessions: readonly SessionState[]): LockWait[] | undefined {
   if (sessions.filter(({ transaction }) => transaction !== undefined).length < 2) return [];
-  const report = monitor.ask('show engine innodb status')?.results[0]?.rows[0]?.at(-1) ?? '';
+  const report = monitor.ask('show engine innodb status')?.results[0]?.rows[0]?.at(-1);
+  if (typeof report !== 'string') return undefined;
   // The report quotes statements, which may make it binary.
   return readRowLockWaits(report.startsWith('\\x') ? Buffer.from(report.slice(2), 'hex').toString() : report);
 }

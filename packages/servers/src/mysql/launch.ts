@@ -70,6 +70,9 @@ const DEFAULTS_OF_MYSQL: Settings = {
   tls_version: '',
   mysqlx: 'OFF',
   innodb_log_writer_threads: false,
+  // As in MariaDB, pages stay in memory until the log needs their room.
+  innodb_idle_flush_pct: 0,
+  innodb_max_dirty_pages_pct_lwm: 0,
 };
 
 /** Returns the settings that keep the files small, because each run restores them. They also apply to their creation. */

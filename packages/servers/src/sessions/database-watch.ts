@@ -35,6 +35,8 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
   #transactionCount = 0;
   /** Set if a transaction has ended since the last checks. */
   #describeLastEnd: (() => TransactionEnd) | undefined = undefined;
+  /** The end after which a check has got no reply. It is the cause of what the next checks find. */
+  #describeUncheckedEnd: (() => TransactionEnd) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 
   /** `previous` is the protocol of the node's last life. */
@@ -69,7 +71,9 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
     if (describeCause === undefined && !mayHaveCommitted && nowMicros < this.#nextCheckMicros) return false;
     this.#describeLastEnd = undefined;
     this.#nextCheckMicros = nowMicros + CHECK_INTERVAL;
-    this.checks.run(describeCause);
+    const describeEnd = describeCause ?? this.#describeUncheckedEnd;
+    this.checks.run(describeEnd);
+    this.#describeUncheckedEnd = this.checks.hasMissedReply ? describeEnd : undefined;
     return true;
   }
 }

@@ -42,6 +42,8 @@ export class QueryChecks<Query> {
   readonly problemsAtTheEnd = new Map<string, string | undefined>();
   /** The databases in which clients have run statements. */
   readonly usedDatabases = new Set<string>();
+  /** Whether a query of the last `run` has got no reply. */
+  hasMissedReply = false;
   /** The errors of the checks whose tables did not exist when they last ran. */
   readonly #missing = new Map<string, string>();
   readonly #server: CheckedServer<Query>;
@@ -65,6 +67,7 @@ export class QueryChecks<Query> {
    */
   run(describeCause: (() => TransactionEnd) | undefined): void {
     const { always, eventually } = this.#server;
+    this.hasMissedReply = false;
     for (const [name, check] of Object.entries(always)) {
       const { problem, isDecided } = this.#ask(name, check.query);
       const cause = problem === undefined ? undefined : describeCause?.();
@@ -94,6 +97,7 @@ export class QueryChecks<Query> {
     if (answer.type !== 'no-reply') this.#missing.delete(name);
     switch (answer.type) {
       case 'no-reply':
+        this.hasMissedReply = true;
         return { problem: `${subject} gets no reply, because of a lock or a full server`, isDecided: false };
       case 'no-rows':
         return { problem: undefined, isDecided: true };

@@ -1,5 +1,6 @@
 /** The differences between SQL servers while a run goes on. Sessions are identified by their `pid`. */
 import type { IdVariant } from '@barksim/services/internal';
+import type { Micros } from '@barksim/sim-core';
 import type { ConversationEvents, SqlBatch, SqlConversation, SqlError, SqlStatement } from '@barksim/wire';
 import type { Protocol } from '../real/protocol.ts';
 import type { ServerLink } from '../real/server-link.ts';
@@ -48,12 +49,16 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   readonly refusal: string;
   terminateSession(session: { connection: number; pid: number | undefined }, link: ServerLink, monitor: Asker): void;
 
+  /** A query that needs no lock may still wait this long, for the syncs of other threads. Default: 0. */
+  readonly patienceMicros?: Micros;
   readonly deadlockCode: string;
   /** Classifies the error of a check. */
   causeOf(error: SqlError): ErrorCause;
 
-  /** `waiting` are those of `all` sessions that run a statement. */
-  findWaits(monitor: Asker, waiting: readonly SessionState[], all: readonly SessionState[]): LockWait[];
+  /** Gives `findWaits` a monitor of its own in this database, so that a late reply holds up no check. */
+  readonly databaseOfWaits?: string;
+  /** `waiting` are those of `all` sessions that run a statement. Returns undefined if the last result still counts. */
+  findWaits(monitor: Asker, waiting: readonly SessionState[], all: readonly SessionState[]): LockWait[] | undefined;
   /** Returns a name for each advisory lock that the statement may take beyond the end of its transaction. */
   locksNamedBy(statement: SqlStatement): readonly string[];
   /** Returns the advisory locks that are held, or undefined without a reply. `names` are those of `locksNamedBy`. */

@@ -17,6 +17,8 @@ export class Monitor implements Asker {
   readonly #onSecret: (value: string) => void;
   /** Undefined until the first query, and after the server has ended the session. */
   #session: MonitorSession | undefined = undefined;
+  /** The last query that has got no reply at once. */
+  #late: SqlBatch | undefined = undefined;
 
   /** `onSecret` gets the values of secret columns. */
   constructor(dialect: Dialect, link: ServerLink, database: string, onSecret: (value: string) => void = () => {}) {
@@ -26,13 +28,31 @@ export class Monitor implements Asker {
     this.#onSecret = onSecret;
   }
 
-  ask(sql: string): SqlBatch | undefined {
+  /** An asker for queries that cannot be repeated later. It may move the clock of the server ahead of that of its node. */
+  get patient(): Asker {
+    return { ask: (sql) => this.ask(sql, this.#dialect.patienceMicros) };
+  }
+
+  /** Returns true once after a query has succeeded too late for its caller, who should then ask again. */
+  takeLateReply(): boolean {
+    const late = this.#late;
+    if (late === undefined || this.#session?.conversation.isClientsTurn !== true) return false;
+    this.#late = undefined;
+    return late.error === undefined;
+  }
+
+  ask(sql: string, patienceMicros = 0): SqlBatch | undefined {
     const session = this.#session ?? this.#open();
-    while (session.conversation.isClientsTurn) {
+    const isIdle = (): boolean => session.conversation.isClientsTurn;
+    const awaitTurn = (): boolean => (patienceMicros === 0 ? isIdle() : this.#link.runUntil(isIdle, patienceMicros));
+    while (awaitTurn()) {
       session.login ??= this.#dialect.encodeLogin(this.#database, session.conversation);
       const step = session.login.shift();
-      if (step === undefined) return this.#send(session, this.#dialect.encodeQuery(sql));
-      this.#send(session, step);
+      const batch = this.#send(session, step ?? this.#dialect.encodeQuery(sql));
+      if (step !== undefined) continue;
+      if (awaitTurn()) return batch;
+      this.#late = batch;
+      break;
     }
     return undefined;
   }
@@ -56,6 +76,6 @@ export class Monitor implements Asker {
     conversation.fromClient(bytes);
     const batch = conversation.pending.at(-1);
     this.#link.send(connection, bytes);
-    return conversation.isClientsTurn ? batch : undefined;
+    return batch;
   }
 }

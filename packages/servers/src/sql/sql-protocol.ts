@@ -30,6 +30,7 @@ export class SqlProtocol implements Protocol {
   readonly #link: ServerLink;
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
+  readonly #monitorOfWaits: Monitor;
   /** By database. */
   readonly #monitors = new Map<string, Monitor>();
   readonly #deadlocks: Deadlocks;
@@ -48,6 +49,7 @@ export class SqlProtocol implements Protocol {
     this.#link = link;
     this.#host = host;
     this.#monitor = this.#monitorOf(database);
+    this.#monitorOfWaits = this.#monitorOf(dialect.databaseOfWaits ?? database);
     this.#deadlocks = new Deadlocks(host);
     const checks = new QueryChecks(server, (sql) => answerOf(this.#monitor.ask(sql), dialect), host);
     this.watch = new DatabaseWatch(checks, host, previous);
@@ -82,16 +84,17 @@ export class SqlProtocol implements Protocol {
   afterInput(isTick: boolean): Micros | undefined {
     const { watch } = this;
     watch.tellBatches();
-    if (this.#hasNewStatement || watch.hasNewEnd) this.#findBlockers();
+    const areChecksLate = this.#monitor.takeLateReply();
+    if (this.#monitorOfWaits.takeLateReply() || this.#hasNewStatement || watch.hasNewEnd) this.#findBlockers();
     // A procedure or a list of statements can commit several times. Each sync ends in a tick.
-    const hasChecked = watch.runDueChecks(isTick && [...watch.sessions].some(mayWait));
+    const hasChecked = watch.runDueChecks(areChecksLate || (isTick && [...watch.sessions].some(mayWait)));
     if (hasChecked && this.#namedLocks.size > 0) this.#findLocks();
     watch.tellBatches();
     return watch.wakeMicros;
   }
 
   query(link: ServerLink, text: string): string[] {
-    const batch = new Monitor(this.#dialect, link, this.#database).ask(text);
+    const batch = new Monitor(this.#dialect, link, this.#database).patient.ask(text);
     return batch === undefined
       ? ['no reply: the server is starting or full, or the query would wait']
       : formatBatch(batch);
@@ -101,7 +104,7 @@ export class SqlProtocol implements Protocol {
   readTables(variant: IdVariant): Tables | string {
     const tables: Record<string, readonly Row[]> = {};
     for (const database of this.#listDatabases()) {
-      const found = readTables(this.#dialect, this.#monitorOf(database), variant);
+      const found = readTables(this.#dialect, this.#monitorOf(database).patient, variant);
       if (typeof found === 'string') return found;
       const prefix = database === this.#database ? '' : `${database}.`;
       for (const [name, rows] of Object.entries(found)) tables[prefix + name] = rows;
@@ -110,7 +113,7 @@ export class SqlProtocol implements Protocol {
   }
 
   shiftIds(variant: IdVariant): void {
-    for (const database of this.#listDatabases()) this.#dialect.shiftIds(this.#monitorOf(database), variant);
+    for (const database of this.#listDatabases()) this.#dialect.shiftIds(this.#monitorOf(database).patient, variant);
   }
 
   noteFailedRace(): void {
@@ -135,7 +138,10 @@ export class SqlProtocol implements Protocol {
     const sessions = [...this.watch.sessions];
     const waiting = sessions.filter(mayWait);
     const waits =
-      waiting.length === 0 || sessions.length < 2 ? [] : this.#dialect.findWaits(this.#monitor, waiting, sessions);
+      waiting.length === 0 || sessions.length < 2
+        ? []
+        : this.#dialect.findWaits(this.#monitorOfWaits, waiting, sessions);
+    if (waits === undefined) return;
     for (const session of waiting) {
       const blockers = waits.flatMap(({ waiter, holder }) => (waiter === session.pid ? this.#sessionsOf(holder) : []));
       const added = blockers.filter((blocker) => !session.blockers.includes(blocker));
