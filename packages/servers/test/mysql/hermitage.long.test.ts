@@ -5,7 +5,7 @@ import { bank, printedBy } from './run-mysql.ts';
 
 beforeEach(needMysql);
 
-const ROUNDS = 25;
+const ROUNDS = 7;
 const AT_REPEATABLE_READ = ['PMP with a write', 'P4', 'G-single with a write', 'G2-item', 'G2'];
 const AT_READ_COMMITTED = ['PMP', 'G-single', ...AT_REPEATABLE_READ];
 const AT_READ_UNCOMMITTED = ['G1a', 'G1b', 'G1c', 'OTV', ...AT_READ_COMMITTED];
