@@ -2,6 +2,7 @@
 export {
   etcdServer,
   kafkaServer,
+  linuxServer,
   loadBalancer,
   mongoServer,
   mysqlServer,
