@@ -297,6 +297,9 @@ importers:
         specifier: 8.23.3
         version: 8.23.3
     devDependencies:
+      '@nats-io/transport-node':
+        specifier: 3.5.0
+        version: 3.5.0
       ioredis:
         specifier: 6.2.0
         version: 6.2.0

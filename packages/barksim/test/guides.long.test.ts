@@ -11,6 +11,8 @@
  * | `screen` | runs the line after `$` on a terminal, which must show the rest of the block |
  * | `text`, `shell` | nothing: a picture, an excerpt, or commands that need the reader's own project |
  *
+ * A `console` block that ends with a line `…` has only the start of the output, because the rest depends on the machine.
+ *
  * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
  *
  * `.ci/run` follows only the README, and `npm run test:long -- guides` follows all.
@@ -23,7 +25,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
-import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { needEtcd, needPostgres } from '../../servers/test/installed-servers.ts';
 import { installPackages, linkPackages } from './support/install-packages.ts';
 import { workingDirectory } from './support/spawn-barksim.ts';
 import { typeErrors } from './support/type-errors.ts';
@@ -136,7 +138,9 @@ function followBlock(block: string, language: string, file: string | undefined, 
   if (language === 'console') {
     const [command] = content.split('\n') as [string];
     const typed = Array.from(content.matchAll(PROMPT), ([, line]) => line).join('');
-    return `\`\`\`console\n${command}\n${excerpt(run(command.slice(2), typed).output)}\`\`\``;
+    const shown = `${command}\n${excerpt(run(command.slice(2), typed).output)}`;
+    const isStart = content.endsWith('\n…\n') && shown.startsWith(content.slice(0, -'…\n'.length));
+    return isStart ? block : `\`\`\`console\n${shown}\`\`\``;
   }
   expect(['text', 'shell'], `a block that the test cannot follow:\n${block}`).toContain(language);
   return block;
@@ -204,6 +208,7 @@ function tryFrontPage(text: string): void {
 describe('each block works as written', () => {
   it.for(PAGES)('%s', async (name, context) => {
     if (name === DATABASES_PAGE || name === SERVICE_PAGE) needPostgres(context);
+    if (name === 'docs/guides/etcd.md') needEtcd(context);
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;

@@ -26,8 +26,8 @@ export interface ClusterRecipe {
   readonly port: number;
   /** The settings on which the simulation depends. */
   readonly fixedSettings: readonly string[];
-  /** Succeeds once the member can serve clients. */
-  readonly healthCheck: HealthCheck;
+  /** The member can serve clients once these have passed, one after the other. */
+  healthChecksOf(place: ServerPlace): HealthCheck[];
   forNode(place: ServerPlace): NodeLaunch;
 }
 
@@ -59,7 +59,7 @@ export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, ba
   const server = realServer({
     listening: { port, keepAliveMillis: KEEP_ALIVE_MILLIS, ...(failures && { failures }) },
     describe: () => setup,
-    createProtocol: waitingFor(recipe.healthCheck),
+    createProtocol: waitingForCluster(recipe),
   });
   return Object.assign(server, { ready: { port } });
 }
@@ -73,10 +73,13 @@ function refuseFixedSettings({ product, fixedSettings }: ClusterRecipe, settings
 }
 
 /** Only the first boot waits for the cluster. After a restart, clients meet a member that is still catching up. */
-function waitingFor(check: HealthCheck): CreateProtocol {
+function waitingForCluster({ healthChecksOf }: ClusterRecipe): CreateProtocol {
   return (link, { place }, previous) => {
     if (previous !== undefined) return {};
-    const probe = new HealthProbe(link, check);
-    return { isReady: () => probe.poll(), headStartMicros: place.peers.length === 1 ? HEAD_START_MICROS : 0 };
+    const probes = healthChecksOf(place).map((check) => new HealthProbe(link, check));
+    return {
+      isReady: () => probes.every((probe) => probe.poll()),
+      headStartMicros: place.peers.length === 1 ? HEAD_START_MICROS : 0,
+    };
   };
 }

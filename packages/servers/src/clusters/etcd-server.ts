@@ -51,7 +51,7 @@ export function etcdServer(options: EtcdOptions = {}): NodeProcess {
       product: ETCD,
       port,
       fixedSettings: Object.keys(FIXED_FLAGS),
-      healthCheck: { port, path: '/health' },
+      healthChecksOf: () => [{ port, path: '/health' }],
       forNode: (place) => launchMember(place, port, settings),
     };
     return clusterServer(recipe, options, base);

@@ -2,10 +2,12 @@
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { ServerLink } from '../real/server-link.ts';
 
-/** A server is healthy once this address has status 200. */
+/** Passes once this address has status 200. */
 export interface HealthCheck {
   readonly port: number;
   readonly path: string;
+  /** A further condition on the reply. */
+  accepts?(reply: string): boolean;
 }
 
 const RETRY_MICROS = 100 * MILLISECOND;
@@ -13,7 +15,7 @@ const RETRY_MICROS = 100 * MILLISECOND;
 export class HealthProbe {
   readonly #link: ServerLink;
   readonly #check: HealthCheck;
-  #reply = '';
+  #hasPassed = false;
   /** Infinite while a request is in progress. */
   #nextMicros: Micros = -Infinity;
 
@@ -22,19 +24,22 @@ export class HealthProbe {
     this.#check = check;
   }
 
-  /** Sends a request if one is due. Returns whether the server is healthy. */
+  /** Sends a request if one is due. Returns whether the check has passed. */
   poll(): boolean {
-    if (this.#link.nowMicros >= this.#nextMicros) this.#ask();
-    return /^HTTP\/1\.\d 200 /.test(this.#reply);
+    if (!this.#hasPassed && this.#link.nowMicros >= this.#nextMicros) this.#ask();
+    return this.#hasPassed;
   }
 
   #ask(): void {
     const link = this.#link;
-    this.#reply = '';
+    let reply = '';
     this.#nextMicros = Infinity;
     const receiver = {
-      onData: (bytes: string): void => void (this.#reply += bytes),
-      onClose: (): void => void (this.#nextMicros = link.nowMicros + RETRY_MICROS),
+      onData: (bytes: string): void => void (reply += bytes),
+      onClose: (): void => {
+        this.#hasPassed = reply.startsWith('HTTP/1.1 200 ') && (this.#check.accepts?.(reply) ?? true);
+        this.#nextMicros = link.nowMicros + RETRY_MICROS;
+      },
     };
     const request = `GET ${this.#check.path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n`;
     link.send(link.connect(receiver, this.#check.port), request);

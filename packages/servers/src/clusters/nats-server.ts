@@ -5,6 +5,7 @@ import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import type { Product } from '../real/installation.ts';
 import type { NodeLaunch, ServerPlace } from '../real/launch.ts';
 import { checkClusterOptions, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
+import type { HealthCheck } from './health-probe.ts';
 
 export interface NatsOptions extends ClusterOptions {
   /** Entries of the server's configuration file, such as `{ jetstream: { sync_interval: 'always' } }`. */
@@ -44,11 +45,21 @@ export function natsServer(options: NatsOptions = {}): NodeProcess {
       product: NATS,
       port,
       fixedSettings: FIXED_SETTINGS,
-      healthCheck: { port: MONITORING_PORT, path: '/healthz' },
+      healthChecksOf,
       forNode: (place) => launchMember(place, port, settings),
     };
     return clusterServer(recipe, options, base);
   });
+}
+
+/** JetStream may have a leader before all members are connected. NATS drops the messages between those that are not. */
+function healthChecksOf({ peers }: ServerPlace): HealthCheck[] {
+  const hasAllRoutes = (reply: string): boolean =>
+    new Set(reply.match(/"remote_id": ?"\w+"/g)).size === peers.length - 1;
+  return [
+    { port: MONITORING_PORT, path: '/healthz' },
+    { port: MONITORING_PORT, path: '/routez', accepts: hasAllRoutes },
+  ];
 }
 
 function launchMember({ name, peers }: ServerPlace, port: number, settings: Record<string, unknown>): NodeLaunch {

@@ -30,7 +30,7 @@ import {
 } from './supervisor-messages.ts';
 
 const REPLIES = 'replies';
-const SHOWN_LOG_LINES = 12;
+const SHOWN_LOG_LINES = 25;
 
 export class SupervisedServer {
   readonly directory: string;
