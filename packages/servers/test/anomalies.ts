@@ -76,21 +76,27 @@ export const WITH_WRITES: typeof ANOMALIES = {
   },
 };
 
-/** Yields the name of each anomaly when it occurs. */
+/** Some anomalies are rare, so those that are expected get more attempts. */
+const MAX_ROUNDS = 100;
+
+/** Yields the name of each anomaly that occurs, once. */
 export async function* search<Session>(
   database: Database<Session>,
   anomalies: typeof ANOMALIES,
   rounds: number,
+  expected: readonly string[],
 ): AsyncIterable<string> {
   const { connect, ask } = database;
   const sessions = [await connect(), await connect(), await connect()] as const;
   await ask(sessions[0], 'create table item (name varchar(2) primary key, value int)');
-  for (let round = 0; round < rounds; round += 1) {
-    for (const [name, { transactions, hasOccurred }] of Object.entries(anomalies)) {
+  for (const [name, { transactions, hasOccurred }] of Object.entries(anomalies)) {
+    for (let round = 0; round < (expected.includes(name) ? MAX_ROUNDS : rounds); round += 1) {
       await ask(sessions[0], "delete from item; insert into item values ('x', 0), ('y', 0)");
       const reads = await Promise.all(transactions.map((each, client) => transact(database, sessions[client]!, each)));
       const final = (await ask(sessions[0], 'select value from item order by name')).split(' ').map(Number);
-      if (reads.every((each) => each !== undefined) && hasOccurred(...reads, final)) yield name;
+      if (!reads.every((each) => each !== undefined) || !hasOccurred(...reads, final)) continue;
+      yield name;
+      break;
     }
   }
 }

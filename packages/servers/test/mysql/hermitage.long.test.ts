@@ -24,8 +24,10 @@ it.each([
   const begin = level === 'none' ? '' : `set transaction isolation level ${level}; begin; `;
   const code = `import { ANOMALIES, search, WITH_WRITES } from '${new URL('../anomalies.ts', import.meta.url)}';
     const database = { connect, ask, begin: '${begin}', conflict: 'ER_LOCK_DEADLOCK' };
-    for await (const name of search(database, { ...ANOMALIES, ...WITH_WRITES }, ${ROUNDS})) print(name);
+    const allowed = ${JSON.stringify(allowed)};
+    for await (const name of search(database, { ...ANOMALIES, ...WITH_WRITES }, ${ROUNDS}, allowed))
+      print(name);
     print('done')`;
-  const found = await printedBy(code, { nodes: { db }, duration: `${3 * ROUNDS}s` });
+  const found = await printedBy(code, { nodes: { db }, duration: `${15 + 3 * ROUNDS}s` });
   expect(new Set(found)).toEqual(new Set([...allowed, 'done']));
 });

@@ -17,8 +17,10 @@ it.each([
 ])('finds at the level %s exactly %j', async (level, allowed) => {
   const begin = level === 'none' ? '' : `begin isolation level ${level}; `;
   const code = `import { ANOMALIES, search } from '${new URL('../anomalies.ts', import.meta.url)}';
-    for await (const name of search({ connect, ask, begin: '${begin}', conflict: '40001' }, ANOMALIES, ${ROUNDS})) print(name);
+    const allowed = ${JSON.stringify(allowed)};
+    for await (const name of search({ connect, ask, begin: '${begin}', conflict: '40001' }, ANOMALIES, ${ROUNDS}, allowed))
+      print(name);
     print('done')`;
-  const found = await printedBy(code, { duration: `${3 * ROUNDS}s` });
+  const found = await printedBy(code, { duration: `${15 + 3 * ROUNDS}s` });
   expect(new Set(found)).toEqual(new Set([...allowed, 'done']));
 });
