@@ -1,4 +1,4 @@
-/** Reads the bytes of HTTP, HTTP/2, PostgreSQL, MySQL and Redis as typed calls, and masks credentials. */
+/** Reads the bytes of HTTP, HTTP/2, PostgreSQL, MySQL, MongoDB and Redis as typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
 export { fileKind, graphQlOperation, httpKind } from './call-kinds.ts';
 export type * from './call-records.ts';

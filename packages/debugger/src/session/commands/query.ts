@@ -7,12 +7,12 @@ export const query: Command = {
   names: ['query', 'sql'],
   usage: 'query [node] <text>',
   group: 'inspection',
-  summary: 'run SQL, or a command of Redis, in the real database as it is now',
+  summary: 'run a query of SQL, MongoDB or Redis in the real database as it is now',
   details: [
     'The query sees what has been committed, and does not change the run. It needs the installed server.',
     'The node is optional unless two databases have the language of the query.',
   ],
-  examples: ['query select * from account', 'query cache GET user:1'],
+  examples: ['query select * from account', 'query db.accounts.find()', 'query cache GET user:1'],
   run({ cursor }, [first], line) {
     const databases = cursor.world.nodes.filter(({ nodeKind }) => nodeKind.inspector.query !== undefined);
     if (databases.length === 0)
