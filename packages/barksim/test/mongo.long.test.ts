@@ -35,8 +35,9 @@ beforeEach((context) => {
 });
 
 it('tells a lost update without the server, and answers queries with it', async () => {
-  const file = 'sim/failures/bank.seed-1.json';
-  await barksim(['run', 'bank.sim.mjs', '--seed', '1']);
+  const run = await barksim(['run', 'bank.sim.mjs', '--seed', '1']);
+  expect(run.status, run.stderr).toBe(1);
+  const [file] = /\S+\.seed-1\.json/.exec(run.stdout)!;
   const replay = await barksim(['replay', file], { env: { BARKSIM_MONGO: '/missing' } });
   expect(replay.stdout.replaceAll(/\s+/g, ' ')).toMatch(
     /(accounts\.findOne\({}\) -> { _id: 1, balance: 0.*)+accounts\.updateOne.*-> 1 modified \(app\.mjs:7\)/,

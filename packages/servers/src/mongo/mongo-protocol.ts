@@ -40,8 +40,6 @@ const SYSTEM_DATABASES = ['config', 'local'];
 export class MongoProtocol implements Protocol {
   /** A commit may wait for several syncs. */
   readonly maxSyncMicros = 4 * MILLISECOND;
-  /** Many threads wake every 100 ms, and one polls for a second after each write. */
-  readonly timerSlackMicros = 500 * MILLISECOND;
   readonly waitsForClient = true;
   readonly headStartMicros = 3 * SECOND;
   readonly watch: DatabaseWatch<MongoSession, Aggregation>;
@@ -65,6 +63,11 @@ export class MongoProtocol implements Protocol {
     this.#checkReader = new CheckReader(this.#monitor, server.database, server.isReplicaSet);
     const checks = new QueryChecks(server, (query) => this.#checkReader.answer(query), host);
     this.watch = new DatabaseWatch(checks, host, previous);
+  }
+
+  /** Many threads poll. A command may sleep many times, so there is no slack while one runs. */
+  get timerSlackMicros(): Micros {
+    return [...this.watch.sessions].some(({ running }) => running !== undefined) ? 0 : 500 * MILLISECOND;
   }
 
   isReady(): boolean {

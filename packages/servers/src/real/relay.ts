@@ -52,6 +52,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #isReady = false;
   /** Syncs take no time meanwhile, so that the changes are complete before the first step. */
   #isShiftingIds = false;
+  #isStopping = false;
   #hasExited = false;
   /** The clocks of the server are this far behind those of the node, during its head start. */
   #lagMicros: Micros = 0;
@@ -124,6 +125,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       case 'tick':
         return this.#tickIfDue();
       case 'stop':
+        this.#isStopping = true;
         return link.signal(this.protocol.stopSignal ?? 'SIGTERM');
       case 'terminate-sessions':
         return this.#terminateSessions();
@@ -173,7 +175,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #nextTickMicros(): Micros {
     const nowMicros = this.#host.monotonicMicros();
     const shareMicros = Math.floor((nowMicros - this.#lastInputMicros) / SILENCE_PER_SLACK);
-    const slackMicros = Math.min(shareMicros, this.protocol.timerSlackMicros ?? 0);
+    const slackMicros = this.#isStopping ? 0 : Math.min(shareMicros, this.protocol.timerSlackMicros ?? 0);
     return Math.max(this.#link.wakeMicros ?? Infinity, nowMicros + slackMicros);
   }
 
