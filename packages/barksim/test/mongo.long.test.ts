@@ -36,7 +36,7 @@ beforeEach((context) => {
 
 it('tells a lost update without the server, and answers queries with it', async () => {
   const run = await barksim(['run', 'bank.sim.mjs', '--seed', '1']);
-  expect(run.status, run.stderr).toBe(1);
+  expect(run).toMatchObject({ status: 1 });
   const [file] = /\S+\.seed-1\.json/.exec(run.stdout)!;
   const replay = await barksim(['replay', file], { env: { BARKSIM_MONGO: '/missing' } });
   expect(replay.stdout.replaceAll(/\s+/g, ' ')).toMatch(
