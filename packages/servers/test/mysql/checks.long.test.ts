@@ -18,7 +18,9 @@ it('checks a table again after its lock', async () => {
 
 it('waits for a table that the program creates, and for a query in `eventually`', async () => {
   const db = bank({ eventually: { 'no jobs': 'select * from job' } });
-  await printedBy(inSession('create table job select 1 id; do sleep(12); delete from job'), { nodes: { db } });
+  expect(
+    await printedBy(inSession('create table job select 1 id; do sleep(12); delete from job'), { nodes: { db } }),
+  ).toEqual([]);
 });
 
 it('refuses a check that writes', async () => {
