@@ -14,6 +14,8 @@ import net from 'node:net';
 import { defineScenario } from 'barksim';
 import { redisServer } from 'barksim/servers';
 
+let isSet = false;
+
 async function ask(command) {
   const socket = net.connect(6379, 'cache');
   socket.write(command + '\\r\\n');
@@ -24,12 +26,13 @@ export default defineScenario({
   name: 'cache',
   nodes: { cache: redisServer({ real: true, persistence: '${persistence}' }) },
   faults: [
-    { kind: 'sync-lies', nodes: [0], at: 0, until: 2_000_000 },
-    { kind: 'slow-disk', nodes: [0], extraMicros: 1_000, at: 0, until: 2_000_000 },
+    { kind: 'sync-lies', nodes: [0], at: 50_000, until: 2_000_000 },
+    { kind: 'slow-disk', nodes: [0], extraMicros: 1_000, at: 50_000, until: 2_000_000 },
     { kind: 'crash', nodes: [0], at: 1_000_000, until: 1_500_000 },
   ],
-  setup: () => ask('SET dog Rex'),
-  finalCheck: async () => assert.match(await ask('GET dog'), /Rex/),
+  test: { steps: 1 },
+  workload: { set: async () => (isSet = (await ask('SET dog Rex')).includes('OK')) },
+  finalCheck: async () => assert.equal((await ask('GET dog')).includes('Rex'), isSet),
   recoversWithin: '2s',
 });`;
 

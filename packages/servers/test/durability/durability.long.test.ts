@@ -8,20 +8,20 @@ import { etcd, jetStream, lazyRedis, mongo, mysql, postgres, redis, syncedJetStr
 /** Returns the plan to run, or undefined to skip the seed. */
 type Choose = (plan: Plan, streams: SeededStreams) => Plan | undefined;
 
-/** Returns the first violation or warning. */
-async function search(scenario: Scenario, seeds: number, choose: Choose): Promise<string | undefined> {
+/** Returns the first violation or warning. Without one, the fault `kind` must have had an effect. */
+async function search(scenario: Scenario, seeds: number, choose: Choose, kind = 'crash'): Promise<string | undefined> {
   await callFromEventLoop(() => scenario.learning!.learn());
-  let runs = 0;
+  let effects = 0;
   for (let seed = 1; seed <= seeds; seed += 1) {
     const streams = new SeededStreams(String(seed));
     const plan = choose(scenario.draw(streams), streams);
     if (plan === undefined) continue;
-    runs += 1;
-    const { verdict, violations, remarks } = (await run(scenario, String(seed), { plan })).report;
+    const { verdict, violations, remarks, coverage } = (await run(scenario, String(seed), { plan })).report;
+    effects += coverage[`effect/${kind}`] ?? 0;
     if (verdict !== 'pass' || remarks.length > 0)
       return `seed ${seed}: ${[...violations, ...remarks][0]?.seen ?? verdict}`;
   }
-  expect(runs).toBeGreaterThan(0);
+  expect(effects).toBeGreaterThan(0);
   return undefined;
 }
 
@@ -30,12 +30,13 @@ const ifCrashing: Choose = (plan) => (plan.faults.some(({ kind }) => kind === 'c
 /** Slow syncs leave writes for a power loss to tear. The later outages hit the recovery, or come soon after it. */
 const onBadDisk: Choose = (plan, streams) => {
   const random = streams.stream('outages');
-  const always = { nodes: [0], at: 0, until: plan.faultsEndMicros! };
+  // A fault before the end of `setup` would not start.
+  const always = { nodes: [0], at: plan.faultsEndMicros! >> 2, until: plan.faultsEndMicros! };
   const faults: Fault[] = [
     { kind: random.pick(['torn-write', 'reordered-writes'] as const), ...always },
-    { kind: 'slow-disk', ...always, extraMicros: 50 * MILLISECOND },
+    { kind: 'slow-disk', ...always, extraMicros: 300 * MILLISECOND },
   ];
-  let at = random.int(always.until >> 2, always.until >> 1);
+  let at = random.int(always.at, always.until >> 1);
   for (const kind of [random.pick(['crash', 'kill'] as const), 'crash', 'crash'] as const) {
     faults.push({ kind, nodes: [0], at, until: at + 1 });
     at += random.int(2, random.pick([20 * MILLISECOND, always.until >> 3]));
@@ -64,7 +65,7 @@ describe.each([
 
   it('recovers from torn and reordered writes', LONG, async (context) => {
     need(context);
-    expect(await search(scenario, 6, onBadDisk)).toBeUndefined();
+    expect(await search(scenario, 6, onBadDisk, 'slow-disk')).toBeUndefined();
   });
 });
 

@@ -38,7 +38,8 @@ async function connectToMysql(): Promise<Store> {
 
 async function connectToMongo(): Promise<Store> {
   const { MongoClient } = await import('mongodb');
-  const client = await MongoClient.connect('mongodb://db/test', { timeoutMS: TIMEOUT_MILLIS });
+  const timeouts = { socketTimeoutMS: TIMEOUT_MILLIS, connectTimeoutMS: TIMEOUT_MILLIS };
+  const client = await MongoClient.connect('mongodb://db/test', timeouts);
   const items = client.db().collection('items');
   return { add: (id) => items.insertOne({ id }), list: () => items.distinct('id') };
 }
