@@ -3,7 +3,7 @@ import { mongoServer } from 'barksim/servers';
 import { MongoClient } from 'mongodb';
 
 let client;
-const connect = () => (client ??= new MongoClient('mongodb://db/test?timeoutMS=3000'));
+const connect = () => (client ??= new MongoClient('mongodb://db/test?socketTimeoutMS=3000'));
 const items = () => connect().db().collection('items');
 
 async function touch(session) {

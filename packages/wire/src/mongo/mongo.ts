@@ -15,7 +15,7 @@ const AWAIT_MILLIS = 1_000;
 export const MONGO: Protocol = {
   name: 'mongodb',
   replies: 'each',
-  timeoutAdvice: 'Give the client a timeout, such as `timeoutMS` or `socketTimeoutMS` in its URL',
+  timeoutAdvice: 'Give the client a timeout, such as `socketTimeoutMS` in its URL',
   isStart: isMongoStart,
   createReader: (connection) => new MongoReader(connection),
   summarize,
