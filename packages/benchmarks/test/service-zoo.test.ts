@@ -36,12 +36,15 @@ describe('the service zoo', () => {
   });
 
   // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
-  it.for(sampled(bugs, 12))('shows $name in its recorded seed', async ({ name, properties, needsPostgres }, context) => {
-    if (needsPostgres) needPostgres(context);
-    const { violations } = await runSeed(
-      scenarios.find((scenario) => scenario.name === name)!,
-      recordedSeedOf(name)!,
-    );
-    expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
-  });
+  it.for(sampled(bugs, 12))(
+    'shows $name in its recorded seed',
+    async ({ name, properties, needsPostgres }, context) => {
+      if (needsPostgres) needPostgres(context);
+      const { violations } = await runSeed(
+        scenarios.find((scenario) => scenario.name === name)!,
+        recordedSeedOf(name)!,
+      );
+      expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
+    },
+  );
 });

@@ -35,7 +35,7 @@ it('gives a seed the same run in another directory, and after another run', () =
   expect(second.server.history).not.toBe(first.server.history);
   expect([second.run(1), second.server.history]).toEqual([output, first.server.history]);
   for (const line of [/^random .*/, /^[\d ]+$/m]) expect(line.exec(other)![0]).not.toBe(line.exec(output)![0]);
-  expect(output.match(/(?<=^entry )\S+/gm)).toEqual(['.', '..', ...'abcdef']);
+  expect(output.match(/(?<=^entry )\S+/gm)).toEqual(['.', '..', 'a', 'b', 'c', 'd', 'e', 'f']);
 });
 
 it('lets the server change nothing outside, although its real user could', () => {
