@@ -1,5 +1,5 @@
 /** Follows a connection to MongoDB: the commands that its client sends, and their replies. */
-import { asNumber, type BsonDocument } from './bson.ts';
+import { asNumber, asText, type BsonDocument } from './bson.ts';
 import { commandOf, documentsOf, type MongoCommand } from './command.ts';
 import { MessageSplitter, readMessage } from './messages.ts';
 import { secretsOf } from './secret-fields.ts';
@@ -53,7 +53,9 @@ export class MongoConversation {
       this.#noteSecrets(documentsOf(body));
       // The last of a stream of replies ends the command.
       const command = hasMoreToCome ? undefined : this.#unanswered.shift();
-      if (typeof command === 'object') this.#events.onReply?.(command, body);
+      if (typeof command !== 'object') continue;
+      if (command.name === 'distinct') this.#noteSecrets([{ [asText(command.body['key'])]: body['values'] }]);
+      this.#events.onReply?.(command, body);
     }
   }
 

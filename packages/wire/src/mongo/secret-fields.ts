@@ -2,12 +2,13 @@
 import { isSecretColumn } from '../secret-names.ts';
 import { isDocument, type BsonValue } from './bson.ts';
 
-/** An operator such as `$in`, and a position in an array, belong to the field around them. */
+/** An operator such as `$in`, and a position in an array such as `0` or `$[]`, belong to the field around them. */
+const PART_OF_FIELD = /^(?:\$(?:eq|ne|in|nin|all|each|literal|\[\w*\])?|\d+)$/;
+
 export function isSecretPath(path: string, isInSecret = false): boolean {
-  const name = path.slice(path.lastIndexOf('.') + 1);
-  if (/^(?:\$(?:eq|ne|in|nin|each|literal)|\d+)$/.test(name)) return isInSecret;
-  // The field of the command `createUser`.
-  return name === 'pwd' || isSecretColumn(name);
+  const name = path.split('.').findLast((part) => !PART_OF_FIELD.test(part));
+  // `pwd` is the field of the command `createUser`.
+  return name === undefined ? isInSecret : name === 'pwd' || isSecretColumn(name);
 }
 
 export function secretsOf(value: BsonValue | undefined, isSecret = false): string[] {

@@ -12,9 +12,12 @@ const COMPARISON = new RegExp(
   String.raw`\b(\w+)"?\s*(?:(?:=|<>|!=)\s*(?:\w*\s*\(\s*)?(${OPERAND})|\bin\s*\(((?:\s*(?:${OPERAND})\s*,?)+))`,
   'gi',
 );
-const INSERT = /\b(?:insert|replace)\s+(?:or\s+\w+\s+|ignore\s+)?into\s[^(]*\(([^()]*)\)\s*values\s*/gi;
-/** As in CREATE ROLE and ALTER USER. */
-const ROLE_PASSWORD = new RegExp(String.raw`\b(?:password|identified\s+(?:with\s+\w+\s+)?by)\s+(${OPERAND})`, 'gi');
+const INSERT = /\b(?:insert|replace)\s[^(]*\(([^()]*)\)\s*values?\s*/gi;
+/** As in CREATE ROLE, ALTER USER and SET PASSWORD. */
+const ROLE_PASSWORD = new RegExp(
+  String.raw`\b(?:password\s|password\s+for\s+[^\s=]+\s*=|identified\s+(?:with\s+\S+\s+)?by)\s*(${OPERAND})`,
+  'gi',
+);
 const OPERANDS = new RegExp(OPERAND, 'g');
 const TOKENS = new RegExp(String.raw`${OPERAND}|\w+|\S`, 'g');
 

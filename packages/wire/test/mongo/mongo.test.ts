@@ -77,6 +77,17 @@ it('masks the values of secret fields, and reports them', () => {
   expect(summarizePacket(steps[1]![1], 'client')).toBe("{ password: '****' }");
 });
 
+it.each([
+  [{ update: 'users', updates: [{ q: {}, u: { $set: { 'apiKeys.0': 'abc' } } }] }, { ok: 1 }],
+  [{ update: 'users', updates: [{ q: {}, u: { $set: { 'apiKeys.$[old]': 'abc' } } }] }, { ok: 1 }],
+  [
+    { distinct: 'users', key: 'apiKey' },
+    { ok: 1, values: ['abc'] },
+  ],
+])('reports the secret of %j', (command, reply) => {
+  expect(eventsOf(exchange(command, reply))).toContainEqual({ type: 'secret', value: 'abc' });
+});
+
 it('tells whether a read has seen the document that an update changes', () => {
   const read = (_id: number) => accessOf(commandOf({ ...FIND, filter: { name: 'Ann' } }), found({ _id, balance: 5 }))!;
   expect([1, 2].map((id) => conflicts(read(id), accessOf(commandOf(UPDATE), {})!))).toEqual([true, false]);

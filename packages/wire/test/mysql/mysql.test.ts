@@ -6,6 +6,7 @@ import { encodePacket, encodeQuery, encodeRefusal } from '../../src/mysql/packet
 import { PasswordRemover } from '../../src/mysql/password-remover.ts';
 import { toStandardForm } from '../../src/mysql/standard-form.ts';
 import { summarizePacket } from '../../src/protocols.ts';
+import { secretsOfStatement } from '../../src/sql/secret-values.ts';
 import { kindOfStatement } from '../../src/sql/statement-kind.ts';
 import { eventsOf, linesOf, type Step } from '../connection.ts';
 import { RECORDED } from './recorded.ts';
@@ -89,4 +90,12 @@ it.each([
   ['select get_lock($1, 5)', 'SELECT get_lock', false],
 ])('names %s', (sql, name, isWrite) => {
   expect(kindOfStatement(sql)).toMatchObject({ name, isWrite });
+});
+
+it.each([
+  "insert low_priority users (name, `password`) value ('Ann', 'abc')",
+  "create user ann identified with 'caching_sha2_password' by 'abc'",
+  "set password for 'ann'@'%' = 'abc'",
+])('finds the password in %s', (sql) => {
+  expect(secretsOfStatement({ text: toStandardForm(sql).text, values: [] })).toContain('abc');
 });
