@@ -55,6 +55,9 @@ export class QueryChecks<Query> {
     this.#answer = answer;
     this.#host = host;
     for (const name of Object.keys(server.always)) host.probe.declareCheck(name);
+    // A run must not pass because it ends while the server recovers.
+    for (const name of Object.keys(server.eventually))
+      this.problemsAtTheEnd.set(name, `${host.name} is still starting`);
   }
 
   get isEmpty(): boolean {

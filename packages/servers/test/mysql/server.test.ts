@@ -60,6 +60,14 @@ it('keeps what was committed before a crash, and rolls back the rest', async () 
   expect(printed).toEqual(['40 100']);
 });
 
+it('does not pass `eventually` while the server recovers', async () => {
+  const db = bank({ eventually: { closed: 'select id from account' } });
+  const crash = { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND - 1 } as const;
+  const code = "await ask(await connect(), 'select 1')";
+  const { report } = await run(scenarioOf(code, { nodes: { db }, faults: [crash], duration: '2s' }));
+  expect(report.violations[0]?.seen).toContain('db is still starting');
+});
+
 it('has the committed rows in a snapshot, with ids that are shifted or marked', async () => {
   let tables: unknown;
   // A process cannot use added globals, but it shares the built-in objects.
