@@ -2,9 +2,10 @@
 import path from 'node:path';
 import { checkOptionTypes } from '@barksim/processes';
 import { digestOf, type NodeProcess } from '@barksim/services/internal';
-import { checkOptionNames, ContractError, SECOND, type OptionNames } from '@barksim/sim-core';
+import { checkOptionNames, SECOND, type OptionNames } from '@barksim/sim-core';
 import { isRecord } from '../database/options.ts';
 import type { PortOptions } from '../listen.ts';
+import { refuseFixedSettings } from '../real/fixed-settings.ts';
 import {
   checkInstallationOptions,
   findInstallation,
@@ -47,7 +48,7 @@ export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, ba
   const { product, port, forNode } = recipe;
   const { binary, failures, settings = {} } = options;
   checkInstallationOptions(product, options);
-  refuseFixedSettings(recipe, settings);
+  refuseFixedSettings(settings, recipe.fixedSettings);
   const setup: ServerSetup = {
     digest: digestOf(product.name, port, binary, settings),
     prepare() {
@@ -62,14 +63,6 @@ export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, ba
     createProtocol: waitingForCluster(recipe),
   });
   return Object.assign(server, { ready: { port } });
-}
-
-function refuseFixedSettings({ product, fixedSettings }: ClusterRecipe, settings: object): void {
-  const name = fixedSettings.find((each) => Object.hasOwn(settings, each));
-  if (name === undefined) return;
-  throw new ContractError(
-    `barksim decides the setting '${name}' of ${product.name}: remove it. For another port, use the option \`port\``,
-  );
 }
 
 /** Only the first boot waits for the cluster. After a restart, clients meet a member that is still catching up. */

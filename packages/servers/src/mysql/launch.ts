@@ -1,7 +1,8 @@
 /** Where MariaDB or MySQL is installed, and the settings with which it runs. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { ContractError, ScenarioError } from '@barksim/sim-core';
+import { ScenarioError } from '@barksim/sim-core';
+import { refuseFixedSettings } from '../real/fixed-settings.ts';
 import { installCommand, type Installation, type Product } from '../real/installation.ts';
 import type { Launch } from '../real/launch.ts';
 import { DEFAULT_PORT, type MysqlOptions } from './options.ts';
@@ -113,9 +114,7 @@ export function toolOf({ name, major, binary }: Installation, tool: string): str
 
 /** Throws ContractError if the user may not change one of the settings. */
 export function checkSettings(settings: Settings = {}): void {
-  for (const name of Object.keys(settings).map((each) => each.toLowerCase().replaceAll('-', '_')))
-    if (name in FIXED || name === 'port')
-      throw new ContractError(`the setting ${name} cannot be changed: the simulation depends on it`);
+  refuseFixedSettings(settings, [...Object.keys(FIXED), 'port']);
 }
 
 /** The server reads no file with settings, because those of the machine belong to its own databases. */

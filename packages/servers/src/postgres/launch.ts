@@ -1,5 +1,6 @@
 /** Where PostgreSQL is installed, and the settings with which it runs. */
 import { ContractError } from '@barksim/sim-core';
+import { refuseFixedSettings } from '../real/fixed-settings.ts';
 import type { Installation, Product } from '../real/installation.ts';
 import type { Launch } from '../real/launch.ts';
 import type { PostgresOptions } from './options.ts';
@@ -54,9 +55,7 @@ const KEEP_ALIVE_OF_LINUX_SECONDS = 7_200;
 
 /** Throws ContractError if the user may not change one of the settings. */
 export function checkSettings(settings: Settings = {}): void {
-  for (const name of Object.keys(settings).map((each) => each.toLowerCase().replaceAll('-', '_')))
-    if (name in FIXED || FORBIDDEN.includes(name))
-      throw new ContractError(`the setting ${name} cannot be changed: the simulation depends on it`);
+  refuseFixedSettings(settings, [...Object.keys(FIXED), ...FORBIDDEN]);
   if (!Number.isInteger(settings['tcp_keepalives_idle'] ?? 0))
     throw new ContractError('invalid setting tcp_keepalives_idle: expected a number of seconds');
 }

@@ -13,7 +13,7 @@ import { describePostgres } from './setup.ts';
 /** Unlike arguments, the settings of a file give way to `alter system`. */
 const CONFIG = 'replication.conf';
 /** The log that a standby streams has no statements to tell or to judge. */
-const OF_STANDBY: Session = { onInput() {}, onData() {}, onClose() {} };
+const OF_STANDBY: Session = {};
 /** A promotion may end after the statement that has asked for it. */
 const ROLE_INTERVAL: Micros = SECOND;
 

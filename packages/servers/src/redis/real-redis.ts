@@ -5,7 +5,9 @@ import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services';
 import { looksLikeSql, ValueSplitter, type RedisValue } from '@barksim/wire';
 import { isRecord } from '../database/options.ts';
+import { looksLikeShell } from '../mongo/shell-query.ts';
 import { cached } from '../real/cache.ts';
+import { refuseFixedSettings } from '../real/fixed-settings.ts';
 import { nameOfImage, packImage, type Image } from '../real/image.ts';
 import {
   checkInstallationOptions,
@@ -112,9 +114,7 @@ export function realRedis(
 function checkSettings(settings: unknown): void {
   if (!isRecord(settings) || !Object.values(settings).every((value) => ['string', 'number'].includes(typeof value)))
     throw new ContractError("invalid `settings`: expected strings or numbers by name, such as { maxmemory: '10mb' }");
-  const fixed = Object.keys(settings).find((name) => FIXED_SETTINGS.includes(name.toLowerCase()));
-  if (fixed !== undefined)
-    throw new ContractError(`the setting ${fixed} cannot be changed: barksim sets it, or another option does`);
+  refuseFixedSettings(settings, FIXED_SETTINGS);
 }
 
 /** `base` is the directory of a relative `binary`. */
@@ -191,7 +191,7 @@ function formatValue({ type, text, items }: RedisValue): string[] {
   return [type === '$' ? JSON.stringify(Buffer.from(text, 'latin1').toString()) : text];
 }
 
-/** A command may be any word, so only SQL is ruled out. */
+/** A command may be any word, so only the languages of other databases are ruled out. */
 export function isCommand(text: string): boolean {
-  return !looksLikeSql(text);
+  return !looksLikeSql(text) && !looksLikeShell(text);
 }

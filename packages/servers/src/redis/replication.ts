@@ -52,10 +52,9 @@ export function followRole(protocol: Protocol, link: ServerLink, host: DeviceHos
       role = askRole(link, host);
       return role !== undefined && (role.isInSync || !host.probe.isUndisturbed());
     },
-    openSession: () => ({
+    openSession: (client) => ({
+      ...protocol.openSession?.(client),
       onInput: (bytes) => void (mayHaveChanged ||= CHANGES_ROLE.test(bytes)),
-      onData() {},
-      onClose() {},
     }),
     afterInput() {
       const current = mayHaveChanged ? askRole(link, host) : undefined;

@@ -49,7 +49,7 @@ it('names a flag that etcd does not know', async (context) => {
 });
 
 it.each([
-  [{ settings: { 'data-dir': '/var/lib/etcd' } }, "barksim decides the setting 'data-dir' of etcd"],
+  [{ settings: { 'data-dir': '/var/lib/etcd' } }, 'the setting data-dir cannot be changed'],
   [{ settings: ['--debug'] }, 'expected values by name'],
   [{ members: 3 }, /members/],
 ])('refuses the options %j', (options, message) => {

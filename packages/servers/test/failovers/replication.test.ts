@@ -41,7 +41,8 @@ describe('Sentinels', () => {
   it('promote a replica, which keeps its role through a crash', async (context) => {
     needRedis(context);
     const code = `import Redis from ${IOREDIS};
-      const open = () => new Redis({ sentinels: [{ host: 'sentinel', port: 26379 }], name: 'mymaster' });
+      const sentinels = [{ host: 'sentinel', port: 26379 }];
+      const open = () => new Redis({ sentinels, name: 'mymaster', username: 'any', password: 'works' });
       const before = open();
       await before.set('count', 1);
       before.disconnect();
