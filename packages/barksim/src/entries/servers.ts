@@ -1,4 +1,4 @@
-/** Servers to test against, as nodes of a scenario: PostgreSQL, Redis, etcd, NATS, Kafka, SMTP and a load balancer. */
+/** Servers to test against, as nodes of a scenario: databases, etcd, NATS, Kafka, SMTP and a load balancer. */
 export {
   etcdServer,
   kafkaServer,
