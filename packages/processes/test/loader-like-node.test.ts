@@ -50,6 +50,12 @@ describe('like Node.js', () => {
       NODE_PATH: 'lib:src',
     }));
 
+  it('reads NODE_PATH again at _initPaths', () =>
+    expectLikeNode({
+      'main.cjs': "process.env.NODE_PATH = __dirname + '/src'; require('module')._initPaths(); require('greet');",
+      'src/greet.js': 'console.log(1);',
+    }));
+
   it('links ES modules with CommonJS and with each other', () =>
     expectLikeNode({
       'main.mjs': `

@@ -32,6 +32,7 @@ export interface ModuleSystem {
   register(specifier: string, parentUrl: string, data: unknown): void;
   registerHooks(hooks: object): object;
   loadAddon(file: string): unknown;
+  rereadNodePath(): void;
   evaluate(module: CommonJsModule, source: string, file: string, require: Require): unknown;
 }
 
@@ -166,6 +167,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     enableCompileCache: () => ({ status: 3 }),
     getCompileCacheDir: () => undefined,
     flushCompileCache() {},
+    _initPaths: () => system.rereadNodePath(),
     _cache: Object.create(null),
     _pathCache: Object.create(null),
     _extensions: Object.assign(Object.create(null), {

@@ -133,7 +133,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   https: {},
   inspector: { refused: 'Session close open waitForDebugger' },
   module: {
-    refused: '_initPaths _preloadModules _readPackage _stat findPackageJSON',
+    refused: '_preloadModules _readPackage _stat findPackageJSON',
   },
   net: {
     passed: 'BlockList SocketAddress _normalizeArgs _setSimultaneousAccepts isIP isIPv4 isIPv6',

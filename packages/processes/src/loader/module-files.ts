@@ -38,12 +38,19 @@ export class ModuleFiles {
   readonly #found = new Set<string>();
   readonly #namesLoader: boolean;
   readonly #hasTypeScriptLoader: boolean;
+  #nodePath: string | undefined;
 
   constructor(guest: Guest) {
     this.#guest = guest;
     const { file, nodeOptions = [], env } = guest.options;
     this.#namesLoader = namesTypeScriptLoader([...nodeOptions, ...splitNodeOptions(env['NODE_OPTIONS'])]);
     this.#hasTypeScriptLoader = isTypeScript(file) || this.#namesLoader;
+    this.#nodePath = env['NODE_PATH'];
+  }
+
+  /** A change of the variable has no effect until the program asks for it. */
+  rereadNodePath(): void {
+    this.#nodePath = this.#guest.process.env['NODE_PATH'];
   }
 
   formatOf(file: string, source: string): ModuleFormat {
@@ -124,8 +131,8 @@ export class ModuleFiles {
   /** Like Node.js, uses the variable `NODE_PATH` only in CommonJS. TypeScript usually compiles to that. */
   #findInNodePath(request: string, importer: string, by: ResolvedBy): string | undefined {
     if (by === 'import' && !isTypeScript(importer)) return undefined;
-    const { options, workingDirectory } = this.#guest;
-    const folders = (options.env['NODE_PATH'] ?? '').split(':').filter(Boolean);
+    const { workingDirectory } = this.#guest;
+    const folders = (this.#nodePath ?? '').split(':').filter(Boolean);
     return folders
       .map((folder) => this.#find(path.resolve(workingDirectory, folder, request), importer, by))
       .find(Boolean);

@@ -78,6 +78,7 @@ export class ModuleLoader {
       register: (specifier, parentUrl, data) => this.#register(specifier, parentUrl, data),
       registerHooks: (hooks) => this.#hooks.add(hooks),
       loadAddon: (file) => loadAddon(guest, file),
+      rereadNodePath: () => this.#files.rereadNodePath(),
       evaluate: (module, source, file, require) => {
         const evaluate = (): unknown => this.#evaluateRequired(module, source, file, require);
         return guest.topLevelCalls.run(file === this.#mainFile, evaluate);
