@@ -54,6 +54,7 @@ describe('the settings', () => {
       MYSQL,
       { host: 'sql', port: 3306, user: 'shop', database: undefined },
     ],
+    [{ RESET_DATABASE: '0', MYSQL_DATABASE: 'shop' }, MYSQL, { database: 'shop' }],
     [{ DATABASE_URL: '<url>' }, MYSQL, { host: 'localhost', user: 'root', database: 'test' }],
     [
       { STORE: 'mongodb://ann:a%40b@docs/shop?replicaSet=main' },

@@ -28,6 +28,8 @@ export interface Server<Kind = ServerKind> extends Address {
   readonly isCalled?: boolean;
 }
 
+/** A variable such as `RESET_DATABASE=0` names no database. */
+const EMPTY_OR_FLAG = /^(?:0|1|true|false|yes|no)?$/i;
 const SUBSTITUTE = 'Replace its client with a module of your own, in the option `substitutes`';
 const OTHER_DIALECT = 'If your ORM also supports PostgreSQL, MySQL or SQLite, select that in `env`';
 
@@ -66,7 +68,7 @@ export function expectKinds(service: Package, env: Variables): ServerKind[] {
 
 export function isNamedIn(env: Variables, { pattern, ports }: ServerKind): boolean {
   return Object.entries(env).some(
-    ([name, value]) => value !== '' && (pattern.test(name) || pattern.test(value) || ports.includes(Number(value))),
+    ([name, value]) => !EMPTY_OR_FLAG.test(value) && (pattern.test(name) || pattern.test(value) || ports.includes(Number(value))),
   );
 }
 
@@ -117,7 +119,7 @@ export function isLocal(host: string): boolean {
 
 /** Guesses the address of a server from the names of variables. A trial corrects it, once the service connects. */
 export function expectServer(kind: ServerKind, env: Variables, database: DatabaseKind = POSTGRES): Server {
-  const entries = Object.entries(env).filter(([name, value]) => value !== '' && !/TEST|SHADOW|PGADMIN/.test(name));
+  const entries = Object.entries(env).filter(([name, value]) => !EMPTY_OR_FLAG.test(value) && !/TEST|SHADOW|PGADMIN/.test(name));
   const url = entries
     .map(([, value]) => URL.parse(value))
     .find((each) => each?.host && kind.pattern.test(each.protocol));
