@@ -46,8 +46,8 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
     file,
     fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
   ]);
-  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd, port];
-  const digest = digestOf(product.name, version, binary, user, database, command, settings, contents, data);
+  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd];
+  const digest = digestOf(product.name, version, binary, port, user, database, command, settings, contents, data);
   return {
     digest,
     prepare() {
