@@ -67,6 +67,7 @@ it('saves the documents that tests write to their own database of MongoDB, and r
   );
   const { stdout, stderr } = await record(`${WITH_MONGO}
     console.log(JSON.stringify(await customers.distinct('name')));
+    for (const name of 'abcdefgh') await client.db().createCollection(name);
     await customers.createIndex({ name: 1 }, { unique: true });
     await client.withSession((session) => session.withTransaction(() => customers.insertOne({ _id: 1, name: 'ann' }, { session })));
     await customers.findOneAndUpdate({ name: 'ann' }, { $set: { since: new Date(0) } });

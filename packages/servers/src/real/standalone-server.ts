@@ -13,6 +13,12 @@ const START_MICROS = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
 const PATIENCE_MICROS = 120 * SECOND;
 const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } };
 
+interface StandaloneOptions {
+  readonly seed?: number;
+  /** Default: a clock that starts before the start of a run. */
+  readonly readWallMicros?: () => number;
+}
+
 /** All methods, also those of the link, throw ServerError if the server fails. */
 export class StandaloneServer {
   readonly link: ServerLink;
@@ -20,7 +26,7 @@ export class StandaloneServer {
   #nowMicros: Micros = 0;
 
   /** Boots the server, and runs it until it listens on its main port. */
-  constructor(launch: Launch, image: Image, readWallMicros?: () => number) {
+  constructor(launch: Launch, image: Image, { seed = 0, readWallMicros }: StandaloneOptions = {}) {
     this.#server = new SupervisedServer(launch, image);
     this.link = new ServerLink({
       exchange: (request) => this.#exchange(request),
@@ -33,7 +39,7 @@ export class StandaloneServer {
       port: launch.port,
     });
     try {
-      this.link.boot(0);
+      this.link.boot(seed);
       this.waitUntil(() => this.link.isListening, 'does not start');
     } catch (error) {
       this.close();

@@ -12,6 +12,8 @@ export interface Tap {
   fromServer(bytes: string): void;
 }
 
+/** With the seed that has built the image, the server would draw ids that the image already has. */
+const SEED = 1;
 /** Timers of Node.js overflow after 24 days. */
 const MAX_DELAY_MILLIS = 60_000;
 
@@ -30,7 +32,7 @@ export class LiveServer {
   #error: unknown = undefined;
 
   private constructor({ launch, image }: PreparedServer) {
-    this.#server = new StandaloneServer(launch, image, () => this.#wallMicros);
+    this.#server = new StandaloneServer(launch, image, { seed: SEED, readWallMicros: () => this.#wallMicros });
     this.link = this.#server.link;
   }
 
