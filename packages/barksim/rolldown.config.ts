@@ -178,15 +178,18 @@ const constantFunctions: Plugin = {
 };
 
 /** The licenses of the bundled packages. Most require that copies include their text. */
-function licenseTexts(dependencies: readonly Dependency[]): string {
+function licenseTexts(dependencies: readonly Dependency[], otherNotices: readonly string[]): string {
   return dependencies
     .filter(({ name }) => !name?.startsWith('@barksim/'))
     .map((dependency) => dependency.text())
+    .concat(otherNotices.map((file) => fs.readFileSync(fileAt(file), 'utf8')))
     .join('\n\n---\n\n');
 }
 
-function noticesIn(file: string): ReturnType<typeof license> {
-  return license({ thirdParty: { output: { file: fileAt(file), template: licenseTexts } } });
+/** `otherNotices` are files, for shipped code that is in no package. */
+function noticesIn(file: string, otherNotices: readonly string[] = []): ReturnType<typeof license> {
+  const template = (dependencies: readonly Dependency[]): string => licenseTexts(dependencies, otherNotices);
+  return license({ thirdParty: { output: { file: fileAt(file), template } } });
 }
 
 /** Returns the absolute path of a file in this package. */
@@ -237,7 +240,7 @@ export const code: BuildOptions = {
     javaScriptTemplate,
     editorExtension,
     constantFunctions,
-    noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
+    noticesIn('bundle/THIRD-PARTY-NOTICES.txt', ['glibc-notice.txt']),
   ],
   output: {
     dir: fileAt('bundle'),
