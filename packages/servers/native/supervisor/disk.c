@@ -74,6 +74,10 @@ void note_resize(const struct path *path, off_t length) {
   if (length >= 0 && length != path->status.st_size) journal_resize(path->real, path->status.st_ino, length);
 }
 
+void note_shared_mapping(int fd) {
+  if (journaled_file(fd) != NULL) require(utimensat(AT_FDCWD, real_descriptor_path(fd), NULL, 0) == 0, "touch a file");
+}
+
 long write_to_disk(int fd, size_t length, off_t offset) {
   struct call *call = &current->call;
   if (!call->is_retry) {

@@ -29,6 +29,9 @@ long write_to_disk(int fd, size_t length, off_t offset);
 /* Call this before an existing path gets a new length. */
 void note_resize(const struct path *path, off_t length);
 
+/* barksim restores only files with a new modification time. On tmpfs, a store into a mapping may leave the old one. */
+void note_shared_mapping(int fd);
+
 /* These carry out the commands of fcntl for locks. `command` is one that does not wait. */
 long find_lock(int fd, address_t lock);
 long take_lock(int fd, int command, address_t lock, bool waits);

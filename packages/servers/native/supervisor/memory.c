@@ -5,6 +5,7 @@
 
 #include "calls.h"
 #include "clock.h"
+#include "disk.h"
 #include "paths.h"
 #include "tracee.h"
 
@@ -99,6 +100,7 @@ static bool is_placeable(address_t address, size_t length) {
 /* Without a usable hint, a mapping follows the previous one. Addresses are not used again. */
 long on_mmap(address_t hint, size_t length, int protection, int flags, int fd, off_t offset) {
   if (flags & MAP_HUGETLB) return -ENOMEM;
+  if (flags & MAP_SHARED) note_shared_mapping(fd);
   if (flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) return PASS;
   flags |= MAP_FIXED_NOREPLACE;
   long result = -EEXIST;

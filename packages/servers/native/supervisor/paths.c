@@ -22,7 +22,6 @@ static const struct mount MOUNTS[] = {
   {"/dev/shm", AREA_TEMPORARY},
   {"/dev/null", AREA_DEVICE},
   {"/dev/zero", AREA_DEVICE},
-  {"/dev/full", AREA_DEVICE},
   {"/dev/random", AREA_RANDOM},
   {"/dev/urandom", AREA_RANDOM},
   {"/dev", AREA_INVENTED},
@@ -153,9 +152,16 @@ long read_link(const struct path *path, char target[PATH_MAX]) {
   return 0;
 }
 
+/* The kernel adds this mark to the last path of a removed file. The result may be the name of a link to anywhere. */
+static bool is_marked_as_removed(const char *text) {
+  const char *last_word = strrchr(text, ' ');
+  return last_word != NULL && strcmp(last_word, " (deleted)") == 0;
+}
+
 long read_descriptor_path(int fd, char text[PATH_MAX]) {
   if (fd != AT_FDCWD && file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, ENOTDIR);
   TRY(read_real_link(real_descriptor_path(fd), text));
+  if (is_marked_as_removed(text)) return -ENOENT;
   make_virtual(text);
   return 0;
 }

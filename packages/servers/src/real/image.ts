@@ -44,7 +44,7 @@ function restoreFile(file: string, content: Uint8Array, number: number): void {
   if (status?.mtimeMs === number * 1_000 && status.mode === FILE_MODE) return;
   // ext4 writes a file to the disk at once if it is truncated and written again.
   if (status !== undefined) fs.rmSync(file, { recursive: true });
-  fs.writeFileSync(file, content, { mode: 0o600 });
+  fs.writeFileSync(file, content, { mode: 0o600, flag: 'wx' });
   giveToServer(file);
   fs.utimesSync(file, number, number);
 }

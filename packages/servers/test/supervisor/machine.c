@@ -66,6 +66,9 @@ CASE(escapes) {
   SHOW(symlink("out/new", "dangling"), creat("dangling", 0600));
   SHOW(openat(folder, "victim", O_RDONLY | O_TRUNC));
   SHOW(truncate("out/victim", 0));
+  mkdir("gone", 0700);
+  int gone = open("gone", O_DIRECTORY);
+  SHOW(rmdir("gone"), symlink(arguments[0], "gone (deleted)"), unlinkat(gone, "victim", 0));
   SHOW(fchmod(file, 0));
   SHOW(futimens(file, NULL));
   SHOW(unlinkat(folder, "victim", 0));
@@ -84,6 +87,8 @@ CASE(escapes) {
   /* The ABI x32. */
   SHOW(syscall(0x40000000 | SYS_mkdirat, folder, "new", 0700));
 }
+
+CASE(mapping) { mmap(NULL, 1, PROT_READ | PROT_WRITE, MAP_SHARED, open("file", O_RDWR), 0); }
 
 CASE(refusals) {
   for (int i = 0; i < 2; i += 1) SHOW(chroot("/"));

@@ -49,6 +49,16 @@ it('lets the server change nothing outside, although its real user could', () =>
   expect(look()).toEqual(before);
 });
 
+it('marks a file as changed once the server can store into it, so that the next run restores it', () => {
+  const mapping = supervise('mapping');
+  const file = path.join(mapping.server.directory, 'data/file');
+  fs.writeFileSync(file, 'old');
+  giveToServer(file);
+  fs.utimesSync(file, 1, 1);
+  mapping.request({ operation: 'boot' });
+  expect(fs.statSync(file).mtimeMs).not.toBe(1_000);
+});
+
 it('refuses unsupported calls, and names each once', () => {
   const refusals = supervise('refusals');
   expect(refusals.boot().refusedCalls).toEqual(['chroot', 'number 999']);
