@@ -68,7 +68,8 @@ export function expectKinds(service: Package, env: Variables): ServerKind[] {
 
 export function isNamedIn(env: Variables, { pattern, ports }: ServerKind): boolean {
   return Object.entries(env).some(
-    ([name, value]) => !EMPTY_OR_FLAG.test(value) && (pattern.test(name) || pattern.test(value) || ports.includes(Number(value))),
+    ([name, value]) =>
+      !EMPTY_OR_FLAG.test(value) && (pattern.test(name) || pattern.test(value) || ports.includes(Number(value))),
   );
 }
 
@@ -119,7 +120,9 @@ export function isLocal(host: string): boolean {
 
 /** Guesses the address of a server from the names of variables. A trial corrects it, once the service connects. */
 export function expectServer(kind: ServerKind, env: Variables, database: DatabaseKind = POSTGRES): Server {
-  const entries = Object.entries(env).filter(([name, value]) => !EMPTY_OR_FLAG.test(value) && !/TEST|SHADOW|PGADMIN/.test(name));
+  const entries = Object.entries(env).filter(
+    ([name, value]) => !EMPTY_OR_FLAG.test(value) && !/TEST|SHADOW|PGADMIN/.test(name),
+  );
   const url = entries
     .map(([, value]) => URL.parse(value))
     .find((each) => each?.host && kind.pattern.test(each.protocol));
