@@ -31,8 +31,9 @@ interface Recorded {
   readonly entries: readonly (readonly [request: string, reply: ServerReply])[];
 }
 
-/** By setup and node. They last as long as the thread. */
+/** By setup and node. The oldest comes first. */
 const instances = new Map<string, Instance>();
+const MAX_UNUSED_INSTANCES = 12;
 
 /** The state that the tapes of one run share. */
 interface RunLog {
@@ -131,6 +132,7 @@ export class ServerTape implements Tape {
       tape.#server = instance.name;
       instance.owner = tape;
     }
+    if (behind.size > 0) closeOldInstances(Array.from(this.#run.tapes, (tape) => tape.#key));
     return instances.get(this.#key)!;
   }
 
@@ -155,6 +157,15 @@ export class ServerTape implements Tape {
     const problem = `the failure file has the replies of ${this.#server ?? 'another server'} for ${this.#node}`;
     const remedy = 'Use the same build, or remove `tapes` from the file to run its plan with this one';
     return new StaleTapeError(`${problem}, and the installed ${name} replies differently. ${remedy}`);
+  }
+}
+
+/** A test file may have many scenarios, and a server takes much memory. `used` are the keys of the current run. */
+function closeOldInstances(used: readonly string[]): void {
+  const unused = [...instances].filter(([key]) => !used.includes(key));
+  for (const [key, { server }] of unused.slice(0, -MAX_UNUSED_INSTANCES)) {
+    instances.delete(key);
+    withoutGuards(() => server.close());
   }
 }
 

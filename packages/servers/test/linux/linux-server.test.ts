@@ -1,7 +1,7 @@
 /** `linuxServer` and the relay, with `line-server.c` as the program. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { nodeProcess } from '@barksim/services';
@@ -55,6 +55,13 @@ it('names a program that is not installed', () => {
 
 describe('a Linux program', () => {
   beforeEach(compile);
+
+  it('is closed when many other scenarios have run since, and starts again if needed', async () => {
+    const close = vi.spyOn(SupervisedServer.prototype, 'close');
+    onTestFinished(() => close.mockRestore());
+    for (const NUMBER of '012345670') await printedBy('', { env: { NUMBER } });
+    expect(close.mock.calls.length).toBeGreaterThanOrEqual(4);
+  });
 
   it('greets its clients at all its ports, once it has booted', async () => {
     const code = `printSeconds();
