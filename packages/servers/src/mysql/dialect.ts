@@ -51,7 +51,10 @@ export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   // The server listens some time before it accepts connections.
   isReady: (monitor) => monitor.ask('do 1') !== undefined,
   refusal: encodeRefusal(1040, 'Too many connections'),
-  terminateSession: ({ pid = 0 }, _link, monitor) => void monitor.ask(`kill ${pid}`),
+  terminateSession({ connection, pid = 0 }, link, monitor) {
+    // The monitor may still wait for an earlier reply.
+    if (monitor.ask(`kill ${pid}`) === undefined) link.close(connection);
+  },
   patienceMicros: 100 * MILLISECOND,
   deadlockCode: '1213',
   causeOf: ({ code }) =>
