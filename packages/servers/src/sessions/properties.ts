@@ -69,7 +69,7 @@ function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[]
   return Object.values(groups).flatMap((members) => listJudged([members].flat(), ({ state }) => state));
 }
 
-/** Returns the servers of a group. A promotion replaces the others: their data stays behind, and their commits may hang. */
+/** Returns the servers that have the data of a group. A promotion replaces the others, whose data stays behind. */
 function listJudged<Node>(
   group: readonly Node[],
   stateOf: (node: Node) => ProcessState,
@@ -82,17 +82,20 @@ function listJudged<Node>(
   return promoted.length > 0 ? promoted : servers;
 }
 
-function endRule(rule: Rule, expected: string, findOpen: FindOpen, isWarning = false): EndRule {
+function endRule(rule: Rule, expected: string, findOpen: FindOpen, onlyWarns = false): EndRule {
   return {
     rule,
     suspect(group, node, view, { durationMicros, limitMicros, groups }) {
-      const watch = listJudged(groups[group]!, (id) => view.stateOf(id)).find((each) => each.node === node)?.watch;
+      const watch = watchOf(findRelay(view.stateOf(node))?.protocol);
       if (watch === undefined || !view.isUp(node)) return [];
       // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
       const clockMicros = view.monotonicClockOf(node);
       const found = findOpen(watch, durationMicros + clockMicros - view.nowMicros, clockMicros);
       if (found === undefined) return [];
       const [subject, seen] = [`${group} ${found.subject}`, `in ${view.nameOf(node)}, ${found.seen}`];
+      // A commit on a replaced primary may wait for its standby forever, with or without a client that needs it.
+      const isReplaced = !listJudged(groups[group]!, (id) => view.stateOf(id)).some((each) => each.node === node);
+      const isWarning = onlyWarns || isReplaced;
       const dueMicros = durationMicros + (isWarning ? WARNING_MICROS : limitMicros);
       return [{ rule, expected, subject, seen, about: found.about, isWarning, node, dueMicros }];
     },
