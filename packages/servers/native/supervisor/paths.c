@@ -22,6 +22,8 @@ static const struct mount MOUNTS[] = {
   {"/dev/shm", AREA_TEMPORARY},
   {"/dev/null", AREA_DEVICE},
   {"/dev/zero", AREA_DEVICE},
+  /* A write to it counts as a full disk, which is how the tests get one. */
+  {"/dev/full", AREA_DEVICE},
   {"/dev/random", AREA_RANDOM},
   {"/dev/urandom", AREA_RANDOM},
   {"/dev", AREA_INVENTED},
