@@ -184,7 +184,7 @@ export default defineScenario({
     fs.writeFileSync(path.join(failures(), 'notes.json'), '{}');
 
     const { stderr } = await barksim(fuzz);
-    expect(stderr).toMatch(/^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\nSeed /);
+    expect(stderr).toMatch(/^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\nSeed /s);
     expect(stderr).toContain(` shrink ${file}\n`);
 
     await barksim(['shrink', file]);
