@@ -80,7 +80,7 @@ enum record_kind {
   RECORD_DONE,
   /* The server opens the connection `value` to "ADDRESS PORT". Its connections to itself have no records. */
   RECORD_CONNECTS,
-  /* `value` is a TCP port. It comes once for each listening socket, whatever its address. */
+  /* `value` is a TCP port. It comes once for each listening socket that other nodes can reach. */
   RECORD_LISTENS,
   /* `value` is a hash of all calls of this boot, with 48 bits. It comes before each RECORD_DONE. */
   RECORD_HISTORY,

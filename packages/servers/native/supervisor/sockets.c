@@ -281,7 +281,8 @@ long on_listen(int fd) {
   if (socket->state != FRESH) return socket->state == LISTENING ? 0 : -EINVAL;
   choose_port(socket);
   socket->state = LISTENING;
-  if (socket->name.family == AF_INET) reply(RECORD_LISTENS, ntohs(socket->name.ip.sin_port));
+  if (socket->name.family == AF_INET && !is_loopback(socket->name.ip.sin_addr.s_addr))
+    reply(RECORD_LISTENS, ntohs(socket->name.ip.sin_port));
   return 0;
 }
 
@@ -452,7 +453,6 @@ static struct socket *find_connection(int connection) {
   return NULL;
 }
 
-/* A listener on the loopback address gets it too, as if its port were forwarded. */
 void open_connection(int connection, const char *description) {
   char peer[INET_ADDRSTRLEN] = "";
   int peer_port = 0, port = 0;

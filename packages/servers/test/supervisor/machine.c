@@ -126,6 +126,17 @@ CASE(calling_loop) {
   for (;;) getppid();
 }
 
+CASE(listeners) {
+  in_addr_t addresses[] = {INADDR_LOOPBACK, INADDR_ANY};
+  for (int i = 0; i < 2; i += 1) {
+    int fd = socket(AF_INET, SOCK_STREAM, 0);
+    struct sockaddr_in name = {AF_INET, htons(7000 + i), {htonl(addresses[i])}};
+    bind(fd, (struct sockaddr *)&name, sizeof name);
+    listen(fd, 1);
+  }
+  pause();
+}
+
 /* Holds one of everything, in two processes. */
 CASE(idle) {
   shmat(shmget(0x6261726b, 1, IPC_CREAT | 0600), NULL, 0);

@@ -118,3 +118,7 @@ it.each(['ptrace', 'seccomp'])('says that the machine forbids %s', (feature) => 
   const reply = execFileSync('/bin/sh', ['-c', 'cat | "$@" 3<&0 4>&1', 'sh', ...command], { input });
   expect(reply.toString('latin1')).toContain(`${feature} (Operation not permitted)`);
 });
+
+it('opens no port to other nodes that is bound to the loopback address', () => {
+  expect(supervise('listeners').boot().listens).toEqual([7001]);
+});
