@@ -12,15 +12,15 @@ const TIMEOUT_MILLIS = 3_600_000;
 
 /** Runs `/work/run` as an ordinary user, and prints its exit status. */
 const INIT = `#!/bin/sh
-export PATH=/usr/bin:/bin HOME=/tmp TERM=dumb NO_COLOR=1
+export PATH=/usr/bin:/bin HOME=/tmp NO_COLOR=1
 busybox mount -t proc proc /proc
 busybox mount -t devtmpfs dev /dev
 busybox ip link set lo up
 chmod 1777 /tmp
 chown -R 1000:1000 /work
 cd /work
-busybox su tester -c 'sh -e run'
-echo "exit status $?"
+# With a pipe, progress comes as lines.
+{ busybox su tester -c 'sh -e run'; echo "exit status $?"; } 2>&1 | cat
 busybox poweroff -f
 `;
 
