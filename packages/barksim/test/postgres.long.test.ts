@@ -272,7 +272,7 @@ describe('a server', () => {
 
   it('is an error if it hangs', async () => {
     const ended = await barksim(['fuzz', 'hanging', '--workers', '2']);
-    expect(statusWithOnly('is still busy after 20 s of processor time with "Q', ended)).toBe(3);
+    expect(statusWithOnly('is still busy after 20 s of processor time, with "Q', ended)).toBe(3);
   });
 
   it('is one error if it or the compiler is missing', async () => {

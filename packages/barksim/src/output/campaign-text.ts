@@ -17,7 +17,7 @@ import { faultTable, withoutFaults } from './fault-table.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
 import { describeRemarks } from './remarks-text.ts';
 import { alignedRows, coverageTable } from './tables.ts';
-import type { Terminal } from './terminal.ts';
+import { splitAtQuotes, type Terminal } from './terminal.ts';
 import { describeFirstRun, describeGaps, describeSerialRuns, describeTested } from './tested-text.ts';
 import { describeUnexpected } from './unexpected-text.ts';
 
@@ -193,10 +193,12 @@ function diagnosis({ style, width }: Terminal, { nondeterministic: [first] }: Ca
 function brokenSeed(terminal: Terminal, { result, options }: CampaignReport): string {
   if (result.broken === undefined) return '';
   const { seed, message, isEndless = false } = result.broken;
+  const [problem = '', ...quoted] = splitAtQuotes(message);
   const { style, width } = terminal;
   return [
     `${style.bad('Harness error')}: seed ${seed} ${isEndless ? 'does not end' : 'cannot run'}; the campaign stopped`,
-    wrapped(message, width, '  ', '  '),
+    wrapped(problem, width, '  ', '  '),
+    ...quoted.map(printable),
     `  ${style.strong('Reproduce:')} ${brokenSeedLine(terminal, result.scenario, result.broken, options)}`,
   ].join('\n');
 }

@@ -60,9 +60,14 @@ export function printError(terminal: Terminal, text: string): void {
   terminal.errors.write(`${text}\n`);
 }
 
-/** Prints the message of an error. It may quote the output of a program, in lines that start with `  | `. */
+/** The message of an error may quote the output of a program, in lines that start with `  | `. */
+export function splitAtQuotes(message: string): string[] {
+  return message.split(/\n(?= {2}\| )/);
+}
+
+/** Prints the message of an error. */
 export function printProblem(terminal: Terminal, message: string): void {
-  const lines = message.split(/\n(?= {2}\| )/).map(printable);
+  const lines = splitAtQuotes(message).map(printable);
   printError(terminal, `barksim: ${lines.join('\n')}`);
 }
 

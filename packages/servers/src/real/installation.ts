@@ -71,7 +71,7 @@ export function findInstallation(product: Product, options: InstallationOptions)
   const given = options.binary ?? (process.env[variable] || undefined);
   const onPath = (process.env['PATH'] ?? '').split(path.delimiter);
   const usual = versions.toReversed().flatMap((version) => product.foldersOf(version));
-  const folders = new Set([...onPath, ...usual, ...condaFolders(packages)]);
+  const folders = new Set([...onPath, ...usual, ...condaFolders(packages, versions)]);
   const others = new Set<string>();
   for (const file of (given === undefined ? [...folders] : [given]).flatMap((each) => listPrograms(product, each))) {
     const found = examine(product, file);
@@ -85,7 +85,9 @@ export function findInstallation(product: Product, options: InstallationOptions)
   }
   const how = others.size === 0 ? installCommand(packages) : condaCommand(packages.conda, options.version);
   const remedy = `Install it: ${how}. If it is in another place, set ${variable} to the path of ${program}`;
-  return refuse(`the scenario needs ${wanted}, which is not installed${but && `${but} is`}. ${remedy}`);
+  return refuse(
+    `the scenario needs ${wanted}, which is not installed${but && `${but} ${others.size === 1 ? 'is' : 'are'}`}. ${remedy}`,
+  );
 }
 
 export function installCommand({ apt, dnf, conda }: PackageNames): string {
@@ -93,9 +95,11 @@ export function installCommand({ apt, dnf, conda }: PackageNames): string {
   return names === undefined ? condaCommand(conda) : `sudo ${manager} install ${names}`;
 }
 
-function condaFolders({ conda }: PackageNames): string[] {
+function condaFolders({ conda }: PackageNames, versions: readonly number[]): string[] {
   if (conda === undefined) return [];
-  return [path.join(os.homedir(), CONDA_FOLDER), '/opt'].map((each) => path.join(each, conda, 'bin'));
+  const names = [conda, ...versions.toReversed().map((version) => `${conda}-${version}`)];
+  const parents = [path.join(os.homedir(), CONDA_FOLDER), '/opt'];
+  return parents.flatMap((parent) => names.map((name) => path.join(parent, name, 'bin')));
 }
 
 /** The command installs the server where `findInstallation` looks for it. */
@@ -103,7 +107,9 @@ function condaCommand(name: string | undefined, version?: number): string {
   if (name === undefined) return 'download it from its makers';
   // Servers of root run as the user nobody, who cannot enter the home folder of root.
   const folder = process.getuid?.() === 0 ? '/opt' : `~/${CONDA_FOLDER}`;
-  return `micromamba create -c conda-forge -p ${folder}/${name} ${name}${version === undefined ? '' : `=${version}`}`;
+  // Each version has its own folder, because the command replaces what is there.
+  const target = version === undefined ? `${name} ${name}` : `${name}-${version} ${name}=${version}`;
+  return `micromamba create -c conda-forge -p ${folder}/${target}`;
 }
 
 /** `place` is a program, or a folder with programs. */

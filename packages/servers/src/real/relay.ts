@@ -188,8 +188,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #exit(exit: ServerExit): void {
     const { refusedCalls } = this.#link;
     const name = `${this.#host.name}: ${this.#tape.serverName}`;
-    if (!this.#isReady && this.#host.probe.isUndisturbed())
-      throw failureOf(`${name} does not start`, exit.log, refusedCalls);
+    if (!this.#isReady && this.#host.probe.isUndisturbed()) {
+      const remedy = exit.code === 0 ? `. It must stay in the foreground, and listen on port ${this.#port}` : '';
+      throw failureOf(`${name} does not start: it exits with code ${exit.code}${remedy}`, exit.log, refusedCalls);
+    }
     if (exit.code !== 0 && refusedCalls.size > 0) throw failureOf(`${name} has failed`, exit.log, refusedCalls);
     this.#hasExited = true;
     this.#actions.push({ type: 'exit', code: exit.code, log: exit.code === 0 ? '' : exit.log });

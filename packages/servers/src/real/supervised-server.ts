@@ -44,6 +44,8 @@ export class SupervisedServer {
   readonly #buffer = Buffer.alloc(1 << 16);
   /** Bytes of the reply that are not parsed yet. */
   #unread = Buffer.alloc(0);
+  /** A server may sleep before it works on an input. */
+  #lastInput: string | undefined = undefined;
   readonly #refusedCalls = new Set<string>();
 
   /** Starts the supervisor, with these options of its own. The server itself starts with the request `boot`. */
@@ -84,13 +86,15 @@ export class SupervisedServer {
     if (request.operation === 'boot') {
       fs.ftruncateSync(this.#descriptors.log);
       this.#refusedCalls.clear();
+      this.#lastInput = undefined;
     }
+    if (request.operation === 'send') this.#lastInput = request.bytes;
     try {
       fs.writeFileSync(this.#descriptors.requests, encodeRequest(request));
     } catch {
       // The supervisor has ended. Its last record may say why.
     }
-    const reply = this.#readReply(request);
+    const reply = this.#readReply();
     this.isUsable = true;
     return reply;
   }
@@ -104,13 +108,13 @@ export class SupervisedServer {
     throw failureOf(`${this.#name} ${problem}`, this.#readLog(), this.#refusedCalls);
   }
 
-  #readReply(request: ServerRequest): ServerReply {
+  #readReply(): ServerReply {
     const reply: ServerReply = { outputs: [], wakeMicros: null };
     let record: SupervisorRecord;
     let crashSignal: number | undefined;
     do {
       record = readRecord(this.#read);
-      this.#throwIfFatal(record, request);
+      this.#throwIfFatal(record);
       if (record.kind === 'history') this.history = record.value;
       if (record.kind === 'refused') this.#refusedCalls.add(record.bytes);
       if (record.kind === 'crashed') crashSignal = record.value;
@@ -122,12 +126,12 @@ export class SupervisedServer {
     return reply;
   }
 
-  #throwIfFatal(record: SupervisorRecord, request: ServerRequest): void {
+  #throwIfFatal(record: SupervisorRecord): void {
     const { kind, bytes } = record;
     if (kind === 'disk-full') throw fullTemporaryFolder();
     if (kind === 'forbidden') throw forbidden(bytes);
     if (kind === 'failed') this.fail(`has failed: ${bytes}`);
-    if (kind === 'spins') this.fail(describeSpin(record, request));
+    if (kind === 'spins') this.fail(describeSpin(record, this.#lastInput));
   }
 
   readonly #read = (length: number): Buffer => {
@@ -156,8 +160,8 @@ function forbidden(what: string): ScenarioError {
   return new ScenarioError(`${problem}. ${causes}. ${remedy}`, undefined);
 }
 
-function describeSpin({ value: millis, bytes: place }: SupervisorRecord, request: ServerRequest): string {
-  const input = request.operation === 'send' ? ` with "${summarizeInput(request.bytes!)}"` : '';
+function describeSpin({ value: millis, bytes: place }: SupervisorRecord, lastInput: string | undefined): string {
+  const input = lastInput === undefined ? '' : `, with "${summarizeInput(lastInput)}" as its last input`;
   const cause = 'Its threads take turns only at system calls, so a loop that waits without one never ends';
   return `is still busy after ${Math.round(millis / 1_000)} s of processor time${input}: ${place}. ${cause}`;
 }

@@ -131,6 +131,8 @@ describe('a Linux program', () => {
     link.boot(0);
     link.runUntil(() => link.isListening, 2 * SECOND);
     const connection = link.connect({ onData() {}, onClose() {} });
-    expect(() => link.send(connection, 'spin')).toThrow(/^It is still busy .* with "spin": .*line-server/);
+    expect(() => link.send(connection, 'spin')).toThrow(
+      /^It is still busy .* with "spin" as its last input: .*line-server/,
+    );
   });
 });
