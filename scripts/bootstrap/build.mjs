@@ -62,7 +62,7 @@ function hasOutput(root, folder) {
   if (readManifest(root, folder).scripts?.build === undefined) return true;
   /** @param {string[]} names */
   const has = (...names) => fs.existsSync(path.join(root, folder, ...names));
-  return has('dist', 'index.js') && (has('bundle', 'main.js') || !has(BUNDLER_CONFIG));
+  return has('dist') && (has('bundle', 'main.js') || !has(BUNDLER_CONFIG));
 }
 
 /**

@@ -101,7 +101,7 @@ describe('a build', () => {
     write('packages/a/package.json', '{ "name": "barksim", "scripts": { "build": "tsc" } }');
     write('packages/a/src/index.ts', 'export {};');
     write('packages/a/src/deep/part.ts', 'export {};');
-    write('packages/a/dist/index.js', 'export {};');
+    write('packages/a/dist/main.js', 'export {};');
     write('packages/without-build/package.json', '{}');
     stamp('all');
   });
