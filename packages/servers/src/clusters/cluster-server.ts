@@ -1,4 +1,4 @@
-/** What etcd and NATS share: the nodes of a group start without data, and form a cluster by themselves. */
+/** The shared part of etcd and NATS. The nodes of a group start without data, and form a cluster by themselves. */
 import path from 'node:path';
 import { checkOptionTypes } from '@barksim/processes';
 import { digestOf, type NodeProcess } from '@barksim/services/internal';

@@ -78,7 +78,7 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
     const { command, port, onError } = options;
     const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
     const describe = (): ServerSetup => ({
-      // A tape must not stand in for a program of the project that has changed.
+      // A change of a program of the project invalidates its tapes.
       digest: digestOf('linux', command, port, ownFile && hashOfFile(ownFile)),
       prepare: () => ({
         launch: { installation: findProgram(ownFile ?? command, locate), args: [], port },

@@ -1,4 +1,4 @@
-/** What the default faults find in replicated servers. No scenario names a fault. */
+/** Fuzzes replicated servers with the default faults. No scenario names a fault. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { needPostgres, needRedis } from '../installed-servers.ts';

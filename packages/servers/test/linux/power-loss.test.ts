@@ -1,4 +1,4 @@
-/** What a power loss takes from a real server, with `file-steps.c` as the program. */
+/** The effects of a power loss on a real server, with `file-steps.c` as the program. */
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
