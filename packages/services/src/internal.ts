@@ -10,3 +10,4 @@ export { databaseLoadOf } from './faults/databases.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';
 export type { DataSource, IdVariant, Row, Snapshot, Tables } from './snapshots/snapshot.ts';
 export { noteFailedRace, prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';
+export type { ServiceStatus } from './profile/service-status.ts';

@@ -1,7 +1,7 @@
 /** A real server as a group of a scenario. */
 import { withoutGuards, type NodeKind } from '@barksim/sim-core/internal';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
-import { deviceProcess, type NodeProcess, type ProcessOptions } from '@barksim/services/internal';
+import { deviceProcess, type NodeProcess, type ProcessOptions, type ServiceStatus } from '@barksim/services/internal';
 import type { ListenOptions } from '../listen.ts';
 import { SETTINGS_VARIABLE } from '../settings.ts';
 import type { PreparedServer, ServerSetup } from './launch.ts';
@@ -72,10 +72,14 @@ function findKind(base: NodeKind<ProcessState>, { isQuery, isDatabase = false }:
 
 function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase }: Traits): NodeKind<ProcessState> {
   const query = (state: ProcessState, text: string): string[] => findRelay(state)!.query(text);
+  const statusOf = (state: ProcessState): ServiceStatus => ({
+    ...(base.inspector.statusOf!(state) as ServiceStatus),
+    missingPort: findRelay(state)?.missingPort,
+  });
   return {
     ...base,
     features: isDatabase === true ? [...base.features, 'database'] : base.features,
-    inspector: { ...base.inspector, ...(isQuery && { isQuery, query }) },
+    inspector: { ...base.inspector, statusOf, ...(isQuery && { isQuery, query }) },
     isUnconfined: true,
     onFault(state, { kind: fault }) {
       if (fault === 'terminated-sessions') emitInProcess(state, TERMINATE_SESSIONS);

@@ -25,7 +25,7 @@ const EVENTS_PER_INPUT = 2;
 /** See `Protocol.timerSlackMicros`. */
 const SILENCE_PER_SLACK = 8;
 
-const lastProtocols = new WeakMap<ServerTape, Protocol>();
+const lastRelays = new WeakMap<ServerTape, Relay>();
 
 /** A simulated socket that has a connection of the server. */
 interface Socket {
@@ -43,6 +43,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #disk: ServerDisk;
   readonly #link: ServerLink;
   readonly #isFirstLife: boolean;
+  /** Whether an earlier life has listened on the main port. */
+  readonly #hasListenedBefore: boolean;
   readonly #sockets = new Map<number, Socket>();
   /** The clients that the server does not know yet. See `Protocol.waitsForClient`. */
   readonly #silentClients = new Map<number, Endpoint>();
@@ -79,9 +81,16 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       identity: { name: host.name, addresses: host.listAddresses() },
       port,
     });
-    this.#isFirstLife = !lastProtocols.has(this.#tape);
-    this.protocol = createProtocol(this.#link, host, lastProtocols.get(this.#tape));
-    lastProtocols.set(this.#tape, this.protocol);
+    const previous = lastRelays.get(this.#tape);
+    this.#isFirstLife = previous === undefined;
+    this.#hasListenedBefore = previous !== undefined && previous.missingPort === undefined;
+    this.protocol = createProtocol(this.#link, host, previous?.protocol);
+    lastRelays.set(this.#tape, this);
+  }
+
+  /** The main port, unless the server has listened on it in this run. */
+  get missingPort(): number | undefined {
+    return this.#hasListenedBefore || this.#link.isListening ? undefined : this.#port;
   }
 
   handle(input: RelayInput): RelayAction[] {

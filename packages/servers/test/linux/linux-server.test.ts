@@ -107,6 +107,17 @@ describe('a Linux program', () => {
     );
   });
 
+  it('is not a pass if it never listens on its port, but may be booting again at the end', async () => {
+    const restart: Fault = { kind: 'restart', nodes: [0], at: 9.5 * SECOND };
+    const gapsAt = async (port: number): Promise<string> => {
+      const scenario = scenarioOf("await ask('hello')", { port }, [restart]);
+      const { report } = await run(scenario);
+      return JSON.stringify(scenario.extension!.runGapRules.flatMap((find) => find(report, () => report)));
+    };
+    expect(await gapsAt(7002)).toMatch(/server1 has not listened on port 7002.*server2 listens on 7000, 7001/);
+    expect(await gapsAt(7000)).not.toContain('has not listened');
+  });
+
   it('is an error of the harness if two runs differ, which says where', async () => {
     const file = path.join(path.dirname(command), 'changing');
     const scenario = scenarioOf(`await ask('read ${file}')`);

@@ -18,4 +18,6 @@ export interface ServiceStatus extends ProcessStatus {
   readonly openWrites: readonly string[];
   /** Whether the program is known to have a route that writes. False for a stub. */
   readonly hasWriteRoutes: boolean;
+  /** The main port of a real server that has not listened on it in any life. */
+  readonly missingPort?: number | undefined;
 }

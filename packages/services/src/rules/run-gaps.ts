@@ -36,6 +36,7 @@ const SPARE_EVENTS = 10_000;
 /** A later rule would only repeat the consequences of an earlier one. */
 export const RUN_GAP_RULES: readonly RunGapRule[] = [
   findExitCodes,
+  findMissingPorts,
   findUnfinished,
   findUnstarted,
   afterMissingWrites(findFailedRequests),
@@ -95,6 +96,17 @@ function findExitCodes(report: RunReport): NodeGap[] {
     const { exitCode = 0 } = report.processes[name] ?? {};
     const text = `${name} still runs, but has set its exit code to ${exitCode}.`;
     return exitCode === 0 ? [] : [{ rule: 'process/stays-up', subject: group, text, nodes: [name] }];
+  });
+}
+
+/** Such a server may work at another port. But its boot never ends, so its syncs take no time. */
+function findMissingPorts(report: RunReport): NodeGap[] {
+  return nodesOf(report).flatMap(({ name, group }): NodeGap[] => {
+    const port = (report.processes[name] as ServiceStatus | undefined)?.missingPort;
+    if (port === undefined) return [];
+    const remedy = 'Set `port` to the port for clients, and let the program listen on 0.0.0.0.';
+    const text = `${name} has not listened on port ${port} when the run ends. ${describePorts(report, name)} ${remedy}`;
+    return [{ rule: 'process/starts', subject: group, text, nodes: [name] }];
   });
 }
 
