@@ -12,8 +12,10 @@ const NAMED =
   /(?<![\w-])([\w-]{3,64})\\?["']?(\]?(?:: string)? (?:={1,3}|!==?|\?\?|\|\|)\s+(?=["'`](?!string\b))|=(?![=>])|: ?| => )(\\?["'`])?/g;
 /** The first group of each pattern is a credential. */
 const UNNAMED = [
-  /:\/\/[^\s:/?#@]{0,256}:([^\s/?#]{1,256})@/dg,
-  /:\/\/([^\s:/?#@]{16,256})@/dg,
+  /* oxlint-disable no-control-regex -- In binary data, a control character ends a URL. */
+  /:\/\/[^\0-\x1f\s:/?#@]{0,256}:([^\0-\x1f\s/?#]{1,256})@/dg,
+  /:\/\/([^\0-\x1f\s:/?#@]{16,256})@/dg,
+  /* oxlint-enable no-control-regex */
   /\bBearer ([\w.~+/=-]{16,}|(?=[\w.~+/=-]*\d)[\w.~+/=-]{6,})/dg,
   /--(?:password|token|secret|api-key)[\s,'"]+([^\s,'"-][^\s,'"]*)/dg,
 ];

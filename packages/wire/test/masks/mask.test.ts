@@ -55,6 +55,7 @@ describe('a credential in its usual place', () => {
     "const cookie = headers.cookie; if (typeof password === 'string') return;",
     "fetch(url, { headers: { 'x-sig': SIGNING_KEY } }).then(read)",
     'the token: lost; http://server:80/a@b; redis://app@cache',
+    '["http://etcd1:2379"]}(\0H\0@\0 http://a-member-of-the-cluster\x01@',
   ])('is not found in %j', (text) => {
     expect(maskText(text)).toBe(text);
   });
