@@ -35,6 +35,8 @@ export interface PreparedServer {
 export interface ServerSetup {
   /** A digest of the options and files that decide its replies. It needs no installed server. */
   readonly digest: string;
+  /** Set if the user may change the program, and it is installed. The tape of another program is then ignored. */
+  readonly programHash?: string | undefined;
   /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */
   prepare(): PreparedServer;
   /** Depends only on its argument and on the options. It needs no installed server. */

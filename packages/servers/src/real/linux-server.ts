@@ -77,15 +77,18 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
     checkOptionTypes(Object.fromEntries(constants), NODE_TYPES);
     const { command, port, onError } = options;
     const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
-    const describe = (): ServerSetup => ({
-      // A change of a program of the project invalidates its tapes.
-      digest: digestOf('linux', command, port, ownFile && hashOfFile(ownFile)),
-      prepare: () => ({
-        launch: { installation: findProgram(ownFile ?? command, locate), args: [], port },
-        image: new Map(),
-      }),
-      forNode: (place) => checkArguments(locate, () => launchAt(place, options)),
-    });
+    const describe = (): ServerSetup => {
+      const installation = findProgram(ownFile ?? command);
+      return {
+        digest: digestOf('linux', command, port),
+        programHash: installation?.identity,
+        prepare() {
+          if (installation === undefined) throw new ScenarioError(describeMissing(command), locate());
+          return { launch: { installation, args: [], port }, image: new Map() };
+        },
+        forNode: (place) => checkArguments(locate, () => launchAt(place, options)),
+      };
+    };
     return realServer({ listening: { port }, describe, ...(onError && { onError }) });
   });
 }
@@ -100,14 +103,18 @@ function launchAt(place: ServerPlace, { args = [], env = {}, files = {} }: Linux
   return launch;
 }
 
-function findProgram(command: string, locate: () => string | undefined): Installation {
+function findProgram(command: string): Installation | undefined {
   const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), ...SERVER_FOLDERS];
   const binary = folders
     .map((folder) => path.resolve(folder, command))
     .find((file) => fs.existsSync(file) && fs.statSync(file).isFile());
-  if (binary !== undefined) return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
+  if (binary === undefined) return undefined;
+  return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
+}
+
+function describeMissing(command: string): string {
   const remedy = command.includes(' ') ? 'Its arguments go into `args`' : 'Install it, or set `command` to its path';
-  throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
+  return `the scenario needs the program '${command}', which is not installed. ${remedy}`;
 }
 
 function hashOfFile(file: string): string {

@@ -26,6 +26,7 @@ interface Entry {
 /** A tape in a failure file, as compressed JSON. Of each request, it has only a hash. */
 interface Recorded {
   readonly digest: string;
+  readonly programHash: string | undefined;
   /** Such as `PostgreSQL 16.4`. */
   readonly server: string | undefined;
   readonly entries: readonly (readonly [request: string, reply: ServerReply])[];
@@ -54,6 +55,7 @@ export class ServerTape implements Tape {
   readonly #prepare: () => PreparedServer;
   /** Of the setup, with the additions of the node. */
   readonly #digest: string;
+  readonly #programHash: string | undefined;
   readonly #node: string;
   /** Of `instances`. */
   readonly #key: string;
@@ -68,12 +70,13 @@ export class ServerTape implements Tape {
     this.#prepare = () => addNodeLaunch(setup.prepare(), additions);
     this.#digest = `${setup.digest} ${shortHash(JSON.stringify(additions))}`;
     this.#node = node;
-    this.#key = `${this.#digest} ${node}`;
+    this.#key = `${this.#digest} ${setup.programHash} ${node}`;
     if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
     this.#run = runLogs.get(run)!;
     this.#run.tapes.add(this);
     const tape = recorded === undefined ? undefined : withoutGuards(() => decode(recorded, node));
-    this.#recorded = tape?.digest === this.#digest ? tape.entries : [];
+    this.#programHash = setup.programHash ?? tape?.programHash;
+    this.#recorded = tape?.digest === this.#digest && tape.programHash === this.#programHash ? tape.entries : [];
     this.#server = tape?.server;
   }
 
@@ -103,7 +106,7 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    const recorded: Recorded = { digest: this.#digest, server: this.#server, entries };
+    const recorded: Recorded = { digest: this.#digest, programHash: this.#programHash, server: this.#server, entries };
     return zlib.gzipSync(JSON.stringify(recorded)).toString('base64');
   }
 
@@ -250,9 +253,9 @@ function decode(text: string, node: string): Recorded {
   );
 }
 
-function hasShapeOfTape({ digest, server = '', entries }: Recorded): boolean {
+function hasShapeOfTape({ digest, programHash = '', server = '', entries }: Recorded): boolean {
   return (
-    [digest, server].every((each) => typeof each === 'string') &&
+    [digest, programHash, server].every((each) => typeof each === 'string') &&
     entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))
   );
 }

@@ -118,6 +118,19 @@ describe('a Linux program', () => {
     expect(await gapsAt(7000)).not.toContain('has not listened');
   });
 
+  it('leaves its tapes if the program has changed, but not if it is missing', async () => {
+    const copy = `${command}-copy`;
+    fs.copyFileSync(command, copy);
+    const define = (): Scenario => scenarioOf("await ask('exit 3')", { command: copy });
+    const { plan, tapes } = (await run(define())).report;
+    const replay = async () => (await run(define(), '1', { plan: { ...plan, tapes: tapes! } })).report;
+    fs.rmSync(copy);
+    expect((await replay()).hasLeftTapes).toBeUndefined();
+    fs.copyFileSync(command, copy);
+    fs.appendFileSync(copy, 'changed');
+    expect((await replay()).hasLeftTapes).toBe(true);
+  });
+
   it('is an error of the harness if two runs differ, which says where', async () => {
     const file = path.join(path.dirname(command), 'changing');
     const scenario = scenarioOf(`await ask('read ${file}')`);
