@@ -5,13 +5,15 @@ import zlib from 'node:zlib';
 import { digestOf } from '@barksim/services/internal';
 import type { Installation } from './installation.ts';
 import { nameOfSupervisor } from './native.ts';
-import { giveToServer } from './server-directory.ts';
+import { giveToServer, removeTree } from './server-directory.ts';
 
 /** Files and directories by name. */
 export type Image = ReadonlyMap<string, Uint8Array | Image>;
 
+/** Leaves out sockets, which have no content. */
 export function captureImage(directory: string): Image {
-  const entries = fs.readdirSync(directory, { withFileTypes: true }).map((entry): [string, Uint8Array | Image] => {
+  const kept = fs.readdirSync(directory, { withFileTypes: true }).filter((entry) => !entry.isSocket());
+  const entries = kept.map((entry): [string, Uint8Array | Image] => {
     const file = `${directory}/${entry.name}`;
     return [entry.name, entry.isDirectory() ? captureImage(file) : fs.readFileSync(file)];
   });
@@ -26,13 +28,12 @@ const FILE_MODE = fs.constants.S_IFREG | 0o600;
  */
 export function restoreImage(directory: string, image: Image, files = { count: 0 }): void {
   if (fs.lstatSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) {
-    fs.rmSync(directory, { recursive: true, force: true });
+    removeTree(directory);
     fs.mkdirSync(directory, { recursive: true });
     giveToServer(directory);
   }
   fs.chmodSync(directory, 0o700);
-  for (const name of fs.readdirSync(directory))
-    if (!image.has(name)) fs.rmSync(`${directory}/${name}`, { recursive: true });
+  for (const name of fs.readdirSync(directory)) if (!image.has(name)) removeTree(`${directory}/${name}`);
   for (const [name, content] of image) {
     if (ArrayBuffer.isView(content)) restoreFile(`${directory}/${name}`, content, (files.count += 1));
     else restoreImage(`${directory}/${name}`, content, files);
@@ -43,7 +44,7 @@ function restoreFile(file: string, content: Uint8Array, number: number): void {
   const status = fs.lstatSync(file, { throwIfNoEntry: false });
   if (status?.mtimeMs === number * 1_000 && status.mode === FILE_MODE) return;
   // ext4 writes a file to the disk at once if it is truncated and written again.
-  if (status !== undefined) fs.rmSync(file, { recursive: true });
+  if (status !== undefined) removeTree(file);
   fs.writeFileSync(file, content, { mode: 0o600, flag: 'wx' });
   giveToServer(file);
   fs.utimesSync(file, number, number);

@@ -38,6 +38,16 @@ export function giveToServer(file: string): void {
   if (SERVER_USER.uid !== undefined) fs.chownSync(file, SERVER_USER.uid, SERVER_USER.gid!);
 }
 
+/** Removes a file or a directory, if it exists. Unlike `rmSync`, it also empties directories that are read-only. */
+export function removeTree(file: string): void {
+  const status = fs.lstatSync(file, { throwIfNoEntry: false });
+  if (status === undefined) return;
+  if (!status.isDirectory()) return fs.unlinkSync(file);
+  if (status.uid === process.getuid?.()) fs.chmodSync(file, 0o700);
+  for (const name of fs.readdirSync(file)) removeTree(path.join(file, name));
+  fs.rmdirSync(file);
+}
+
 /** Also removes the directories of earlier runs that were killed together with their supervisor. */
 export function createServerDirectory(): string {
   return inTemporaryFolder(() => {
@@ -90,7 +100,7 @@ function removeStaleDirectories(): void {
     // A process of another container has no entry in /proc.
     if (pid === undefined || fs.existsSync(`/proc/${pid}`) || hasReader(path.join(directory, REQUESTS))) continue;
     try {
-      fs.rmSync(directory, { recursive: true, force: true });
+      removeTree(directory);
     } catch {
       // It belongs to another user.
     }
