@@ -188,6 +188,7 @@ class Definition {
       if (!hasTest) checkFaultTimes(this.#faults, this.#durationMicros, this.#faultsEndOf(plan));
       const cluster = this.#clusterFor(plan);
       if (typeof options.nodes !== 'function') checkGroupNames(options, checks.kit, faults.on, cluster);
+      this.#faults.checkSupport(cluster, this.#faults.fixed);
       const hasChecks = checks.waits || this.#builtInChecksOf(cluster).waits;
       const waits = waitsForChecks(options, faults, { hasChecks, hasTest }, cluster);
       return { plan, cluster, checks, extension: this.#extension, waits };
@@ -291,6 +292,7 @@ class Definition {
   #draw(streams: RandomStreams): Plan {
     this.#sample();
     const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams);
+    if (drawn.faults.length > 0) this.#faults.checkSupport(this.#clusterFor(drawn), drawn.faults);
     const faults = [...this.#faults.fixed, ...drawn.faults];
     const run = this.#withWorkload({ ...drawn, faults }, streams, true);
     const plan = { ...this.#withDrawn(run, this.#drawKinds(run, streams)), ...this.#usualBehavior() };

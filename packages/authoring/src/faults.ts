@@ -28,8 +28,9 @@ import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
 import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
-import { drawSwarmFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
+import { drawSwarmFaults, type DrawFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 import { drawFailovers, FAILOVER_KINDS, failoverMicrosFor } from './swarm/failovers.ts';
+import { findUnsupportedTarget, supportsFault } from './swarm/fault-support.ts';
 import type { FaultTargets } from './swarm/fault-targets.ts';
 import { isFutile } from './swarm/futile-kinds.ts';
 import { mixOf, type RunMix } from './swarm/run-mix.ts';
@@ -212,6 +213,20 @@ export class FaultPlan {
     }
   }
 
+  /** Throws ContractError if one of the faults has a node that does not support it, or if no node supports a named kind. */
+  checkSupport(cluster: Cluster, faults: readonly Fault[]): void {
+    if (cluster.nodeKinds.every(({ unsupportedFaults }) => unsupportedFaults === undefined)) return;
+    const { names } = cluster.roster;
+    for (const fault of faults) {
+      const node = findUnsupportedTarget(cluster, fault, names);
+      if (node !== undefined) throw unsupported(fault.kind, names[node]!);
+    }
+    const servers = cluster.serversByGroup(this.on).flat();
+    if (!this.#namesKinds || servers.length === 0) return;
+    const kind = this.#named!.find((each) => !servers.some((id) => supportsFault(cluster, id, each)));
+    if (kind !== undefined) throw unsupported(kind, servers.map((id) => names[id]).join(', '));
+  }
+
   /** The smallest number of servers for which the limits make sense: a majority is never affected. */
   get leastServers(): number {
     const { damaged = 0, impaired = 0 } = this.#limits;
@@ -363,15 +378,28 @@ export class FaultPlan {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
     if (!this.draws(kind) || (this.isDefault && this.#extension()?.steering.focusedKinds.includes(kind))) return false;
-    const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => servers.includes(id));
+    const supporting = servers.filter((id) => supportsFault(targets, id, kind));
+    if (supporting.length === 0) return false;
+    const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));
     if (!this.#namesKinds && isFutile(definition, profile, writers)) return false;
-    if (this.#named !== undefined) return { frequency: 'often' };
+    if (this.#named !== undefined)
+      return { frequency: 'often', ...(supporting.length < servers.length && { draw: drawingFor(supporting) }) };
     if (kind === 'restart-as') return versions.length > 0 && {};
     if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && {};
     if (damagesDisks(kind) && this.#mostDamaged(servers) === 0) return false;
     if (definition.family !== 'disks') return {};
-    return { draw: (drawing, draw) => draw({ ...drawing, cluster: { ...drawing.cluster, servers: writers } }) };
+    return { draw: drawingFor(writers) };
   }
+}
+
+function drawingFor(servers: readonly NodeId[]): DrawFaults {
+  return (drawing, draw) => draw({ ...drawing, cluster: { ...drawing.cluster, servers } });
+}
+
+function unsupported(kind: string, nodes: string): ContractError {
+  return new ContractError(
+    `barksim cannot simulate the fault '${kind}' for ${nodes}: expected another node, or another fault, such as 'crash'`,
+  );
 }
 
 /** Whether every fault of this kind may lose or corrupt durable data. */

@@ -20,6 +20,7 @@ import type {
 } from '@barksim/sim-core';
 import { FAULT_DEFINITIONS, hasFeature, MILLISECOND, SECOND } from '@barksim/sim-core';
 import { drawChains } from './fault-chains.ts';
+import { findUnsupportedTarget } from './fault-support.ts';
 import { drawCalendar, drawInstant } from './storm-calendar.ts';
 
 /** The options of `drawSwarmFaults`. */
@@ -102,7 +103,9 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
     kinds,
     draw: (random, definition, at) => drawFault(random, definition, at, withoutRoles),
   });
-  return [...faults, ...chained].sort((left, right) => left.at - right.at);
+  return [...faults, ...chained]
+    .filter((fault) => findUnsupportedTarget(options, fault) === undefined)
+    .sort((left, right) => left.at - right.at);
 }
 
 /** Draws one fault, with the faults that it needs to have an effect. */

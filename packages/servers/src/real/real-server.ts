@@ -1,5 +1,5 @@
 /** A real server as a group of a scenario. */
-import { withoutGuards, type NodeKind } from '@barksim/sim-core/internal';
+import { FAULT_DEFINITIONS, withoutGuards, type NodeKind } from '@barksim/sim-core/internal';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
 import { deviceProcess, type NodeProcess, type ProcessOptions, type ServiceStatus } from '@barksim/services/internal';
 import type { ListenOptions } from '../listen.ts';
@@ -22,6 +22,15 @@ export interface Recipe extends Pick<ProcessOptions, 'onError'> {
   /** Whether the server gets the faults of databases. */
   readonly isDatabase?: boolean;
 }
+
+const SUPPORTED_DISK_FAULTS = ['partial-sync', 'torn-write', 'reordered-writes', 'sync-lies', 'slow-disk'];
+const DISK_FAULTS = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
+/** A server has real files, and finds other nodes in `/etc/hosts`. */
+const UNSUPPORTED_FAULTS = [
+  ...DISK_FAULTS.filter((kind) => !SUPPORTED_DISK_FAULTS.includes(kind)),
+  'crash-and-wipe',
+  'dns-failure',
+];
 
 type Traits = Pick<Recipe, 'isQuery' | 'isDatabase'>;
 
@@ -79,6 +88,7 @@ function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase }: Trait
   return {
     ...base,
     features: isDatabase === true ? [...base.features, 'database'] : base.features,
+    unsupportedFaults: UNSUPPORTED_FAULTS,
     inspector: { ...base.inspector, statusOf, ...(isQuery && { isQuery, query }) },
     isUnconfined: true,
     onFault(state, { kind: fault }) {

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, type FaultChoice } from '@barksim/authoring';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { nodeProcess } from '@barksim/services';
-import { SECOND, type Fault, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, learnAndDraw, SECOND, targetsOf, type Fault, type Scenario } from '@barksim/sim-core';
 import { linuxServer, type LinuxServerOptions } from '../../src/index.ts';
 import { ServerLink } from '../../src/real/server-link.ts';
 import { SupervisedServer } from '../../src/real/supervised-server.ts';
@@ -27,7 +27,11 @@ const PRELUDE = `
   });
 `;
 
-function scenarioOf(code: string, options: Partial<LinuxServerOptions> = {}, faults: Fault[] = []): Scenario {
+function scenarioOf(
+  code: string,
+  options: Partial<LinuxServerOptions> = {},
+  faults: FaultChoice<'server'> = [],
+): Scenario {
   const server = linuxServer({ command, args: ['7000', '7001'], port: 7000, ...options });
   const file = path.join(writeFiles({ 'client.mjs': PRELUDE + code }), 'client.mjs');
   const client = nodeProcess(file, { waitFor: ['server1:7000', 'server2:7000'] });
@@ -51,6 +55,14 @@ it.each<[object, string]>([
 
 it('names a program that is not installed', () => {
   expect(() => scenarioOf('', { command: 'no-such-server' }).prepare!()).toThrow("needs the program 'no-such-server'");
+});
+
+it.each<FaultChoice<'server'>>([
+  { kinds: [{ kind: 'disk-full', nodes: ['server2'], at: 0 }] },
+  { draw: () => [{ kind: 'wipe-disk', nodes: [0], at: 0 }] },
+  { kinds: ['crash', 'sync-fails'], on: ['server'] },
+])('refuses faults that cannot reach the server: %j', (faults) => {
+  expect(() => learnAndDraw(scenarioOf('', {}, faults), '1')).toThrow(/cannot simulate the fault '.*' for server/);
 });
 
 describe('a Linux program', () => {
@@ -130,6 +142,19 @@ describe('a Linux program', () => {
     fs.appendFileSync(copy, 'changed');
     expect((await replay()).hasLeftTapes).toBe(true);
   });
+
+  it.each<FaultChoice<'server'>>(['all', { kinds: ['crash', 'disk-full', 'slow-disk'] }])(
+    'gets only the faults that it supports: %j',
+    async (faults) => {
+      const scenario = scenarioOf('', {}, faults);
+      const plans = await callFromEventLoop(() =>
+        Array.from({ length: 100 }, (_, seed) => learnAndDraw(scenario, String(seed))),
+      );
+      const ofServer = plans.flatMap((plan) => plan.faults).filter((fault) => targetsOf(fault).includes(0));
+      const kinds = new Set(ofServer.map(({ kind }) => kind));
+      expect([kinds.has('slow-disk'), kinds.has('disk-full')]).toEqual([true, false]);
+    },
+  );
 
   it('is an error of the harness if two runs differ, which says where', async () => {
     const file = path.join(path.dirname(command), 'changing');
