@@ -12,3 +12,4 @@ export { forward, Rehearsal, type RehearsalSetup } from './rehearsal.ts';
 export type { AimOptions } from './swarm/aim-at-calls.ts';
 export type { FaultTargets } from './swarm/fault-targets.ts';
 export type { ActivityProfile, RehearsedCall } from './swarm/profile.ts';
+export { moveFaults } from './simplifications.ts';

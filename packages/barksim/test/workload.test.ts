@@ -43,6 +43,13 @@ describe('a workload', () => {
     }
   });
 
+  it('delays listed faults that would start before it', async () => {
+    const { plan, faultsFired } = await run(scenarios.earlyFaults);
+    const { at } = plan.faults[0]!;
+    expect(faultsFired).toHaveLength(2);
+    expect(plan.faults).toMatchObject([{ until: at + SECOND }, { at: at + 2 * SECOND }]);
+  });
+
   it('runs in a process that no fault stops', async () => {
     const { plan } = await run(scenarios.healthy, NO_FAULTS);
     const faults = [{ kind: 'crash', nodes: [1], at: 4 * SECOND, until: 5 * SECOND }] as const;

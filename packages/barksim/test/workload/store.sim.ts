@@ -133,3 +133,13 @@ export const lastResponse = store('last-response', { finalCheck: () => request('
 export const counting = store('counting', { finalCheck: async () => 0 });
 export const falseCheck = store('false-check', { finalCheck: () => false, recoversWithin: '1s' });
 export const renamed = store(`renamed-${process.argv.length}-${process.pid}`, {});
+
+export const earlyFaults = defineScenario({
+  name: 'early-faults',
+  nodes: { store: nodeProcess('test/workload/store.mjs') },
+  faults: [
+    { kind: 'pause', nodes: ['store'], at: 0, until: 1_000_000 },
+    { kind: 'restart', nodes: ['store'], at: 2_000_000 },
+  ],
+  setup() {},
+});

@@ -4,7 +4,14 @@
  *
  *     servers listen → setup → steps and faults → final check, again until it passes → end
  */
-import type { Cluster, ExtendedScenario, Ready, RuleFacts, ScenarioTest } from '@barksim/authoring/internal';
+import {
+  moveFaults,
+  type Cluster,
+  type ExtendedScenario,
+  type Ready,
+  type RuleFacts,
+  type ScenarioTest,
+} from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
   findFaultDefinition,
@@ -109,6 +116,7 @@ export class WorkloadTest implements ScenarioTest {
     const { ports, stepLimitMicros, startMicros, stepMicros } = timing;
     const work = this.#drawWork(timing, streams, needs);
     const { unreachedTimers = [] } = needs ?? {};
+    const faults = startingFrom(startMicros, plan.faults);
     const last = work.steps.at(-1);
     const endMicros =
       last === undefined
@@ -116,12 +124,9 @@ export class WorkloadTest implements ScenarioTest {
         : last.atMicros + (stepMicros[last.name] ?? 0) + TAIL_MICROS;
     return {
       ...plan,
+      faults,
       workload: { ports, stepLimitMicros, ...work, ...(unreachedTimers.length > 0 && { unreachedTimers }) },
-      faultsEndMicros: Math.max(
-        endMicros,
-        startMicros + (needs?.minMicros ?? 0),
-        lastFaultEndMicros(plan.faults, Infinity),
-      ),
+      faultsEndMicros: Math.max(endMicros, startMicros + (needs?.minMicros ?? 0), lastFaultEndMicros(faults, Infinity)),
     };
   }
 
@@ -226,7 +231,12 @@ export class WorkloadTest implements ScenarioTest {
   }
 }
 
-/** Faults wait for the setup. They may break the connections of the test process, but they never stop or slow it. */
+/** Delays all faults by the same time, if one would start too early. They keep their order and their lengths. */
+function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
+  return moveFaults(faults, Math.max(0, ...faults.map(({ at }) => startMicros - at)));
+}
+
+/** No fault starts during the setup. Faults may break the connections of the test process, but they never stop or slow it. */
 function sparesTester(view: WorldView, fault: Fault): boolean {
   if (progressOf(view)?.readyMicros === undefined) return false;
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;
