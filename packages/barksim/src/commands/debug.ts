@@ -152,7 +152,7 @@ async function findRuns(
     const { failure, scenario, catalogUrl } = await readFailure(catalog, file, context.terminal);
     const target = {
       ...targetOfFailure(scenario, failure),
-      changedSources: findChangedSources(file),
+      changedSources: findChangedSources(file, scenario.locate?.()),
       lineSource: lineSourceOf(catalogUrl),
     };
     const warning = target.changedSources.length > 0 ? ' (the source has changed since)' : '';

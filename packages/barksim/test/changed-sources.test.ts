@@ -1,0 +1,18 @@
+import fs from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../../test-kit.ts';
+import { findChangedSources } from '../src/input/changed-sources.ts';
+
+it('leaves out the files of other scenarios, unless the scenario imports them', () => {
+  const before = process.cwd();
+  process.chdir(temporaryFolder('sources-'));
+  onTestFinished(() => process.chdir(before));
+  for (const file of ['failure.json', 'app.js', 'base.sim.ts', 'other.sim.ts']) fs.writeFileSync(file, '');
+  fs.writeFileSync('own.sim.ts', "import './base.sim.ts';");
+  fs.utimesSync('failure.json', 1, 1);
+  expect(findChangedSources('failure.json', 'own.sim.ts:3').toSorted()).toEqual([
+    'app.js',
+    'base.sim.ts',
+    'own.sim.ts',
+  ]);
+});
