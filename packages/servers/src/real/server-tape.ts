@@ -12,6 +12,7 @@ import {
   withoutGuards,
   type Tape,
 } from '@barksim/sim-core/internal';
+import { CallTrace } from './call-trace.ts';
 import { addNodeLaunch, type PreparedServer, type ServerPlace, type ServerSetup } from './launch.ts';
 import { ServerError, summarizeInput } from './server-error.ts';
 import type { Exchange } from './server-link.ts';
@@ -196,10 +197,12 @@ class Instance {
   /** Those of the run before, as long as this run has made the same requests. */
   #earlier: readonly ServedEntry[] = [];
   readonly #node: string;
+  readonly #trace: CallTrace | undefined;
 
   constructor(node: string, { launch, image }: PreparedServer) {
     this.name = launch.installation.name;
-    this.server = new SupervisedServer(launch, image);
+    this.#trace = CallTrace.of(node);
+    this.server = new SupervisedServer(launch, image, this.#trace?.supervisorOptions);
     this.#node = node;
   }
 
@@ -213,7 +216,9 @@ class Instance {
 
   /** Campaigns run each failing seed and a sample of the others twice. Every byte of the server must be the same then. */
   exchange(request: ServerRequest): ServerReply {
+    if (this.entries.length === 0) this.#trace?.begin(request);
     const reply = this.server.exchange(request);
+    this.#trace?.collect(this.server.directory);
     const earlier = this.#earlier[this.entries.length];
     this.entries.push({ request, reply, history: this.server.history });
     if (earlier === undefined || !isSame(earlier.request, request)) this.#earlier = [];

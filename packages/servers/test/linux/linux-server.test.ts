@@ -156,6 +156,19 @@ describe('a Linux program', () => {
     },
   );
 
+  it('writes equal traces of its calls in equal runs, with BARKSIM_TRACE_CALLS', async () => {
+    const folder = path.join(path.dirname(command), 'calls');
+    vi.stubEnv('BARKSIM_TRACE_CALLS', folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const scenario = scenarioOf("await ask('read /data/traced')", { files: { traced: 'text' } });
+    await run(scenario);
+    await run(scenario);
+    const names = fs.readdirSync(folder).filter((name) => name.startsWith('server1-'));
+    const [first, second] = names.map((name) => fs.readFileSync(path.join(folder, name), 'utf8'));
+    expect(first).toContain('/data/traced');
+    expect(second).toBe(first);
+  });
+
   it('is an error of the harness if two runs differ, which says where', async () => {
     const file = path.join(path.dirname(command), 'changing');
     const scenario = scenarioOf(`await ask('read ${file}')`);
