@@ -12,7 +12,7 @@ import type { ServerSetup } from './launch.ts';
 import type { CreateProtocol, Protocol, Session } from './protocol.ts';
 import type { Endpoint, RelayAction, RelayInput } from './relay-contract.ts';
 import { ServerDisk } from './server-disk.ts';
-import { failureOf } from './server-error.ts';
+import { failureOf, startFailureOf } from './server-error.ts';
 import { ServerLink, type Receiver } from './server-link.ts';
 import { ServerTape } from './server-tape.ts';
 import type { ServerClock, ServerExit, ServerReply, ServerRequest } from './supervisor-messages.ts';
@@ -197,10 +197,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #exit(exit: ServerExit): void {
     const { refusedCalls } = this.#link;
     const name = `${this.#host.name}: ${this.#tape.serverName}`;
-    if (!this.#isReady && this.#host.probe.isUndisturbed()) {
-      const remedy = exit.code === 0 ? `. It must stay in the foreground, and listen on port ${this.#port}` : '';
-      throw failureOf(`${name} does not start: it exits with code ${exit.code}${remedy}`, exit.log, refusedCalls);
-    }
+    if (!this.#isReady && this.#host.probe.isUndisturbed()) throw startFailureOf(name, exit, refusedCalls);
     if (exit.code !== 0 && refusedCalls.size > 0) throw failureOf(`${name} has failed`, exit.log, refusedCalls);
     this.#hasExited = true;
     this.#actions.push({ type: 'exit', code: exit.code, log: exit.code === 0 ? '' : exit.log });

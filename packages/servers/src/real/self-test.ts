@@ -21,7 +21,7 @@ export function runSelfTest(launch: Launch, image: Image, test: SelfTest): void 
 }
 
 function record(launch: Launch, image: Image, test: SelfTest): string {
-  const server = new StandaloneServer(launch, image);
+  const server = new StandaloneServer(launch, image, { hasUserOptions: false });
   const { link } = server;
   const log: unknown[] = [];
   try {

@@ -1,8 +1,12 @@
 /** Errors of a real server, and of the machine that it runs on. They are never a verdict. */
 import os from 'node:os';
-import { OutsideError } from '@barksim/sim-core/internal';
+import { OutsideError, ScenarioError } from '@barksim/sim-core/internal';
+import { maskText } from '@barksim/wire';
+import type { ServerExit } from './supervisor-messages.ts';
 
 const SHOWN_INPUT_LENGTH = 200;
+/** The exit codes that stand for a fatal signal. */
+const SIGNAL_CODES = { first: 129, last: 192 };
 
 /** The server does not work. This is an error of the harness. */
 export class ServerError extends OutsideError {
@@ -26,6 +30,18 @@ export function failureOf(problem: string, log: string, refusedCalls: ReadonlySe
   const calls =
     refusedCalls.size === 0 ? '' : `. barksim does not support its calls of ${[...refusedCalls].join(', ')}`;
   return new ServerError(problem + calls + (log === '' ? '' : `. Its log ends with:${quoteLines(log.split('\n'))}`));
+}
+
+/**
+ * Returns the error for a server that has exited during its first boot, before any fault. The user's input is the cause,
+ * unless the supervisor may be: it has refused a call, or a signal has ended the server.
+ */
+export function startFailureOf(name: string, { code, log }: ServerExit, refusedCalls: ReadonlySet<string>): Error {
+  const problem = `${name} does not start: it exits with code ${code}`;
+  const hasCrashed = code >= SIGNAL_CODES.first && code <= SIGNAL_CODES.last;
+  if (hasCrashed || refusedCalls.size > 0) return failureOf(problem, log, refusedCalls);
+  const remedy = code === 0 ? 'It must stay in the foreground' : 'Check its options in the scenario';
+  return new ScenarioError(maskText(failureOf(`${problem}. ${remedy}`, log, refusedCalls).message), undefined);
 }
 
 /** Returns the output of a program for an error message. The command line prints such lines as lines. */

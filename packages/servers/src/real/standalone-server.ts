@@ -3,6 +3,7 @@ import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { HOUR, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import type { Image } from './image.ts';
 import type { Launch } from './launch.ts';
+import { startFailureOf } from './server-error.ts';
 import { ServerLink } from './server-link.ts';
 import { SupervisedServer } from './supervised-server.ts';
 import type { Identity, ServerReply, ServerRequest } from './supervisor-messages.ts';
@@ -15,6 +16,8 @@ const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } }
 
 interface StandaloneOptions {
   readonly seed?: number;
+  /** Whether the user's input may keep the server from starting. Default: true. */
+  readonly hasUserOptions?: boolean;
   /** Default: a clock that starts before the start of a run. */
   readonly readWallMicros?: () => number;
 }
@@ -23,11 +26,19 @@ interface StandaloneOptions {
 export class StandaloneServer {
   readonly link: ServerLink;
   readonly #server: SupervisedServer;
+  readonly #name: string;
+  readonly #hasUserOptions: boolean;
   #nowMicros: Micros = 0;
 
-  /** Boots the server, and runs it until it listens on its main port. */
-  constructor(launch: Launch, image: Image, { seed = 0, readWallMicros }: StandaloneOptions = {}) {
+  /** Boots the server, and runs it until it listens on its main port. Throws ScenarioError if it refuses to start. */
+  constructor(
+    launch: Launch,
+    image: Image,
+    { seed = 0, hasUserOptions = true, readWallMicros }: StandaloneOptions = {},
+  ) {
     this.#server = new SupervisedServer(launch, image);
+    this.#name = launch.installation.name;
+    this.#hasUserOptions = hasUserOptions;
     this.link = new ServerLink({
       exchange: (request) => this.#exchange(request),
       readClock: () => ({
@@ -76,6 +87,8 @@ export class StandaloneServer {
 
   #exchange(request: ServerRequest): ServerReply {
     const reply = this.#server.exchange(request);
+    if (reply.exit !== undefined && !this.link.isListening && this.#hasUserOptions)
+      throw startFailureOf(this.#name, reply.exit, new Set([...this.link.refusedCalls, ...(reply.refusedCalls ?? [])]));
     if ((reply.exit?.code ?? 0) !== 0) this.#server.fail(this.link.isListening ? 'has failed' : 'does not start');
     return reply;
   }

@@ -5,9 +5,18 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defineScenario, type FaultChoice } from '@barksim/authoring';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { nodeProcess } from '@barksim/services';
-import { callFromEventLoop, learnAndDraw, SECOND, targetsOf, type Fault, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  learnAndDraw,
+  ScenarioError,
+  SECOND,
+  targetsOf,
+  type Fault,
+  type Scenario,
+} from '@barksim/sim-core';
 import { linuxServer, type LinuxServerOptions } from '../../src/index.ts';
 import { ServerLink } from '../../src/real/server-link.ts';
+import { StandaloneServer } from '../../src/real/standalone-server.ts';
 import { SupervisedServer } from '../../src/real/supervised-server.ts';
 import { run, writeFiles } from '../postgres/run-sql.ts';
 import { testProgram } from './test-program.ts';
@@ -109,8 +118,15 @@ describe('a Linux program', () => {
     expect([report.fingerprint, report.hasLeftTapes]).toEqual([fingerprint, undefined]);
   });
 
-  it('is an error of the harness if it does not start', async () => {
-    await expect(printedBy('', { args: [] })).rejects.toThrow(/line-server does not start.*giving up/s);
+  it('is a usage error if it refuses to start, and an error of the harness if it crashes instead', async () => {
+    const errorWith = (args: string[]) => printedBy('', { args }).catch(String);
+    expect(await errorWith([])).toMatch(/^ScenarioError: .*line-server does not start.*giving up/s);
+    expect(await errorWith(['7000', '7000'])).toMatch(/^ServerError: .*does not start: it exits with code 134/);
+  });
+
+  it('is a usage error if it refuses to start outside of a run, as for an image', () => {
+    const installation = { name: 'It', major: 0, binary: command, identity: '' };
+    expect(() => new StandaloneServer({ installation, args: [], port: 7000 }, new Map())).toThrow(ScenarioError);
   });
 
   it('is an error of the harness if it fails after a call that the supervisor refuses', async () => {
