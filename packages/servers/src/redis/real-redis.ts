@@ -41,7 +41,7 @@ export interface RealRedisOptions {
   /** Makes the first node of the group a primary, and the others its replicas. Needs `real`. Default: false. */
   readonly replication?: boolean;
   /** Settings of `redis.conf`, such as `{ 'min-replicas-to-write': 1 }`. Needs `real`. */
-  readonly settings?: Readonly<Record<string, string | number>>;
+  readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
 
 const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
@@ -89,7 +89,7 @@ export function realRedis(
   const { port } = listening;
   const durability = persistence === 'never' ? { appendonly: 'no' } : { appendonly: 'yes', appendfsync: persistence };
   const all = { save: '', ...settings, ...durability };
-  const args = Object.entries(all).flatMap(([name, value]) => [`--${name}`, String(value)]);
+  const args = Object.entries(all).flatMap(([name, value]) => [`--${name}`, spell(value)]);
   const setup = describeRedis(choice, base, port, args);
   const server = realServer({
     listening: { ...listening, keepAliveMillis: KEEP_ALIVE_MILLIS },
@@ -111,9 +111,19 @@ export function realRedis(
   return Object.assign(server, { temporary });
 }
 
+function spell(value: unknown): string {
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  return String(value);
+}
+
 function checkSettings(settings: unknown): void {
-  if (!isRecord(settings) || !Object.values(settings).every((value) => ['string', 'number'].includes(typeof value)))
-    throw new ContractError("invalid `settings`: expected strings or numbers by name, such as { maxmemory: '10mb' }");
+  if (
+    !isRecord(settings) ||
+    !Object.values(settings).every((value) => ['string', 'number', 'boolean'].includes(typeof value))
+  )
+    throw new ContractError(
+      "invalid `settings`: expected strings, numbers or booleans by name, such as { maxmemory: '10mb' }",
+    );
   refuseFixedSettings(settings, FIXED_SETTINGS);
 }
 

@@ -36,6 +36,12 @@ describe('the real Redis', () => {
     expect(printed).toEqual(['+', '+', '%']);
   });
 
+  it('takes booleans as settings', async () => {
+    const settings = { 'lazyfree-lazy-expire': true, activerehashing: false };
+    const program = "console.log(await ask('CONFIG GET lazyfree-lazy-expire', 'CONFIG GET activerehashing'))";
+    expect(await run(program, [], { settings })).toEqual(['lazyfree-lazy-expire yes activerehashing no']);
+  });
+
   it('expires keys, and ends blocking commands, on virtual time', async () => {
     const printed = await run(`
       await ask('SET key a EX 30');
