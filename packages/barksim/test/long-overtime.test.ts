@@ -1,6 +1,7 @@
 /** Runs whose overtime has far more events than the part before their violation. */
 import { PassThrough } from 'node:stream';
 import { listenToHeartbeat, MILLISECOND, SECOND, type Heartbeat } from '@barksim/sim-core';
+import { announcePreparation } from '@barksim/sim-core/internal';
 import { afterEach, expect, it, vi } from 'vitest';
 import { defineScenario, eventually, firstSeeds, program, runCampaign, runSeed } from '../src/index.ts';
 import { createProgress, withProgress, withRunProgress } from '../src/output/progress.ts';
@@ -63,6 +64,15 @@ it.each([true, false])('a long run shows its position, with isTTY %s', async (is
   const [terminal, written] = slowTerminal(isTTY);
   await withRunProgress(terminal, 'running', () => runSeed(scenario, '1'));
   expect(written()).toMatch(/running,? +event 65,536 at 42\.\d+s, waiting for never/);
+});
+
+it.each([true, false])('a slow preparation is shown once, before it blocks, with isTTY %s', async (isTTY) => {
+  const [terminal, written] = slowTerminal(isTTY);
+  await withRunProgress(terminal, 'running', async () => {
+    announcePreparation(`building ${isTTY}`);
+    announcePreparation(`building ${isTTY}`);
+    expect(written()).toBe(`building ${isTTY}\n`);
+  });
 });
 
 it('a campaign shows that it is alive before its first seed has ended', async () => {

@@ -21,3 +21,4 @@ export { Secrets } from './trace/secrets.ts';
 export * as json from './validation/json-checks.ts';
 export type { JsonCheck } from './validation/json-checks.ts';
 export { ACTIVITY_KINDS, groupByEvent } from './trace/tracer.ts';
+export { announcePreparation, listenToPreparations } from './preparations.ts';

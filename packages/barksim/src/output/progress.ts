@@ -8,6 +8,7 @@ import type { SearchProgress } from '@barksim/explorer';
 import { printable } from '@barksim/debugger';
 import type { CampaignProgress, ShrinkProgress } from '@barksim/fuzzer';
 import { formatMicros, listenToHeartbeat, type Heartbeat } from '@barksim/sim-core';
+import { listenToPreparations } from '@barksim/sim-core/internal';
 import { counted, grouped, rate } from './numbers.ts';
 import { printError, type Terminal } from './terminal.ts';
 
@@ -137,6 +138,7 @@ function display<Progress>(
   // The timer serves runs in other threads, and the heartbeat those in this one.
   const timer = setInterval(repeat, REPEAT_AFTER_MILLIS.bar).unref();
   const stopListening = listenToHeartbeat(repeat);
+  const stopAnnouncing = listenToPreparations((text) => shown.print(printable(text)));
   return {
     update(progress) {
       [stage, updatedAt] = [stageOf(progress), performance.now()];
@@ -146,6 +148,7 @@ function display<Progress>(
     end() {
       clearInterval(timer);
       stopListening();
+      stopAnnouncing();
       shown.end();
     },
   };

@@ -1,6 +1,6 @@
 /** Shows on a terminal that the first execution of a run is in progress. */
 import type { Writable } from 'node:stream';
-import { listenToHeartbeat } from '@barksim/sim-core';
+import { listenToHeartbeat, listenToPreparations } from '@barksim/sim-core/internal';
 
 export const CLEAR_LINE = '\r\x1b[2K';
 
@@ -11,10 +11,12 @@ export function withOpeningProgress<Result>(output: Writable, open: () => Result
     isShown = true;
     output.write(`${CLEAR_LINE}running: event ${events} (Ctrl-C ends the debugger)`);
   });
+  const stopAnnouncing = listenToPreparations((text) => output.write(`${CLEAR_LINE}${text}\n`));
   try {
     return open();
   } finally {
     stopListening();
+    stopAnnouncing();
     if (isShown) output.write(CLEAR_LINE);
   }
 }

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import v8 from 'node:v8';
 import { digestOf } from '@barksim/services/internal';
-import { ScenarioError } from '@barksim/sim-core';
+import { announcePreparation, ScenarioError } from '@barksim/sim-core/internal';
 import { cached } from '../real/cache.ts';
 import { nameOfImage, packImage, unpackImage, type Image } from '../real/image.ts';
 import { findInstallation, type Installation, type Product } from '../real/installation.ts';
@@ -58,6 +58,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
       const launch = recipe.launchOf(installation);
       const name = (...parts: unknown[]): string => nameOfImage(product.programs[0]!, installation, parts);
       const packed = cached(name(digest, launch.args), () => {
+        announcePreparation(`building the image of ${installation.name}. Later commands take it from the cache`);
         const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
         const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate)]);
         return runMigration(recipe.builder, { launch, emptyImage, directory: base, port, variables, data, steps });
