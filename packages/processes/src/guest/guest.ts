@@ -390,7 +390,11 @@ export class Guest {
     if (this.isDead) return;
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
-    this.noteAt(() => ({ text, place: placeOfCaller(currentStack()) }), isDetail);
+    // The process of a device only passes on the output of another program.
+    this.noteAt(
+      () => ({ text, place: this.device === undefined ? placeOfCaller(currentStack()) : undefined }),
+      isDetail,
+    );
     this.listener.onOutput?.(text, isDetail);
   }
 

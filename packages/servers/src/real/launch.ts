@@ -14,6 +14,8 @@ export interface Launch {
   readonly env?: Environment;
   /** The main port: the one on which the server listens for clients. */
   readonly port: number;
+  /** Whether its replies have what it prints, which then is the output of its node. */
+  readonly showsOutput?: boolean;
 }
 
 /** The additions of one node to the launch and the image of its group. */

@@ -21,7 +21,7 @@ export interface LinuxServerOptions extends Pick<ProcessOptions, 'onError'> {
   readonly command: string;
   /** The TCP port for clients. The boot has ended once the program listens on it. Its other ports work too. */
   readonly port: number;
-  /** Command-line arguments. */
+  /** Command-line arguments. The program runs in `/data`, so a file of the project needs an absolute path. */
   readonly args?: readonly string[] | ((place: ServerPlace) => readonly string[]);
   /** Environment variables. The program sees no others, except `PATH`, `TZ` and `LC_ALL`. */
   readonly env?: Environment | ((place: ServerPlace) => Environment);
@@ -84,7 +84,7 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
         programHash: installation?.identity,
         prepare() {
           if (installation === undefined) throw new ScenarioError(describeMissing(command), locate());
-          return { launch: { installation, args: [], port }, image: new Map() };
+          return { launch: { installation, args: [], port, showsOutput: true }, image: new Map() };
         },
         forNode: (place) => checkArguments(locate, () => launchAt(place, options)),
       };

@@ -27,8 +27,9 @@ function carryOut(action: RelayAction): void {
       return connections.get(action.socket)?.close();
     case 'tick':
       return tickAfter(Math.ceil(action.delayMicros / 1_000));
+    case 'print':
+      return console.log(action.text);
     case 'exit':
-      if (action.log !== '') console.error(action.log);
       setImmediate(() => process.exit(action.code));
   }
 }

@@ -25,4 +25,5 @@ export type RelayAction =
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'close'; readonly socket: number }
   | { readonly type: 'tick'; readonly delayMicros: Micros }
-  | { readonly type: 'exit'; readonly code: number; readonly log: string };
+  | { readonly type: 'print'; readonly text: string }
+  | { readonly type: 'exit'; readonly code: number };

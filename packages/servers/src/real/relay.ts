@@ -56,6 +56,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #isShiftingIds = false;
   #isStopping = false;
   #hasExited = false;
+  #hasPrinted = false;
   /** The clocks of the server are this far behind those of the node, during its head start. */
   #lagMicros: Micros = 0;
   #lastMicros: Micros = -Infinity;
@@ -200,7 +201,13 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (!this.#isReady && this.#host.probe.isUndisturbed()) throw startFailureOf(name, exit, refusedCalls);
     if (exit.code !== 0 && refusedCalls.size > 0) throw failureOf(`${name} has failed`, exit.log, refusedCalls);
     this.#hasExited = true;
-    this.#actions.push({ type: 'exit', code: exit.code, log: exit.code === 0 ? '' : exit.log });
+    if (exit.code !== 0 && exit.log !== '' && !this.#hasPrinted) this.#print(exit.log);
+    this.#actions.push({ type: 'exit', code: exit.code });
+  }
+
+  #print(text: string): void {
+    this.#hasPrinted = true;
+    this.#actions.push({ type: 'print', text });
   }
 
   #terminateSessions(): void {
@@ -281,6 +288,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const { probe } = this.#host;
     const reply = this.#disk.exchange(request);
     for (const name of reply.refusedCalls ?? []) probe.note(`makes a system call that barksim refuses: ${name}`);
+    for (const line of reply.printed?.match(/.+/g) ?? []) this.#print(line);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;
     if (databaseLoadOf(probe).extraCommitMicros > 0) probe.sometimes('effect/slow-commits');

@@ -112,8 +112,9 @@ export class ServerTape implements Tape {
   }
 
   listOutputs(): string[] {
-    return this.#entries.flatMap(({ reply: { outputs, exit } }) => [
+    return this.#entries.flatMap(({ reply: { outputs, printed = '', exit } }) => [
       ...outputs.map(({ bytes }) => bytes),
+      printed,
       ...(exit === undefined ? [] : [exit.log]),
     ]);
   }

@@ -40,6 +40,9 @@ export class SupervisedServer {
   history = 0;
   readonly #name: string;
   readonly #image: Image;
+  readonly #showsOutput: boolean;
+  /** The length of the log at the last reply. */
+  #shownBytes = 0;
   readonly #descriptors: Descriptors;
   readonly #buffer = Buffer.alloc(1 << 16);
   /** Bytes of the reply that are not parsed yet. */
@@ -54,6 +57,7 @@ export class SupervisedServer {
     this.directory = createServerDirectory();
     this.#name = launch.installation.name;
     this.#image = image;
+    this.#showsOutput = launch.showsOutput === true;
     try {
       this.#descriptors = inTemporaryFolder(() => {
         restoreImage(this.#data, image);
@@ -85,6 +89,7 @@ export class SupervisedServer {
     this.isUsable = false;
     if (request.operation === 'boot') {
       fs.ftruncateSync(this.#descriptors.log);
+      this.#shownBytes = 0;
       this.#refusedCalls.clear();
       this.#lastInput = undefined;
     }
@@ -95,6 +100,7 @@ export class SupervisedServer {
       // The supervisor has ended. Its last record may say why.
     }
     const reply = this.#readReply();
+    if (this.#showsOutput) this.#addOutput(reply);
     this.isUsable = true;
     return reply;
   }
@@ -145,12 +151,20 @@ export class SupervisedServer {
     return bytes;
   };
 
-  readonly #readLog = (): string => {
+  #addOutput(reply: ServerReply): void {
+    const { size } = fs.fstatSync(this.#descriptors.log);
+    if (size > this.#shownBytes) reply.printed = this.#readLogFrom(this.#shownBytes);
+    this.#shownBytes = size;
+  }
+
+  readonly #readLog = (): string => this.#readLogFrom(0).trim().split('\n').slice(-SHOWN_LOG_LINES).join('\n');
+
+  /** Returns only the end if the rest of the log is longer than the buffer. */
+  #readLogFrom(start: number): string {
     const { log } = this.#descriptors;
-    const position = Math.max(0, fs.fstatSync(log).size - this.#buffer.length);
-    const text = this.#buffer.toString('utf8', 0, fs.readSync(log, this.#buffer, { position }));
-    return text.trim().split('\n').slice(-SHOWN_LOG_LINES).join('\n');
-  };
+    const position = Math.max(start, fs.fstatSync(log).size - this.#buffer.length);
+    return this.#buffer.toString('utf8', 0, fs.readSync(log, this.#buffer, { position }));
+  }
 }
 
 function forbidden(what: string): ScenarioError {

@@ -90,6 +90,8 @@ export interface ServerReply {
   connects?: { readonly connection: number; readonly peer: Endpoint }[];
   /** The unsupported system calls that it has made for the first time in this boot. */
   refusedCalls?: string[];
+  /** See `Launch.showsOutput`. */
+  printed?: string;
   exit?: ServerExit;
   /** The result of `list-unsynced`. */
   unsynced?: UnsyncedChange[];
@@ -175,6 +177,7 @@ export function hasShapeOfReply(reply: ServerReply): boolean {
       ({ connection, peer }) => Number.isInteger(connection) && isText(peer.address) && isPort(peer.port),
     ) &&
     refusedCalls.every(isText) &&
+    isText(reply.printed ?? '') &&
     unsynced.every(isChange) &&
     (exit === undefined || (Number.isInteger(exit.code) && isText(exit.log)))
   );

@@ -47,6 +47,7 @@ static void serve(int client) {
   if (strcmp(verb, "visit") == 0) visit(client, first, second);
   if (strcmp(verb, "read") == 0) copy_once(fileno(fopen(first, "r")), client);
   if (strcmp(verb, "env") == 0) dprintf(client, "%s", getenv(first));
+  if (strcmp(verb, "print") == 0) fprintf(stderr, "> %s\n> %s\n", first, second);
   if (strcmp(verb, "unsupported") == 0) syscall(SYS_chroot, NULL);
   if (strcmp(verb, "exit") == 0) give_up(atoi(first));
   if (strcmp(verb, "spin") == 0)

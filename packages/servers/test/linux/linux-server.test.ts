@@ -185,6 +185,13 @@ describe('a Linux program', () => {
     expect(second).toBe(first);
   });
 
+  it('prints as its node, also from its tape', async () => {
+    const scenario = scenarioOf("await ask('print a b'); await ask('print c d')");
+    const { report, printed } = await run(scenario, '1', { savesTapes: true });
+    expect(printed).toEqual(['a', 'b', 'server1:', 'c', 'd', 'server1:']);
+    expect((await run(scenario, '1', { plan: { ...report.plan, tapes: report.tapes! } })).printed).toEqual(printed);
+  });
+
   it('is an error of the harness if two runs differ, which says where', async () => {
     const file = path.join(path.dirname(command), 'changing');
     const scenario = scenarioOf(`await ask('read ${file}')`);

@@ -294,9 +294,10 @@ export class GuestActivity {
 
   print(text: string): void {
     const { origin, isOnStack } = currentContext();
+    const hasPlace = isOnStack === true && this.#watched.guest.device === undefined;
     this.trace.addOutput(this.node, {
       text: withProgramFrames(text),
-      ...(isOnStack === true && { place: placeOfCall(origin!.calls[0]!) }),
+      ...(hasPlace && { place: placeOfCall(origin!.calls[0]!) }),
     });
   }
 }
