@@ -28,6 +28,8 @@ const DATABASE_RULES: readonly EndRule[] = [
   endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock, true),
 ];
 
+const AFTER_PROMOTION = '. Another node has been promoted. If only its data counts, query it in `finalCheck` instead';
+
 /** A misspelled table or database must not give a pass. Faults may keep a program from creating its tables. */
 const CHECKS_SEE_CLIENTS: Check = checkOf({
   name: 'checks/run',
@@ -55,10 +57,13 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
     about: [about],
     isChecked: 'eventually',
     check(groups: Groups) {
-      for (const { node, watch } of listServers(groups)) {
-        if (!watch.checks.problemsAtTheEnd.has(name)) continue;
+      const servers = listServers(groups).filter(({ watch }) => watch.checks.problemsAtTheEnd.has(name));
+      const promoted = servers.filter(({ watch }) => watch.isPromoted);
+      // A problem of the new primary matters most. The other servers count too, because clients may still use them.
+      for (const { node, watch } of new Set([...promoted, ...servers])) {
         const problem = node.isUp ? watch.checks.problemsAtTheEnd.get(name) : `${node.name} is down`;
-        if (problem !== undefined) return { seen: problem, nodes: [node.id] };
+        const advice = promoted.length > 0 && !watch.isPromoted ? AFTER_PROMOTION : '';
+        if (problem !== undefined) return { seen: problem + advice, nodes: [node.id] };
       }
       return undefined;
     },
@@ -66,27 +71,22 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
 }
 
 function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[] {
-  return Object.values(groups).flatMap((members) => listJudged([members].flat(), ({ state }) => state));
-}
-
-/** Returns the servers that have the data of a group. A promotion replaces the others, whose data stays behind. */
-function listJudged<Node>(
-  group: readonly Node[],
-  stateOf: (node: Node) => ProcessState,
-): { node: Node; watch: DatabaseWatch }[] {
-  const servers = group.flatMap((node) => {
-    const watch = watchOf(findRelay(stateOf(node))?.protocol);
+  const nodes = Object.values(groups).flat();
+  return nodes.flatMap((node) => {
+    const watch = findWatch(node.state);
     return watch === undefined ? [] : { node, watch };
   });
-  const promoted = servers.filter(({ watch }) => watch.isPromoted);
-  return promoted.length > 0 ? promoted : servers;
+}
+
+function findWatch(state: ProcessState): DatabaseWatch | undefined {
+  return watchOf(findRelay(state)?.protocol);
 }
 
 function endRule(rule: Rule, expected: string, findOpen: FindOpen, onlyWarns = false): EndRule {
   return {
     rule,
     suspect(group, node, view, { durationMicros, limitMicros, groups }) {
-      const watch = watchOf(findRelay(view.stateOf(node))?.protocol);
+      const watch = findWatch(view.stateOf(node));
       if (watch === undefined || !view.isUp(node)) return [];
       // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
       const clockMicros = view.monotonicClockOf(node);
@@ -94,7 +94,7 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen, onlyWarns = f
       if (found === undefined) return [];
       const [subject, seen] = [`${group} ${found.subject}`, `in ${view.nameOf(node)}, ${found.seen}`];
       // A commit on a replaced primary may wait for its standby forever, with or without a client that needs it.
-      const isReplaced = !listJudged(groups[group]!, (id) => view.stateOf(id)).some((each) => each.node === node);
+      const isReplaced = !watch.isPromoted && groups[group]!.some((id) => findWatch(view.stateOf(id))?.isPromoted);
       const isWarning = onlyWarns || isReplaced;
       const dueMicros = durationMicros + (isWarning ? WARNING_MICROS : limitMicros);
       return [{ rule, expected, subject, seen, about: found.about, isWarning, node, dueMicros }];

@@ -26,14 +26,16 @@ describe('a standby of PostgreSQL', () => {
   });
 
   it.for([
-    ['delete from account', 'pass'],
-    ['select 1', 'violation'],
-  ] as const)('alone decides `eventually` after its promotion: %s', async ([sql, verdict], context) => {
+    ['primary', /^db1 returns \(id 1\)\. Another node has been promoted/],
+    ['standby', /^db2 returns \(id 1\)(?!\. Another)/],
+  ] as const)('fails `eventually` for a write to the former %s after a promotion', async ([session, seen], context) => {
     needPostgres(context);
-    const db = bank({ replication: true, eventually: { closed: 'select id from account' } });
-    const app = appOf(`await ask(standby, 'select pg_promote()'); await ask(standby, '${sql}');`);
+    const db = bank({ replication: true, eventually: { 'no debt': 'select id from account where balance < 0' } });
+    const app = appOf(`await ask(standby, 'select pg_promote()');
+      await ask(${session}, 'update account set balance = -1 where id = 1');`);
     const { report } = await runOf({ nodes: { db: [2, db], app }, duration: '3s' });
-    expect(report).toMatchObject({ verdict, coverage: { 'database/promotion': 1 } });
+    expect(report.violations[0]?.seen).toMatch(seen);
+    expect(report.coverage['database/promotion']).toBe(1);
   });
 });
 
