@@ -259,3 +259,13 @@ export function scalarText(value: BsonValue | undefined): string | undefined {
   const [[name, content] = ['']] = Object.entries(asDocument(value));
   return ENCODERS.has(name) && typeof content === 'string' ? content : undefined;
 }
+
+/** Returns the content of binary data, and its text if it is a UUID. Returns undefined for other documents. */
+export function readBinary({ $binary }: BsonDocument): { bytes: string; uuid?: string } | undefined {
+  const { base64, subType } = asDocument($binary);
+  // An ordinary document may have a field with this name.
+  if (typeof base64 !== 'string' || base64.length % 4 !== 0 || !/^[A-Za-z\d+/]*={0,2}$/.test(base64)) return undefined;
+  const bytes = atob(base64);
+  if (subType !== '04' || bytes.length !== 16) return { bytes };
+  return { bytes, uuid: toHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-') };
+}

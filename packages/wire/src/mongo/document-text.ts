@@ -1,7 +1,6 @@
 /** Writes documents in one line, as `mongosh` does. The values of secret fields are masked. */
-import { toHex } from '../bytes.ts';
 import type { FirstRows } from '../sql/statement-text.ts';
-import { asDocument, asText, isDocument, type BsonDocument, type BsonValue } from './bson.ts';
+import { asText, isDocument, readBinary, type BsonDocument, type BsonValue } from './bson.ts';
 import { isSecretPath } from './secret-fields.ts';
 
 /** How much of a value is shown. */
@@ -15,7 +14,6 @@ export const SHORT: Extent = { characters: 60, items: 5, fields: 8 };
 export const LONG: Extent = { characters: 10_000, items: 100, fields: Infinity };
 
 const MAX_DOCUMENTS = 3;
-const UUID_BASE64 = /^[A-Za-z\d+/]{22}==$/;
 
 export function formatValue(value: BsonValue | undefined, extent: Extent, isSecret = false): string {
   if (typeof value === 'string') return quote(isSecret ? '*'.repeat(value.length) : value, extent);
@@ -36,9 +34,8 @@ function formatTyped(value: BsonDocument, isSecret: boolean): string | undefined
   if (isDocument($regularExpression))
     return `/${asText($regularExpression['pattern'])}/${asText($regularExpression['options'])}`;
   if ($binary === undefined) return asText($numberLong ?? $numberDouble ?? $numberDecimal) || undefined;
-  const { base64, subType } = asDocument($binary);
-  if (isSecret || subType !== '04' || !UUID_BASE64.test(asText(base64))) return 'Binary(…)';
-  return `UUID('${toHex(atob(asText(base64))).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}')`;
+  const uuid = isSecret ? undefined : readBinary(value)?.uuid;
+  return uuid === undefined ? 'Binary(…)' : `UUID('${uuid}')`;
 }
 
 function quote(text: string, { characters }: Extent): string {

@@ -88,6 +88,15 @@ it.each([
   expect(eventsOf(exchange(command, reply))).toContainEqual({ type: 'secret', value: 'abc' });
 });
 
+it('reports a binary secret as bytes, in base64, and as programs print it', () => {
+  const reported = (document: BsonDocument): string[] =>
+    eventsOf(exchange(FIND, found(document))).flatMap((event) => (event.type === 'secret' ? event.value : []));
+  const binary = { $binary: { base64: '/2Fi', subType: '00' } };
+  const $uuid = '3b241101-e2bb-4255-8caf-4136c566a962';
+  expect(reported({ passwordHash: binary, picture: binary })).toEqual(['\xffab', '/2Fi', 'ff6162']);
+  expect(reported({ apiKey: { $uuid } })).toContain($uuid);
+});
+
 it('tells whether a read has seen the document that an update changes', () => {
   const read = (_id: number) => accessOf(commandOf({ ...FIND, filter: { name: 'Ann' } }), found({ _id, balance: 5 }))!;
   expect([1, 2].map((id) => conflicts(read(id), accessOf(commandOf(UPDATE), {})!))).toEqual([true, false]);
