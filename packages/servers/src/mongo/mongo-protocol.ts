@@ -67,11 +67,15 @@ export class MongoProtocol implements Protocol {
 
   /** Many threads poll. A command may sleep many times, so there is no slack while one runs. */
   get timerSlackMicros(): Micros {
-    return [...this.watch.sessions].some(({ running }) => running !== undefined) ? 0 : 500 * MILLISECOND;
+    return this.isServing() ? 0 : 500 * MILLISECOND;
   }
 
   isReady(): boolean {
     return this.#monitor.isPrimary();
+  }
+
+  isServing(): boolean {
+    return this.watch.isServing;
   }
 
   openSession(client: string): Session {

@@ -62,6 +62,11 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#host.place.index > 0 && !this.watch.isPromoted;
   }
 
+  /** A commit of the primary may wait for the sync of a standby. */
+  override isServing(): boolean {
+    return this.#isStandby || super.isServing();
+  }
+
   override openSession(client: string): Session {
     return this.#host.place.peers.includes(client) ? OF_STANDBY : super.openSession(client);
   }

@@ -39,6 +39,8 @@ export interface Protocol extends Partial<DataSource> {
    * called once the server listens on its main port, and may use the link. Default: true.
    */
   isReady?(): boolean;
+  /** Whether a client waits for a reply. Otherwise, a slow sync is no slow commit. Default: true. */
+  isServing?(): boolean;
   /** Follows a connection of the node `client`. */
   openSession?(client: string): Session;
   /** Default: closes the connection. */

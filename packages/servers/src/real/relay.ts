@@ -54,6 +54,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #isReady = false;
   /** Syncs take no time meanwhile, so that the changes are complete before the first step. */
   #isShiftingIds = false;
+  /** Whether the current input has started a sync that `slow-commits` delays. */
+  #hasSlowSync = false;
   #isStopping = false;
   #hasExited = false;
   #hasPrinted = false;
@@ -101,6 +103,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#carryOut(input);
     const isReady = this.#checkReady();
     const protocolMicros = isReady ? this.protocol.afterInput?.(input.type === 'tick') : undefined;
+    this.#countSlowCommit();
     this.#openNewPorts();
     const { exit } = this.#link;
     if (exit === undefined) this.#tickAt(Math.min(protocolMicros ?? Infinity, this.#nextTickMicros()));
@@ -170,6 +173,11 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       this.#openPorts.add(port);
       this.#actions.push({ type: 'listen', port });
     }
+  }
+
+  #countSlowCommit(): void {
+    if (this.#hasSlowSync && this.protocol.isServing?.() !== false) this.#host.probe.sometimes('effect/slow-commits');
+    this.#hasSlowSync = false;
   }
 
   #tickIfDue(): void {
@@ -291,7 +299,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     for (const line of reply.printed?.match(/.+/g) ?? []) this.#print(line);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;
-    if (databaseLoadOf(probe).extraCommitMicros > 0) probe.sometimes('effect/slow-commits');
+    this.#hasSlowSync ||= databaseLoadOf(probe).extraCommitMicros > 0;
     return reply;
   }
 

@@ -59,6 +59,11 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
     return this.#describeLastEnd !== undefined;
   }
 
+  /** Whether a client waits for the end of a batch. */
+  get isServing(): boolean {
+    return [...this.sessions].some(({ running }) => running !== undefined);
+  }
+
   /** Tells a commit before the statements that have waited for its locks. */
   tellBatches(): void {
     const sessions = [...this.sessions].filter(({ untold }) => untold.length > 0);

@@ -59,6 +59,10 @@ export class SqlProtocol implements Protocol {
     return this.#dialect.isReady?.(this.#monitor) ?? true;
   }
 
+  isServing(): boolean {
+    return this.watch.isServing;
+  }
+
   openSession(client: string): Session {
     const events: SqlSessionEvents = {
       ...this.watch.events,

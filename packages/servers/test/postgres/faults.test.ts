@@ -92,7 +92,9 @@ it('hides a slow commit from readers, and keeps its locks meanwhile', async () =
 });
 
 it.each([
+  // The server syncs the log of these two in the background. With checksums, as in version 18, reads write to the log.
   ['select 1', undefined],
+  ['begin; insert into payment default values; rollback', undefined],
   ['insert into payment default values', 1],
 ])('counts an effect of slow-commits only for a commit that writes: %s', async (sql, count) => {
   const faults: Fault[] = [{ kind: 'slow-commits', ...DURING, extraMicros: 500 * MILLISECOND }];
