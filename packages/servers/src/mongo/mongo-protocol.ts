@@ -19,7 +19,7 @@ import { readCollections, rowOf } from './collections.ts';
 import { renamingMember } from './member-name.ts';
 import { CheckReader } from './mongo-checks.ts';
 import { MongoSession } from './mongo-session.ts';
-import { Monitor } from './monitor.ts';
+import { Monitor, sendCommand } from './monitor.ts';
 import { parseQuery, type Aggregation } from './shell-query.ts';
 
 export interface WatchedMongo extends CheckedServer<Aggregation> {
@@ -115,7 +115,7 @@ export class MongoProtocol implements Protocol {
   terminateSession(connection: number): void {
     const killSessions = Array.from(this.#transactions.values(), ({ opening }) => opening!.body['lsid'] ?? null);
     this.#link.close(connection);
-    if (killSessions.length > 0) this.#monitor.ask('admin', { killSessions });
+    if (killSessions.length > 0) sendCommand(this.#link, 'admin', { killSessions });
   }
 
   afterInput(): Micros | undefined {

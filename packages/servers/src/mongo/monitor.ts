@@ -21,6 +21,12 @@ export interface MonitorOptions {
   readonly onSecret?: (value: string) => void;
 }
 
+/** Runs a command on a connection of its own, so that no earlier one holds it up. Ignores the reply. */
+export function sendCommand(link: ServerLink, database: string, command: BsonDocument): void {
+  const connection = link.connect({ onData: () => link.close(connection), onClose() {} });
+  link.send(connection, encodeMessage({ ...command, $db: database }));
+}
+
 export class Monitor {
   readonly #link: ServerLink;
   readonly #options: MonitorOptions;

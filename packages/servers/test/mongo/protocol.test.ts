@@ -1,0 +1,52 @@
+/** Orders of events that the real MongoDB seldom shows. The server of these tests replies only if the test does. */
+import { expect, it } from 'vitest';
+import type { DeviceHost } from '@barksim/services/internal';
+import { encodeMessage, readMessage, type BsonDocument } from '@barksim/wire/mongo';
+import { MongoProtocol } from '../../src/mongo/mongo-protocol.ts';
+import { ServerLink } from '../../src/real/server-link.ts';
+
+const LSID = { id: 'a' };
+const FIND = { find: 'accounts', $db: 'test' };
+const BEGIN = { ...FIND, lsid: LSID, txnNumber: 1, autocommit: false, startTransaction: true };
+
+/** `sent` has the commands of barksim itself. */
+function connect() {
+  const sent: BsonDocument[] = [];
+  const link = new ServerLink({
+    exchange({ operation, bytes }) {
+      if (operation === 'send') sent.push(readMessage(bytes!).body);
+      return { outputs: [], wakeMicros: null };
+    },
+    readClock: () => ({ monotonicMicros: 0, wallMicros: 0, syncMicros: 0 }),
+    identity: { name: 'db', addresses: {} },
+    port: 27_017,
+  });
+  const host = { name: 'db', monotonicMicros: () => 0, probe: { tell() {} } } as unknown as DeviceHost;
+  const server = { database: 'test', isReplicaSet: true, always: {}, eventually: {}, locate: () => undefined };
+  const protocol = new MongoProtocol(server, link, host, undefined);
+  const connection = link.connect({ onData() {}, onClose() {} });
+  return { protocol, connection, session: protocol.openSession('app'), sent };
+}
+
+it('aborts the transaction of a terminated session while barksim waits for another reply', () => {
+  const { protocol, connection, session, sent } = connect();
+  session.onInput!(encodeMessage(BEGIN));
+  expect(protocol.readTables()).toContain('no reply');
+  protocol.terminateSession(connection);
+  expect(sent.at(-1)).toEqual({ killSessions: [LSID], $db: 'admin' });
+});
+
+it('begins no transaction for a command that arrives after the server has closed its connection', () => {
+  const { protocol, session } = connect();
+  session.onClose!();
+  session.onInput!(encodeMessage(BEGIN));
+  expect(protocol.watch.sessions.size).toBe(0);
+});
+
+it('lets timers fire late only while no command runs', () => {
+  const { protocol, session } = connect();
+  session.onInput!(encodeMessage(FIND));
+  expect(protocol.timerSlackMicros).toBe(0);
+  session.onData!(encodeMessage({ ok: 1 }));
+  expect(protocol.timerSlackMicros).toBeGreaterThan(0);
+});
