@@ -3,6 +3,7 @@ import { describeResult, documentsOf, errorOf, type BsonDocument } from '@barksi
 import type { CheckAnswer, CheckQuery } from '../sessions/query-checks.ts';
 import { ONE_BATCH, type Monitor } from './monitor.ts';
 import type { MongoChecks } from './options.ts';
+import { listCollections, listFields } from './query-names.ts';
 import { parseQuery, type Aggregation } from './shell-query.ts';
 
 /** The codes for a server that shuts down or steps down, and for a query that a client has killed or whose collection is dropped. */
@@ -26,12 +27,14 @@ export class CheckReader {
    * the write that has caused it.
    */
   isMajority: boolean;
+  /** Whether each collection and field of the checks has existed at some time. A key is such as `the field jobs.due`. */
+  readonly hasExisted: Map<string, boolean>;
   readonly #monitor: Monitor;
   readonly #database: string;
-  /** The collections that have existed at some time. */
-  readonly #existing = new Set<string>();
 
-  constructor(monitor: Monitor, database: string, isMajority: boolean) {
+  /** `previous` is the reader of the node's last life. */
+  constructor(monitor: Monitor, database: string, isMajority: boolean, previous: CheckReader | undefined) {
+    this.hasExisted = new Map(previous?.hasExisted);
     this.#monitor = monitor;
     this.#database = database;
     this.isMajority = isMajority;
@@ -46,20 +49,35 @@ export class CheckReader {
       const isValid = errorOf(this.#ask({ ...query, explain: true }) ?? {}) === undefined;
       return { type: isValid ? 'data' : 'invalid', problem: `fails with ${describeResult(reply)}` };
     }
+    const [absent] = listCollections(query).filter((name) => !this.#lookForCollection(name));
+    if (absent !== query.aggregate) this.#lookForFields(query);
     if (documentsOf(reply)?.length !== 0) return { type: 'rows', rows: describeResult(reply) };
-    if (this.#exists(query.aggregate)) return { type: 'no-rows' };
-    const remedy = `If the name is right, create it with "${query.aggregate}": [] in \`documents\``;
-    return { type: 'absent', problem: `reads the collection ${query.aggregate}, which does not exist. ${remedy}` };
+    if (absent === undefined) return { type: 'no-rows' };
+    const remedy = `If the name is right, create it with "${absent}": [] in \`documents\``;
+    return { type: 'absent', problem: `reads the collection ${absent}, which does not exist. ${remedy}` };
   }
 
   #ask(command: BsonDocument): BsonDocument | undefined {
     return this.#monitor.ask(this.#database, { ...command, cursor: ONE_BATCH });
   }
 
-  #exists(name: string): boolean {
-    if (this.#existing.has(name)) return true;
-    const found = this.#monitor.list(this.#database, { listCollections: 1, nameOnly: true, filter: { name } });
-    if (typeof found !== 'string' && found.length > 0) this.#existing.add(name);
-    return this.#existing.has(name);
+  #lookForCollection(name: string): boolean {
+    return this.#lookFor(`the collection ${name}`, { listCollections: 1, nameOnly: true, filter: { name } });
+  }
+
+  #lookForFields({ aggregate, pipeline }: Aggregation): void {
+    for (const field of new Set(listFields(pipeline))) {
+      const stages = [{ $match: { [field]: { $exists: true } } }, { $limit: 1 }, { $count: 'count' }];
+      this.#lookFor(`the field ${aggregate}.${field}`, { aggregate, pipeline: stages });
+    }
+  }
+
+  /** Returns whether the command finds a document, or has done so before. */
+  #lookFor(key: string, command: BsonDocument): boolean {
+    if (this.hasExisted.get(key) === true) return true;
+    const found = this.#monitor.list(this.#database, command);
+    if (typeof found === 'string') return false;
+    this.hasExisted.set(key, found.length > 0);
+    return found.length > 0;
   }
 }

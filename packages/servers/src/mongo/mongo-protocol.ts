@@ -43,11 +43,11 @@ export class MongoProtocol implements Protocol {
   readonly waitsForClient = true;
   readonly headStartMicros = 3 * SECOND;
   readonly watch: DatabaseWatch<MongoSession, Aggregation>;
+  readonly checkReader: CheckReader;
   readonly #database: string;
   readonly #link: ServerLink;
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
-  readonly #checkReader: CheckReader;
   /** The sessions of explicit transactions, by their key. They outlast their connections. */
   readonly #transactions = new Map<string | undefined, MongoSession>();
   #nextSweepMicros: Micros = 0;
@@ -60,8 +60,9 @@ export class MongoProtocol implements Protocol {
       waitUntil: (isDone) => link.runUntil(isDone, MONITOR_PATIENCE_MICROS),
       onSecret: (value) => host.probe.noteSecret(value),
     });
-    this.#checkReader = new CheckReader(this.#monitor, server.database, server.isReplicaSet);
-    const checks = new QueryChecks(server, (query) => this.#checkReader.answer(query), host);
+    const lastReader = (previous as MongoProtocol | undefined)?.checkReader;
+    this.checkReader = new CheckReader(this.#monitor, server.database, server.isReplicaSet, lastReader);
+    const checks = new QueryChecks(server, (query) => this.checkReader.answer(query), host);
     this.watch = new DatabaseWatch(checks, host, previous);
   }
 
@@ -163,7 +164,7 @@ export class MongoProtocol implements Protocol {
     const { role, collection, database, transaction, body } = command;
     if (collection !== '' && !SYSTEM_DATABASES.includes(database)) this.watch.checks.usedDatabases.add(database);
     const { w = 'majority' } = asDocument(body['writeConcern']);
-    if (role !== 'chore' && w !== 'majority') this.#checkReader.isMajority = false;
+    if (role !== 'chore' && w !== 'majority') this.checkReader.isMajority = false;
     if (transaction !== undefined && body['startTransaction'] === true && !this.#transactions.has(transaction))
       this.#transactions.set(transaction, Object.assign(this.#addSession(own.client), { opening: command }));
     const session = this.#transactions.get(transaction) ?? own;

@@ -9,6 +9,7 @@ import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { MONGO } from './launch.ts';
 import { checkQueriesOf } from './mongo-checks.ts';
 import { MongoProtocol, type WatchedMongo } from './mongo-protocol.ts';
+import { NAMES_EXIST } from './names-exist.ts';
 import { checkMongoOptions, withDefaults, type MongoOptions } from './options.ts';
 import { describeMongo } from './setup.ts';
 import { looksLikeShell } from './shell-query.ts';
@@ -49,5 +50,6 @@ export function mongoServer(options: MongoOptions = {}): NodeProcess {
     isDatabase: true,
   });
   const temporary: TemporarySetup = { port, start: ({ rowsFiles }) => TemporaryMongo.start(options, base, rowsFiles) };
-  return Object.assign(withDatabaseProperties(server, watched), { temporary });
+  const checked = withDatabaseProperties(server, watched);
+  return Object.assign(checked, { temporary, endRules: [...checked.endRules, NAMES_EXIST] });
 }

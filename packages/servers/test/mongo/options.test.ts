@@ -1,6 +1,7 @@
 /** These tests need no installed MongoDB. */
 import { expect, it } from 'vitest';
 import { mongoServer, type MongoOptions } from '../../src/index.ts';
+import { listCollections, listFields } from '../../src/mongo/query-names.ts';
 import { parseQuery } from '../../src/mongo/shell-query.ts';
 
 it('turns a query of mongosh into a pipeline', () => {
@@ -14,6 +15,16 @@ it('turns a query of mongosh into a pipeline', () => {
       { $project: { name: 1 } },
     ],
   });
+});
+
+it('finds the collections of a query, and its fields that are not computed', () => {
+  const query = parseQuery(`db.orders.aggregate(
+    { $match: { $or: [{ 'price.unit': '$US' }, { $expr: { $in: ['$due', ['$$NOW', { $literal: '$1' }]] } }] } },
+    { $group: { _id: '$user', sum: { $sum: 1 } } },
+    { $match: { sum: 2 } },
+    { $facet: { all: [{ $lookup: { from: 'users', pipeline: [{ $unionWith: 'guests' }], as: 'users' } }] } })`);
+  expect(listCollections(query)).toEqual(['orders', 'users', 'guests']);
+  expect(listFields(query.pipeline)).toEqual(['price.unit', 'due', 'user']);
 });
 
 it.each<[MongoOptions, string]>([

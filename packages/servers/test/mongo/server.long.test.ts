@@ -143,7 +143,28 @@ describe('checks', () => {
     expect((await run(bank('await add(1, -100)', { always }))).report.violations[0]!.seen).toContain('by zero');
   });
 
+  it('warns of a field that no document ever has', async () => {
+    const always = { typo: 'db.accounts.find({ blance: { $lt: 0 } })' };
+    const eventually = { done: 'db.accounts.find({ isPending: true })' };
+    const code =
+      "for (const change of ['$set', '$unset']) await accounts.updateOne({}, { [change]: { isPending: true } })";
+    expect((await run(bank(code, { always, eventually }), 'no-faults')).report).toMatchObject({
+      verdict: 'pass',
+      remarks: [{ title: 'database/names-exist: db never has the field accounts.blance' }],
+    });
+  });
+
+  it('warns of a missing collection if written faults may be the cause', async () => {
+    const fault: Fault = { kind: 'terminated-sessions', nodes: [0], at: SECOND };
+    const { report } = await run(
+      bank('await add(1, 1)', { eventually: { typo: 'db.lgo.find()' } }, [fault]),
+      'no-faults',
+    );
+    expect(report.remarks).toMatchObject([{ title: 'database/names-exist: db never has the collection lgo' }]);
+  });
+
   it.each([
+    ["db.log.aggregate({ $unionWith: 'lgo' })", 'reads the collection lgo, which does not exist'],
     ['db.acounts.find()', 'reads the collection acounts, which does not exist'],
     ['db.accounts.find({ balance: { $less: 0 } })', 'unknown operator'],
   ])('refuses %s', async (query, message) => {

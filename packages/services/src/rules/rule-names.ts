@@ -18,6 +18,7 @@ export const SERVICE_RULES = [
   'database/transactions-end',
   'database/locks-end',
   'database/no-deadlock',
+  'database/names-exist',
   'data/serializable',
   'data/atomic',
   'data/compared',

@@ -1,0 +1,25 @@
+/** The rule `database/names-exist`. It only warns, because a check may look for a field that only a bug writes. */
+import type { EndRule } from '@barksim/authoring/internal';
+import { WARNING_MICROS } from '@barksim/services/internal';
+import { findRelay } from '../real/real-server.ts';
+import { MongoProtocol } from './mongo-protocol.ts';
+
+export const NAMES_EXIST: EndRule = {
+  rule: 'database/names-exist',
+  // Faults may keep a program from writing.
+  applies: ({ plan }) => plan.drawsNoFaults === true,
+  suspect(group, node, view, { durationMicros }) {
+    const protocol = findRelay(view.stateOf(node))?.protocol;
+    if (!(protocol instanceof MongoProtocol)) return [];
+    const missing = [...protocol.checkReader.hasExisted].filter(([, hasExisted]) => !hasExisted);
+    return missing.map(([name]) => ({
+      rule: NAMES_EXIST.rule,
+      subject: `${group} never has ${name}`,
+      expected: 'the collections and fields that checks read exist at some time',
+      seen: `a check reads ${name}, which ${view.nameOf(node)} never has. If the name is misspelled, the check tests nothing`,
+      isWarning: true,
+      node,
+      dueMicros: durationMicros + WARNING_MICROS,
+    }));
+  },
+};
