@@ -57,6 +57,8 @@ export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   },
   patienceMicros: 100 * MILLISECOND,
   deadlockCode: '1213',
+  // MariaDB hides that a user is unknown: it answers as for one of its accounts, some of which need a Unix socket.
+  loginOptions: { 1045: 'user', 1698: 'user', 1049: 'database' },
   causeOf: ({ code }) =>
     DATA_ERRORS.includes(code) ? 'data' : UNDEFINED_OBJECT.includes(code) ? 'missing' : 'invalid',
   databaseOfWaits: 'mysql',

@@ -8,7 +8,6 @@ import { MYSQL_DIALECT, quoteText } from './dialect.ts';
 /** By the number of an error. */
 const ADVICE: Readonly<Record<string, string>> = {
   1007: ' barksim has created the database: write CREATE DATABASE IF NOT EXISTS.',
-  1045: ' The server refuses the login: name the user in the option `user` of mysqlServer().',
   1049: ' The database does not exist: name it in the option `database` of mysqlServer().',
   1273: ' MySQL and MariaDB have different collations: choose the server with the option `version`.',
 };

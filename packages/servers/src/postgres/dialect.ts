@@ -48,6 +48,7 @@ export const POSTGRES_DIALECT: Dialect = {
   // `pg_terminate_backend` does the same.
   terminateSession: ({ connection }, link) => link.signal('SIGTERM', connection),
   deadlockCode: '40P01',
+  loginOptions: { '28000': 'user', '3D000': 'database' },
   causeOf({ code, position }) {
     // An invalid literal has the same class, but also a position in the query.
     if (DATA_ERROR.test(code) && position === undefined) return 'data';

@@ -4,16 +4,12 @@ import type { MigrationProtocol } from '../database/migration-protocol.ts';
 import { followMigration } from '../sql/follow-migration.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 
-/** The option that creates what a login misses, by the code of its error. */
-const MISSING: Readonly<Record<string, string>> = { '28000': 'user', '3D000': 'database' };
-
 export const POSTGRES_MIGRATION: MigrationProtocol = {
   follow: followMigration(POSTGRES_DIALECT, adviseOn),
   stopSignal: 'SIGINT',
 };
 
-function adviseOn({ code, message }: SqlError): string | undefined {
-  if (code in MISSING) return ` The ${message}: name it in the option \`${MISSING[code]}\` of postgresServer().`;
+function adviseOn({ message }: SqlError): string | undefined {
   if (/^role .* does not exist/.test(message))
     return ' A dump needs no roles with `pg_dump --no-owner --no-privileges`.';
   if (message.startsWith('unrecognized configuration'))

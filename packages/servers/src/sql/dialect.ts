@@ -52,6 +52,8 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   /** A query that needs no lock may still wait this long, for the syncs of other threads. Default: 0. */
   readonly patienceMicros?: Micros;
   readonly deadlockCode: string;
+  /** The option of the server that creates what a login misses, by the code of its error. */
+  readonly loginOptions: Readonly<Record<string, 'user' | 'database'>>;
   /** Classifies the error of a check. */
   causeOf(error: SqlError): ErrorCause;
 

@@ -2,7 +2,7 @@
 import type { SqlBatch, SqlError } from '@barksim/wire';
 import type { MigrationProtocol } from '../database/migration-protocol.ts';
 import type { Dialect } from './dialect.ts';
-import { describeBatch } from './sql-client-session.ts';
+import { adviseOnLogin, describeBatch } from './sql-client-session.ts';
 
 /** `adviseOn` returns a sentence with a leading space, for an error that an option of the server can prevent. */
 export function followMigration(
@@ -21,8 +21,13 @@ export function followMigration(
       adaptInput: (bytes) => input?.filter(bytes) ?? bytes,
       fromClient: (bytes) => conversation.fromClient(bytes),
       fromServer: (bytes) => conversation.fromServer(bytes),
-      // After a fatal error, the server does not end the batch.
-      onClose: () => conversation.pending.forEach(onBatch),
+      onClose() {
+        // After a fatal error, the server does not end the batch.
+        const error = conversation.pending[0]?.error;
+        const advice = error && adviseOnLogin(error, conversation, dialect);
+        if (advice === undefined) conversation.pending.forEach(onBatch);
+        else onReply(() => ` ${advice}.`);
+      },
       describeRunning: () => conversation.pending[0] && describeBatch({ ...conversation.pending[0], results: [] }),
     };
   };

@@ -10,6 +10,7 @@ import {
   type SentBatch,
   type SqlBatch,
   type SqlConversation,
+  type SqlError,
   type SqlSession,
   type SqlStatement,
 } from '@barksim/wire';
@@ -21,6 +22,8 @@ export interface SqlSessionEvents extends SessionEvents {
   onStatement(statement: SqlStatement, database: string | undefined): void;
   /** The session still has the transaction of the batch. */
   onBatch(session: SqlClientSession, batch: SqlBatch): void;
+  /** The login has named a user or a database that the server lacks. */
+  onWrongLogin(advice: string): void;
 }
 
 export class SqlClientSession extends ClientSession<SqlBatch> implements Session {
@@ -29,11 +32,15 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
    * cycle before it waits, and replies only after the rollback.
    */
   rivals: readonly SqlSession[] = [];
+  readonly #dialect: Dialect;
+  readonly #events: SqlSessionEvents;
   readonly #conversation: SqlConversation;
   readonly #inputFilter: InputFilter | undefined;
 
   constructor(client: string, host: DeviceHost, events: SqlSessionEvents, dialect: Dialect) {
     super(client, host, events);
+    this.#dialect = dialect;
+    this.#events = events;
     this.#inputFilter = dialect.createInputFilter?.();
     this.#conversation = dialect.follow({
       onStatement: (statement, batch) => {
@@ -78,8 +85,19 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
 
   onClose(): void {
     const error = this.#conversation.pending[0]?.error;
-    this.close(error && describeSqlError(error));
+    const advice = error && adviseOnLogin(error, this.#conversation, this.#dialect);
+    if (advice === undefined) return this.close(error && describeSqlError(error));
+    this.#events.onWrongLogin(advice);
+    this.close();
   }
+}
+
+/** Returns what to do about the error that has ended a connection, if its login names an unknown user or database. */
+export function adviseOnLogin({ code }: SqlError, conversation: SqlConversation, dialect: Dialect): string | undefined {
+  const option = dialect.loginOptions[code];
+  if (option === undefined) return undefined;
+  const name = conversation[option];
+  return `The ${option} "${name}" does not exist: name it in the option \`${option}\` of the server, or change the client's URL`;
 }
 
 function endOf(batch: SqlBatch, isOver: boolean): BatchEnd {

@@ -36,6 +36,8 @@ export class SqlProtocol implements Protocol {
   readonly #deadlocks: Deadlocks;
   /** Advisory locks are looked for only after a statement has named one, because the monitor costs a connection. */
   readonly #namedLocks = new Set<string>();
+  /** Each is told once, because a pool repeats its login. */
+  readonly #wrongLogins = new Set<string>();
   #hasNewStatement = false;
 
   constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
@@ -73,6 +75,11 @@ export class SqlProtocol implements Protocol {
       },
       onBatch: (session, batch) => {
         if (batch.error?.code === this.#dialect.deadlockCode) this.#deadlocks.noteAbort(session, batch);
+      },
+      onWrongLogin: (advice) => {
+        const text = `refuses a login of ${client}. ${advice}`;
+        if (!this.#wrongLogins.has(text)) this.#host.probe.note(text);
+        this.#wrongLogins.add(text);
       },
     };
     const session = new SqlClientSession(client, this.#host, events, this.#dialect);

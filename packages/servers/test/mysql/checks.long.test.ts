@@ -66,5 +66,5 @@ it('runs a migration', async () => {
 
 it('says which option a migration misses', async () => {
   const db = migratedWith("'mysql://shop:anything@production/other'");
-  await expect(run(scenarioOf('', { nodes: { db } }))).rejects.toThrow('the option `database` of mysqlServer()');
+  await expect(run(scenarioOf('', { nodes: { db } }))).rejects.toThrow('the option `database` of the server');
 });

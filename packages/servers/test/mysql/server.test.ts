@@ -21,6 +21,15 @@ it('accepts any password of a user that exists, with the rights of that user', a
   expect(printed).toEqual(['200 ER_TABLEACCESS_DENIED_ERROR', '1 5', '7', 'refused']);
 });
 
+it('tells once which option a wrong login misses', async () => {
+  const code = `for (const login of [{ user: 'bob' }, { user: 'bob' }, { database: 'shpo' }])
+    await connect(login).catch(() => {})`;
+  expect((await run(scenarioOf(code))).told.filter((line) => line.includes('app'))).toEqual([
+    expect.stringContaining('The user "bob" does not exist: name it in the option `user`'),
+    expect.stringContaining('The database "shpo" does not exist: name it in the option `database`'),
+  ]);
+});
+
 it('tells who waits for whom, names both in a violation, and replays from its tape', async () => {
   const code = `${TWO_SESSIONS} await ask(b, 'begin; ${withdraw(1)}');
     await Promise.all([ask(a, 'begin; ${withdraw(1)}; commit'), sleep(50).then(() => ask(b, 'commit'))]);`;

@@ -115,6 +115,15 @@ describe('the server', () => {
     ]);
   });
 
+  it('tells once which option a wrong login misses', async () => {
+    const code = `for (const login of [{ user: 'bob' }, { user: 'bob' }, { database: 'shpo' }])
+    await connect(login).catch(() => {})`;
+    expect((await run(scenarioOf(code))).told.filter((line) => line.includes('app'))).toEqual([
+      expect.stringContaining('The user "bob" does not exist: name it in the option `user`'),
+      expect.stringContaining('The database "shpo" does not exist: name it in the option `database`'),
+    ]);
+  });
+
   it('is separate from a second one with the same options', async () => {
     const printed = await printedBy(
       `const [a, b] = [await connect(), await connect({ host: 'other' })];

@@ -11,6 +11,7 @@ export class PostgresConversation implements SqlConversation {
   status: TransactionStatus = 'idle';
   /** The process that serves the session. Undefined until the login has succeeded. */
   pid: number | undefined = undefined;
+  user: string | undefined = undefined;
   /** The database that the login names. */
   database: string | undefined = undefined;
   /** The batches that the server has not ended, oldest first. */
@@ -89,7 +90,8 @@ export class PostgresConversation implements SqlConversation {
     const parameters = new Map<string, string>();
     body.integer(4);
     for (let name = body.text(); name !== ''; name = body.text()) parameters.set(name, body.text());
-    this.database = parameters.get('database') || parameters.get('user');
+    this.user = parameters.get('user');
+    this.database = parameters.get('database') || this.user;
     this.#addBatch();
   }
 

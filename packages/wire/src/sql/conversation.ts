@@ -34,6 +34,8 @@ export interface SqlConversation {
   readonly isAutocommit: boolean;
   /** The server's number for the session. Undefined until the server has told it. */
   readonly pid: number | undefined;
+  /** That of the first login. */
+  readonly user: string | undefined;
   readonly database: string | undefined;
   /** The batches that the server has not ended, oldest first. */
   readonly pending: readonly SqlBatch[];
