@@ -2,7 +2,7 @@
 import { buildImage } from '../database/migration.ts';
 import type { MigratedServer } from '../database/migration-protocol.ts';
 import { followMigration } from '../sql/follow-migration.ts';
-import { Monitor } from '../sql/monitor.ts';
+import { Administrator } from './administrator.ts';
 import { MYSQL_DIALECT, quoteText } from './dialect.ts';
 
 /** By the number of an error. */
@@ -14,24 +14,16 @@ const ADVICE: Readonly<Record<string, string>> = {
 
 await buildImage({
   follow: followMigration(MYSQL_DIALECT, ({ code }) => ADVICE[code]),
-  begin: (server) => void openMonitor(server),
+  // The login waits until the server is ready.
+  begin: (server) => void new Administrator(server),
   end: clearPasswords,
   stopSignal: 'SIGTERM',
 });
 
-function openMonitor(server: MigratedServer): Monitor {
-  const monitor = new Monitor(MYSQL_DIALECT, server.link, 'mysql');
-  server.waitUntil(() => MYSQL_DIALECT.isReady!(monitor));
-  return monitor;
-}
-
 /** The server gets each login without its password, so the accounts that the steps have created must have none. */
 function clearPasswords(server: MigratedServer): void {
-  const monitor = openMonitor(server);
-  const accounts = monitor.ask('select user, host, authentication_string from user')?.results[0]?.rows ?? [];
-  const changes = accounts
-    .filter(([, host, hash]) => host !== 'localhost' && Boolean(hash))
-    .map(([user, host]) => `alter user ${quoteText(user!)}@${quoteText(host!)} identified by ''`);
-  monitor.ask(['set session transaction read write', ...changes].join('; '));
-  server.waitUntil(() => MYSQL_DIALECT.isReady!(monitor));
+  const administrator = new Administrator(server);
+  const accounts = "select user, host from user where host <> 'localhost' and authentication_string <> ''";
+  for (const [user, host] of administrator.run<[string, string]>(accounts))
+    administrator.attempt(`alter user ${quoteText(user)}@${quoteText(host)} identified by ''`);
 }

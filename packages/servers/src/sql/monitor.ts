@@ -30,7 +30,9 @@ export class Monitor implements Asker {
 
   /** An asker for queries that cannot be repeated later. It may move the clock of the server ahead of that of its node. */
   get patient(): Asker {
-    return { ask: (sql) => this.ask(sql, this.#dialect.patienceMicros) };
+    const { patienceMicros } = this.#dialect;
+    if (patienceMicros === undefined) return this;
+    return { ask: (sql) => this.ask(sql, (isDone) => this.#link.runUntil(isDone, patienceMicros)) };
   }
 
   /** Returns true once after a query has succeeded too late for its caller, who should then ask again. */
@@ -41,10 +43,14 @@ export class Monitor implements Asker {
     return late.error === undefined;
   }
 
-  ask(sql: string, patienceMicros = 0): SqlBatch | undefined {
+  /** `waitUntil` lets the clock of the server run. Without it, a reply must come at once. */
+  ask(sql: string, waitUntil?: (isDone: () => boolean) => unknown): SqlBatch | undefined {
     const session = this.#session ?? this.#open();
     const isIdle = (): boolean => session.conversation.isClientsTurn;
-    const awaitTurn = (): boolean => (patienceMicros === 0 ? isIdle() : this.#link.runUntil(isIdle, patienceMicros));
+    const awaitTurn = (): boolean => {
+      waitUntil?.(isIdle);
+      return isIdle();
+    };
     while (awaitTurn()) {
       session.login ??= this.#dialect.encodeLogin(this.#database, session.conversation);
       const step = session.login.shift();
