@@ -89,6 +89,7 @@ describe('clients', () => {
 describe('faults', () => {
   it.each<Fault>([
     { kind: 'crash', nodes: [0], at: SECOND, until: 1.5 * SECOND },
+    { kind: 'deploy', nodes: [0], at: SECOND, until: 1.5 * SECOND },
     { kind: 'terminated-sessions', nodes: [0], at: SECOND },
   ])('$kind keeps commits, and rolls back an open transaction', async (fault) => {
     const code = `const open = begin();
@@ -99,6 +100,31 @@ describe('faults', () => {
       await client.startSession().withTransaction((session) => add(2, 4, session));
       print(await balances());`;
     expect(await printedBy(code, {}, [fault])).toEqual(['NoSuchTransaction', '101,104']);
+  });
+
+  it.each([
+    ['update accounts to db', 'fail', '100,100'],
+    ['update accounts to db', 'lose-reply', '101,100'],
+  ] as const)('aims at %s: after %s, the balances are %s', async (call, action, balances) => {
+    const code = `const once = new MongoClient('mongodb://db/test?retryWrites=false').db().collection('accounts');
+      print(await outcome(once.updateOne({ _id: 1 }, { $inc: { balance: 1 } })), await balances())`;
+    const fault: Fault = { kind: 'call-fault', nodes: [1], at: 0, until: SECOND, call, action };
+    expect(await printedBy(code, {}, [fault])).toEqual([`MongoNetworkError ${balances}`]);
+  });
+
+  it('loses the reply to a commit, which the driver repeats', async () => {
+    const code = 'await client.startSession().withTransaction((session) => add(1, 1, session)); print(await balances())';
+    const call = 'commitTransaction to db';
+    const fault: Fault = { kind: 'call-fault', nodes: [1], at: 0, until: SECOND, call, action: 'lose-reply' };
+    const { printed, told } = await run(bank(code, {}, [fault]));
+    expect(printed).toEqual(['101,100']);
+    expect(told.filter((line) => line.includes('commitTransaction()')).length).toBeGreaterThan(1);
+  });
+
+  it('closes new connections while it is full', async () => {
+    const code = 'print(await balances(), performance.now() > 2000)';
+    const fault: Fault = { kind: 'too-many-connections', nodes: [0], at: 0, until: 2 * SECOND };
+    expect(await printedBy(code, {}, [fault])).toEqual(['100,100 true']);
   });
 
   it('slows commits down', async () => {
