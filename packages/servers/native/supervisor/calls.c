@@ -129,10 +129,10 @@ static const struct fate FATES[] = {
   HANDLED(getrandom), HANDLED(uname), HANDLED(sysinfo), HANDLED(getrusage), HANDLED(getcpu), HANDLED(getpriority),
   HANDLED(sched_getaffinity), HANDLED(sched_getparam), HANDLED(prlimit64), HANDLED(getrlimit), HANDLED(setrlimit),
   HANDLED(getuid), HANDLED_BY(geteuid, on_getuid), HANDLED_BY(getgid, on_getuid), HANDLED_BY(getegid, on_getuid),
-  HANDLED(getresuid), HANDLED_BY(getresgid, on_getresuid),
+  HANDLED(getresuid), HANDLED_BY(getresgid, on_getresuid), HANDLED(setuid), HANDLED_BY(setgid, on_setuid),
+  HANDLED(setreuid), HANDLED_BY(setregid, on_setreuid), HANDLED(setresuid), HANDLED_BY(setresgid, on_setresuid),
   IGNORED(setpriority), IGNORED(sched_setaffinity), IGNORED(sched_getscheduler), IGNORED(sched_setscheduler),
-  IGNORED(sched_setparam), IGNORED(ioprio_get), IGNORED(ioprio_set), IGNORED(getgroups), IGNORED(setuid),
-  IGNORED(setgid), IGNORED(setreuid), IGNORED(setregid), IGNORED(setresuid), IGNORED(setresgid),
+  IGNORED(sched_setparam), IGNORED(ioprio_get), IGNORED(ioprio_set), IGNORED(getgroups),
   FAILS(setgroups, EPERM), FAILS(capget, ENOSYS), FAILS(capset, EPERM), FAILS(perf_event_open, ENOSYS),
   REFUSED(sethostname), REFUSED(syslog), REFUSED(bpf), REFUSED(keyctl), REFUSED(sched_getattr), REFUSED(sched_setattr),
 
@@ -164,7 +164,7 @@ const char *name_of_call(long number) {
 long handle_call(void) {
   size_t number = current->call.number;
   const long *args = current->call.args;
-  if (number >= COUNT_OF(FATES) || FATES[number].handler == NULL) return refuse("%s", name_of_call(number));
+  if (number >= COUNT_OF(FATES) || FATES[number].handler == NULL) return refuse(ENOSYS, "%s", name_of_call(number));
   return ((handler_t *)FATES[number].handler)(args[0], args[1], args[2], args[3], args[4], args[5]);
 }
 
@@ -217,26 +217,26 @@ static int refusal_count;
 
 void reset_refusals(void) { refusal_count = 0; }
 
-long refuse(const char *format, ...) {
-  if (refusal_count == MAX_REFUSALS) return -ENOSYS;
+long refuse(int error, const char *format, ...) {
+  if (refusal_count == MAX_REFUSALS) return -error;
   char *text = refusals[refusal_count];
   va_list values;
   va_start(values, format);
   vsnprintf(text, REFUSAL_BYTES, format, values);
   va_end(values);
   for (int i = 0; i < refusal_count; i += 1)
-    if (strcmp(refusals[i], text) == 0) return -ENOSYS;
+    if (strcmp(refusals[i], text) == 0) return -error;
   refusal_count += 1;
   reply_with(RECORD_REFUSED, 0, text, strlen(text));
   dprintf(STDERR_FILENO, "barksim does not support the system call %s\n", text);
-  return -ENOSYS;
+  return -error;
 }
 
 bool refuse_trapped_call(void) {
   siginfo_t info;
   if (ptrace(PTRACE_GETSIGINFO, current->tid, 0, &info) < 0 || info.si_code <= 0) return false;
   current->registers = read_registers();
-  if (info.si_arch == ARCH_AUDIT) set_result(refuse("%s", name_of_call(info.si_syscall)));
-  else set_result(refuse("number %d of another ABI", info.si_syscall));
+  if (info.si_arch == ARCH_AUDIT) set_result(refuse(ENOSYS, "%s", name_of_call(info.si_syscall)));
+  else set_result(refuse(ENOSYS, "number %d of another ABI", info.si_syscall));
   return true;
 }

@@ -14,8 +14,8 @@ const char *name_of_call(long number);
 /* Runs the handler of the current call. Returns its result, or an `enum outcome`. */
 long handle_call(void);
 
-/* Names a call that is not supported, to barksim and in the log. Returns -ENOSYS. */
-long refuse(const char *format, ...);
+/* Names a call that is not supported, to barksim and in the log. Returns -error: that of a kernel which lacks it. */
+long refuse(int error, const char *format, ...);
 
 /* Refuses the call for which the current thread has got SIGSYS. Returns false if the signal is not from the filter. */
 bool refuse_trapped_call(void);

@@ -188,11 +188,10 @@ long on_fcntl(int fd, int command, long argument) {
     case F_SETLKW: return take_lock(fd, F_SETLK, argument, command == F_SETLKW);
     case F_OFD_SETLK:
     case F_OFD_SETLKW: return take_lock(fd, F_OFD_SETLK, argument, command == F_OFD_SETLKW);
-    default: return refuse("fcntl with the command %d", command);
+    default: return refuse(EINVAL, "fcntl with the command %d", command);
   }
 }
 
-/* The server has no terminal and no device that knows other commands. */
 long on_ioctl(int fd, unsigned command, address_t argument) {
   struct file *file = file_of(fd);
   if (file == NULL) return -EBADF;
@@ -207,6 +206,14 @@ long on_ioctl(int fd, unsigned command, address_t argument) {
       if (file->type->unread_bytes == NULL) return PASS;
       value = file->type->unread_bytes(file);
       return WRITE(argument, value);
-    default: return -ENOTTY;
+    /* Only netlink lists the interfaces. Servers look for a hardware address in this way, and do without one. */
+    case SIOCGIFCONF:
+    case SIOCGIFNAME:
+    case SIOCGIFHWADDR: return -ENODEV;
+    case FIOASYNC: break;
+    default:
+      /* The server has no terminal. */
+      if (_IOC_TYPE(command) == _IOC_TYPE(TCGETS)) return -ENOTTY;
   }
+  return refuse(ENOTTY, "ioctl with the command %#x", command);
 }

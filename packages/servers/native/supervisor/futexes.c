@@ -83,6 +83,6 @@ long on_futex(address_t address, int operation, int value, address_t timeout, ad
     case FUTEX_WAKE_BITSET: return wake(futex, MAX(value, 1));
     case FUTEX_REQUEUE:
     case FUTEX_CMP_REQUEUE: return requeue(futex, value, timeout, target);
-    default: return refuse("futex with the operation %d", command);
+    default: return refuse(ENOSYS, "futex with the operation %d", command);
   }
 }

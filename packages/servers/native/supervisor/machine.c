@@ -4,6 +4,7 @@
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
 
+#include "calls.h"
 #include "clock.h"
 #include "memory.h"
 #include "paths.h"
@@ -140,6 +141,16 @@ long on_getresuid(address_t real, address_t effective, address_t saved) {
   return WRITE(saved, id);
 }
 
+static bool keeps_id(int id) { return id == USER_ID || id == -1; }
+
+long on_setresuid(int real, int effective, int saved) {
+  return keeps_id(real) && keeps_id(effective) && keeps_id(saved) ? 0 : -EPERM;
+}
+
+long on_setreuid(int real, int effective) { return on_setresuid(real, effective, -1); }
+
+long on_setuid(int id) { return on_setresuid(-1, id, -1); }
+
 static struct rlimit limit_of(int resource) {
   switch (resource) {
     case RLIMIT_NOFILE: return current->process->inherited.open_files;
@@ -149,13 +160,14 @@ static struct rlimit limit_of(int resource) {
   }
 }
 
-/* Limits are not enforced. Only that of open files can change, because servers size their tables by it. */
+/* Only the limit of open files can change, because servers size their tables by it. It is not enforced. */
 long on_prlimit64(int id, int resource, address_t limit, address_t old_limit) {
   struct rlimit old = limit_of(resource), wanted = old;
   if (limit != 0) TRY(READ(limit, wanted));
   if (wanted.rlim_cur > wanted.rlim_max) return -EINVAL;
   if (wanted.rlim_max > old.rlim_max) return -EPERM;
   if (resource == RLIMIT_NOFILE) current->process->inherited.open_files = wanted;
+  else if (wanted.rlim_cur != old.rlim_cur) return refuse(EPERM, "setrlimit of the resource %d", resource);
   return WRITE_OPTIONAL(old_limit, old);
 }
 

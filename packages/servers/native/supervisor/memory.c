@@ -143,7 +143,7 @@ long on_shmget(int key, size_t length, int flags) {
 
 long on_shmat(unsigned id, address_t hint) {
   if (id >= segment_count) return -EINVAL;
-  if (segments[id].address != 0) return refuse("shmat of an attached segment");
+  if (segments[id].address != 0) return refuse(ENOSYS, "shmat of an attached segment");
   long address = on_mmap(hint, segments[id].length, READ_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (address > 0) segments[id].address = address;
   return address;

@@ -5,6 +5,7 @@
 #include <net/if_arp.h>
 #include <netinet/in.h>
 
+#include "calls.h"
 #include "machine.h"
 
 enum { PREFIX_BITS = 8, NAME_BYTES = 8 };
@@ -59,6 +60,9 @@ long answer_netlink(struct stream *socket, const void *bytes, size_t length) {
   struct nlmsghdr header;
   if (length < sizeof header) return -EINVAL;
   memcpy(&header, bytes, sizeof header);
+  /* The list of routes is empty. */
+  if (header.nlmsg_type != RTM_GETLINK && header.nlmsg_type != RTM_GETADDR && header.nlmsg_type != RTM_GETROUTE)
+    return refuse(EOPNOTSUPP, "send of the netlink message %d", header.nlmsg_type);
   for (size_t i = 0; i < COUNT_OF(interfaces); i += 1) {
     if (header.nlmsg_type == RTM_GETLINK) add_link(socket, header, &interfaces[i]);
     if (header.nlmsg_type == RTM_GETADDR) add_address(socket, header, &interfaces[i]);

@@ -14,6 +14,11 @@
   (CLONE_VM | CLONE_VFORK | CLONE_SYSVSEM | CLONE_SETTLS | CLONE_PARENT_SETTID | CLONE_CHILD_SETTID | \
    CLONE_CHILD_CLEARTID | CLONE_DETACHED)
 
+/* Older headers lack it. */
+#ifndef PR_SET_VMA
+#define PR_SET_VMA 0x53564d41
+#endif
+
 /* The kernel's result for a clone that a signal has interrupted. */
 enum { ERESTARTNOINTR = 513 };
 
@@ -52,7 +57,7 @@ static bool has_own_memory(struct thread *parent) {
 
 long on_clone(unsigned long flags, address_t stack, address_t parent_tid) {
   unsigned long kind = flags & ~OPTIONAL_FLAGS;
-  if (kind != THREAD_FLAGS && kind != SIGCHLD) return refuse("clone with the flags %#lx", flags);
+  if (kind != THREAD_FLAGS && kind != SIGCHLD) return refuse(ENOSYS, "clone with the flags %#lx", flags);
   if (!current->call.is_retry) TRY(start_child(flags, parent_tid, current->call.args[ARCH_CLONE_CHILD_TID]));
   if (!has_own_memory(current)) return park(has_own_memory, UNINTERRUPTIBLE);
   end_real_call();
@@ -177,7 +182,12 @@ long on_setsid(void) {
   return process->id;
 }
 
-/* Other options fail as on a kernel that lacks them. Some of them would shut the supervisor out. */
+/* The end of the main process ends all others, so its children need no signal. */
+static long set_parent_death_signal(void) {
+  struct process *parent = current->process->parent;
+  return parent == NULL || parent == processes ? 0 : refuse(EINVAL, "prctl with PR_SET_PDEATHSIG in a grandchild");
+}
+
 long on_prctl(int option) {
   switch (option) {
     case PR_SET_NAME:
@@ -186,10 +196,16 @@ long on_prctl(int option) {
     case PR_GET_THP_DISABLE:
     case PR_SET_NO_NEW_PRIVS:
     case PR_GET_NO_NEW_PRIVS: return PASS;
+    case PR_SET_PDEATHSIG: return set_parent_death_signal();
+    /* The first of these would shut the supervisor out. The others change only the speed. */
     case PR_SET_DUMPABLE:
-    case PR_SET_PDEATHSIG:
     case PR_SET_THP_DISABLE:
     case PR_SET_TIMERSLACK: return 0;
-    default: return -EINVAL;
+    /* As on a kernel without capabilities, or without names for mappings. */
+    case PR_CAPBSET_READ:
+    case PR_CAP_AMBIENT:
+    case PR_GET_SECUREBITS:
+    case PR_SET_VMA: return -EINVAL;
+    default: return refuse(EINVAL, "prctl with the option %d", option);
   }
 }

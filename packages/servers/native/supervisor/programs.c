@@ -150,7 +150,7 @@ static bool is_running(const struct path *path) {
 
 long on_execve(address_t name, address_t arguments, address_t environment) {
   struct process *process = current->process;
-  if (current->tid != process->pid) return refuse("execve in another thread than the first");
+  if (current->tid != process->pid) return refuse(ENOSYS, "execve in another thread than the first");
   char text[PATH_MAX];
   struct path path;
   TRY(read_path(name, text));

@@ -43,7 +43,7 @@ static void note_thread_signal(struct thread *thread, int signal) {
 
 static long check_signal(int signal) {
   if (signal < 0 || signal >= NSIG) return -EINVAL;
-  return signal != 0 && BIT(signal) & STOP_SIGNALS ? refuse("kill with the signal %d", signal) : 0;
+  return signal != 0 && BIT(signal) & STOP_SIGNALS ? refuse(ENOSYS, "kill with the signal %d", signal) : 0;
 }
 
 long signal_process(struct process *process, int signal, int sender) {

@@ -14,8 +14,22 @@
 #include "streams.h"
 #include "tracee.h"
 
-enum { NO_CONNECTION = -1, FIRST_PORT = 32768, PORT_COUNT = 28000, MAX_OPTIONS = 16 };
+enum { NO_CONNECTION = -1, FIRST_PORT = 32768, PORT_COUNT = 28000 };
 enum { TYPE_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC };
+/* IPPROTO_MPTCP, which older headers lack. */
+enum { MULTIPATH_TCP = 262 };
+
+/* These options tune a real network. A socket keeps their values, and they have no effect. */
+static const struct {
+  int level, name;
+} IGNORED_OPTIONS[] = {
+  {SOL_SOCKET, SO_BROADCAST}, {SOL_SOCKET, SO_KEEPALIVE}, {SOL_SOCKET, SO_LINGER}, {SOL_SOCKET, SO_RCVBUF},
+  {SOL_SOCKET, SO_REUSEADDR}, {SOL_SOCKET, SO_REUSEPORT}, {SOL_SOCKET, SO_SNDBUF},
+  {SOL_IP, IP_FREEBIND}, {SOL_IP, IP_TOS},
+  {SOL_TCP, TCP_CORK}, {SOL_TCP, TCP_DEFER_ACCEPT}, {SOL_TCP, TCP_FASTOPEN}, {SOL_TCP, TCP_FASTOPEN_CONNECT},
+  {SOL_TCP, TCP_KEEPCNT}, {SOL_TCP, TCP_KEEPIDLE}, {SOL_TCP, TCP_KEEPINTVL}, {SOL_TCP, TCP_NODELAY},
+  {SOL_TCP, TCP_QUICKACK}, {SOL_TCP, TCP_USER_TIMEOUT},
+};
 
 struct name {
   union {
@@ -36,6 +50,8 @@ struct socket {
   struct socket *next;
   enum { FRESH, LISTENING, CONNECTING, CONNECTED, REFUSED } state;
   struct name name, peer_name;
+  /* It can neither send nor receive. Programs also open one to ask about the network, or to look for syslog. */
+  bool is_datagram;
   bool is_bound;
   /* No connect has returned the result of the last attempt yet. */
   bool owes_result;
@@ -47,9 +63,7 @@ struct socket {
   /* The listener that holds this connection until it is accepted, and for a listener the number of those. */
   struct socket *listener;
   int waiting_count;
-  struct option {
-    int level, name, value;
-  } options[MAX_OPTIONS];
+  unsigned ignored_options[COUNT_OF(IGNORED_OPTIONS)];
 };
 
 static struct socket *sockets;
@@ -65,6 +79,11 @@ static int take_error(struct socket *socket) {
   return error;
 }
 
+static long refuse_datagrams(const struct socket *socket) {
+  const char *kind = socket->name.family == AF_INET ? "UDP" : "Unix datagrams";
+  return refuse(EOPNOTSUPP, "%s for %s", name_of_call(current->call.number), kind);
+}
+
 static long read_socket(struct file *file, void *bytes, size_t length, int flags) {
   struct socket *socket = (struct socket *)file;
   socket->reader_id = current->process->id;
@@ -76,6 +95,7 @@ static long read_socket(struct file *file, void *bytes, size_t length, int flags
 static long write_socket(struct file *file, const void *bytes, size_t length) {
   struct socket *socket = (struct socket *)file;
   if (socket->name.family == AF_NETLINK) return answer_netlink(&socket->stream, bytes, length);
+  if (socket->is_datagram) return refuse_datagrams(socket);
   if (socket->error != 0) return -take_error(socket);
   if (socket->state == CONNECTING) return -EAGAIN;
   if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return write_stream(file, bytes, length);
@@ -134,8 +154,9 @@ static const struct file_type SOCKET = {
   .close = close_socket,
 };
 
-static struct socket *create_socket(int family, int flags) {
-  struct socket *socket = create_file(&SOCKET, sizeof *socket, O_RDWR | (flags & O_NONBLOCK));
+static struct socket *create_socket(int family, int type) {
+  struct socket *socket = create_file(&SOCKET, sizeof *socket, O_RDWR | (type & SOCK_NONBLOCK));
+  socket->is_datagram = (type & ~TYPE_FLAGS) == SOCK_DGRAM;
   socket->connection = NO_CONNECTION;
   socket->name.family = family;
   socket->name.length = family == AF_INET ? sizeof(struct sockaddr_in) : sizeof(sa_family_t);
@@ -150,12 +171,19 @@ static long find_socket(int fd, struct socket **socket) {
   return *socket == NULL ? wrong_file(fd, ENOTSOCK) : 0;
 }
 
-/* Other kinds fail as on a kernel that lacks them. libc tries several, and does without. */
+/* Like some real machines, this one has neither IPv6 nor Multipath TCP. */
+static long check_kind(int family, int type, int protocol) {
+  if (family == AF_INET6) return -EAFNOSUPPORT;
+  if (protocol == MULTIPATH_TCP) return -EPROTONOSUPPORT;
+  if (family != AF_INET && family != AF_UNIX) return refuse(EAFNOSUPPORT, "socket of the family %d", family);
+  if (type == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP)) return 0;
+  if (type == SOCK_DGRAM && (protocol == 0 || protocol == IPPROTO_UDP)) return 0;
+  return refuse(EPROTONOSUPPORT, "socket of the type %d and the protocol %d", type, protocol);
+}
+
 long on_socket(int family, int type, int protocol) {
   bool is_netlink = family == AF_NETLINK && protocol == NETLINK_ROUTE;
-  bool is_stream = (type & ~TYPE_FLAGS) == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP);
-  if (!is_netlink && family != AF_INET && family != AF_UNIX) return -EAFNOSUPPORT;
-  if (!is_netlink && !is_stream) return -EPROTONOSUPPORT;
+  if (!is_netlink) TRY(check_kind(family, type & ~TYPE_FLAGS, protocol));
   struct socket *socket = create_socket(family, type);
   if (is_netlink) {
     socket->state = CONNECTED;
@@ -166,7 +194,7 @@ long on_socket(int family, int type, int protocol) {
 
 long on_socketpair(int family, int type, int protocol, address_t fds) {
   if (family != AF_UNIX) return -EOPNOTSUPP;
-  if ((type & ~TYPE_FLAGS) != SOCK_STREAM) return refuse("socketpair of the type %d", type & ~TYPE_FLAGS);
+  TRY(check_kind(family, type & ~TYPE_FLAGS, protocol));
   struct socket *first = create_socket(family, type);
   struct socket *second = create_socket(family, type);
   first->state = second->state = CONNECTED;
@@ -245,6 +273,7 @@ long on_bind(int fd, address_t address, unsigned length) {
   TRY(find_socket(fd, &socket));
   TRY(read_name(socket, address, length, &name));
   if (name.family == AF_NETLINK) return 0;
+  if (socket->is_datagram && name.length > sizeof name.family) return refuse_datagrams(socket);
   if (socket->is_bound || socket->state != FRESH) return -EINVAL;
   if (name.family == AF_INET && !is_own(ip_of(&name))) return -EADDRNOTAVAIL;
   if (is_path(&name)) TRY(look_up_path(&name, true));
@@ -278,6 +307,7 @@ long write_sender(int fd, address_t address, address_t length) {
 long on_listen(int fd) {
   struct socket *socket;
   TRY(find_socket(fd, &socket));
+  if (socket->is_datagram) return -EOPNOTSUPP;
   if (socket->state != FRESH) return socket->state == LISTENING ? 0 : -EINVAL;
   choose_port(socket);
   socket->state = LISTENING;
@@ -287,7 +317,7 @@ long on_listen(int fd) {
 }
 
 static struct socket *add_waiting(struct socket *listener, struct name name, struct name peer_name) {
-  struct socket *socket = create_socket(name.family, 0);
+  struct socket *socket = create_socket(name.family, SOCK_STREAM);
   socket->state = CONNECTED;
   socket->name = name;
   socket->peer_name = peer_name;
@@ -331,11 +361,15 @@ static void connect_inside(struct socket *socket) {
   establish(socket);
 }
 
-static void connect_by_tcp(struct socket *socket) {
+static void choose_route(struct socket *socket) {
   struct sockaddr_in *peer = &socket->peer_name.ip;
   if (peer->sin_addr.s_addr == INADDR_ANY) peer->sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   socket->name.ip.sin_addr.s_addr = is_loopback(peer->sin_addr.s_addr) ? htonl(INADDR_LOOPBACK) : node_address;
   choose_port(socket);
+}
+
+static void connect_by_tcp(struct socket *socket) {
+  const struct sockaddr_in *peer = &socket->peer_name.ip;
   if (is_own(peer->sin_addr.s_addr)) return connect_inside(socket);
   socket->connection = FIRST_OUTBOUND_CONNECTION + outbound_count++;
   char text[32];
@@ -343,9 +377,15 @@ static void connect_by_tcp(struct socket *socket) {
   reply_with(RECORD_CONNECTS, socket->connection, text, length);
 }
 
-static long start_connecting(struct socket *socket, address_t address, unsigned length) {
+static long set_peer(struct socket *socket, address_t address, unsigned length) {
   TRY(read_name(socket, address, length, &socket->peer_name));
   if (is_path(&socket->peer_name)) TRY(look_up_path(&socket->peer_name, false));
+  if (socket->name.family == AF_INET) choose_route(socket);
+  return 0;
+}
+
+static long start_connecting(struct socket *socket, address_t address, unsigned length) {
+  TRY(set_peer(socket, address, length));
   socket->state = CONNECTING;
   socket->owes_result = true;
   if (socket->name.family == AF_UNIX) connect_inside(socket);
@@ -356,6 +396,7 @@ static long start_connecting(struct socket *socket, address_t address, unsigned 
 long on_connect(int fd, address_t address, unsigned length) {
   struct socket *socket;
   TRY(find_socket(fd, &socket));
+  if (socket->is_datagram) return set_peer(socket, address, length);
   if (socket->state == FRESH) TRY(start_connecting(socket, address, length));
   if (!socket->owes_result) return -EISCONN;
   if (socket->state == CONNECTING) {
@@ -389,12 +430,11 @@ long on_shutdown(int fd, int how) {
 
 /* ---- Options ---- */
 
-/* Returns the entry of the option, or a free one. */
-static struct option *find_option(struct socket *socket, int level, int name) {
-  struct option *option = socket->options;
-  struct option *last = option + MAX_OPTIONS - 1;
-  while (option < last && option->name != 0 && (option->level != level || option->name != name)) option += 1;
-  return option;
+/* Returns an index of IGNORED_OPTIONS, or refuses the call. */
+static long find_ignored_option(int level, int name) {
+  for (size_t i = 0; i < COUNT_OF(IGNORED_OPTIONS); i += 1)
+    if (IGNORED_OPTIONS[i].level == level && IGNORED_OPTIONS[i].name == name) return i;
+  return refuse(ENOPROTOOPT, "%s with the option %d of the level %d", name_of_call(current->call.number), name, level);
 }
 
 /* Returns NULL if the option is no timeout. */
@@ -404,16 +444,19 @@ static int64_t *find_timeout(struct socket *socket, int level, int option) {
   return NULL;
 }
 
-static int integer_option(struct socket *socket, int level, int option) {
+/* Returns the value, or an error. */
+static long integer_option(struct socket *socket, int level, int option) {
   switch (level == SOL_SOCKET ? option : 0) {
     case SO_ERROR: return take_error(socket);
-    case SO_TYPE: return SOCK_STREAM;
+    case SO_TYPE: return socket->is_datagram ? SOCK_DGRAM : SOCK_STREAM;
     case SO_DOMAIN: return socket->name.family;
+    case SO_PROTOCOL: return socket->name.family != AF_INET ? 0 : socket->is_datagram ? IPPROTO_UDP : IPPROTO_TCP;
     case SO_ACCEPTCONN: return socket->state == LISTENING;
     case SO_RCVBUF:
     case SO_SNDBUF: return STREAM_BYTES;
-    default: return find_option(socket, level, option)->value;
   }
+  long index = find_ignored_option(level, option);
+  return index < 0 ? index : socket->ignored_options[index];
 }
 
 long on_getsockopt(int fd, int level, int option, address_t value, address_t length) {
@@ -426,8 +469,10 @@ long on_getsockopt(int fd, int level, int option, address_t value, address_t len
   }
   if (level == SOL_SOCKET && option == SO_PEERCRED)
     return write_sized(value, length, &(struct ucred){processes->id, USER_ID, USER_ID}, sizeof(struct ucred));
-  if (level == IPPROTO_TCP && option == TCP_INFO) return -ENOPROTOOPT;
-  return write_sized(value, length, &(int){integer_option(socket, level, option)}, sizeof(int));
+  if (level == SOL_TCP && option == TCP_INFO) return -ENOPROTOOPT;
+  long integer = integer_option(socket, level, option);
+  TRY(integer);
+  return write_sized(value, length, &(int){integer}, sizeof(int));
 }
 
 long on_setsockopt(int fd, int level, int option, address_t value, unsigned length) {
@@ -440,9 +485,9 @@ long on_setsockopt(int fd, int level, int option, address_t value, unsigned leng
     *timeout_nanos = nanos_of_timeval(timeout);
     return 0;
   }
-  struct option *entry = find_option(socket, level, option);
-  *entry = (struct option){level, option};
-  return read_memory(value, &entry->value, MIN(length, sizeof entry->value));
+  long index = find_ignored_option(level, option);
+  TRY(index);
+  return read_memory(value, &socket->ignored_options[index], MIN(length, sizeof(int)));
 }
 
 /* ---- The side of barksim ---- */

@@ -1,5 +1,6 @@
 #include "timers.h"
 
+#include "calls.h"
 #include "clock.h"
 #include "signals.h"
 #include "tracee.h"
@@ -124,12 +125,12 @@ long on_getitimer(int which, address_t setting) {
   return WRITE_OPTIONAL(setting, value);
 }
 
-/* The timers of processor time never fire. */
 long on_setitimer(int which, address_t setting, address_t old_setting) {
   struct itimerval value = {0};
   if (setting != 0) TRY(READ(setting, value));
   TRY(on_getitimer(which, old_setting));
   if (which == ITIMER_REAL) set_alarm(nanos_of_timeval(value.it_value), nanos_of_timeval(value.it_interval));
+  else if (nanos_of_timeval(value.it_value) != 0) return refuse(EINVAL, "setitimer with processor time");
   return 0;
 }
 

@@ -151,7 +151,7 @@ long on_sendmsg(int fd, address_t message, int flags) {
   struct msghdr header;
   TRY(check_socket(fd, flags));
   TRY(READ(message, header));
-  if (header.msg_controllen != 0) return refuse("sendmsg with ancillary data");
+  if (header.msg_controllen != 0) return refuse(ENOSYS, "sendmsg with ancillary data");
   TRY(use_buffers((address_t)header.msg_iov, header.msg_iovlen));
   return write_file(fd, flags);
 }

@@ -9,18 +9,29 @@
 #include "calls.h"
 #include "clock.h"
 #include "memory.h"
+#include "random.h"
 #include "tracee.h"
 
 enum { TICK_MICROS = 25000, TICKS_PER_BUSY = 10 };
 enum { FIRST_SUSPICION_MILLIS = 20, COMPARED_STACK_BYTES = 512 };
 /* Steps are slow. Their number grows with the time since the last progress, so they add little to a computation. */
 enum { STEPS_PER_MILLI = 10, MAX_LOOP_STEPS = 10000 };
+/*
+ * On x86-64, a loop may count in memory without a register. The count then shows only in the parity flag, which
+ * repeats no pattern this often.
+ */
+enum { EQUAL_ROUNDS = 4 };
 
-/* A loop that counts in other memory than this may be taken for one that waits. */
 struct state {
   registers_t registers;
   char vector_registers[1024];
   char stack[COMPARED_STACK_BYTES];
+};
+
+/* The states of a thread in one round of a loop. The least one does not depend on where the round began. */
+struct round {
+  uint64_t hash;
+  struct state least;
 };
 
 int64_t patience_millis = 20000;
@@ -129,21 +140,39 @@ static int remember_loop(void) {
   return STOP_LOOP;
 }
 
-int look_for_loop(void) {
-  struct state first, least;
-  bool has_cycled = false;
-  /* An interrupt may arrive after the thread has gone on by itself. */
-  if (stuck_millis < FIRST_SUSPICION_MILLIS && !is_in_known_loop()) return STOP_INTERRUPT;
-  int max_steps = MIN(STEPS_PER_MILLI * stuck_millis, MAX_LOOP_STEPS);
-  for (int step = 0; step < (has_cycled ? 2 : 1) * max_steps; step += 1) {
+static uint64_t add_to_hash(uint64_t hash, const struct state *state) {
+  uint64_t words[sizeof *state / sizeof hash];
+  memcpy(words, state, sizeof words);
+  for (size_t i = 0; i < COUNT_OF(words); i += 1) hash = mix_bits(hash + words[i]);
+  return hash;
+}
+
+/* Steps until the thread has a state. Returns SIGTRAP then, and otherwise as `look_for_loop`. */
+static int step_to(struct state goal, int max_steps, struct round *round) {
+  *round = (struct round){.least = goal};
+  for (int step = 0; step < max_steps; step += 1) {
     int stop = resume(PTRACE_SINGLESTEP, 0);
     if (stop != SIGTRAP) return stop;
     struct state state = read_state();
-    if (step == 0) first = least = state;
-    else has_cycled |= memcmp(&state, &first, sizeof state) == 0;
-    int order = memcmp(&state, &least, sizeof state);
-    if (order == 0 && has_cycled) return remember_loop();
-    if (order < 0) least = state;
+    if (memcmp(&state, &goal, sizeof state) == 0) return SIGTRAP;
+    if (memcmp(&state, &round->least, sizeof state) < 0) round->least = state;
+    round->hash = add_to_hash(round->hash, &state);
   }
   return STOP_INTERRUPT;
+}
+
+int look_for_loop(void) {
+  /* An interrupt may arrive after the thread has gone on by itself. */
+  if (stuck_millis < FIRST_SUSPICION_MILLIS && !is_in_known_loop()) return STOP_INTERRUPT;
+  int max_steps = MIN(STEPS_PER_MILLI * stuck_millis, MAX_LOOP_STEPS);
+  struct round first, round;
+  /* The state after an interrupt may differ from that after a step. */
+  int stop = resume(PTRACE_SINGLESTEP, 0);
+  if (stop == SIGTRAP) stop = step_to(read_state(), max_steps, &first);
+  for (int count = 1; count < EQUAL_ROUNDS && stop == SIGTRAP; count += 1) {
+    stop = step_to(read_state(), max_steps, &round);
+    if (stop == SIGTRAP && round.hash != first.hash) return STOP_INTERRUPT;
+  }
+  if (stop == SIGTRAP) stop = step_to(first.least, max_steps, &round);
+  return stop == SIGTRAP ? remember_loop() : stop;
 }

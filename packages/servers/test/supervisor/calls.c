@@ -230,6 +230,20 @@ CASE(tcp) {
   SHOW(shutdown(listener, SHUT_RDWR), accept(listener, NULL, NULL));
 }
 
+CASE(datagram_sockets) {
+  struct sockaddr_in name = {AF_INET, htons(9), {htonl(INADDR_LOOPBACK)}};
+  int fd = socket(AF_INET, SOCK_DGRAM, 0);
+  SHOW(option_of(fd, SOL_SOCKET, SO_TYPE));
+  SHOW(option_of(fd, SOL_SOCKET, SO_PROTOCOL));
+  SHOW(listen(fd, 1));
+  SHOW(connect(fd, &name, sizeof name));
+  SHOW(getsockname(fd, &name, &(socklen_t){sizeof name}), name.sin_addr.s_addr);
+  struct sockaddr_un missing = {AF_UNIX, "log"};
+  fd = socket(AF_UNIX, SOCK_DGRAM, 0);
+  SHOW(bind(fd, &missing, sizeof missing.sun_family));
+  SHOW(connect(fd, &missing, sizeof missing));
+}
+
 /* ---- Waiting ---- */
 
 static int watch(int set, int operation, int fd, int events) {

@@ -7,8 +7,11 @@
 #include <netdb.h>
 #include <pwd.h>
 #include <sys/auxv.h>
+#include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/random.h>
+#include <sys/resource.h>
+#include <sys/time.h>
 
 static char text[4096];
 
@@ -79,7 +82,8 @@ CASE(escapes) {
   SHOW(fchdir(folder), mkdir("new", 0700));
   SHOW(open("/proc/self/mem", O_RDONLY));
   SHOW(open("/etc/hosts", O_WRONLY));
-  SHOW(socket(AF_INET, SOCK_DGRAM, 0));
+  struct sockaddr_in resolver = {AF_INET, htons(53), {htonl(INADDR_LOOPBACK)}};
+  SHOW(sendto(socket(AF_INET, SOCK_DGRAM, 0), "a", 1, 0, &resolver, sizeof resolver));
   SHOW(kill(atoi(arguments[1]), 0));
   SHOW(kill(-1, 0));
   SHOW(fcntl(file, F_SETOWN, atoi(arguments[1])));
@@ -93,6 +97,21 @@ CASE(mapping) { mmap(NULL, 1, PROT_READ | PROT_WRITE, MAP_SHARED, open("file", O
 CASE(refusals) {
   for (int i = 0; i < 2; i += 1) SHOW(chroot("/"));
   SHOW(syscall(999));
+  SHOW(bind(socket(AF_INET, SOCK_DGRAM, 0), &(struct sockaddr){AF_INET}, sizeof(struct sockaddr)));
+  SHOW(send(socket(AF_UNIX, SOCK_DGRAM, 0), "a", 1, 0));
+  SHOW(socket(AF_PACKET, SOCK_RAW, 0));
+  int fd = socket(AF_INET, SOCK_STREAM, 0);
+  SHOW(setsockopt(fd, SOL_SOCKET, SO_RCVLOWAT, &(int){2}, sizeof(int)));
+  SHOW(ioctl(fd, SIOCATMARK, text));
+  SHOW(prctl(PR_SET_CHILD_SUBREAPER, 1));
+  SHOW(setrlimit(RLIMIT_FSIZE, &(struct rlimit){1, 1}));
+  SHOW(setitimer(ITIMER_PROF, &(struct itimerval){.it_value = {1}}, NULL));
+}
+
+CASE(failures) {
+  SHOW(socket(AF_INET6, SOCK_STREAM, 0));
+  SHOW(ioctl(STDOUT_FILENO, TIOCGWINSZ, text));
+  SHOW(setuid(0));
 }
 
 CASE(client) {
@@ -120,6 +139,14 @@ CASE(waiting_loop) {
 CASE(counting_loop) {
   getppid();
   for (volatile unsigned long count = 0;; count += 1) {}
+}
+
+/* On x86-64, the count is in no register. */
+CASE(memory_counting_loop) {
+  static long count;
+  start_thread(set_later);
+  getppid();
+  while (!is_set) __atomic_fetch_add(&count, 1, __ATOMIC_RELAXED);
 }
 
 CASE(calling_loop) {

@@ -61,8 +61,25 @@ it('marks a file as changed once the server can store into it, so that the next 
 
 it('refuses unsupported calls, and names each once', () => {
   const refusals = supervise('refusals');
-  expect(refusals.boot().refusedCalls).toEqual(['chroot', 'number 999']);
-  expect(refusals.output.match(/Function not implemented/g)).toHaveLength(3);
+  expect(refusals.boot().refusedCalls).toEqual([
+    'chroot',
+    'number 999',
+    'bind for UDP',
+    'sendto for Unix datagrams',
+    'socket of the family 17',
+    'setsockopt with the option 18 of the level 1',
+    'ioctl with the command 0x8905',
+    'prctl with the option 36',
+    'setrlimit of the resource 1',
+    'setitimer with processor time',
+  ]);
+  expect(refusals.output).not.toMatch(/ = \d+$/m);
+});
+
+it('is a machine without IPv6, a terminal or the rights of root, and counts none of that as a refusal', () => {
+  const failures = supervise('failures');
+  expect(failures.boot().refusedCalls).toBeUndefined();
+  expect(failures.output).toMatch(/family not supported.*\n.*Inappropriate ioctl.*\n.*not permitted\n$/);
 });
 
 it('lets barksim refuse or accept a connection of the server', () => {
@@ -83,6 +100,7 @@ it('ends a loop that waits for another thread without a call, at the same virtua
 
 it.each([
   ['counting_loop', /thread 100 is at \S+\/machine\+0x\w+, and its last call was getppid/],
+  ['memory_counting_loop', /thread 100 is at \S+\/machine\+0x\w+, and its last call was getppid/],
   ['calling_loop', /thread 100 is at \S+\+0x\w+, and its last call was getppid/],
 ])('says where a server spins: %s', (name, place) => {
   expect(() => superviseCase(program(), [name], ['--patience', '200']).run()).toThrow(place);
