@@ -99,10 +99,10 @@ static const struct fate FATES[] = {
   KERNEL(pread64), KERNEL(preadv), KERNEL(lseek),
   HANDLED(read), HANDLED(readv), HANDLED(write), HANDLED(writev), HANDLED(pwrite64), HANDLED(pwritev),
   HANDLED(ftruncate), HANDLED(fallocate), HANDLED(fsync), HANDLED_BY(fdatasync, on_fsync), HANDLED(sync),
-  HANDLED_BY(syncfs, on_sync), HANDLED(msync), HANDLED(flock),
+  HANDLED_BY(syncfs, on_sync), HANDLED(msync), HANDLED(flock), HANDLED(sendfile),
   IGNORED(fadvise64), IGNORED(readahead), IGNORED(sync_file_range),
-  FAILS(preadv2, ENOSYS), FAILS(pwritev2, ENOSYS), FAILS(copy_file_range, ENOSYS), FAILS(sendfile, EINVAL),
-  FAILS(splice, EINVAL), FAILS(io_setup, ENOSYS), FAILS(io_uring_setup, ENOSYS),
+  FAILS(preadv2, ENOSYS), FAILS(pwritev2, ENOSYS), FAILS(copy_file_range, ENOSYS), FAILS(splice, EINVAL),
+  FAILS(io_setup, ENOSYS), FAILS(io_uring_setup, ENOSYS),
   REFUSED(tee), REFUSED(vmsplice),
 
   /* Paths */

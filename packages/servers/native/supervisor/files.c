@@ -1,5 +1,6 @@
 #include "files.h"
 
+#include <linux/sockios.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 
@@ -164,6 +165,7 @@ long on_dup3(int fd, int new_fd, int flags) { return duplicate(fd, flags); }
 
 static long set_flags(int fd, int flags) {
   struct file *file = file_of(fd);
+  if (flags & O_ASYNC) return refuse(EINVAL, "fcntl with O_ASYNC");
   if ((file->flags ^ flags) & O_APPEND) TRY(INJECT(SYS_fcntl, fd, F_SETFL, flags & O_APPEND));
   file->flags = (file->flags & ~CHANGEABLE_FLAGS) | (flags & CHANGEABLE_FLAGS);
   return 0;
@@ -206,14 +208,15 @@ long on_ioctl(int fd, unsigned command, address_t argument) {
       if (file->type->unread_bytes == NULL) return PASS;
       value = file->type->unread_bytes(file);
       return WRITE(argument, value);
-    /* Only netlink lists the interfaces. Servers look for a hardware address in this way, and do without one. */
+    /* Only netlink lists the interfaces. Servers ask for their hardware in these ways, and do without it. */
+    case SIOCETHTOOL:
     case SIOCGIFCONF:
     case SIOCGIFNAME:
     case SIOCGIFHWADDR: return -ENODEV;
-    case FIOASYNC: break;
+    case FIOASYNC: return refuse(ENOTTY, "ioctl with FIOASYNC");
     default:
       /* The server has no terminal. */
       if (_IOC_TYPE(command) == _IOC_TYPE(TCGETS)) return -ENOTTY;
+      return refuse(ENOTTY, "ioctl with the command %#x", command);
   }
-  return refuse(ENOTTY, "ioctl with the command %#x", command);
 }

@@ -5,6 +5,7 @@
 
 #include "calls.h"
 #include "disk.h"
+#include "paths.h"
 #include "signals.h"
 #include "sockets.h"
 #include "tracee.h"
@@ -46,12 +47,15 @@ static long read_chunk(struct file *file, int flags) {
   return process_vm_writev(current->tid, &local, 1, buffers, buffer_count, 0) == count ? count : -EFAULT;
 }
 
-static long write_chunk(struct file *file, int flags) {
-  long length = process_vm_readv(current->tid, &(struct iovec){chunk, sizeof chunk}, 1, buffers, buffer_count, 0);
-  if (length < 0) return -EFAULT;
+static long send_chunk(struct file *file, size_t length, int flags) {
   long count = file->type->write(file, chunk, length);
   if (count == -EPIPE && !(flags & MSG_NOSIGNAL)) signal_thread(current, SIGPIPE);
   return count;
+}
+
+static long write_chunk(struct file *file, int flags) {
+  long length = process_vm_readv(current->tid, &(struct iovec){chunk, sizeof chunk}, 1, buffers, buffer_count, 0);
+  return length < 0 ? -EFAULT : send_chunk(file, length, flags);
 }
 
 /* `event` is POLLIN or POLLOUT. With MSG_WAITALL, it goes on until the end of the buffers. */
@@ -88,7 +92,8 @@ static long write_file(int fd, int flags) {
 static long check_socket(int fd, int flags) {
   struct file *file = file_of_call(fd);
   if (file == NULL || file->type->mode != S_IFSOCK) return wrong_file(fd, ENOTSOCK);
-  return flags & (MSG_OOB | MSG_FASTOPEN | MSG_ERRQUEUE) ? -EOPNOTSUPP : 0;
+  if (!(flags & (MSG_OOB | MSG_FASTOPEN | MSG_ERRQUEUE))) return 0;
+  return refuse(EOPNOTSUPP, "%s with the flags %#x", name_of_call(current->call.number), flags);
 }
 
 long on_read(int fd, address_t buffer, size_t length) {
@@ -154,4 +159,28 @@ long on_sendmsg(int fd, address_t message, int flags) {
   if (header.msg_controllen != 0) return refuse(ENOSYS, "sendmsg with ancillary data");
   TRY(use_buffers((address_t)header.msg_iov, header.msg_iovlen));
   return write_file(fd, flags);
+}
+
+static long read_chunk_from_disk(int fd, off_t offset, size_t length) {
+  int own = result_of(open(real_descriptor_path(fd), O_RDONLY | O_CLOEXEC));
+  TRY(own);
+  long count = result_of(pread(own, chunk, MIN(length, sizeof chunk), offset));
+  close(own);
+  return count;
+}
+
+/* As on old kernels, the target must be a socket. It may get fewer bytes than `length`, also if it blocks. */
+long on_sendfile(int fd, int source, address_t offset, size_t length) {
+  if (check_socket(fd, 0) < 0) return wrong_file(fd, EINVAL);
+  if (file_of_type(source, &DISK_FILE) == NULL) return wrong_file(source, EINVAL);
+  off_t start;
+  if (offset == 0) start = INJECT(SYS_lseek, source, 0, SEEK_CUR);
+  else TRY(READ(offset, start));
+  long count = read_chunk_from_disk(source, start, length);
+  if (count > 0) count = send_chunk(file_of_call(fd), count, 0);
+  if (count == -EAGAIN) return block_on_file(file_of_call(fd), POLLOUT);
+  TRY(count);
+  off_t end = start + count;
+  TRY(offset == 0 ? INJECT(SYS_lseek, source, end, SEEK_SET) : WRITE(offset, end));
+  return count;
 }

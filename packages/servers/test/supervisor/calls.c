@@ -12,6 +12,7 @@
 #include <sys/eventfd.h>
 #include <sys/file.h>
 #include <sys/ioctl.h>
+#include <sys/sendfile.h>
 #include <sys/signalfd.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
@@ -228,6 +229,21 @@ CASE(tcp) {
   setsockopt(client, SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){0, 1000}, sizeof(struct timeval));
   SHOW(read(client, text, 1));
   SHOW(shutdown(listener, SHUT_RDWR), accept(listener, NULL, NULL));
+}
+
+CASE(sendfile) {
+  int file = open("a", O_RDWR | O_CREAT, 0600);
+  pwrite(file, "abcde", 5, 0);
+  socketpair(AF_UNIX, SOCK_STREAM, 0, ends);
+  off_t offset = 3;
+  SHOW(sendfile(ends[1], file, &offset, 9));
+  SHOW(sendfile(ends[1], file, &offset, 9));
+  SHOW(sendfile(ends[1], file, NULL, 2), lseek(file, 0, SEEK_CUR));
+  printf("%.*s\n", (int)read(ends[0], text, 9), text);
+  ftruncate(file, sizeof large);
+  if (fork() == 0) exit(recv(ends[0], large, sizeof large - offset, MSG_WAITALL) < 0);
+  while (sendfile(ends[1], file, &offset, sizeof large) > 0) {}
+  SHOW(wait(NULL), offset);
 }
 
 CASE(datagram_sockets) {
