@@ -130,6 +130,11 @@ it('says that a reply lacks an identifier, unless the reply is empty', () => {
   expect(lastLine('{}')).toMatch(/200 \{\}$/);
 });
 
+it('does not say so if the calls have the identifier only in an encoding', () => {
+  const step = { kind: 'output', at: at(1), node: 'worker', text: 'puts job1' } as Fact;
+  expect(storyOf('job1', [step, call(999, 'GET /jobs', `["${btoa('job1')}"]`)]).at(-1)).toMatch(/"\]$/);
+});
+
 it('takes a missing number for a lost item only in a list', () => {
   const lastLine = (reply: string): string | undefined =>
     storyOf('expected 100', [call(1, 'PUT /points/100', ''), call(999, 'GET /points', reply)]).at(-1);

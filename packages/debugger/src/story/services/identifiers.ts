@@ -67,13 +67,15 @@ export class Identifiers {
   readonly #nodeNames: readonly string[];
   /** The statuses of replies that no call has as a value. Output and violations often name them. */
   readonly #statuses: ReadonlySet<string>;
+  readonly #ofCalls: ReadonlySet<string>;
   #ofViolation: readonly string[] = [];
 
   constructor(facts: readonly Fact[], nodeNames: readonly string[]) {
     this.#nodeNames = nodeNames;
     const calls = facts.filter(isCall);
     const statuses = new Set(calls.flatMap(({ call }) => call.end?.statusCode?.toString() ?? []));
-    for (const word of calls.flatMap(textsOf).flatMap(wordsIn)) statuses.delete(word);
+    this.#ofCalls = new Set(calls.flatMap(textsOf).flatMap(wordsIn));
+    for (const word of this.#ofCalls) statuses.delete(word);
     this.#statuses = statuses;
     for (const fact of facts) {
       const texts = textsOf(fact);
@@ -116,9 +118,9 @@ export class Identifiers {
     return wordsIn(text).some((word) => this.#ofViolation.includes(word));
   }
 
-  /** Returns the identifiers of the violation that other facts have, and this one lacks. */
+  /** Returns the identifiers of the violation that this fact lacks. Those that no call has may travel in an encoding. */
   findMissing(fact: Fact): string[] {
-    return this.#ofViolation.filter((word) => this.#mentions.has(word) && !this.#words.get(fact)?.has(word));
+    return this.#ofViolation.filter((word) => this.#ofCalls.has(word) && !this.#words.get(fact)?.has(word));
   }
 
   /** The followed words, the most important first. */

@@ -78,9 +78,14 @@ export function describeRequest(call: RunCall, wanted: readonly string[]): strin
   const { node, target, file, replies, title, request } = call;
   if (call.isPushed === true) return `${node} ${describeTitle(call, wanted)} from ${target}`;
   const caller = file ? node : `${node} ${replies === 'unknown' ? 'to' : 'calls'} ${target}`;
-  const isInTitle = call.isCommand === true || title.includes(request.body.trim());
+  const isInTitle = call.isCommand === true || wordsOf(title).includes(wordsOf(request.body));
   const body = isInTitle ? '' : ` ${excerpt(request.body, BODY_WIDTH, wanted)}`;
   return `${caller}: ${describeTitle(call, wanted)}${body}`;
+}
+
+/** The title and the outcome of a call in an unknown protocol are the start of its bodies, without line breaks. */
+function wordsOf(text: string): string {
+  return text.replaceAll(/\s+/g, ' ').trim();
 }
 
 function describeTitle(call: RunCall, wanted: readonly string[]): string {
@@ -94,7 +99,7 @@ export function describeReply({ end }: RunCall, wanted: readonly string[]): stri
   const body = excerpt(reply?.body ?? '', BODY_WIDTH, wanted);
   if (status === '') return '';
   // Express sends the name of a status as its body.
-  if (body === '' || body === statusPhrase) return outcome;
+  if (body === '' || body === statusPhrase || wordsOf(reply!.body) === outcome) return outcome;
   return body.startsWith(outcome) ? body : `${outcome} ${body}`;
 }
 
