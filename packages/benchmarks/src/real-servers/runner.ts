@@ -29,8 +29,8 @@ const BOOT_SEEDS = [1, 2, 3];
 const { url, seeds, measuresBoot } = JSON.parse(process.argv[2]!) as Job;
 const scenario: Scenario = (await import(url)).default;
 
-// This builds the images, and learns the profile.
-await runSeed(scenario, '0', { maxEvents: 1, checksEnd: false });
+// This builds the images, and learns the profile. Each campaign has some strict runs, so those must work too.
+await runSeed(scenario, '0', { strict: true });
 send({ type: 'prepared' });
 send({ type: 'time', of: 'seed', seconds: await measure(seeds, runAndReport) });
 if (measuresBoot) send({ type: 'time', of: 'boot', seconds: await measure(BOOT_SEEDS, boot) });
@@ -49,7 +49,9 @@ async function runAndReport(seed: number): Promise<void> {
   const report = await runSeed(scenario, String(seed), { savesTapes: true }).catch((cause: unknown) => {
     throw new Error(`seed ${seed} of ${scenario.name} cannot run`, { cause });
   });
-  const { fingerprint, tapes, verdict, simulatedMicros } = report;
+  const { fingerprint, tapes, verdict, simulatedMicros, remarks } = report;
+  const refusal = remarks.find(({ title }) => title.startsWith('process/no-refused-call:'));
+  if (refusal !== undefined) throw new Error(`seed ${seed} of ${scenario.name} has the warning ${refusal.title}`);
   if (tapes === undefined) throw new Error(`${scenario.name} has no real server`);
   const digests: Record<string, string> = { fingerprint };
   for (const [node, tape] of Object.entries(tapes))

@@ -1,5 +1,5 @@
 import { baseDirectoryOf, type ProcessState } from '@barksim/processes';
-import { digestOf, type DeviceHost, type NodeProcess } from '@barksim/services/internal';
+import type { DeviceHost, NodeProcess } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import { checkDatabaseOptions, isRecord, type OptionTypes } from '../database/options.ts';
 import { checkInstallationOptions, type InstallationOptions } from '../real/installation.ts';
@@ -91,16 +91,16 @@ function listConfig(
   const [primary, ...replicas] = hosts[target.group]!.map((host) => `${addresses[host]} ${target.port}`);
   const others = peers.filter((_peer, position) => position !== index);
   return [
-    `myid ${idOf(peers[index]!)}`,
+    `myid ${idOf(index)}`,
     `monitor ${name} ${primary} ${quorum}`,
     ...Object.entries({ ...DEFAULT_SETTINGS, ...settings }).map(([key, value]) => `${key} ${name} ${value}`),
     ...replicas.map((replica) => `known-replica ${name} ${replica}`),
-    ...others.map((peer) => `known-sentinel ${name} ${addresses[peer]} ${port} ${idOf(peer)}`),
+    ...others.map((peer) => `known-sentinel ${name} ${addresses[peer]} ${port} ${idOf(peers.indexOf(peer))}`),
   ].map((line) => `sentinel ${line}`);
 }
 
-function idOf(node: string): string {
-  return digestOf(node).padEnd(40, '0');
+function idOf(index: number): string {
+  return String(index + 1).padStart(40, '0');
 }
 
 /** A program knows only the names of other groups. Their kind shows once all nodes have booted. */

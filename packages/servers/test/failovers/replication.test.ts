@@ -10,7 +10,7 @@ import { bank, client, run } from '../postgres/run-sql.ts';
 const IOREDIS = JSON.stringify(createRequire(import.meta.url).resolve('ioredis'));
 
 const runOf = (options: Omit<ScenarioOptions<any, any>, 'name'>) =>
-  run(defineScenario({ name: 'test/replication', faults: [], ...options }));
+  run(defineScenario({ name: 'test/replication', faults: [], ...options }), '1', { strict: true });
 
 describe('a standby of PostgreSQL', () => {
   const connect = `const [primary, standby] = [await connect({ host: 'db1' }), await connect({ host: 'db2' })];`;
