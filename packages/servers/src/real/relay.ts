@@ -295,12 +295,24 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #exchange(request: ServerRequest): ServerReply {
     const { probe } = this.#host;
     const reply = this.#disk.exchange(request);
-    for (const name of reply.refusedCalls ?? []) probe.note(`makes a system call that barksim refuses: ${name}`);
     for (const line of reply.printed?.match(/.+/g) ?? []) this.#print(line);
+    for (const name of reply.refusedCalls ?? []) this.#warnOfRefusal(name);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;
     this.#hasSlowSync ||= databaseLoadOf(probe).extraCommitMicros > 0;
     return reply;
+  }
+
+  #warnOfRefusal(call: string): void {
+    const subject = `makes a system call that barksim refuses: ${call}`;
+    this.#host.probe.note(subject);
+    this.#host.report({
+      rule: 'process/no-refused-call',
+      subject,
+      expected: 'a real server needs only the system calls that barksim supports',
+      seen: `the call fails, so ${this.#host.name} may not behave as on a real machine. Look for a setting that avoids it`,
+      isWarning: true,
+    });
   }
 
   /** Each reading is later than the one before, as for simulated processes. */

@@ -129,6 +129,12 @@ describe('a Linux program', () => {
     expect(() => new StandaloneServer({ installation, args: [], port: 7000 }, new Map())).toThrow(ScenarioError);
   });
 
+  it('gets a warning if it goes on after a call that the supervisor refuses', async () => {
+    const { report } = await run(scenarioOf("await ask('unsupported')"));
+    const title = 'process/no-refused-call: server makes a system call that barksim refuses: chroot';
+    expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning', title }] });
+  });
+
   it('is an error of the harness if it fails after a call that the supervisor refuses', async () => {
     await expect(printedBy("await ask('unsupported'); await ask('exit 1')")).rejects.toThrow(
       /has failed. barksim does not support its calls of chroot/,

@@ -15,6 +15,7 @@ export const SERVICE_RULES = [
   'process/starts',
   'process/finishes',
   'process/takes-part',
+  'process/no-refused-call',
   'database/transactions-end',
   'database/locks-end',
   'database/no-deadlock',
