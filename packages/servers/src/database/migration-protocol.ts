@@ -21,6 +21,8 @@ export interface FollowedConnection {
   /** Changes the bytes of the client before the server gets them. */
   adaptInput?(bytes: string): string;
   fromServer(bytes: string): void;
+  /** Changes the bytes of the server before the client gets them. */
+  adaptOutput?(bytes: string): string;
   /** The server has closed the connection. */
   onClose?(): void;
   /** Returns the request, login or greeting that the client waits for, if any. The server's clock runs meanwhile. */

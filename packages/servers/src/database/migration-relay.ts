@@ -62,7 +62,7 @@ export class MigrationRelay implements MigratedServer {
     const connection = this.link.connect({
       onData(bytes) {
         conversation.fromServer(bytes);
-        client.write(bytes, 'latin1');
+        client.write(conversation.adaptOutput?.(bytes) ?? bytes, 'latin1');
       },
       onClose() {
         conversation.onClose?.();

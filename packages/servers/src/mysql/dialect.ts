@@ -41,7 +41,7 @@ const LIST_ID_COLUMNS = `with ids as (select table_name, column_name from (${COU
 
 export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   follow: (events) => new MysqlConversation(events),
-  createInputFilter: () => new PasswordRemover(),
+  createLoginFilter: () => new PasswordRemover(),
   encodeLogin: (database, { greeting }) => [
     encodeLogin(ADMINISTRATOR, greeting!.method),
     encodeQuery(`${MONITOR_SETTINGS}; use ${quoteName(database)}`),

@@ -13,8 +13,11 @@ export interface Asker {
   ask(sql: string): SqlBatch | undefined;
 }
 
-export interface InputFilter {
+export interface LoginFilter {
+  /** Returns the bytes for the server. */
   filter(bytes: string): string;
+  /** Returns the bytes for the client. */
+  filterReply(bytes: string): string;
 }
 
 export interface SessionState {
@@ -38,8 +41,8 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   'stopSignal' | 'waitsForClient' | 'headStartMicros'
 > {
   follow(events: ConversationEvents): Conversation;
-  /** Changes the bytes of one client before the server gets them. */
-  createInputFilter?(): InputFilter;
+  /** Changes the logins on one connection. */
+  createLoginFilter?(): LoginFilter;
   /** Whether the boot has ended. Default: when the server listens. */
   isReady?(monitor: Asker): boolean;
   /** Returns the requests that open the session of the monitor. It must be read-only, and must not hold up clients. */

@@ -16,9 +16,10 @@ export function followMigration(
   return (onReply) => {
     const onBatch = (batch: SqlBatch): void => onReply(batch.error && ((output) => explainFailure(batch, output)));
     const conversation = dialect.follow({ onBatch });
-    const input = dialect.createInputFilter?.();
+    const login = dialect.createLoginFilter?.();
     return {
-      adaptInput: (bytes) => input?.filter(bytes) ?? bytes,
+      adaptInput: (bytes) => login?.filter(bytes) ?? bytes,
+      adaptOutput: (bytes) => login?.filterReply(bytes) ?? bytes,
       fromClient: (bytes) => conversation.fromClient(bytes),
       fromServer: (bytes) => conversation.fromServer(bytes),
       onClose() {

@@ -16,7 +16,7 @@ import {
 } from '@barksim/wire';
 import type { Session } from '../real/protocol.ts';
 import { ClientSession, type BatchEnd, type SessionEvents } from '../sessions/client-session.ts';
-import type { Dialect, InputFilter } from './dialect.ts';
+import type { Dialect, LoginFilter } from './dialect.ts';
 
 export interface SqlSessionEvents extends SessionEvents {
   onStatement(statement: SqlStatement, database: string | undefined): void;
@@ -35,13 +35,13 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
   readonly #dialect: Dialect;
   readonly #events: SqlSessionEvents;
   readonly #conversation: SqlConversation;
-  readonly #inputFilter: InputFilter | undefined;
+  readonly #loginFilter: LoginFilter | undefined;
 
   constructor(client: string, host: DeviceHost, events: SqlSessionEvents, dialect: Dialect) {
     super(client, host, events);
     this.#dialect = dialect;
     this.#events = events;
-    this.#inputFilter = dialect.createInputFilter?.();
+    this.#loginFilter = dialect.createLoginFilter?.();
     this.#conversation = dialect.follow({
       onStatement: (statement, batch) => {
         events.onStatement(statement, this.#conversation.database);
@@ -76,15 +76,21 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
   }
 
   adaptInput(bytes: string): string {
-    return this.#inputFilter?.filter(bytes) ?? bytes;
+    return this.#loginFilter?.filter(bytes) ?? bytes;
   }
 
   onData(bytes: string): void {
     this.#conversation.fromServer(bytes);
   }
 
+  adaptOutput(bytes: string): string {
+    return this.#loginFilter?.filterReply(bytes) ?? bytes;
+  }
+
   onClose(): void {
-    const error = this.#conversation.pending[0]?.error;
+    const { user, pending } = this.#conversation;
+    // MySQL also sends an error to a client that has only probed the port.
+    const error = user === undefined ? undefined : pending[0]?.error;
     const advice = error && adviseOnLogin(error, this.#conversation, this.#dialect);
     if (advice === undefined) return this.close(error && describeSqlError(error));
     this.#events.onWrongLogin(advice);

@@ -6,6 +6,8 @@ import { asksForCompression, USER_START } from './login.ts';
 import { COMMAND, encodePacket, FieldReader, HEADER_BYTES } from './packets.ts';
 
 const LAST_SEQUENCE = 255;
+const SWITCH_TO_RSA = '\xfesha256_password\0';
+const SWITCH_TO_HASH = '\xfecaching_sha2_password\0';
 
 export class PasswordRemover {
   #rest = '';
@@ -31,6 +33,16 @@ export class PasswordRemover {
     filtered += this.#rest;
     this.#rest = '';
     return filtered;
+  }
+
+  /**
+   * Returns the bytes for the client. MySQL asks some unknown users for a password that is encrypted with RSA. Clients
+   * refuse that without TLS, and would never get the error. They are asked for a hash instead, which `filter` removes.
+   */
+  filterReply(bytes: string): string {
+    if (!this.#isLoggingIn || !bytes.startsWith(SWITCH_TO_RSA, HEADER_BYTES)) return bytes;
+    const sequence = bytes.charCodeAt(HEADER_BYTES - 1);
+    return encodePacket(sequence, bytes.slice(HEADER_BYTES).replace(SWITCH_TO_RSA, SWITCH_TO_HASH));
   }
 
   #filterBody(sequence: number, body: string): string {

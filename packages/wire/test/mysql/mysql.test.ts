@@ -62,6 +62,12 @@ describe.each(Object.entries(RECORDED))('%s', (_name, turns) => {
   });
 });
 
+it('asks the client for a hash if the server wants an encrypted password', () => {
+  expect(new PasswordRemover().filterReply(encodePacket(2, '\xfesha256_password\0salt'))).toBe(
+    encodePacket(2, '\xfecaching_sha2_password\0salt'),
+  );
+});
+
 it('takes no write for a commit if autocommit is off', () => {
   const greeting = Object.values(RECORDED)[0]![1]!;
   const turns = ['', greeting, encodeLogin('root', ''), encodePacket(2, '\0'.repeat(7)), encodeQuery('delete from t')];
