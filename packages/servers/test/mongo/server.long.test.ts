@@ -89,7 +89,6 @@ describe('clients', () => {
 describe('faults', () => {
   it.each<Fault>([
     { kind: 'crash', nodes: [0], at: SECOND, until: 1.5 * SECOND },
-    { kind: 'deploy', nodes: [0], at: SECOND, until: 1.5 * SECOND },
     { kind: 'terminated-sessions', nodes: [0], at: SECOND },
   ])('$kind keeps commits, and rolls back an open transaction', async (fault) => {
     const code = `const open = begin();
@@ -113,7 +112,8 @@ describe('faults', () => {
   });
 
   it('loses the reply to a commit, which the driver repeats', async () => {
-    const code = 'await client.startSession().withTransaction((session) => add(1, 1, session)); print(await balances())';
+    const code =
+      'await client.startSession().withTransaction((session) => add(1, 1, session)); print(await balances())';
     const call = 'commitTransaction to db';
     const fault: Fault = { kind: 'call-fault', nodes: [1], at: 0, until: SECOND, call, action: 'lose-reply' };
     const { printed, told } = await run(bank(code, {}, [fault]));
@@ -125,6 +125,13 @@ describe('faults', () => {
     const code = 'print(await balances(), performance.now() > 2000)';
     const fault: Fault = { kind: 'too-many-connections', nodes: [0], at: 0, until: 2 * SECOND };
     expect(await printedBy(code, {}, [fault])).toEqual(['100,100 true']);
+  });
+
+  it('shuts down within the grace period of a deploy', async () => {
+    const { told } = await run(
+      bank('await add(1, 1)', {}, [{ kind: 'deploy', nodes: [0], at: SECOND, until: 5 * SECOND }]),
+    );
+    expect(told.filter((line) => line.includes('SIG'))).toEqual(['gets SIGTERM']);
   });
 
   it('slows commits down', async () => {
