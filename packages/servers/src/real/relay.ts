@@ -130,6 +130,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.protocol.noteFailedRace?.();
   }
 
+  isFailingOver(): boolean {
+    return this.protocol.isFailingOver?.() ?? false;
+  }
+
   #carryOut(input: RelayInput): void {
     const link = this.#link;
     switch (input.type) {

@@ -12,6 +12,7 @@ const CHANGES_ROLE = /slaveof|replicaof/i;
 
 export interface ReplicatedProtocol extends Protocol {
   readonly replicationPort: number;
+  isReplica(): boolean;
 }
 
 interface Role {
@@ -48,6 +49,7 @@ export function followRole(protocol: Protocol, link: ServerLink, host: DeviceHos
   return {
     ...protocol,
     replicationPort: port,
+    isReplica: () => role?.primary !== undefined,
     isReady() {
       role = askRole(link, host);
       return role !== undefined && (role.isInSync || !host.probe.isUndisturbed());

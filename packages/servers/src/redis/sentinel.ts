@@ -1,4 +1,4 @@
-import { baseDirectoryOf, type ProcessState } from '@barksim/processes';
+import { baseDirectoryOf, findMachine, type ProcessState } from '@barksim/processes';
 import type { DeviceHost, NodeProcess } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import { checkDatabaseOptions, isRecord, type OptionTypes } from '../database/options.ts';
@@ -68,6 +68,7 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
     createProtocol: (_link, host) => ({
       waitsForClient: true,
       afterInput: (isTick) => (isTick && isWrongTarget(host, watched) ? refuse() : undefined),
+      isFailingOver: () => listStates(host, watched).filter(isLivePrimary).length > 1,
       query,
     }),
     isQuery: isCommand,
@@ -104,8 +105,19 @@ function idOf(index: number): string {
 }
 
 /** A program knows only the names of other groups. Their kind shows once all nodes have booted. */
-function isWrongTarget({ place, probe }: DeviceHost, { group, port }: Target): boolean {
-  if (!probe.isUndisturbed()) return false;
-  const state = probe.stateOf(Object.keys(place.addresses).indexOf(place.hosts[group]![0]!));
-  return (findRelay(state as ProcessState)?.protocol as ReplicatedProtocol | undefined)?.replicationPort !== port;
+function isWrongTarget(host: DeviceHost, target: Target): boolean {
+  return host.probe.isUndisturbed() && protocolOf(listStates(host, target)[0]!)?.replicationPort !== target.port;
+}
+
+function isLivePrimary(state: ProcessState): boolean {
+  return findMachine(state)?.main.guest.isDead === false && protocolOf(state)?.isReplica?.() === false;
+}
+
+function listStates({ place, probe }: DeviceHost, { group }: Target): ProcessState[] {
+  const names = Object.keys(place.addresses);
+  return place.hosts[group]!.map((name) => probe.stateOf(names.indexOf(name)) as ProcessState);
+}
+
+function protocolOf(state: ProcessState): Partial<ReplicatedProtocol> | undefined {
+  return findRelay(state)?.protocol;
 }

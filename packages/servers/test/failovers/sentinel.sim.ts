@@ -24,8 +24,7 @@ function scenarioOf(name: string, options: RedisOptions) {
       },
     },
     async finalCheck() {
-      const reader = connect();
-      const members = await reader.smembers('set').finally(() => reader.disconnect());
+      const members = await redis.smembers('set');
       const lost = acknowledged.filter((id) => !members.includes(id));
       assert.ok(lost.length === 0, `${lost.length} acknowledged writes are lost, such as ${lost[0]}`);
     },

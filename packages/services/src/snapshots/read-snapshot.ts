@@ -54,6 +54,11 @@ export function noteFailedRace(tester: Guest): void {
     if (machine !== undefined) asHarness(tester, () => findSource(machine)?.noteFailedRace?.());
 }
 
+/** See `DataSource.isFailingOver`. */
+export function isFailingOver(tester: Guest): boolean {
+  return listMachines(tester).some(([, machine]) => machine !== undefined && findSource(machine)?.isFailingOver?.());
+}
+
 /** It does not count which instance of a group has a row. */
 function joinTables(earlier: Tables | undefined, added: Tables): Tables {
   const tables = new Map(Object.entries(earlier ?? {}));

@@ -23,6 +23,8 @@ export interface DataSource {
   shiftIds?(variant: IdVariant): void;
   /** One of two requests at once has got a 5xx. The server reports the causes that it knows. */
   noteFailedRace?(): void;
+  /** Whether it knows of a failover that will still discard data. The final check waits for its end. */
+  isFailingOver?(): boolean;
 }
 
 /** Returns the object or the array that a text has as JSON, or else the text. */

@@ -30,6 +30,7 @@ import { isServerError } from '../rules/incoming-requests.ts';
 import { watchedOf } from '../rules/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../planned-steps.ts';
 import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
+import { isFailingOver } from '../snapshots/read-snapshot.ts';
 import type { TesterOptions, TestProgress } from '../test-contract.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
@@ -43,6 +44,7 @@ const MIN_TRIES = 20;
 /** A try that takes longer stays in progress beside the next one. */
 const TRY_LIMIT_MICROS: Micros = MINUTE;
 const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
+const FAILOVER_LIMIT_MICROS: Micros = MINUTE;
 /** The longest pause before failed steps run again. `process/recovers` needs a request every 30 s. */
 const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
 
@@ -120,6 +122,7 @@ export class TestRun {
     if (this.#progress.replayedMicros !== undefined && this.#options.countsResponses)
       await this.#replay.report(this.#responses.flatMap(({ route, status }) => (status < 400 ? [route] : [])));
     await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
+    if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
     this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
@@ -286,6 +289,12 @@ export class TestRun {
     // `fetch` reports the error of a body in the next tick.
     await new Promise((resolve) => process.nextTick(resolve));
     return this.#unknown.has(error);
+  }
+
+  /** A former primary would pass the check with writes that it is about to lose. */
+  async #waitForFailover(): Promise<void> {
+    const endMicros = this.#nowMicros + FAILOVER_LIMIT_MICROS;
+    while (isFailingOver(this.#guest) && this.#nowMicros < endMicros) await this.#sleep(MIN_RETRY_MICROS);
   }
 
   async #checkUntilPassed(finalCheck: () => unknown): Promise<void> {
