@@ -8,11 +8,12 @@ it('leaves out the files of other scenarios, unless the scenario imports them', 
   process.chdir(temporaryFolder('sources-'));
   onTestFinished(() => process.chdir(before));
   for (const file of ['failure.json', 'app.js', 'base.sim.ts', 'other.sim.ts']) fs.writeFileSync(file, '');
-  fs.writeFileSync('own.sim.ts', "import './base.sim.ts';");
+  fs.mkdirSync('sim');
+  fs.writeFileSync('sim/own.sim.ts', "import '../base.sim.ts';");
   fs.utimesSync('failure.json', 1, 1);
   expect(findChangedSources('failure.json', 'own.sim.ts:3').toSorted()).toEqual([
     'app.js',
     'base.sim.ts',
-    'own.sim.ts',
+    'sim/own.sim.ts',
   ]);
 });

@@ -9,28 +9,33 @@ const SCENARIO_FILE = /\.sim\.\w+$/;
 
 /**
  * Returns paths relative to the working directory, the latest change first. `definedAt` is the place of the scenario, such
- * as `sim/shop.sim.ts:12`.
+ * as `shop.sim.ts:12`.
  */
 export function findChangedSources(failureFile: string, definedAt = ''): string[] {
   const savedAt = modifiedAt(failureFile);
   const isFailure = (file: string): boolean =>
     file.endsWith('.json') && path.relative(path.dirname(failureFile), path.dirname(file)) === '';
-  return globSync('**/*.{js,mjs,cjs,jsx,ts,mts,cts,tsx,sql,json}', {
+  const files = globSync('**/*.{js,mjs,cjs,jsx,ts,mts,cts,tsx,sql,json}', {
     ignore: '**/node_modules',
     followSymbolicLinks: false,
-  })
-    .filter((file) => !isFailure(file))
+  });
+  const others = listOtherScenarios(files, definedAt);
+  return files
+    .filter((file) => !isFailure(file) && !others.includes(file))
     .map((file) => ({ file, at: modifiedAt(file) }))
     .filter(({ at }) => at > savedAt + SLACK_MILLIS)
-    .filter(({ file }) => !isOtherScenario(file, definedAt.replace(/:\d+$/, '')))
     .sort((one, other) => other.at - one.at)
     .map(({ file }) => file);
 }
 
-/** A file that the scenario's own file names may be imported. If that is not a scenario file, any one may call it. */
-function isOtherScenario(file: string, ownFile: string): boolean {
-  if (!SCENARIO_FILE.test(file) || !SCENARIO_FILE.test(ownFile) || !fs.existsSync(ownFile)) return false;
-  return path.relative(file, ownFile) !== '' && !fs.readFileSync(ownFile, 'utf8').includes(path.parse(file).name);
+/** Returns the scenario files that neither define the scenario, nor are named in its file, as by an import. */
+function listOtherScenarios(files: readonly string[], definedAt: string): string[] {
+  const scenarios = files.filter((file) => SCENARIO_FILE.test(file));
+  const own = scenarios.filter((file) => definedAt.startsWith(`${path.basename(file)}:`));
+  // A shared module defines it, which any of them may call.
+  if (own.length === 0) return [];
+  const source = own.map((file) => fs.readFileSync(file, 'utf8')).join('\n');
+  return scenarios.filter((file) => !own.includes(file) && !source.includes(path.parse(file).name));
 }
 
 function modifiedAt(file: string): number {
