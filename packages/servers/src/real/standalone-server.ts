@@ -22,15 +22,17 @@ interface StandaloneOptions {
   readonly readWallMicros?: () => number;
 }
 
-/** All methods, also those of the link, throw ServerError if the server fails. */
+/** Its methods and its link throw ServerError if the server fails, or ScenarioError if it refuses to start. */
 export class StandaloneServer {
   readonly link: ServerLink;
   readonly #server: SupervisedServer;
   readonly #name: string;
   readonly #hasUserOptions: boolean;
+  /** MySQL listens before it has checked all its settings. */
+  #hasReplied = false;
   #nowMicros: Micros = 0;
 
-  /** Boots the server, and runs it until it listens on its main port. Throws ScenarioError if it refuses to start. */
+  /** Boots the server, and runs it until it listens on its main port. */
   constructor(
     launch: Launch,
     image: Image,
@@ -87,9 +89,15 @@ export class StandaloneServer {
 
   #exchange(request: ServerRequest): ServerReply {
     const reply = this.#server.exchange(request);
-    if (reply.exit !== undefined && !this.link.isListening && this.#hasUserOptions)
-      throw startFailureOf(this.#name, reply.exit, new Set([...this.link.refusedCalls, ...(reply.refusedCalls ?? [])]));
-    if ((reply.exit?.code ?? 0) !== 0) this.#server.fail(this.link.isListening ? 'has failed' : 'does not start');
+    this.#hasReplied ||= reply.outputs.some(({ bytes }) => bytes !== '');
+    const hasFailed = (reply.exit?.code ?? 0) !== 0;
+    if (hasFailed && !this.#hasReplied && this.#hasUserOptions)
+      throw startFailureOf(
+        this.#name,
+        reply.exit!,
+        new Set([...this.link.refusedCalls, ...(reply.refusedCalls ?? [])]),
+      );
+    if (hasFailed) this.#server.fail(this.#hasReplied ? 'has failed' : 'does not start');
     return reply;
   }
 }

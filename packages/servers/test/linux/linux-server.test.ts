@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { defineScenario, type FaultChoice } from '@barksim/authoring';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { nodeProcess } from '@barksim/services';
 import {
@@ -21,6 +21,8 @@ import { SupervisedServer } from '../../src/real/supervised-server.ts';
 import { run, writeFiles } from '../postgres/run-sql.ts';
 import { testProgram } from './test-program.ts';
 
+type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
+
 const { command, compile } = testProgram('line-server');
 
 /** `ask` sends its line after the greeting, and prints all that it gets. */
@@ -36,11 +38,7 @@ const PRELUDE = `
   });
 `;
 
-function scenarioOf(
-  code: string,
-  options: Partial<LinuxServerOptions> = {},
-  faults: FaultChoice<'server'> = [],
-): Scenario {
+function scenarioOf(code: string, options: Partial<LinuxServerOptions> = {}, faults: Faults = []): Scenario {
   const server = linuxServer({ command, args: ['7000', '7001'], port: 7000, ...options });
   const file = path.join(writeFiles({ 'client.mjs': PRELUDE + code }), 'client.mjs');
   const client = nodeProcess(file, { waitFor: ['server1:7000', 'server2:7000'] });
@@ -66,7 +64,7 @@ it('names a program that is not installed', () => {
   expect(() => scenarioOf('', { command: 'no-such-server' }).prepare!()).toThrow("needs the program 'no-such-server'");
 });
 
-it.each<FaultChoice<'server'>>([
+it.each<Faults>([
   { kinds: [{ kind: 'disk-full', nodes: ['server2'], at: 0 }] },
   { draw: () => [{ kind: 'wipe-disk', nodes: [0], at: 0 }] },
   { kinds: ['crash', 'sync-fails'], on: ['server'] },
@@ -124,9 +122,12 @@ describe('a Linux program', () => {
     expect(await errorWith(['7000', '7000'])).toMatch(/^ServerError: .*does not start: it exits with code 134/);
   });
 
-  it('is a usage error if it refuses to start outside of a run, as for an image', () => {
-    const installation = { name: 'It', major: 0, binary: command, identity: '' };
-    expect(() => new StandaloneServer({ installation, args: [], port: 7000 }, new Map())).toThrow(ScenarioError);
+  it('is a usage error if it refuses to start outside of a run, even after it has begun to listen', () => {
+    const installation = { name: 'It', major: 0, binary: '/bin/sh', identity: '' };
+    const args = ['-c', '"$0" 7000 & sleep 2; exit 1', command];
+    const server = new StandaloneServer({ installation, args, port: 7000 }, new Map());
+    onTestFinished(() => server.close());
+    expect(() => server.waitUntil(() => false, 'is silent')).toThrow(ScenarioError);
   });
 
   it('gets a warning if it goes on after a call that the supervisor refuses', async () => {
@@ -165,7 +166,7 @@ describe('a Linux program', () => {
     expect((await replay()).hasLeftTapes).toBe(true);
   });
 
-  it.each<FaultChoice<'server'>>(['all', { kinds: ['crash', 'disk-full', 'slow-disk'] }])(
+  it.each<Faults>(['all', { kinds: ['crash', 'disk-full', 'slow-disk'] }])(
     'gets only the faults that it supports: %j',
     async (faults) => {
       const scenario = scenarioOf('', {}, faults);
