@@ -213,7 +213,7 @@ export class FaultPlan {
     }
   }
 
-  /** Throws ContractError if one of the faults has a node that does not support it, or if no node supports a named kind. */
+  /** Throws ContractError if a target does not support its fault, or if no node supports a named kind. */
   checkSupport(cluster: Cluster, faults: readonly Fault[]): void {
     if (cluster.nodeKinds.every(({ unsupportedFaults }) => unsupportedFaults === undefined)) return;
     const { names } = cluster.roster;
@@ -398,7 +398,7 @@ function drawingFor(servers: readonly NodeId[]): DrawFaults {
 
 function unsupported(kind: string, nodes: string): ContractError {
   return new ContractError(
-    `barksim cannot simulate the fault '${kind}' for ${nodes}: expected another node, or another fault, such as 'crash'`,
+    `barksim cannot simulate the fault '${kind}' for ${nodes}: expected another node or fault, such as 'crash'`,
   );
 }
 

@@ -28,7 +28,7 @@ export interface NodeKind<State = any> {
   readonly eventCost: number;
   /** Decides which faults swarms draw for the node. */
   readonly features: readonly NodeFeature[];
-  /** Kinds of faults that are not simulated for the node. Swarms do not draw them for it, and scenarios cannot list them. */
+  /** Kinds of faults that are not simulated for the node. Swarms leave them out, and scenarios cannot list them. */
   readonly unsupportedFaults?: readonly string[];
   /**
    * Set if the kind has a protocol of its own, and so understands only the `messageTypes` of its program. The error for

@@ -1,4 +1,4 @@
-/** Lets a tool say why it waits while a scenario is prepared, in any thread. That work is synchronous, and has no events. */
+/** Lets a tool say why it waits while a scenario is prepared, in any thread. That work has no heartbeat. */
 import { withoutGuards } from './guards/guards.ts';
 
 const CHANNEL = 'barksim/preparations';

@@ -8,8 +8,8 @@ const SLACK_MILLIS = 2_000;
 const SCENARIO_FILE = /\.sim\.\w+$/;
 
 /**
- * Returns paths relative to the working directory, the latest change first. `definedAt` is the place of the scenario, such
- * as `shop.sim.ts:12`.
+ * Returns paths relative to the working directory, the latest change first. `definedAt` is the place of the
+ * scenario, such as `shop.sim.ts:12`.
  */
 export function findChangedSources(failureFile: string, definedAt = ''): string[] {
   const savedAt = modifiedAt(failureFile);

@@ -58,7 +58,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
       const launch = recipe.launchOf(installation);
       const name = (...parts: unknown[]): string => nameOfImage(product.programs[0]!, installation, parts);
       const packed = cached(name(digest, launch.args), () => {
-        announcePreparation(`building the image of ${installation.name}. Later commands take it from the cache`);
+        announcePreparation(`building the image of ${installation.name}, once for these options`);
         const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
         const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate)]);
         return runMigration(recipe.builder, { launch, emptyImage, directory: base, port, variables, data, steps });

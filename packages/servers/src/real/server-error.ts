@@ -33,7 +33,7 @@ export function failureOf(problem: string, log: string, refusedCalls: ReadonlySe
 }
 
 /**
- * Returns the error for a server that has exited during its first boot, before any fault. The user's input is the cause,
+ * Returns the error for a server that exits in its first boot, before any fault. The user's input is the cause,
  * unless the supervisor may be: it has refused a call, or a signal has ended the server.
  */
 export function startFailureOf(name: string, { code, log }: ServerExit, refusedCalls: ReadonlySet<string>): Error {

@@ -236,7 +236,7 @@ function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
   return moveFaults(faults, Math.max(0, ...faults.map(({ at }) => startMicros - at)));
 }
 
-/** No fault starts during the setup. Faults may break the connections of the test process, but they never stop or slow it. */
+/** No fault starts in the setup. Faults may break the connections of the test process, but never stop or slow it. */
 function sparesTester(view: WorldView, fault: Fault): boolean {
   if (progressOf(view)?.readyMicros === undefined) return false;
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;
