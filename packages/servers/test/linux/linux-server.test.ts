@@ -42,7 +42,7 @@ function scenarioOf(code: string, options: Partial<LinuxServerOptions> = {}, fau
   const server = linuxServer({ command, args: ['7000', '7001'], port: 7000, ...options });
   const file = path.join(writeFiles({ 'client.mjs': PRELUDE + code }), 'client.mjs');
   const client = nodeProcess(file, { waitFor: ['server1:7000', 'server2:7000'] });
-  return defineScenario({ name: 'test/linux', nodes: { server: [2, server], client }, faults, duration: '10s' });
+  return defineScenario<any>({ name: 'test/linux', nodes: { server: [2, server], client }, faults, duration: '10s' });
 }
 
 async function printedBy(...args: Parameters<typeof scenarioOf>): Promise<readonly string[]> {
