@@ -71,6 +71,13 @@ static int used_ports, outbound_count;
 
 void reset_ports(void) { used_ports = outbound_count = 0; }
 
+/* Returns an index of IGNORED_OPTIONS, or refuses the call. */
+static long find_ignored_option(int level, int name) {
+  for (size_t i = 0; i < COUNT_OF(IGNORED_OPTIONS); i += 1)
+    if (IGNORED_OPTIONS[i].level == level && IGNORED_OPTIONS[i].name == name) return i;
+  return refuse(ENOPROTOOPT, "%s with the option %d of the level %d", name_of_call(current->call.number), name, level);
+}
+
 /* ---- The file ---- */
 
 static int take_error(struct socket *socket) {
@@ -277,7 +284,8 @@ long on_bind(int fd, address_t address, unsigned length) {
   if (socket->is_bound || socket->state != FRESH) return -EINVAL;
   if (name.family == AF_INET && !is_own(ip_of(&name))) return -EADDRNOTAVAIL;
   if (is_path(&name)) TRY(look_up_path(&name, true));
-  if (find_listener(name) != NULL) return -EADDRINUSE;
+  bool shares_port = socket->ignored_options[find_ignored_option(SOL_SOCKET, SO_REUSEPORT)];
+  if (find_listener(name) != NULL) return shares_port ? refuse(EADDRINUSE, "bind with SO_REUSEPORT") : -EADDRINUSE;
   socket->name = name;
   socket->is_bound = true;
   choose_port(socket);
@@ -429,13 +437,6 @@ long on_shutdown(int fd, int how) {
 }
 
 /* ---- Options ---- */
-
-/* Returns an index of IGNORED_OPTIONS, or refuses the call. */
-static long find_ignored_option(int level, int name) {
-  for (size_t i = 0; i < COUNT_OF(IGNORED_OPTIONS); i += 1)
-    if (IGNORED_OPTIONS[i].level == level && IGNORED_OPTIONS[i].name == name) return i;
-  return refuse(ENOPROTOOPT, "%s with the option %d of the level %d", name_of_call(current->call.number), name, level);
-}
 
 /* Returns NULL if the option is no timeout. */
 static int64_t *find_timeout(struct socket *socket, int level, int option) {
