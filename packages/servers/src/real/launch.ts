@@ -37,8 +37,11 @@ export interface PreparedServer {
 export interface ServerSetup {
   /** A digest of the options and files that decide its replies. It needs no installed server. */
   readonly digest: string;
-  /** Set if the user may change the program, and it is installed. The tape of another program is then ignored. */
-  readonly programHash?: string | undefined;
+  /**
+   * Set for a program that the user may change. Returns undefined if it is not installed. A tape with another hash is
+   * ignored. Such a program may read any file, so the profile of its scenario is not cached.
+   */
+  hashProgram?(node: NodeLaunch): string | undefined;
   /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */
   prepare(): PreparedServer;
   /** Depends only on its argument and on the options. It needs no installed server. */

@@ -81,7 +81,7 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
       const installation = findProgram(ownFile ?? command);
       return {
         digest: digestOf('linux', command, port),
-        programHash: installation?.identity,
+        hashProgram: ({ args = [] }) => installation && digestOf(installation.identity, args.map(hashOfArgument)),
         prepare() {
           if (installation === undefined) throw new ScenarioError(describeMissing(command), locate());
           return { launch: { installation, args: [], port, showsOutput: true }, image: new Map() };
@@ -107,7 +107,7 @@ function findProgram(command: string): Installation | undefined {
   const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), ...SERVER_FOLDERS];
   const binary = folders
     .map((folder) => path.resolve(folder, command))
-    .find((file) => fs.existsSync(file) && fs.statSync(file).isFile());
+    .find(isReadableFile);
   if (binary === undefined) return undefined;
   return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
 }
@@ -115,6 +115,20 @@ function findProgram(command: string): Installation | undefined {
 function describeMissing(command: string): string {
   const remedy = command.includes(' ') ? 'Its arguments go into `args`' : 'Install it, or set `command` to its path';
   return `the scenario needs the program '${command}', which is not installed. ${remedy}`;
+}
+
+/** An argument may be the path of a script. */
+function hashOfArgument(argument: string): string | undefined {
+  return path.isAbsolute(argument) && isReadableFile(argument) ? hashOfFile(argument) : undefined;
+}
+
+function isReadableFile(file: string): boolean {
+  try {
+    fs.accessSync(file, fs.constants.R_OK);
+    return fs.statSync(file).isFile();
+  } catch {
+    return false;
+  }
 }
 
 function hashOfFile(file: string): string {

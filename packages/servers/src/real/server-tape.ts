@@ -71,12 +71,13 @@ export class ServerTape implements Tape {
     this.#prepare = () => addNodeLaunch(setup.prepare(), additions);
     this.#digest = `${setup.digest} ${shortHash(JSON.stringify(additions))}`;
     this.#node = node;
-    this.#key = `${this.#digest} ${setup.programHash} ${node}`;
+    const programHash = setup.hashProgram && withoutGuards(() => setup.hashProgram!(additions));
+    this.#key = `${this.#digest} ${programHash} ${node}`;
     if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
     this.#run = runLogs.get(run)!;
     this.#run.tapes.add(this);
     const tape = recorded === undefined ? undefined : withoutGuards(() => decode(recorded, node));
-    this.#programHash = setup.programHash ?? tape?.programHash;
+    this.#programHash = programHash ?? tape?.programHash;
     this.#recorded = tape?.digest === this.#digest && tape.programHash === this.#programHash ? tape.entries : [];
     this.#server = tape?.server;
   }

@@ -166,6 +166,17 @@ describe('a Linux program', () => {
     expect((await replay()).hasLeftTapes).toBe(true);
   });
 
+  it('leaves its tapes if a script in its arguments has changed', async () => {
+    const script = `${command}.sh`;
+    fs.writeFileSync(script, `exec ${command} 7000\n`);
+    const scenario = scenarioOf("await ask('exit 3')", { command: 'sh', args: [script] });
+    const { plan, tapes } = (await run(scenario)).report;
+    const replay = async () => (await run(scenario, '1', { plan: { ...plan, tapes: tapes! } })).report;
+    expect((await replay()).hasLeftTapes).toBeUndefined();
+    fs.appendFileSync(script, '# changed');
+    expect((await replay()).hasLeftTapes).toBe(true);
+  });
+
   it.each<Faults>(['all', { kinds: ['crash', 'disk-full', 'slow-disk'] }])(
     'gets only the faults that it supports: %j',
     async (faults) => {

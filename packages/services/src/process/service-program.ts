@@ -21,7 +21,7 @@ export interface ServiceOptions {
   readonly rules: RuleOptions;
   /** Other programs on the same machine. */
   readonly sidecars: readonly ServiceOptions[];
-  /** Returns the data that decides how the device behaves, if the process has one. */
+  /** Returns the data that decides how the device behaves, if the process has one, or undefined if that is unknown. */
   readonly describeDevice?: () => unknown;
   /** Listens to events that neither the rules nor the recorders need. */
   readonly listen?: (guest: Guest) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchError'>;
@@ -64,7 +64,11 @@ export function createServiceProgram(
   return {
     ...createProcessProgram(group, withListener(options)),
     nodeKind: SERVICE,
-    describeForCache: () => [options, options.describeDevice?.()],
+    describeForCache() {
+      if (options.describeDevice === undefined) return options;
+      const device = options.describeDevice();
+      return device === undefined ? undefined : [options, device];
+    },
   };
 }
 
