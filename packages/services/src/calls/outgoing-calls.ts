@@ -122,7 +122,7 @@ export class OutgoingCalls {
     this.#isUsed = true;
     if (protocol?.replies === 'status') return events.forEach((event) => this.#onEvent(event));
     if (!wasUsed) this.#settleConnection = this.#startRequest();
-    if (!this.#isAnswered) this.#settleConnection?.('answered');
+    if (!this.#isAnswered) this.#settleConnection?.('connections');
     this.#isAnswered = true;
     this.#complete(0);
   }
@@ -152,7 +152,7 @@ export class OutgoingCalls {
     const { status, hasLength } = open.call.http!;
     open.status = status!;
     open.hasLength = hasLength;
-    open.settle(status === 101 ? 'answered' : `${Math.floor(status! / 100)}xx`);
+    open.settle(status === 101 ? 'connections' : `${Math.floor(status! / 100)}xx`);
     if (open.protocol.isMultiplexed === true) this.#complete(position);
   }
 

@@ -25,7 +25,7 @@ import { findMissingWrites, recordedNamesIn } from './missing-writes.ts';
 import { SERVICE_RULES } from './rule-names.ts';
 
 /** Outcomes of a request that show that the server works. */
-const SUCCESSES = ['2xx', '3xx', 'answered'];
+const SUCCESSES = ['2xx', '3xx', 'connections'];
 /** A route counts as broken after this many server errors in a row. */
 const BROKEN_AFTER = 3;
 /** A second run is this many times as long, and may have this many times as many events. */
