@@ -17,7 +17,7 @@ __attribute__((constructor)) static void start(void) {
   if (strcmp(mode, "record") == 0) confine_recording(getenv("BARKSIM_PRELOAD_SOCKET"));
 }
 
-/* A container may run with a user id that has no name. `initdb` insists on one. */
+/* A container may run with a user id that has no name. Some migration tools insist on one. */
 struct passwd *getpwuid(uid_t id) {
   static struct passwd nameless = {
     .pw_name = "barksim", .pw_passwd = "", .pw_gecos = "", .pw_dir = "/", .pw_shell = "",

@@ -5,11 +5,11 @@ import { encodeLogin, encodeQuery } from '@barksim/wire/mysql';
 import { describeDatabase, type ImageRecipe } from '../database/database-image.ts';
 import { MIGRATION_PORT } from '../database/migration.ts';
 import { listSqlFiles, readUpSection } from '../database/sql-files.ts';
-import { captureImage, type Image } from '../real/image.ts';
+import type { Image } from '../real/image.ts';
 import type { Installation } from '../real/installation.ts';
 import type { ServerSetup } from '../real/launch.ts';
 import { runSelfTest } from '../real/self-test.ts';
-import { giveToServer, runAsServer, withServerDirectory } from '../real/server-directory.ts';
+import { runTool } from '../real/standalone-server.ts';
 import { quoteName, quoteText } from './dialect.ts';
 import { argumentsOf, fileSettingsOf, isMariaDb, launchOf, productOf, toolOf } from './launch.ts';
 import { ADMINISTRATOR, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
@@ -64,33 +64,23 @@ export function createUser(name: string): string {
 }
 
 function initialize(installation: Installation): Image {
-  const image = withServerDirectory((directory): Image => {
-    (isMariaDb(installation) ? initializeMariaDb : initializeMysql)(installation, directory);
-    return captureImage(path.join(directory, 'data'));
-  });
+  const image = (isMariaDb(installation) ? initializeMariaDb : initializeMysql)(installation);
   const method = isMariaDb(installation) ? 'mysql_native_password' : 'caching_sha2_password';
   runSelfTest(launchOf(installation), image, encodeLogin(ADMINISTRATOR, method) + encodeQuery(SELF_TEST));
   return image;
 }
 
-function initializeMariaDb(installation: Installation, directory: string): void {
-  const args = [...argumentsOf({ ...fileSettingsOf(installation), tmpdir: '.' }), '--debug-no-sync'];
+function initializeMariaDb(installation: Installation): Image {
+  const args = argumentsOf({ ...fileSettingsOf(installation), datadir: '/data' });
   const options = ['--skip-test-db', '--skip-name-resolve', '--auth-root-socket-user=root'];
-  // The script cannot handle spaces in a path.
-  runAsServer([toolOf(installation, 'mariadb-install-db'), ...args, '--datadir=./data', ...options], directory);
-  const input = `flush privileges;\n${createUser(ADMINISTRATOR)}`;
-  runAsServer([installation.binary, ...args, `--datadir=${directory}/data`, '--bootstrap'], directory, { input });
+  const image = runTool(installation, [toolOf(installation, 'mariadb-install-db'), ...args, ...options]);
+  const withInput = ['/bin/sh', '-c', 'echo "$0" | "$@"', `flush privileges;\n${createUser(ADMINISTRATOR)}`];
+  return runTool(installation, [...withInput, installation.binary, ...args, '--bootstrap'], image);
 }
 
-function initializeMysql(installation: Installation, directory: string): void {
-  const file = path.join(directory, 'init.sql');
-  fs.writeFileSync(file, createUser(ADMINISTRATOR));
-  giveToServer(file);
-  const settings = {
-    ...fileSettingsOf(installation),
-    datadir: `${directory}/data`,
-    init_file: file,
-    innodb_flush_method: 'nosync',
-  };
-  runAsServer([installation.binary, ...argumentsOf(settings), '--initialize-insecure'], directory);
+function initializeMysql(installation: Installation): Image {
+  // The directory must be empty, except for hidden files.
+  const files = new Map([['.init.sql', Buffer.from(createUser(ADMINISTRATOR))]]);
+  const { args } = launchOf(installation, { settings: { init_file: '/data/.init.sql' } });
+  return runTool(installation, [installation.binary, ...args, '--skip-log-bin', '--initialize-insecure'], files);
 }

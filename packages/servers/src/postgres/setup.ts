@@ -5,15 +5,24 @@ import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
 import { describeDatabase, type ImageRecipe } from '../database/database-image.ts';
 import { MIGRATION_PORT, type MigrationStep } from '../database/migration.ts';
 import { listSqlFiles, readUpSection, withIncludes } from '../database/sql-files.ts';
-import { captureImage, type Image } from '../real/image.ts';
+import type { Image } from '../real/image.ts';
 import type { Installation } from '../real/installation.ts';
-import { copyLibrary, LIBRARY } from '../real/native.ts';
 import { runSelfTest } from '../real/self-test.ts';
-import { runAsServer, withServerDirectory } from '../real/server-directory.ts';
+import { runTool } from '../real/standalone-server.ts';
 import type { ServerSetup } from '../real/launch.ts';
 import { launchOf, POSTGRES } from './launch.ts';
 import type { PostgresOptions } from './options.ts';
 
+const INITDB_OPTIONS = [
+  '--pgdata=/data',
+  '--username=postgres',
+  '--auth=trust',
+  '--encoding=UTF8',
+  '--no-locale',
+  '--no-sync',
+  // Each run restores the first segment of the log, so it is small.
+  '--wal-segsize=1',
+];
 const TRUST_ALL_NODES = 'host all all all trust\nhost replication all all trust\n';
 const SELF_TEST =
   encodeLogin({ user: 'postgres' }) +
@@ -56,31 +65,8 @@ export function toolOf({ binary }: Installation, name: string): string {
 }
 
 function initialize(installation: Installation): Image {
-  const image = withServerDirectory((directory): Image => {
-    // The library gives a name to a user who has none.
-    copyLibrary(directory);
-    const env = { LD_PRELOAD: `./${LIBRARY}` };
-    const initdb = toolOf(installation, 'initdb');
-    // Each run restores the first segment of the log, so it is small.
-    const args = [
-      '-D',
-      'data',
-      '-U',
-      'postgres',
-      '-A',
-      'trust',
-      '-E',
-      'UTF8',
-      '--no-locale',
-      '--no-sync',
-      // A full disk must still be full afterwards.
-      '--no-clean',
-      '--wal-segsize=1',
-    ];
-    runAsServer([initdb, ...args], directory, { env });
-    fs.appendFileSync(path.join(directory, 'data/pg_hba.conf'), TRUST_ALL_NODES);
-    return captureImage(path.join(directory, 'data'));
-  });
+  const image = new Map(runTool(installation, [toolOf(installation, 'initdb'), ...INITDB_OPTIONS]));
+  image.set('pg_hba.conf', Buffer.concat([image.get('pg_hba.conf') as Uint8Array, Buffer.from(TRUST_ALL_NODES)]));
   runSelfTest(launchOf(installation), image, SELF_TEST);
   return image;
 }

@@ -1,5 +1,4 @@
 /** The temporary directory of a real server: its data, its pipes and its log. Only its owner can enter it. */
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -22,16 +21,6 @@ export const SERVER_ENVIRONMENT = { PATH: '/usr/bin:/bin', TZ: 'UTC', LC_ALL: 'C
 /** Returns the variables for a command of the user. Those such as PGSERVICE belong to the user's own databases. */
 export function inheritedVariables(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name)));
-}
-
-/** Runs a tool that creates the files of a server. Throws ScenarioError if it fails. */
-export function runAsServer([program, ...args]: readonly string[], cwd: string, { input = '', env = {} } = {}): void {
-  const options = { ...SERVER_USER, cwd, env: { ...SERVER_ENVIRONMENT, ...env }, input, encoding: 'utf8' } as const;
-  const { status, error, stdout, stderr } = spawnSync(program!, args, options);
-  if (status === 0) return;
-  const asNobody = error !== undefined && 'uid' in SERVER_USER ? '. For root, it runs as the user nobody' : '';
-  const problem = error?.message ?? (stderr || stdout).trim();
-  throw new ScenarioError(`${program} has failed: ${problem}${asNobody}`, undefined);
 }
 
 export function giveToServer(file: string): void {

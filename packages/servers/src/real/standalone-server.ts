@@ -2,16 +2,19 @@
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { HOUR, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import type { Image } from './image.ts';
+import type { Installation } from './installation.ts';
 import type { Launch } from './launch.ts';
 import { startFailureOf } from './server-error.ts';
 import { ServerLink } from './server-link.ts';
 import { SupervisedServer } from './supervised-server.ts';
-import type { Identity, ServerReply, ServerRequest } from './supervisor-messages.ts';
+import { encodeIdentity, type Identity, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 
 /** The dates in an image are before the start of a run. */
 const START_MICROS = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
 /** The virtual time that a boot or a shutdown may take. */
 const PATIENCE_MICROS = 120 * SECOND;
+/** Unlike a server, a tool never rests. */
+const TOOL_PROCESSOR_MILLIS = 600_000;
 const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } };
 
 interface StandaloneOptions {
@@ -99,5 +102,28 @@ export class StandaloneServer {
       );
     if (hasFailed) this.#server.fail(this.#hasReplied ? 'has failed' : 'does not start');
     return reply;
+  }
+}
+
+/**
+ * Runs a tool that creates the files of a server in `/data`, and returns them. Under the supervisor, they are the same each
+ * time, so a seed does not depend on the cache. Throws ServerError if the tool fails.
+ */
+export function runTool(server: Installation, [binary, ...args]: readonly string[], image: Image = new Map()): Image {
+  const installation = { ...server, binary: binary! };
+  const tool = new SupervisedServer({ installation, args, port: 0 }, image, ['--patience', `${TOOL_PROCESSOR_MILLIS}`]);
+  const clockAt = (monotonicMicros: Micros) => ({
+    monotonicMicros,
+    wallMicros: START_MICROS - PATIENCE_MICROS + monotonicMicros,
+    syncMicros: 0,
+  });
+  try {
+    let reply = tool.exchange({ operation: 'boot', bytes: encodeIdentity(IDENTITY), ...clockAt(0) });
+    while (reply.wakeMicros !== null && reply.wakeMicros < PATIENCE_MICROS)
+      reply = tool.exchange({ operation: 'tick', ...clockAt(reply.wakeMicros) });
+    if (reply.exit?.code !== 0) tool.fail(`cannot create its files with ${binary}`);
+    return tool.captureImage();
+  } finally {
+    tool.close();
   }
 }

@@ -91,7 +91,7 @@ it.each([
   expect(report.tapesWithCredentials).toEqual(nodes);
 });
 
-it('gives a name to a user id that has none, which initdb needs', () => {
+it('gives a name to a user id that has none', () => {
   const folder = writeFiles({ 'name.c': '#include <pwd.h>\nint main(void) { return getpwuid(1987654321) == 0; }' });
   copyLibrary(folder);
   const statusOf = (command: string): number | null => spawnSync(command, { cwd: folder, shell: true }).status;
