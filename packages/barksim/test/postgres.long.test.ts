@@ -254,19 +254,14 @@ describe('a server', () => {
     expect(directories()).not.toContain(stale);
   });
 
-  it('ends a campaign with the status of an interruption if Ctrl-C stops initdb', async (context) => {
-    // This initdb is interrupted together with barksim, as by a terminal.
-    fs.chmodSync(workingDirectory(), 0o755);
-    fs.copyFileSync(needPostgres(context).binary, inProject('postgres'));
-    fs.writeFileSync(inProject('initdb'), '#!/bin/sh\nmkdir data && cd data && exec sleep 600', { mode: 0o755 });
-    const env = { BARKSIM_POSTGRES: inProject('postgres'), BARKSIM_CACHE: inProject('cache') };
+  it('ends a campaign with the status of an interruption if Ctrl-C stops the compiler', async () => {
+    // This compiler is interrupted together with barksim, as by a terminal.
+    fs.writeFileSync(inProject('cc'), `#!/bin/sh\nln -s $$ "${inProject('pid')}" && exec sleep 600`, { mode: 0o755 });
+    const env = { CC: inProject('cc'), BARKSIM_CACHE: inProject('cache') };
     let pid = 0;
     const ended = barksim(['fuzz', 'idle', '--workers', '1'], { env, onStart: (child) => void (pid = child.pid!) });
-    const initdb = await vi.waitFor(() => {
-      const [sleeping] = listServerProcesses(pid).filter(({ title }) => title.startsWith('sleep'));
-      return sleeping!.pid;
-    }, WAITING);
-    for (const each of [pid, initdb]) process.kill(each, 'SIGINT');
+    const compiler = await vi.waitFor(() => Number(fs.readlinkSync(inProject('pid'))), WAITING);
+    for (const each of [pid, compiler]) process.kill(each, 'SIGINT');
     expect(statusWithOnly('interrupted', await ended)).toBe(130);
   });
 

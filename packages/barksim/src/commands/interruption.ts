@@ -42,6 +42,6 @@ async function withSignalThread<T>(policy: SignalPolicy, work: Interruptible<T>)
     // This also delivers the last news of the thread.
     await thread.terminate();
   }
-  // Ctrl-C also reaches the programs that barksim has started, such as `initdb`, which then fail.
+  // Ctrl-C also reaches the programs that barksim has started, such as the compiler, which then fail.
   throw interruption.signal.aborted ? new InterruptedError() : failure;
 }
