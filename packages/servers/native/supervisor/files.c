@@ -1,5 +1,7 @@
 #include "files.h"
 
+#include <linux/fiemap.h>
+#include <linux/fs.h>
 #include <linux/sockios.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
@@ -213,7 +215,14 @@ long on_ioctl(int fd, unsigned command, address_t argument) {
     case SIOCGIFCONF:
     case SIOCGIFNAME:
     case SIOCGIFHWADDR: return -ENODEV;
+    /* As on a file system without clones, extents or attributes. */
+    case FICLONE:
+    case FICLONERANGE:
+    case FS_IOC_FIEMAP:
+    case FS_IOC_GETFLAGS: return -EOPNOTSUPP;
+    /* These have the type of the commands for terminals. */
     case FIOASYNC: return refuse(ENOTTY, "ioctl with FIOASYNC");
+    case SIOCOUTQ: return refuse(ENOTTY, "ioctl with SIOCOUTQ");
     default:
       /* The server has no terminal. */
       if (_IOC_TYPE(command) == _IOC_TYPE(TCGETS)) return -ENOTTY;

@@ -101,6 +101,16 @@ static void await_first_call(void) {
   if (read_memory(SHARED_ADDRESS, &(char){0}, 1) < 0) fail_as_forbidden("process_vm_readv");
 }
 
+/* Returns what the main process starts with. */
+static struct inherited first_inheritance(void) {
+  struct inherited inherited = {.umask = 022};
+  for (int i = 0; i < RLIM_NLIMITS; i += 1) inherited.limits[i] = (struct rlimit){RLIM_INFINITY, RLIM_INFINITY};
+  inherited.limits[RLIMIT_NOFILE] = (struct rlimit){4096, MAX_DESCRIPTORS};
+  inherited.limits[RLIMIT_STACK] = (struct rlimit){STACK_BYTES, STACK_BYTES};
+  inherited.limits[RLIMIT_CORE] = (struct rlimit){0, 0};
+  return inherited;
+}
+
 void launch_server(char **command) {
   int gate[2];
   require(chdir(real_directory) == 0 && chdir("data") == 0, "enter the folder of the server");
@@ -110,7 +120,7 @@ void launch_server(char **command) {
   require(pid >= 0, "start a process");
   if (pid == 0) become_server(command, gate);
   current = add_process(pid, NULL);
-  current->process->inherited = (struct inherited){.umask = 022, .open_files = {4096, MAX_DESCRIPTORS}};
+  current->process->inherited = first_inheritance();
   add_standard_descriptors();
   if (ptrace(PTRACE_SEIZE, pid, 0, TRACE_OPTIONS) < 0) fail_as_forbidden("ptrace");
   write_all(gate[1], "", 1);

@@ -151,23 +151,16 @@ long on_setreuid(int real, int effective) { return on_setresuid(real, effective,
 
 long on_setuid(int id) { return on_setresuid(-1, id, -1); }
 
-static struct rlimit limit_of(int resource) {
-  switch (resource) {
-    case RLIMIT_NOFILE: return current->process->inherited.open_files;
-    case RLIMIT_STACK: return (struct rlimit){STACK_BYTES, STACK_BYTES};
-    case RLIMIT_CORE: return (struct rlimit){0, 0};
-    default: return (struct rlimit){RLIM_INFINITY, RLIM_INFINITY};
-  }
-}
-
-/* Only the limit of open files can change, because servers size their tables by it. It is not enforced. */
+/* Limits are kept, because servers size their tables and stacks by them. They are not enforced. */
 long on_prlimit64(int id, int resource, address_t limit, address_t old_limit) {
-  struct rlimit old = limit_of(resource), wanted = old;
+  if (resource < 0 || resource >= RLIM_NLIMITS) return -EINVAL;
+  struct rlimit old = current->process->inherited.limits[resource], wanted = old;
   if (limit != 0) TRY(READ(limit, wanted));
   if (wanted.rlim_cur > wanted.rlim_max) return -EINVAL;
   if (wanted.rlim_max > old.rlim_max) return -EPERM;
-  if (resource == RLIMIT_NOFILE) current->process->inherited.open_files = wanted;
-  else if (wanted.rlim_cur != old.rlim_cur) return refuse(EPERM, "setrlimit of the resource %d", resource);
+  bool expects_signal = (resource == RLIMIT_CPU || resource == RLIMIT_FSIZE) && wanted.rlim_cur != RLIM_INFINITY;
+  if (expects_signal) return refuse(EPERM, "setrlimit of the resource %d", resource);
+  current->process->inherited.limits[resource] = wanted;
   return WRITE_OPTIONAL(old_limit, old);
 }
 

@@ -93,6 +93,7 @@ static long refuse_datagrams(const struct socket *socket) {
 
 static long read_socket(struct file *file, void *bytes, size_t length, int flags) {
   struct socket *socket = (struct socket *)file;
+  if (socket->is_datagram) return -EAGAIN;
   socket->reader_id = current->process->id;
   if (socket->error != 0 && unread_bytes_of(file) == 0) return -take_error(socket);
   if (socket->state == FRESH || socket->state == LISTENING) return -ENOTCONN;
@@ -113,6 +114,7 @@ static long write_socket(struct file *file, const void *bytes, size_t length) {
 static int events_of_socket(struct file *file, struct thread *thread) {
   struct socket *socket = (struct socket *)file;
   struct stream *stream = &socket->stream;
+  if (socket->is_datagram) return POLLOUT;
   if (socket->state == FRESH) return POLLOUT | POLLHUP;
   if (socket->state == LISTENING) return socket->waiting_count > 0 ? POLLIN : 0;
   if (socket->state == CONNECTING) return 0;

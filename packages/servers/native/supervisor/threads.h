@@ -93,7 +93,7 @@ struct process {
   struct inherited {
     address_t heap_end, next_mapping;
     mode_t umask;
-    struct rlimit open_files;
+    struct rlimit limits[RLIM_NLIMITS];
   } inherited;
 };
 

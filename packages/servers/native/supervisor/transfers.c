@@ -169,18 +169,26 @@ static long read_chunk_from_disk(int fd, off_t offset, size_t length) {
   return count;
 }
 
-/* As on old kernels, the target must be a socket. It may get fewer bytes than `length`, also if it blocks. */
-long on_sendfile(int fd, int source, address_t offset, size_t length) {
-  if (check_socket(fd, 0) < 0) return wrong_file(fd, EINVAL);
-  if (file_of_type(source, &DISK_FILE) == NULL) return wrong_file(source, EINVAL);
+/* Moves the offset at `offset`, or else the position of the source. */
+static long send_chunk_from_disk(struct file *target, int source, address_t offset, size_t length) {
   off_t start;
   if (offset == 0) start = INJECT(SYS_lseek, source, 0, SEEK_CUR);
   else TRY(READ(offset, start));
   long count = read_chunk_from_disk(source, start, length);
-  if (count > 0) count = send_chunk(file_of_call(fd), count, 0);
-  if (count == -EAGAIN) return block_on_file(file_of_call(fd), POLLOUT);
+  if (count > 0) count = send_chunk(target, count, 0);
   TRY(count);
   off_t end = start + count;
   TRY(offset == 0 ? INJECT(SYS_lseek, source, end, SEEK_SET) : WRITE(offset, end));
   return count;
+}
+
+/* As on old kernels, the target must be a socket. */
+long on_sendfile(int fd, int source, address_t offset, size_t length) {
+  if (check_socket(fd, 0) < 0) return wrong_file(fd, EINVAL);
+  if (file_of_type(source, &DISK_FILE) == NULL) return wrong_file(source, EINVAL);
+  size_t *progress = &current->call.progress;
+  long count;
+  while ((count = send_chunk_from_disk(file_of_call(fd), source, offset, length - *progress)) > 0) *progress += count;
+  if (count == -EAGAIN) count = block_on_file(file_of_call(fd), POLLOUT);
+  return count == PARK || *progress == 0 ? count : (long)*progress;
 }

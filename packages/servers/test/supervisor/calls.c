@@ -242,7 +242,7 @@ CASE(sendfile) {
   printf("%.*s\n", (int)read(ends[0], text, 9), text);
   ftruncate(file, sizeof large);
   if (fork() == 0) exit(recv(ends[0], large, sizeof large - offset, MSG_WAITALL) < 0);
-  while (sendfile(ends[1], file, &offset, sizeof large) > 0) {}
+  SHOW(sendfile(ends[1], file, &offset, sizeof large));
   SHOW(wait(NULL), offset);
 }
 
@@ -252,6 +252,8 @@ CASE(datagram_sockets) {
   SHOW(option_of(fd, SOL_SOCKET, SO_TYPE));
   SHOW(option_of(fd, SOL_SOCKET, SO_PROTOCOL));
   SHOW(listen(fd, 1));
+  SHOW(events_of(fd, 0));
+  SHOW(recv(fd, text, 1, MSG_DONTWAIT));
   SHOW(connect(fd, &name, sizeof name));
   SHOW(getsockname(fd, &name, &(socklen_t){sizeof name}), name.sin_addr.s_addr);
   struct sockaddr_un missing = {AF_UNIX, "log"};

@@ -82,6 +82,11 @@ it('is a machine without IPv6, a terminal or the rights of root, and counts none
   expect(failures.output).toMatch(/family not supported.*\n.*Inappropriate ioctl.*\n.*not permitted\n$/);
 });
 
+it('refuses no call of a usual start script', () => {
+  const script = 'ulimit -s 4096; id -un > a; cp a b; mv b c; chmod 600 c; sed -i s/sim/s/ c; ls -l > a; cat c';
+  expect(superviseCase('/bin/sh', ['-ec', script]).run()).toBe('barks\n');
+});
+
 it('lets barksim refuse or accept a connection of the server', () => {
   const client = supervise('client');
   const refused = client.boot().connects![0]!;
