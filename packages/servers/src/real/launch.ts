@@ -24,6 +24,8 @@ export interface NodeLaunch {
   readonly env?: Environment;
   /** Texts by relative path. They are written before the first boot of a run. */
   readonly files?: Readonly<Record<string, string>>;
+  /** Stands for the other fields in a tape. Set it if they have paths that differ between machines. */
+  readonly digest?: string;
 }
 
 export interface PreparedServer {
@@ -37,14 +39,11 @@ export interface PreparedServer {
 export interface ServerSetup {
   /** A digest of the options and files that decide its replies. It needs no installed server. */
   readonly digest: string;
-  /**
-   * Set for a program that the user may change. Returns undefined if it is not installed. A tape with another hash is
-   * ignored. Such a program may read any file, so the profile of its scenario is not cached.
-   */
-  hashProgram?(node: NodeLaunch): string | undefined;
+  /** Whether it may read any file of the machine. The profile of its scenario is then not cached. */
+  readonly hasUnknownInputs?: boolean;
   /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */
   prepare(): PreparedServer;
-  /** Depends only on its argument and on the options. It needs no installed server. */
+  /** Depends only on its argument, the options and the project. It needs no installed server. */
   forNode?(place: ServerPlace): NodeLaunch;
 }
 

@@ -10,6 +10,7 @@ import {
   checkOptionNames,
   ContractError,
   rememberCaller,
+  withoutGuards,
   type OptionNames,
 } from '@barksim/sim-core/internal';
 import type { Installation } from './installation.ts';
@@ -77,58 +78,50 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
     checkOptionTypes(Object.fromEntries(constants), NODE_TYPES);
     const { command, port, onError } = options;
     const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
-    const describe = (): ServerSetup => {
-      const installation = findProgram(ownFile ?? command);
-      return {
-        digest: digestOf('linux', command, port),
-        hashProgram: ({ args = [] }) => installation && digestOf(installation.identity, args.map(hashOfArgument)),
-        prepare() {
-          if (installation === undefined) throw new ScenarioError(describeMissing(command), locate());
-          return { launch: { installation, args: [], port, showsOutput: true }, image: new Map() };
-        },
-        forNode: (place) => checkArguments(locate, () => launchAt(place, options)),
-      };
-    };
+    const describe = (): ServerSetup => ({
+      // A change of a program of the project invalidates its tapes.
+      digest: digestOf('linux', port, ownFile === undefined ? identify(command, base) : hashOfFile(ownFile)),
+      hasUnknownInputs: true,
+      prepare: () => ({
+        launch: { installation: findProgram(ownFile ?? command, locate), args: [], port, showsOutput: true },
+        image: new Map(),
+      }),
+      forNode: (place) => checkArguments(locate, () => launchAt(place, options, base)),
+    });
     return realServer({ listening: { port }, describe, ...(onError && { onError }) });
   });
 }
 
-function launchAt(place: ServerPlace, { args = [], env = {}, files = {} }: LinuxServerOptions): NodeLaunch {
+function launchAt(
+  place: ServerPlace,
+  { args = [], env = {}, files = {} }: LinuxServerOptions,
+  base: string,
+): NodeLaunch {
   const launch = {
     args: typeof args === 'function' ? args(place) : args,
     env: typeof env === 'function' ? env(place) : env,
     files: typeof files === 'function' ? files(place) : files,
   };
   checkOptionTypes(launch, NODE_TYPES);
-  return launch;
+  const digest = withoutGuards(() => digestOf({ ...launch, args: launch.args.map((each) => identify(each, base)) }));
+  return { ...launch, digest };
 }
 
-function findProgram(command: string): Installation | undefined {
+/** Returns a word of the command, or the hash of the project's file that it names. That is the same in each checkout. */
+function identify(word: string, base: string): string {
+  return word.startsWith(path.join(base, '/')) && isFile(word) ? hashOfFile(word) : word;
+}
+
+function findProgram(command: string, locate: () => string | undefined): Installation {
   const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), ...SERVER_FOLDERS];
-  const binary = folders
-    .map((folder) => path.resolve(folder, command))
-    .find(isReadableFile);
-  if (binary === undefined) return undefined;
-  return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
-}
-
-function describeMissing(command: string): string {
+  const binary = folders.map((folder) => path.resolve(folder, command)).find(isFile);
+  if (binary !== undefined) return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
   const remedy = command.includes(' ') ? 'Its arguments go into `args`' : 'Install it, or set `command` to its path';
-  return `the scenario needs the program '${command}', which is not installed. ${remedy}`;
+  throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
 }
 
-/** An argument may be the path of a script. */
-function hashOfArgument(argument: string): string | undefined {
-  return path.isAbsolute(argument) && isReadableFile(argument) ? hashOfFile(argument) : undefined;
-}
-
-function isReadableFile(file: string): boolean {
-  try {
-    fs.accessSync(file, fs.constants.R_OK);
-    return fs.statSync(file).isFile();
-  } catch {
-    return false;
-  }
+function isFile(file: string): boolean {
+  return fs.existsSync(file) && fs.statSync(file).isFile();
 }
 
 function hashOfFile(file: string): string {

@@ -46,7 +46,7 @@ export function realServer(recipe: Recipe): NodeProcess {
     { env: { [SETTINGS_VARIABLE]: JSON.stringify(listening) }, ...(onError && { onError }) },
     (host) => new Relay(host, findSetup(), listening.port, createProtocol),
     (places) => {
-      if (findSetup().hashProgram !== undefined) return undefined;
+      if (findSetup().hasUnknownInputs === true) return undefined;
       const { launch, imageDigest } = withoutGuards(() => findSetup().prepare());
       const nodes = places.map((place) => findSetup().forNode?.(place));
       return [findSetup().digest, launch, imageDigest, nodes, protocolOptions];

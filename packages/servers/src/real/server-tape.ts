@@ -27,7 +27,6 @@ interface Entry {
 /** A tape in a failure file, as compressed JSON. Of each request, it has only a hash. */
 interface Recorded {
   readonly digest: string;
-  readonly programHash: string | undefined;
   /** Such as `PostgreSQL 16.4`. */
   readonly server: string | undefined;
   readonly entries: readonly (readonly [request: string, reply: ServerReply])[];
@@ -56,7 +55,6 @@ export class ServerTape implements Tape {
   readonly #prepare: () => PreparedServer;
   /** Of the setup, with the additions of the node. */
   readonly #digest: string;
-  readonly #programHash: string | undefined;
   readonly #node: string;
   /** Of `instances`. */
   readonly #key: string;
@@ -69,16 +67,14 @@ export class ServerTape implements Tape {
   constructor(setup: ServerSetup, place: ServerPlace, recorded: string | undefined, run: object) {
     const [node, additions] = [place.name, setup.forNode?.(place) ?? {}];
     this.#prepare = () => addNodeLaunch(setup.prepare(), additions);
-    this.#digest = `${setup.digest} ${shortHash(JSON.stringify(additions))}`;
+    this.#digest = `${setup.digest} ${additions.digest ?? shortHash(JSON.stringify(additions))}`;
     this.#node = node;
-    const programHash = setup.hashProgram && withoutGuards(() => setup.hashProgram!(additions));
-    this.#key = `${this.#digest} ${programHash} ${node}`;
+    this.#key = `${this.#digest} ${node}`;
     if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
     this.#run = runLogs.get(run)!;
     this.#run.tapes.add(this);
     const tape = recorded === undefined ? undefined : withoutGuards(() => decode(recorded, node));
-    this.#programHash = programHash ?? tape?.programHash;
-    this.#recorded = tape?.digest === this.#digest && tape.programHash === this.#programHash ? tape.entries : [];
+    this.#recorded = tape?.digest === this.#digest ? tape.entries : [];
     this.#server = tape?.server;
   }
 
@@ -108,7 +104,7 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    const recorded: Recorded = { digest: this.#digest, programHash: this.#programHash, server: this.#server, entries };
+    const recorded: Recorded = { digest: this.#digest, server: this.#server, entries };
     return zlib.gzipSync(JSON.stringify(recorded)).toString('base64');
   }
 
@@ -260,9 +256,9 @@ function decode(text: string, node: string): Recorded {
   );
 }
 
-function hasShapeOfTape({ digest, programHash = '', server = '', entries }: Recorded): boolean {
+function hasShapeOfTape({ digest, server = '', entries }: Recorded): boolean {
   return (
-    [digest, programHash, server].every((each) => typeof each === 'string') &&
+    [digest, server].every((each) => typeof each === 'string') &&
     entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))
   );
 }

@@ -153,28 +153,15 @@ describe('a Linux program', () => {
     expect(await gapsAt(7000)).not.toContain('has not listened');
   });
 
-  it('leaves its tapes if the program has changed, but not if it is missing', async () => {
-    const copy = `${command}-copy`;
-    fs.copyFileSync(command, copy);
-    const define = (): Scenario => scenarioOf("await ask('exit 3')", { command: copy });
-    const { plan, tapes } = (await run(define())).report;
-    const replay = async () => (await run(define(), '1', { plan: { ...plan, tapes: tapes! } })).report;
-    fs.rmSync(copy);
-    expect((await replay()).hasLeftTapes).toBeUndefined();
-    fs.copyFileSync(command, copy);
-    fs.appendFileSync(copy, 'changed');
-    expect((await replay()).hasLeftTapes).toBe(true);
-  });
-
-  it('leaves its tapes if a script in its arguments has changed', async () => {
-    const script = `${command}.sh`;
-    fs.writeFileSync(script, `exec ${command} 7000\n`);
-    const scenario = scenarioOf("await ask('exit 3')", { command: 'sh', args: [script] });
-    const { plan, tapes } = (await run(scenario)).report;
-    const replay = async () => (await run(scenario, '1', { plan: { ...plan, tapes: tapes! } })).report;
-    expect((await replay()).hasLeftTapes).toBeUndefined();
-    fs.appendFileSync(script, '# changed');
-    expect((await replay()).hasLeftTapes).toBe(true);
+  it('leaves its tapes if a script of the project has other content, but not if it has another path', async () => {
+    const [first, second] = ['line-server.c', 'test-program.ts'].map((name) => path.join(import.meta.dirname, name));
+    const define = (script: string): Scenario =>
+      scenarioOf("await ask('exit 3')", { command: 'sh', args: ['-c', '"$0" 7000', command, script] });
+    const { plan, tapes } = (await run(define(first!))).report;
+    const replay = async (script: string) =>
+      (await run(define(script), '1', { plan: { ...plan, tapes: tapes! } })).report;
+    expect((await replay(`${import.meta.dirname}/../linux/line-server.c`)).hasLeftTapes).toBeUndefined();
+    expect((await replay(second!)).hasLeftTapes).toBe(true);
   });
 
   it.each<Faults>(['all', { kinds: ['crash', 'disk-full', 'slow-disk'] }])(
