@@ -151,19 +151,24 @@ export class SupervisedServer {
     return bytes;
   };
 
+  /** An unfinished line waits for its end. */
   #addOutput(reply: ServerReply): void {
     const { size } = fs.fstatSync(this.#descriptors.log);
-    if (size > this.#shownBytes) reply.printed = this.#readLogFrom(this.#shownBytes);
-    this.#shownBytes = size;
+    if (size === this.#shownBytes) return;
+    const bytes = this.#readLogFrom(this.#shownBytes);
+    const length = reply.exit === undefined ? bytes.lastIndexOf('\n') + 1 : bytes.length;
+    if (length > 0) reply.printed = bytes.toString('utf8', 0, length);
+    this.#shownBytes = size - bytes.length + length;
   }
 
-  readonly #readLog = (): string => this.#readLogFrom(0).trim().split('\n').slice(-SHOWN_LOG_LINES).join('\n');
+  readonly #readLog = (): string =>
+    this.#readLogFrom(0).toString().trim().split('\n').slice(-SHOWN_LOG_LINES).join('\n');
 
   /** Returns only the end if the rest of the log is longer than the buffer. */
-  #readLogFrom(start: number): string {
+  #readLogFrom(start: number): Buffer {
     const { log } = this.#descriptors;
     const position = Math.max(start, fs.fstatSync(log).size - this.#buffer.length);
-    return this.#buffer.toString('utf8', 0, fs.readSync(log, this.#buffer, { position }));
+    return this.#buffer.subarray(0, fs.readSync(log, this.#buffer, { position }));
   }
 }
 

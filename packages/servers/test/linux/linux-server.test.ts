@@ -190,6 +190,11 @@ describe('a Linux program', () => {
     expect(second).toBe(first);
   });
 
+  it('prints whole lines', async () => {
+    const args = ['-c', 'printf "> half"; sleep 1; echo way; "$0" 7000', command];
+    expect((await run(scenarioOf('', { command: 'sh', args }))).printed).toEqual(['halfway', 'halfway']);
+  });
+
   it('prints as its node, also from its tape', async () => {
     const scenario = scenarioOf("await ask('print a b'); await ask('print c d')");
     const { report, printed } = await run(scenario, '1', { savesTapes: true });
