@@ -103,7 +103,7 @@ export function adviseOnLogin({ code }: SqlError, conversation: SqlConversation,
   const option = dialect.loginOptions[code];
   if (option === undefined) return undefined;
   const name = conversation[option];
-  return `The ${option} "${name}" does not exist: name it in the option \`${option}\` of the server, or change the client's URL`;
+  return `The ${option} "${name}" is refused. If it does not exist, name it in the option \`${option}\` of the server, or change the client's URL`;
 }
 
 function endOf(batch: SqlBatch, isOver: boolean): BatchEnd {

@@ -32,7 +32,7 @@ it('serves a command that uses localhost:5432, and shows the error that the comm
 
 it('names the option that creates a missing user', () => {
   expect(() => migrateSilently('postgres://shop@localhost:5432/postgres', 'select 1')).toThrow(
-    'The user "shop" does not exist: name it in the option `user`',
+    'The user "shop" is refused. If it does not exist, name it in the option `user`',
   );
 });
 

@@ -119,8 +119,8 @@ describe('the server', () => {
     const code = `for (const login of [{ user: 'bob' }, { user: 'bob' }, { database: 'shpo' }])
     await connect(login).catch(() => {})`;
     expect((await run(scenarioOf(code))).told.filter((line) => line.includes('app'))).toEqual([
-      expect.stringContaining('The user "bob" does not exist: name it in the option `user`'),
-      expect.stringContaining('The database "shpo" does not exist: name it in the option `database`'),
+      expect.stringContaining('The user "bob" is refused. If it does not exist, name it in the option `user`'),
+      expect.stringContaining('The database "shpo" is refused. If it does not exist, name it in the option `database`'),
     ]);
   });
 
