@@ -64,22 +64,26 @@ function writeProject({ server, connect }: typeof MYSQL, deposit: string): void 
   for (const [name, text] of Object.entries(files)) fs.writeFileSync(pathOf(name), text);
 }
 
-it.for([MYSQL, MONGO])('finds a lost update in $name, and passes its fix', { timeout: 600_000 }, async (kind, context) => {
-  kind.need(context);
-  installPackages();
-  linkPackages(['mysql2', 'mongodb']);
-  writeProject(kind, kind.racy);
-  const trial = ['run', 'bank.sim.mjs', '--seed', 'trial-0'];
-  const racy = await barksim(trial);
-  expect(racy).toMatchObject({ status: 1, stdout: expect.stringMatching(/db\.accounts.*balance is \d+ instead of/) });
-  const [file] = /\S+\.seed-trial-0\S*\.json/.exec(racy.stdout)!;
-  expect(fs.readFileSync(pathOf(file), 'utf8')).not.toContain(SECRET);
+it.for([MYSQL, MONGO])(
+  'finds a lost update in $name, and passes its fix',
+  { timeout: 600_000 },
+  async (kind, context) => {
+    kind.need(context);
+    installPackages();
+    linkPackages(['mysql2', 'mongodb']);
+    writeProject(kind, kind.racy);
+    const trial = ['run', 'bank.sim.mjs', '--seed', 'trial-0'];
+    const racy = await barksim(trial);
+    expect(racy).toMatchObject({ status: 1, stdout: expect.stringMatching(/db\.accounts.*balance is \d+ instead of/) });
+    const [file] = /\S+\.seed-trial-0\S*\.json/.exec(racy.stdout)!;
+    expect(fs.readFileSync(pathOf(file), 'utf8')).not.toContain(SECRET);
 
-  const replay = await barksim(['replay', file], { env: { BARKSIM_MYSQL: '/missing', BARKSIM_MONGO: '/missing' } });
-  expect(replay).toMatchObject({ status: 1, stdout: expect.stringContaining('data/serializable') });
-  const debug = await barksim(['debug', file, '--lines'], { input: `continue\nquery ${kind.query}\n` });
-  expect(debug.stdout).toContain(kind.result);
+    const replay = await barksim(['replay', file], { env: { BARKSIM_MYSQL: '/missing', BARKSIM_MONGO: '/missing' } });
+    expect(replay).toMatchObject({ status: 1, stdout: expect.stringContaining('data/serializable') });
+    const debug = await barksim(['debug', file, '--lines'], { input: `continue\nquery ${kind.query}\n` });
+    expect(debug.stdout).toContain(kind.result);
 
-  writeProject(kind, kind.correct);
-  expect(await barksim(trial)).toMatchObject({ status: 0 });
-});
+    writeProject(kind, kind.correct);
+    expect(await barksim(trial)).toMatchObject({ status: 0 });
+  },
+);

@@ -5,6 +5,7 @@ import { checkDatabaseOptions, isRecord, type OptionTypes } from '../database/op
 import { checkInstallationOptions, type InstallationOptions } from '../real/installation.ts';
 import type { ServerPlace, ServerSetup } from '../real/launch.ts';
 import { findRelay, realServer } from '../real/real-server.ts';
+import type { ServerLink } from '../real/server-link.ts';
 import { describeRedis, isCommand, query, REDIS } from './real-redis.ts';
 import { withConfigFile, type ReplicatedProtocol } from './replication.ts';
 
@@ -65,10 +66,10 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
   return realServer({
     listening: { port },
     describe,
-    createProtocol: (_link, host) => ({
+    createProtocol: (link, host) => ({
       waitsForClient: true,
       afterInput: (isTick) => (isTick && isWrongTarget(host, watched) ? refuse() : undefined),
-      isFailingOver: () => listStates(host, watched).filter(isLivePrimary).length > 1,
+      isFailingOver: () => leadsFailover(link) || listStates(host, watched).filter(isLivePrimary).length > 1,
       query,
     }),
     isQuery: isCommand,
@@ -107,6 +108,11 @@ function idOf(index: number): string {
 /** A program knows only the names of other groups. Their kind shows once all nodes have booted. */
 function isWrongTarget(host: DeviceHost, target: Target): boolean {
   return host.probe.isUndisturbed() && protocolOf(listStates(host, target)[0]!)?.replicationPort !== target.port;
+}
+
+/** A Sentinel has the field `failover-state` from its candidacy on. */
+function leadsFailover(link: ServerLink): boolean {
+  return query(link, 'SENTINEL MASTERS\r\nQUIT').some((line) => line.includes('failover-state'));
 }
 
 function isLivePrimary(state: ProcessState): boolean {

@@ -1,10 +1,10 @@
-/** Fuzzes replicated servers with the default faults. No scenario names a fault. */
+/** Fuzzes replicated servers with the default faults. Only `cutOff` names a fault. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { needPostgres, needRedis } from '../installed-servers.ts';
 // It chooses the cache of the tests.
 import '../postgres/run-sql.ts';
-import { minReplicas, sentinel } from './sentinel.sim.ts';
+import { cutOff, minReplicas, sentinel } from './sentinel.sim.ts';
 import { promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';
 
 const LONG = { timeout: 1_800_000 };
@@ -31,6 +31,11 @@ describe('Redis with Sentinels', LONG, () => {
     const { problem, promotions } = await search(scenario);
     expect(problem).toContain('acknowledged writes are lost');
     expect(promotions).toBeGreaterThan(0);
+  });
+
+  it('runs the final check only after the former primary has been demoted', async () => {
+    const { violations } = await callFromEventLoop(() => runSeed(cutOff, '1'));
+    expect(violations[0]?.seen).toContain('acknowledged writes are lost');
   });
 });
 

@@ -1,7 +1,7 @@
 /** Redis with a replica and three Sentinels. The set must keep each member that Redis has acknowledged. */
 import assert from 'node:assert/strict';
 import { Redis } from 'ioredis';
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { redisSentinel, redisServer, type RedisOptions } from '@barksim/servers';
 
 const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'].map((host) => ({ host, port: 26_379 }));
@@ -9,13 +9,14 @@ const connect = () => new Redis({ sentinels, name: 'mymaster', commandTimeout: 1
 const acknowledged: string[] = [];
 let redis: Redis;
 
-function scenarioOf(name: string, options: RedisOptions) {
+function scenarioOf(name: string, options: RedisOptions, faults?: ScenarioOptions<any, any>['faults']) {
   return defineScenario({
     name,
     nodes: {
       redis: [2, redisServer({ real: true, replication: true, ...options })],
       sentinel: [3, redisSentinel('redis')],
     },
+    ...(faults && { faults }),
     setup: () => (redis = connect()).ping(),
     workload: {
       async add({ id, attempt }) {
@@ -36,3 +37,8 @@ export const sentinel = scenarioOf('sentinel', {});
 export const minReplicas = scenarioOf('min-replicas', {
   settings: { 'min-replicas-to-write': 1, 'min-replicas-max-lag': 2 },
 });
+
+/** The client stays with the former primary. */
+export const cutOff = scenarioOf('cut-off', {}, [
+  { kind: 'partition', groups: [['redis1'], ['redis2', 'sentinel1', 'sentinel2', 'sentinel3']], at: 0, until: '20s' },
+]);

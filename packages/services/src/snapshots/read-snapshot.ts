@@ -56,7 +56,9 @@ export function noteFailedRace(tester: Guest): void {
 
 /** See `DataSource.isFailingOver`. */
 export function isFailingOver(tester: Guest): boolean {
-  return listMachines(tester).some(([, machine]) => machine !== undefined && findSource(machine)?.isFailingOver?.());
+  return asHarness(tester, () =>
+    listMachines(tester).some(([, machine]) => machine && findSource(machine)?.isFailingOver?.()),
+  );
 }
 
 /** It does not count which instance of a group has a row. */

@@ -44,7 +44,7 @@ const MIN_TRIES = 20;
 /** A try that takes longer stays in progress beside the next one. */
 const TRY_LIMIT_MICROS: Micros = MINUTE;
 const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
-const FAILOVER_LIMIT_MICROS: Micros = MINUTE;
+const FAILOVER_LIMIT_MICROS: Micros = 2 * MINUTE;
 /** The longest pause before failed steps run again. `process/recovers` needs a request every 30 s. */
 const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
 
@@ -294,7 +294,11 @@ export class TestRun {
   /** A former primary would pass the check with writes that it is about to lose. */
   async #waitForFailover(): Promise<void> {
     const endMicros = this.#nowMicros + FAILOVER_LIMIT_MICROS;
-    while (isFailingOver(this.#guest) && this.#nowMicros < endMicros) await this.#sleep(MIN_RETRY_MICROS);
+    do {
+      if (this.#nowMicros >= endMicros)
+        return this.#guest.probe.giveUp('finalCheck', 'a failover has not ended two minutes after the faults');
+      await this.#sleep(MIN_RETRY_MICROS);
+    } while (isFailingOver(this.#guest));
   }
 
   async #checkUntilPassed(finalCheck: () => unknown): Promise<void> {
