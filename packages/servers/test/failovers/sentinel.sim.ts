@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { Redis } from 'ioredis';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { redisSentinel, redisServer, type RedisOptions } from '@barksim/servers';
+import { SECOND } from '@barksim/sim-core';
 
 const sentinels = ['sentinel1', 'sentinel2', 'sentinel3'].map((host) => ({ host, port: 26_379 }));
 const connect = () => new Redis({ sentinels, name: 'mymaster', commandTimeout: 1_000 }).on('error', () => {});
@@ -10,7 +11,7 @@ const acknowledged: string[] = [];
 let redis: Redis;
 
 function scenarioOf(name: string, options: RedisOptions, faults?: ScenarioOptions<any, any>['faults']) {
-  return defineScenario({
+  return defineScenario<any>({
     name,
     nodes: {
       redis: [2, redisServer({ real: true, replication: true, ...options })],
@@ -40,5 +41,10 @@ export const minReplicas = scenarioOf('min-replicas', {
 
 /** The client stays with the former primary. */
 export const cutOff = scenarioOf('cut-off', {}, [
-  { kind: 'partition', groups: [['redis1'], ['redis2', 'sentinel1', 'sentinel2', 'sentinel3']], at: 0, until: '20s' },
+  {
+    kind: 'partition',
+    groups: [['redis1'], ['redis2', 'sentinel1', 'sentinel2', 'sentinel3']],
+    at: 0,
+    until: 20 * SECOND,
+  },
 ]);
