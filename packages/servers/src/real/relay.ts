@@ -213,13 +213,14 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (!this.#isReady && this.#host.probe.isUndisturbed()) throw startFailureOf(name, exit, refusedCalls);
     if (exit.code !== 0 && refusedCalls.size > 0) throw failureOf(`${name} has failed`, exit.log, refusedCalls);
     this.#hasExited = true;
-    if (exit.code !== 0 && exit.log !== '' && !this.#hasPrinted) this.#print(exit.log);
+    if (exit.code !== 0 && !this.#hasPrinted) this.#print(exit.log);
     this.#actions.push({ type: 'exit', code: exit.code });
   }
 
-  #print(text: string): void {
+  /** Reports keep the last writes of a process, and only the start of each. */
+  #print(lines: string): void {
     this.#hasPrinted = true;
-    this.#actions.push({ type: 'print', text });
+    for (const text of lines.match(/.+/g) ?? []) this.#actions.push({ type: 'print', text });
   }
 
   #terminateSessions(): void {
@@ -299,7 +300,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #exchange(request: ServerRequest): ServerReply {
     const { probe } = this.#host;
     const reply = this.#disk.exchange(request);
-    for (const line of reply.printed?.match(/.+/g) ?? []) this.#print(line);
+    if (reply.printed !== undefined) this.#print(reply.printed);
     for (const name of reply.refusedCalls ?? []) this.#warnOfRefusal(name);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;
