@@ -147,7 +147,10 @@ describe('the first test', () => {
 
   it('is not said to run if the runner fails to list its files', async () => {
     fs.writeFileSync(at('package.json'), '{"scripts":{"test":"vitest --config missing.js"}}');
+    fs.mkdirSync(at('tests'));
+    for (const name of ['setup.js', 'orders.test.js']) fs.writeFileSync(at(`tests/${name}`), '');
     const { stdout } = await barksim(['init']);
+    expect(stdout).toContain('tests/barksim-counter.test.js');
     expect(stdout).toContain('fails, so check');
     expect(stdout).not.toContain('runs the test');
   });

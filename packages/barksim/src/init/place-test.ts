@@ -8,11 +8,8 @@ import { firstTestOf, type FirstTest, type TestedScenario } from './first-test.t
 import { withTemporaryFiles } from './project-files.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
-const TEST_FILES = [
-  '**/*{.,-}{test,spec}.{js,cjs,mjs,ts,mts}',
-  '{test,tests,__tests__}/**/*.{js,cjs,mjs,ts,mts}',
-  '!{dist,build}/**',
-];
+/** The second pattern also matches files that only support tests. */
+const TEST_FILES = ['**/*{.,-}{test,spec}.{js,cjs,mjs,ts,mts}', '{test,tests,__tests__}/**/*.{js,cjs,mjs,ts,mts}'];
 const USUAL_TESTS = ['test/', 'tests/', 'src/'].flatMap((folder) =>
   ['test.js', 'spec.js', 'test.ts', 'spec.ts'].map((end) => `${folder}any.${end}`),
 );
@@ -32,7 +29,8 @@ export async function placeTest(
     const [end] = /(?:\.[\w-]*(?:unit|integration|e2e))?(?:[.-](?:e2e-)?(?:test|spec))?\.\w+$/.exec(file)!;
     return path.posix.join(path.posix.dirname(file), `barksim-${scenario.name}${end}`);
   };
-  const own = [...new Set(findFiles(directory, TEST_FILES).map(beside))].slice(0, MAX_PLACES);
+  const tests = TEST_FILES.flatMap((pattern) => findFiles(directory, [pattern, '!{dist,build}/**']));
+  const own = [...new Set(tests.map(beside))].slice(0, MAX_PLACES);
   const places = [usual.file, ...own, ...USUAL_TESTS.map(beside)];
   const empty = Object.fromEntries(places.map((file) => [path.join(directory, file), '']));
   const listed = await withTemporaryFiles(empty, () => listTests(project, usual));
