@@ -117,13 +117,16 @@ export class Replay {
 
   async #fetchApi({ origin, options: { openApi } }: Recording): Promise<ApiRoutes | undefined> {
     if (openApi === undefined) return undefined;
-    const fetched = this.#guest.globals!.fetch(origin + openApi).then((response) => response.text());
     // Other rules report a service that is down.
-    const text = await fetched.catch(() => undefined);
+    const response = await this.#guest.globals!.fetch(origin + openApi).catch(() => undefined);
+    const text = await response?.text().catch(() => undefined);
     if (text === undefined) return undefined;
     const api = readOpenApi(text);
     if (api === undefined)
-      this.#warn(`${openApi} is no OpenAPI document`, 'The option `openApi` needs JSON or YAML with `paths`.');
+      this.#warn(
+        `${openApi} is no OpenAPI document`,
+        `Its status is ${response!.status}. The option \`openApi\` needs JSON or YAML with \`paths\`.`,
+      );
     return api;
   }
 
