@@ -9,14 +9,19 @@ import { promotion, staleRead, synchronousPromotion, synchronousRead } from './s
 
 const LONG = { timeout: 1_800_000 };
 
-/** Runs seeds until the first one that does not pass, or has a warning. */
-async function search(scenario: Scenario, count = 100): Promise<{ problem?: string; promotions: number }> {
+/** Runs seeds until the first one that does not pass, or has a warning of another rule than `mayWarn`. */
+async function search(
+  scenario: Scenario,
+  count = 100,
+  mayWarn = '',
+): Promise<{ problem?: string; promotions: number }> {
   let promotions = 0;
   for (let seed = 1; seed <= count; seed += 1) {
     const { verdict, violations, remarks, coverage } = await callFromEventLoop(() => runSeed(scenario, String(seed)));
     promotions += coverage['database/promotion'] ?? 0;
-    if (verdict !== 'pass' || remarks.length > 0)
-      return { problem: `seed ${seed}: ${[...violations, ...remarks][0]?.seen ?? verdict}`, promotions };
+    const warnings = remarks.filter(({ title }) => !title.startsWith(`${mayWarn}:`));
+    if (verdict !== 'pass' || warnings.length > 0)
+      return { problem: `seed ${seed}: ${[...violations, ...warnings][0]?.seen ?? verdict}`, promotions };
   }
   return { promotions };
 }
@@ -55,7 +60,8 @@ describe('PostgreSQL with a standby', LONG, () => {
   });
 
   it('loses no commit in a promotion if the standby is synchronous', async () => {
-    const { problem, promotions } = await search(synchronousPromotion, 25);
+    // A commit on the old primary waits for its former standby forever.
+    const { problem, promotions } = await search(synchronousPromotion, 25, 'database/transactions-end');
     expect(problem).toBeUndefined();
     expect(promotions).toBeGreaterThan(5);
   });
