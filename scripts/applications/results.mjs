@@ -35,7 +35,7 @@ A case uses only a few features of its packages. Others may need something that
 |---|---|
 | answered | seeds with faults in which the client got the right answer |
 | first | processor milliseconds of the first run, which compiles the modules |
-| seed | processor milliseconds of the median seed, with the client and all restarts |
+| seed | processor milliseconds of the median seed, with the client and all restarts, but without real servers |
 | memory | the most resident memory, in MB |
 | growth | kB that the heap grows with each seed of the second half. This includes code that V8 still compiles |
 `;

@@ -1,10 +1,12 @@
 import { eq, inArray } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/mysql2';
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
+import { addTimeout } from '../../shared/mysql-timeout.mjs';
 import { serveGracefully } from '../../shared/serve.mjs';
 import { accounts, transfers } from './schema.js';
 
 const db = drizzle(process.env.DATABASE_URL);
+addTimeout(db.$client);
 
 function transfer(row) {
   return db.transaction(async (tx) => {

@@ -1,8 +1,10 @@
 import mysql from 'mysql2/promise';
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
+import { addTimeout } from '../../shared/mysql-timeout.mjs';
 import { serveGracefully } from '../../shared/serve.mjs';
 
 const pool = mysql.createPool(process.env.DATABASE_URL);
+addTimeout(pool);
 
 async function transfer(row) {
   const connection = await pool.getConnection();
