@@ -126,6 +126,8 @@ export function formatPage(results) {
   const passed = CASES.filter(({ name }) => results[name]?.problems.length === 0);
   return `${INTRODUCTION}
 ${passed.length} of ${CASES.length} cases pass. The times depend on the machine and on its load.
+The results on PostgreSQL and Redis are older than some default faults. Their programs have no timeouts, and may fail today
+if a connection goes silent, as \`pg\` does in 1 of 40 seeds.
 
 ## Published applications
 
