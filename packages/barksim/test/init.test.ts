@@ -149,7 +149,7 @@ describe('the first test', () => {
     fs.writeFileSync(at('package.json'), '{"scripts":{"test":"vitest --config missing.js"}}');
     fs.mkdirSync(at('tests'));
     for (const name of ['setup.js', 'orders.test.js']) fs.writeFileSync(at(`tests/${name}`), '');
-    const { stdout } = await barksim(['init']);
+    const { stdout } = await barksim(['init', '--example']);
     expect(stdout).toContain('tests/barksim-counter.test.js');
     expect(stdout).toContain('fails, so check');
     expect(stdout).not.toContain('runs the test');
