@@ -3,14 +3,24 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { TestContext } from 'vitest';
+import type { TestContext, TestOptions } from 'vitest';
 
-/** Whether `npm run test:long` runs the tests. */
+/** Whether every test runs, as in `npm run test:long`. */
 export const IS_LONG_RUN: boolean = process.env['BARKSIM_LONG_TESTS'] === '1';
 
-/** Returns the size of a test, such as a number of seeds: `short` in `npm test`, and `long` in `npm run test:long`. */
-export function sized<T>(short: T, long: T): T {
-  return IS_LONG_RUN ? long : short;
+/** Whether tests run with many seeds, as in `npm run nightly`. */
+export const IS_NIGHTLY: boolean = process.env['BARKSIM_NIGHTLY'] === '1';
+
+/**
+ * Options of a test or a suite that `npm test` skips, in a file whose other tests are fast.
+ *
+ * @example it('recovers from a power loss', SLOW, async () => { … });
+ */
+export const SLOW: TestOptions = IS_LONG_RUN ? {} : { skip: true, meta: { isSlow: true } };
+
+/** Returns a number of seeds or rounds: `many` in `npm run nightly`, and `few` otherwise. */
+export function sized(few: number, many: number): number {
+  return IS_NIGHTLY ? many : few;
 }
 
 /** Returns `count` evenly spaced items in `npm test`, and all items in `npm run test:long`. */
@@ -52,17 +62,9 @@ export function skipForMissing(context: TestContext, what: string, remedy: strin
   return skipEvenInCi(context, what, remedy);
 }
 
-/** Like `skipForMissing`, for what CI cannot get. */
+/** Like `skipForMissing`, for what CI cannot always get. The summary of `.ci/run` names it. */
 export function skipEvenInCi(context: TestContext, what: string, remedy: string): never {
-  return skipWithReason(context, `missing ${what}: ${remedy}`);
-}
-
-/** Skips a slow test in `npm test`, in a file whose other tests are fast. */
-export function skipUnlessLongRun(context: TestContext): void {
-  if (!IS_LONG_RUN) skipWithReason(context, 'too slow for npm test: run `npm run test:long`');
-}
-
-function skipWithReason(context: TestContext, reason: string): never {
+  const reason = `missing ${what}: ${remedy}`;
   // The result file has the metadata of a test, but not the note of `skip`.
   Object.assign(context.task.meta, { reason });
   return context.skip(reason);

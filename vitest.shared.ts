@@ -1,12 +1,12 @@
 /** Test settings of all packages. */
 import { fileURLToPath } from 'node:url';
 import { defaultExclude, defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
-import { sized } from './test-kit.ts';
+import { IS_LONG_RUN } from './test-kit.ts';
 
 const config: ViteUserConfig = defineConfig({
   test: {
     include: ['test/**/*.test.{ts,mjs}'],
-    exclude: [...defaultExclude, ...sized(['**/*.long.test.{ts,mjs}'], [])],
+    exclude: [...defaultExclude, ...(IS_LONG_RUN ? [] : ['**/*.long.test.{ts,mjs}'])],
     setupFiles: fileURLToPath(new URL('vitest.setup.ts', import.meta.url)),
     // Node.js loads the other packages itself. Vite's loader would slow down every call between their modules.
     server: { deps: { external: [/\/packages\/[\w-]+\/(dist|bundle)\//] } },

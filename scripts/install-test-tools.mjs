@@ -1,10 +1,14 @@
 // @ts-check
 /**
- * `npm run install-test-tools`: installs the programs without which some tests are skipped. It needs apt-get.
- * `--editor` adds code-server for a long test, and needs micromamba. `--arm64` adds the tools of `npm run test:arm64`.
+ * `npm run install-test-tools`: installs the programs without which some tests are skipped. `--arm64` adds the tools of
+ * `npm run test:arm64`. The exit status is 3 if apt-get cannot install a program.
+ *
+ * MongoDB and code-server come from conda-forge, which needs micromamba. If they are missing, the script only names them.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the script must look where the tests look
 import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the same
@@ -43,6 +47,24 @@ if (process.argv.includes('--arm64')) {
     isPresent: () => ['qemu-system-aarch64', 'aarch64-linux-gnu-gcc', 'cpio'].every((name) => hasVersion(name, /\d/)),
   });
 }
+
+/** barksim looks there. Servers of root run as the user nobody, who cannot enter the home folder of root. */
+const MONGODB_PREFIX = path.join(process.getuid?.() === 0 ? '/opt' : path.join(os.homedir(), '.barksim'), 'mongodb');
+
+const CONDA_TOOLS = [
+  {
+    name: 'MongoDB',
+    package: 'mongodb',
+    prefix: MONGODB_PREFIX,
+    isPresent: () => ['mongod', `${MONGODB_PREFIX}/bin/mongod`].some((program) => hasVersion(program, /version v\d/)),
+  },
+  {
+    name: 'the editor code-server',
+    package: 'code-server',
+    prefix: CODE_SERVER_PREFIX,
+    isPresent: () => findCodeServer() !== undefined,
+  },
+];
 
 /** Debian starts these when it installs them. barksim needs only their programs. */
 const SERVICES = ['postgresql', 'redis-server', 'etcd', 'nats-server'];
@@ -90,11 +112,11 @@ if (missing.length === 0) {
   process.exitCode = 3;
 }
 
-if (process.argv.includes('--editor') && findCodeServer() === undefined) {
-  const options = ['--yes', '--quiet', '--prefix', CODE_SERVER_PREFIX, '--channel', 'conda-forge'];
-  spawnSync('micromamba', ['create', ...options, 'code-server'], { stdio: 'inherit' });
-  if (findCodeServer() === undefined) {
-    console.error('Cannot install code-server from conda-forge. Install micromamba, or put code-server on PATH.');
-    process.exitCode = 3;
-  }
+for (const { name, package: condaPackage, prefix, isPresent } of CONDA_TOOLS) {
+  const options = ['--yes', '--quiet', '--prefix', prefix, '--channel', 'conda-forge'];
+  // micromamba would replace what the folder has.
+  if (!isPresent() && !fs.existsSync(prefix))
+    spawnSync('micromamba', ['create', ...options, condaPackage], { stdio: ['ignore', 'ignore', 'inherit'] });
+  if (isPresent()) console.log(`Installed: ${name}.`);
+  else console.error(`Cannot get ${name}, so its tests are skipped. It needs micromamba, and no folder ${prefix}.`);
 }

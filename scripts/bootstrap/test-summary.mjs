@@ -18,6 +18,7 @@ const OTHER_SYSTEM = 'by a filter, or not for this operating system or version o
  * @property {number} passed
  * @property {string[]} failures the failed tests, the files that cannot be loaded, and a test runner that has failed
  * @property {{ file: string, reason: string }[]} skipped
+ * @property {number} slow the number of tests that were left to `npm run test:long`; `skipped` does not have them
  */
 
 /**
@@ -39,22 +40,24 @@ export function readTestResults(root, status) {
   try {
     report = JSON.parse(fs.readFileSync(path.join(root, RESULTS), 'utf8'));
   } catch {
-    return { passed: 0, failures: ['the test runner did not finish'], skipped: [] };
+    return { passed: 0, failures: ['the test runner did not finish'], skipped: [], slow: 0 };
   }
-  /** @type {TestResults} */
-  const { passed, failures, skipped } = { passed: report.numPassedTests, failures: [], skipped: [] };
+  /** @type {Pick<TestResults, 'failures' | 'skipped'>} */
+  const { failures, skipped } = { failures: [], skipped: [] };
+  let slow = 0;
   for (const { name, status: fileStatus, assertionResults } of report.testResults) {
     const file = path.relative(root, name).replaceAll(path.sep, '/');
     const earlier = failures.length;
     for (const test of assertionResults) {
       if (test.status === 'failed') failures.push(`${file}: ${test.fullName.trim()}`);
-      if (NOT_RUN.has(test.status) && fileStatus !== 'failed')
+      if (test.meta?.isSlow === true) slow += 1;
+      else if (NOT_RUN.has(test.status) && fileStatus !== 'failed')
         skipped.push({ file, reason: test.meta?.reason ?? OTHER_SYSTEM });
     }
     if (fileStatus === 'failed' && failures.length === earlier) failures.push(`${file} cannot be loaded`);
   }
   if ((status !== 0 || !report.success) && failures.length === 0) failures.push('the test runner; its output is above');
-  return { passed, failures, skipped };
+  return { passed: report.numPassedTests, failures, skipped, slow };
 }
 
 /**
@@ -75,10 +78,10 @@ export function findLongTests(root) {
  * @param {readonly string[]} longFiles files that were not loaded, so that the totals do not count their tests
  * @returns {string} the failed tests, and the skipped ones by reason; the last line has the totals
  */
-export function formatTestSummary({ passed, failures, skipped }, longFiles = []) {
+export function formatTestSummary({ passed, failures, skipped, slow }, longFiles = []) {
   const lines = failures.map((failure) => `Failed: ${failure}`);
-  if (longFiles.length > 0)
-    lines.push('Not loaded, too slow for npm test: run `npm run test:long`', ...longFiles.map((file) => `  ${file}`));
+  const left = [slow > 0 && `${slow} slow tests`, longFiles.length > 0 && `${longFiles.length} files *.long.test.ts`];
+  if (left.some(Boolean)) lines.push(`Left to \`npm run test:long\`: ${left.filter(Boolean).join(', and ')}`);
   for (const reason of new Set(skipped.map((test) => test.reason))) {
     const files = skipped.filter((test) => test.reason === reason).map((test) => test.file);
     lines.push(`Skipped, ${reason}`);

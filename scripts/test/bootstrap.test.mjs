@@ -240,6 +240,14 @@ describe('the test summary', () => {
     ]);
   });
 
+  it('counts slow tests apart from skipped ones', () => {
+    const assertionResults = Array(2).fill({ status: 'skipped', meta: { isSlow: true } });
+    expect(summary({ 'test/a.test.ts': { status: 'passed', assertionResults } }, 0)).toEqual([
+      'Left to `npm run test:long`: 2 slow tests',
+      '3 passed, 0 failed, 0 skipped',
+    ]);
+  });
+
   it('counts an error outside of all tests as a failure', () => {
     expect(summary({}, 1).at(-1)).toBe('3 passed, 1 failed, 0 skipped');
   });

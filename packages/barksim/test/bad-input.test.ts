@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 import { inThisProcess } from './support/in-this-process.ts';
 import { barksim, filesIn, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -146,8 +146,7 @@ describe('replay and debug refuse', () => {
     expect(await refusal(['debug', 'given.json'])).toMatch(expected);
   });
 
-  it('a failure file with an invalid plan', async (context) => {
-    skipUnlessLongRun(context);
+  it('a failure file with an invalid plan', SLOW, async () => {
     const run = await inThisProcess(['run', 'raft/figure-8', '--seed', '18', '--bug', 'R1', '--json']);
     const failure = JSON.parse(fs.readFileSync(path.join(workingDirectory(), JSON.parse(run.stdout).file), 'utf8'));
     const { settings, faults } = failure.plan;

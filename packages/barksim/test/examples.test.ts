@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { sampled, sized, skipUnlessLongRun } from '../../../test-kit.ts';
+import { sampled, SLOW } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 import { typeErrors } from './support/type-errors.ts';
@@ -42,9 +42,9 @@ interface Run {
   readonly fingerprint: string;
 }
 
-it.each(sampled(['protocols', 'counter'], 1))('%s survives all faults, and its bugs are found', (name) => {
+it.each(['protocols', 'counter'])('%s survives all faults, and its bugs are found', SLOW, (name) => {
   copyExample(name);
-  const ended = runVitest([`${name}.test.ts`, ...sized(['--testNamePattern', '^paxos'], [])]);
+  const ended = runVitest([`${name}.test.ts`]);
   expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
 });
 
@@ -65,8 +65,7 @@ it('an exhaustive search of two-phase commit ends', async () => {
   expect(await barksim(['explore', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
 });
 
-it('counter gives the same run with fuzz, run, replay and vitest', async (context) => {
-  skipUnlessLongRun(context);
+it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async () => {
   copyExample('counter');
   const options = ['--bug', 'ignores-votes', '--json'];
   await barksim(['fuzz', 'counter', '--seeds', `${SEED}..${SEED}`, '--no-shrink', '--out', 'fuzz', ...options]);
@@ -91,8 +90,7 @@ it.each([
   expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
 });
 
-it('the scenario of etcd-raft has no type errors', (context) => {
-  skipUnlessLongRun(context);
+it('the scenario of etcd-raft has no type errors', SLOW, () => {
   copyExample('etcd-raft');
   expect(typeErrors()).toBe('');
 });

@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { barksim, failureFilesIn, filesIn, ODD_MAIN, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 describe('exit status 0', () => {
@@ -105,8 +104,7 @@ describe('exit status 3', () => {
     expect(fuzz.stdout).toContain('Reproduce: barksim run odd/broken --seed no-faults');
   });
 
-  it('if a second run of a seed differs; the message names the first event that differs', async (context) => {
-    skipUnlessLongRun(context);
+  it('if a second run of a seed differs; the message names the first event that differs', async () => {
     for (const args of [
       ['run', 'odd/leaky', '--bug', 'E3'],
       ['run', 'odd/leaky', '--strict'],

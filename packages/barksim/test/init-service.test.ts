@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needMongo, needMysql, needPostgres } from '../../servers/test/installed-servers.ts';
 import { linkPackages } from './support/install-packages.ts';
@@ -67,8 +67,7 @@ it('does not pass an edited scenario that does not start, even beside another on
   expect(read(SCENARIO)).toBe(text);
 });
 
-it('passes a workload that only reads once the scenario declares that', async (context) => {
-  skipUnlessLongRun(context);
+it('passes a workload that only reads once the scenario declares that', SLOW, async () => {
   writeService(LISTEN);
   await init(4);
   const reading = read(SCENARIO).replace(/async 'POST[^]*?text\(\);\s*},/, '');
@@ -90,8 +89,7 @@ it('makes up keys, folders and values that a service accepts', async () => {
   expect(await init(4)).toContain('listens on port 4000');
 });
 
-it('migrates SQLite only on the simulated disk, even beside a client of PostgreSQL', async (context) => {
-  skipUnlessLongRun(context);
+it('migrates SQLite only on the simulated disk, even beside a client of PostgreSQL', SLOW, async (context) => {
   needPostgres(context);
   writeProject({
     'package.json': {
@@ -122,8 +120,7 @@ it('finds the service of a workspace, and the source of a sibling that is not bu
   expect(read(SCENARIO)).toContain("nodeProcess('./apps/api/server.js'");
 });
 
-it('takes the routes from the running service, and adds a test once a write succeeds', async (context) => {
-  skipUnlessLongRun(context);
+it('takes the routes from the running service, and adds a test once a write succeeds', SLOW, async () => {
   writeService(
     `const express = require('express');
     const router = express.Router();
@@ -139,16 +136,14 @@ it('takes the routes from the running service, and adds a test once a write succ
   expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
 });
 
-it('does not take a redirect to the login for a write', async (context) => {
-  skipUnlessLongRun(context);
+it('does not take a redirect to the login for a write', SLOW, async () => {
   writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", [
     'express',
   ]);
   expect(await init(4)).not.toContain('The workload has POST');
 });
 
-it('does not pass until a recording has a write, and keeps edits', async (context) => {
-  skipUnlessLongRun(context);
+it('does not pass until a recording has a write, and keeps edits', SLOW, async () => {
   writeService(
     "require('express')().post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end()).listen(4000);",
     ['express'],
@@ -172,8 +167,7 @@ it.for([
   ['a template', '{ host: process.env.DB_HOST, user: process.env.DB_USER }', 'DB_HOST=pg\nDB_USER=shop'],
   ['the code', "{ port: 6543, user: 'shop', database: 'orders' }", ''],
   ['no file', '{ connectionString: process.env.DATABASE_URL }', ''],
-] as const)('migrates a database whose address is in %s', async ([, options, template], context) => {
-  skipUnlessLongRun(context);
+] as const)('migrates a database whose address is in %s', SLOW, async ([, options, template], context) => {
   needPostgres(context);
   const pool = `const pool = new (require('pg').Pool)(${options});`;
   writeService(`${pool} pool.query('table notes').then(() => { ${LISTEN} });`, ['pg'], { migrate: 'node migrate.js' });
@@ -184,8 +178,7 @@ it.for([
   expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
 });
 
-it('migrates the MySQL that the code logs in to, although it also depends on pg', async (context) => {
-  skipUnlessLongRun(context);
+it('migrates the MySQL that the code logs in to, although it also depends on pg', SLOW, async (context) => {
   needPostgres(context);
   needMysql(context);
   const pool = "const pool = require('mysql2/promise').createPool('mysql://shop:secret@sql:3307/orders');";
@@ -197,8 +190,7 @@ it('migrates the MySQL that the code logs in to, although it also depends on pg'
   expect(read(SCENARIO)).not.toMatch(/postgresServer|secret/);
 });
 
-it('tests a service on MongoDB without a schema, and installs the server in its workflow', async (context) => {
-  skipUnlessLongRun(context);
+it('tests a service on MongoDB without a schema, and installs the server in its workflow', SLOW, async (context) => {
   needMongo(context);
   writeService(
     `const notes = new (require('mongodb').MongoClient)(process.env.DB_URI).db('shop').collection('notes');
@@ -233,18 +225,20 @@ it('tries the mode for tests if the reply of a stub stops the service', async ()
   expect(read(SCENARIO)).not.toContain('smtpServer');
 });
 
-it('shows the error of each migration and the files that they leave, and asks for no recording', async (context) => {
-  skipUnlessLongRun(context);
-  needPostgres(context);
-  writeService(LISTEN, ['pg'], { migrate: 'touch dump.txt; echo first; exit 1', 'db:push': 'echo second; exit 1' });
-  execFileSync('git', ['init', '-q'], { cwd: workingDirectory() });
-  const { stdout, stderr } = await barksim(['init']);
-  expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
-  expect(stderr).toContain('have written dump.txt.');
-});
+it(
+  'shows the error of each migration and the files that they leave, and asks for no recording',
+  SLOW,
+  async (context) => {
+    needPostgres(context);
+    writeService(LISTEN, ['pg'], { migrate: 'touch dump.txt; echo first; exit 1', 'db:push': 'echo second; exit 1' });
+    execFileSync('git', ['init', '-q'], { cwd: workingDirectory() });
+    const { stdout, stderr } = await barksim(['init']);
+    expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
+    expect(stderr).toContain('have written dump.txt.');
+  },
+);
 
-it('names a recorded request that does not replay', async (context) => {
-  skipUnlessLongRun(context);
+it('names a recorded request that does not replay', SLOW, async () => {
   writeService("require('express')().post('/orders', (_, response) => response.end()).listen(4000);", ['express']);
   const entries = ['orders', 'gifts'].map((name) => ({
     request: { method: 'POST', url: `http://localhost:4000/${name}`, headers: [] },

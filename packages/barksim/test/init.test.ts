@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 import { firstTestOf } from '../src/init/first-test.ts';
 import { placeTest } from '../src/init/place-test.ts';
 import type { UserProject } from '../src/init/user-project.ts';
@@ -15,8 +15,7 @@ const read = (file: string): string => fs.readFileSync(at(file), 'utf8');
 const COUNTER = fs.readFileSync(new URL('../templates/counter.sim.ts', import.meta.url), 'utf8');
 
 describe('init', () => {
-  it('writes a test that passes, and a scenario with a bug that a campaign finds', async (context) => {
-    skipUnlessLongRun(context);
+  it('writes a test that passes, and a scenario with a bug that a campaign finds', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     installPackages();
     const stdout = expect.stringContaining('npx vitest run sim/counter.test.ts');
@@ -96,8 +95,7 @@ describe('init', () => {
     expect(read('.github/workflows/barksim.yml')).not.toContain('counter');
   });
 
-  it('gives a pull request fixed seeds and the saved failures, and a night new seeds', async (context) => {
-    skipUnlessLongRun(context);
+  it('gives a pull request fixed seeds and the saved failures, and a night new seeds', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
     await barksim(['init']);
     // Saves a failure of a bug, and then fixes the bug.

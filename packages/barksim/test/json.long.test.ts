@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 describe('--json prints only one object, on one line', () => {
@@ -62,14 +61,12 @@ describe('--json prints only one object, on one line', () => {
     expect(result.coverage).toBeTypeOf('object');
   });
 
-  it('for a campaign with liveness phases', async (context) => {
-    skipUnlessLongRun(context);
+  it('for a campaign with liveness phases', async () => {
     const result = parsed(await barksim(['fuzz', 'raft/steady', '--liveness', '--seeds', '3', '--json']));
     expect(result).toMatchObject({ seedsRun: 3, failures: [], coverage: { 'liveness/phase': 3 } });
   });
 
-  it('for a campaign, with the number of runs in which each kind of fault fired', async (context) => {
-    skipUnlessLongRun(context);
+  it('for a campaign, with the number of runs in which each kind of fault fired', async () => {
     const { faults } = parsed(await barksim(['fuzz', 'raft/leader-isolated', '--seeds', '2', '--json']));
     const [[kind, counts]] = Object.entries(faults) as [[string, object]];
     expect(kind).toMatch(/^[a-z-]+$/);
@@ -141,8 +138,7 @@ describe('the same seed gives the same result', () => {
     expect(right).toEqual(left);
   });
 
-  it('with one and with two workers, including failure files', async (context) => {
-    skipUnlessLongRun(context);
+  it('with one and with two workers, including failure files', async () => {
     const campaign = async (workers: number): Promise<unknown> => {
       const args = [
         'fuzz',

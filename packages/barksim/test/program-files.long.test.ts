@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
 import { barksim, failureFilesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -48,8 +47,7 @@ describe('with program files, barksim', () => {
     expect(status).toBe(0);
   });
 
-  it('saves an error that no program catches as a failure to replay', async (context) => {
-    skipUnlessLongRun(context);
+  it('saves an error that no program catches as a failure to replay', async () => {
     const options = ['--faults', 'crash', '--seeds', '20', '--bail', '--no-shrink', '--out', 'found'];
     const { status, stdout } = await barksim(['fuzz', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
@@ -73,8 +71,7 @@ describe('with program files, barksim', () => {
     expect(error.message).toContain('It is in loop (loops.ts:4)');
   });
 
-  it('prints the output before an infinite loop, and names its function, in a single run', async (context) => {
-    skipUnlessLongRun(context);
+  it('prints the output before an infinite loop, and names its function, in a single run', async () => {
     const { status, stdout, stderr } = await barksim([
       'run',
       'loops=loops.ts',

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 import { checkConfig } from '../src/config/config.ts';
 import { barksim, filesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -78,8 +78,7 @@ function withProperty(check: string): Record<string, string> {
 const scenarioText = (name: string): string => `{ name: '${name}', summary: '', bugs: [], draw() {}, build() {} }`;
 
 describe("the user's scenarios", () => {
-  it('run by name and by path, in this thread, in workers and in the child process of verify', async (context) => {
-    skipUnlessLongRun(context);
+  it('run by name and by path, in this thread, in workers and in the child process of verify', SLOW, async () => {
     writeProject(PAIR_PROJECT);
     const run = parsed(await barksim(['run', 'pair', '--json']));
     expect(run).toMatchObject({ verdict: 'pass', events: 2 });

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Host, Scenario } from '@barksim/sim-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../src/assert-holds.ts';
 import { dice } from './support/dice.ts';
 import { barksim, filesIn, parsed, workingDirectory } from './support/spawn-barksim.ts';
@@ -146,8 +146,7 @@ export default defineScenario({
 });
 `;
 
-  it('runs recorded failures first, and reports those that are not fixed', async (context) => {
-    skipUnlessLongRun(context);
+  it('runs recorded failures first, and reports those that are not fixed', SLOW, async () => {
     const file = path.join(workingDirectory(), 'sim/dice.sim.ts');
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.dirname(file));

@@ -5,7 +5,7 @@ import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
 import { recordInputs } from '@barksim/processes';
 import { recordedRequests } from '@barksim/services';
 import { addCounts, callFromEventLoop, failureOf, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
-import { sized, skipUnlessLongRun, temporaryFolder } from '../../../test-kit.ts';
+import { sized, SLOW, temporaryFolder } from '../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { entry, har } from '../../services/test/support/har.ts';
 
@@ -120,8 +120,7 @@ describe('a recording', () => {
     expect(tested.steps!['POST /now']!.responses).toMatchObject({ 'POST shop/install/now': { 200: 1 } });
   });
 
-  it('sends a write twice at once, and shrinks the race to one step', async (context) => {
-    skipUnlessLongRun(context);
+  it('sends a write twice at once, and shrinks the race to one step', SLOW, async () => {
     let report = await run(scenarios.racy, 0);
     for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, seed);
     expect(report.violations[0]!.seen).toContain('sold twice');

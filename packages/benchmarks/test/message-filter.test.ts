@@ -3,9 +3,9 @@ import { scenarios } from '@barksim/scenarios';
 import { runSeed, type AnyProgram, type Scenario } from '@barksim/sim-core';
 import { messageFilterOf } from 'barkfs';
 import { expect, test } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
 
-const NAMES = sized(1, 0) === 1 ? /^barkfs\/snapshots$/ : /^barkfs\/(?!recorded)/;
+const NAMES = IS_LONG_RUN ? /^barkfs\/(?!recorded)/ : /^barkfs\/snapshots$/;
 
 function roleOf({ kind }: AnyProgram): 'master' | 'chunkserver' | 'gateway' {
   if (kind === 'master') return kind;

@@ -1,7 +1,7 @@
 /** For tests that need a real server. `BARKSIM_POSTGRES` and `BARKSIM_REDIS` choose another version. */
 import type { TestContext } from 'vitest';
 import { ScenarioError } from '@barksim/sim-core';
-import { skipForMissing } from '../../../test-kit.ts';
+import { skipEvenInCi, skipForMissing } from '../../../test-kit.ts';
 import { ETCD } from '../src/clusters/etcd-server.ts';
 import { NATS } from '../src/clusters/nats-server.ts';
 import { MYSQL } from '../src/mysql/launch.ts';
@@ -27,9 +27,9 @@ export function needRedis(context: TestContext): Installation {
   return need(context, REDIS);
 }
 
-/** Skips the test unless MongoDB is installed. */
+/** Skips the test unless MongoDB is installed, also in CI, because Debian has no package of it. */
 export function needMongo(context: TestContext): Installation {
-  return need(context, MONGO);
+  return need(context, MONGO, skipEvenInCi);
 }
 
 /** Skips the test unless etcd is installed. */
@@ -42,12 +42,12 @@ export function needNats(context: TestContext): Installation {
   return need(context, NATS);
 }
 
-function need(context: TestContext, product: Product): Installation {
+function need(context: TestContext, product: Product, skip = skipForMissing): Installation {
   try {
     if (!installations.has(product)) installations.set(product, findInstallation(product, {}));
     return installations.get(product)!;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    return skipForMissing(context, product.name, 'run `npm run install-test-tools` on Linux');
+    return skip(context, product.name, 'run `npm run install-test-tools` on Linux');
   }
 }

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type RunReport } from '@barksim/sim-core';
-import { sized } from '../../../test-kit.ts';
 import { aedes } from './aedes/scenario.ts';
 
 const MAX_SEEDS = 100;
@@ -16,6 +15,6 @@ it('finds within 100 seeds that a broker loses messages, and passes the same see
     published = await run(seeds.length, 'aedes-persistence 11.0.0');
   } while (published.verdict === 'pass' && seeds.length < MAX_SEEDS);
   expect(published.violations).toMatchObject([{ property: 'every message arrives exactly once' }]);
-  for (const seed of sized(seeds.slice(-1), seeds))
+  for (const seed of seeds.slice(-sized(1, MAX_SEEDS)))
     expect(await run(seed)).toMatchObject({ seed: String(seed), violations: [] });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { skipUnlessLongRun } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 import { runSeed, Timeline, type Scenario } from '../src/index.ts';
 import { recorder, scenarioOf } from './support/recorder.ts';
 
@@ -37,8 +37,7 @@ describe('a runaway', () => {
     expect(simulatedMicros).toBe(100);
   });
 
-  it('ends if the event queue is too long', (context) => {
-    skipUnlessLongRun(context);
+  it('ends if the event queue is too long', SLOW, () => {
     const avalanche = scenarioWith(
       (host, from) => {
         host.send(from, { type: 'Ping' });

@@ -1,6 +1,6 @@
 /** A reader runs inside the simulator. An exception there would end a campaign, whatever the program does. */
 import { expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN } from '../../../test-kit.ts';
 import { CLOSED } from '../src/call.ts';
 import { encodeMessage as encodeMongo } from '../src/mongo/messages.ts';
 import { encodeLogin, encodeMessage } from '../src/postgres/messages.ts';
@@ -43,7 +43,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly string[]>> = {
     encodeMessage('Q', 'commit\0'),
     encodeMessage('E', 'SERROR\0C40001\0Mno\0\0') + encodeMessage('Z', 'I'),
   ],
-  ...sized({}, RECORDED),
+  ...(IS_LONG_RUN ? RECORDED : {}),
   MongoDB: [
     encodeMongo({ find: 'a', filter: { at: { $date: '2030-01-01' } } }),
     encodeMongo({ cursor: { firstBatch: [{ id: { $uuid: '7'.repeat(32) }, n: { $numberDecimal: '0.5' } }] }, ok: 1 }),

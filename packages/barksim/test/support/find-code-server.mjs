@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-/** `npm run install-test-tools -- --editor` installs it here. */
+/** `npm run install-test-tools` installs it here. */
 export const CODE_SERVER_PREFIX = path.join(os.homedir(), '.cache', 'barksim-tests', 'code-server');
 
 /** @returns {string | undefined} the folder with the program */

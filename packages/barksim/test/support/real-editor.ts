@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { expect, type TestContext } from 'vitest';
-import { skipForMissing, temporaryFolder } from '../../../../test-kit.ts';
+import { skipEvenInCi, temporaryFolder } from '../../../../test-kit.ts';
 import { findBrowser } from './find-browser.mjs';
 import { findCodeServer } from './find-code-server.mjs';
 import { barksim, workingDirectory } from './spawn-barksim.ts';
@@ -36,7 +36,7 @@ export class RealEditor {
   static async open(context: TestContext): Promise<RealEditor> {
     const [folder, executablePath] = [findCodeServer(), findBrowser()];
     if (folder === undefined || executablePath === undefined)
-      return skipForMissing(context, 'code-server and Chromium', 'run `npm run install-test-tools -- --editor`');
+      return skipEvenInCi(context, 'the editor code-server, or Chromium', 'run `npm run install-test-tools`');
     const home = temporaryFolder('editor');
     const env = {
       XDG_DATA_HOME: home,

@@ -1,6 +1,6 @@
 import { SECOND, WorldSource, loadWorld, runSeed, saveWorld } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, sampled, sized } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, sampled, sized } from '../../../../test-kit.ts';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import { REPLICATION_RESTORED } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
@@ -67,7 +67,7 @@ describe('barkfs/swarm', () => {
       expect({ seed, violations: report.violations }).toEqual({ seed, violations: [] });
       for (const name of Object.keys(report.coverage)) covered.add(name);
     }
-    if (IS_LONG_RUN) expect(barkfsSwarm.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
+    if (IS_NIGHTLY) expect(barkfsSwarm.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
   });
 
   it('rejects an unknown bug, and lists the known ones', () => {

@@ -1,6 +1,7 @@
 /** Which real servers keep their acknowledged writes in a power loss. */
 import { describe, expect, it, type TestContext } from 'vitest';
 import { callFromEventLoop, MILLISECOND, SeededStreams, type Fault, type Plan, type Scenario } from '@barksim/sim-core';
+import { sized, skipEvenInCi } from '../../../../test-kit.ts';
 import { needEtcd, needMongo, needMysql, needNats, needPostgres, needRedis } from '../installed-servers.ts';
 import { run } from '../postgres/run-sql.ts';
 import { etcd, jetStream, lazyRedis, mongo, mysql, postgres, redis, syncedJetStream } from './stores.sim.ts';
@@ -45,7 +46,8 @@ const onBadDisk: Choose = (plan, streams) => {
 };
 
 function needSyncInterval(context: TestContext): void {
-  if (/ 2\.\d\./.test(needNats(context).name)) context.skip('needs NATS 2.10 or later: set BARKSIM_NATS');
+  if (/ 2\.\d\./.test(needNats(context).name))
+    skipEvenInCi(context, 'NATS 2.10 or later, which Debian 12 lacks', 'set BARKSIM_NATS');
 }
 
 const LONG = { timeout: 1_800_000 };
@@ -60,12 +62,12 @@ describe.each([
 ])('%s', (_name, scenario, need) => {
   it('loses no acknowledged write with the default faults', LONG, async (context) => {
     need(context);
-    expect(await search(scenario, 100, ifCrashing)).toBeUndefined();
+    expect(await search(scenario, sized(10, 100), ifCrashing)).toBeUndefined();
   });
 
   it('recovers from torn and reordered writes', LONG, async (context) => {
     need(context);
-    expect(await search(scenario, 6, onBadDisk, 'slow-disk')).toBeUndefined();
+    expect(await search(scenario, sized(2, 6), onBadDisk, 'slow-disk')).toBeUndefined();
   });
 });
 

@@ -1,6 +1,7 @@
 /** Fuzzes replicated servers with the default faults. Only `cutOff` names a fault. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
+import { sized } from '../../../../test-kit.ts';
 import { needPostgres, needRedis } from '../installed-servers.ts';
 // It chooses the cache of the tests.
 import '../postgres/run-sql.ts';
@@ -52,7 +53,7 @@ describe('PostgreSQL with a standby', LONG, () => {
   });
 
   it('has no stale read with remote_apply', async () => {
-    expect((await search(synchronousRead)).problem).toBeUndefined();
+    expect((await search(synchronousRead, sized(8, 100))).problem).toBeUndefined();
   });
 
   it('loses commits in a promotion', async () => {
@@ -61,8 +62,8 @@ describe('PostgreSQL with a standby', LONG, () => {
 
   it('loses no commit in a promotion if the standby is synchronous', async () => {
     // A commit on the old primary waits for its former standby forever.
-    const { problem, promotions } = await search(synchronousPromotion, 25, 'database/transactions-end');
+    const { problem, promotions } = await search(synchronousPromotion, sized(8, 25), 'database/transactions-end');
     expect(problem).toBeUndefined();
-    expect(promotions).toBeGreaterThan(5);
+    expect(promotions).toBeGreaterThan(sized(1, 5));
   });
 });

@@ -1,7 +1,7 @@
 /** The rules about calls, responses and retries. */
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled, skipUnlessLongRun } from '../../../../test-kit.ts';
+import { sampled, SLOW } from '../../../../test-kit.ts';
 import { verdictOf } from '../support/check-programs.ts';
 
 const crashOf = (node: number): Fault[] => [{ kind: 'crash', nodes: [node], at: SECOND, until: 2 * SECOND }];
@@ -252,8 +252,7 @@ describe('process/retries-subside', () => {
     expect(await verdictOf({ server, client: client('clearInterval(timer);') })).toBe('pass');
   });
 
-  it('warns of loops that each error multiplies', async (context) => {
-    skipUnlessLongRun(context);
+  it('warns of loops that each error multiplies', SLOW, async () => {
     const client = (again: string): string =>
       `async function poll() { for (;;) { if ((await get('/')) instanceof Error) ${again}; await sleep(500); } } await poll();`;
     const server = `serve((_, response) => response.end());`;
