@@ -16,20 +16,27 @@ import { packPackages } from './packages/pack-packages.mjs';
 /** @import { Result } from './applications/run-case.mjs' */
 
 const NODE_MAJOR = 24;
-const USAGE = 'Usage: npm run test:applications -- [CASE ...] [--seeds N] [--tarball FILE] [--write]';
+const USAGE = 'Usage: npm run test:applications -- [CASE ...] [--seeds N|A..B] [--tarball FILE] [--install] [--write]';
 
 function readArguments() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { seeds: { type: 'string', default: '40' }, tarball: { type: 'string' }, write: { type: 'boolean' } },
+    options: {
+      seeds: { type: 'string', default: '40' },
+      tarball: { type: 'string' },
+      install: { type: 'boolean' },
+      write: { type: 'boolean' },
+    },
   });
-  if (!/^[1-9]\d*$/.test(values.seeds))
-    throw new Error(`Invalid --seeds ${values.seeds}: expected a positive integer.`);
+  const [, first = '1', last] = /^(?:(\d{1,15})\.\.)?(\d{1,15})$/.exec(values.seeds) ?? [];
+  const seeds = { first: Number(first), count: Number(last) - Number(first) + 1 };
+  if (!(seeds.count > 0))
+    throw new Error(`Invalid --seeds ${values.seeds}: expected a count, or a range such as 1..40.`);
   const names = CASES.map(({ name }) => name);
   const unknown = positionals.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`Unknown case "${unknown}": expected one of ${names.join(', ')}.`);
   const cases = CASES.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
-  return { ...values, cases, seeds: Number(values.seeds) };
+  return { ...values, cases, seeds };
 }
 
 /** Runs this script again on the right Node.js. The commands that it starts then find that one first. */
@@ -50,7 +57,7 @@ function formatResult({ problems, figures }) {
 }
 
 /** @param {ReturnType<typeof readArguments>} options */
-async function testApplications({ cases, seeds, tarball, write }) {
+async function testApplications({ cases, seeds, tarball, install, write }) {
   const node = await nodeBinary(WORKSPACE_ROOT, NODE_MAJOR);
   if (node.file === undefined) throw new Error(node.problem);
   if (node.file !== process.execPath) return restartOn(node.file);
@@ -58,6 +65,7 @@ async function testApplications({ cases, seeds, tarball, write }) {
   await prepareSharedFolder();
   const [packed = ''] = tarball === undefined ? await packPackages(['barksim'], WORK) : [tarball];
   await installBarksim(path.resolve(process.env['INIT_CWD'] ?? '.', packed));
+  if (install === true) return 0;
   const failed = [];
   for (const [at, each] of cases.entries()) {
     process.stdout.write(`[${at + 1}/${cases.length}] ${each.name} `);

@@ -1,5 +1,5 @@
 /**
- * Simulates the case in the working directory: `node --expose-gc measure.mjs SEEDS`. Prints JSON.
+ * Simulates the case in the working directory: `node --expose-gc measure.mjs FIRST_SEED COUNT`. Prints JSON.
  *
  * The first run has no faults, and must give the right answer. It also compiles the modules, so it is timed by itself.
  */
@@ -37,14 +37,14 @@ function describeProblem(report, notes) {
   return hasRightAnswer(report) ? undefined : `no right answer\n${[...notes].slice(-12).join('\n')}`;
 }
 
-async function measure(seedCount) {
+async function measure(firstSeed, seedCount) {
   const notes = new Set();
   const trace = ({ kind, node, data }) => void (kind === 'note' && notes.add(`${node}: ${data}`));
   const first = await timed(() => runSeed(withoutFaults, '0', { strict: true, trace }));
   const problem = describeProblem(first.report, notes);
   if (problem !== undefined) return { problem: `without faults: ${problem}` };
 
-  const seeds = Array.from({ length: seedCount }, (_, at) => String(at + 1));
+  const seeds = Array.from({ length: seedCount }, (_, at) => String(firstSeed + at));
   const mismatches = [];
   if ((await runSeed(withoutFaults, '0', { strict: true })).fingerprint !== first.report.fingerprint)
     mismatches.push('0');
@@ -78,7 +78,7 @@ async function measure(seedCount) {
 }
 
 try {
-  console.log(JSON.stringify(await measure(Number(process.argv[2]))));
+  console.log(JSON.stringify(await measure(Number(process.argv[2]), Number(process.argv[3]))));
 } catch (error) {
   console.log(JSON.stringify({ problem: `barksim throws ${error.stack}` }));
 }

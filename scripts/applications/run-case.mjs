@@ -11,6 +11,8 @@ const TIMEOUT_MILLIS_PER_SEED = 30_000;
 /** The runs that `measure.mjs` adds to the seeds. */
 const OTHER_RUNS = 8;
 
+/** @typedef {{ first: number, count: number }} Seeds */
+
 /**
  * @typedef {object} Figures
  * @property {string} [server] the version of the database
@@ -31,7 +33,7 @@ const OTHER_RUNS = 8;
 
 /**
  * @param {Case} each
- * @param {number} seeds
+ * @param {Seeds} seeds
  * @returns {Promise<Result>}
  */
 export async function runCase(each, seeds) {
@@ -43,13 +45,14 @@ export async function runCase(each, seeds) {
 /**
  * @param {Case} each
  * @param {string} cwd
- * @param {number} seeds
+ * @param {Seeds} seeds
  * @returns {Promise<Result>}
  */
-async function simulate(each, cwd, seeds) {
+async function simulate(each, cwd, { first, count }) {
   const { defects = [] } = each;
-  const timeout = (seeds + OTHER_RUNS) * TIMEOUT_MILLIS_PER_SEED;
-  const ran = await runBounded(process.execPath, ['--expose-gc', 'measure.mjs', String(seeds)], { cwd, timeout });
+  const timeout = (count + OTHER_RUNS) * TIMEOUT_MILLIS_PER_SEED;
+  const args = ['--expose-gc', 'measure.mjs', String(first), String(count)];
+  const ran = await runBounded(process.execPath, args, { cwd, timeout });
   if (ran.problem !== undefined) return { problems: [`the simulation fails: ${ran.problem}`] };
   const { problem, mismatches, violations, ...figures } = JSON.parse(ran.output);
   if (problem !== undefined) return { problems: [problem] };
@@ -61,6 +64,11 @@ async function simulate(each, cwd, seeds) {
       ...(mismatches.length > 0 ? [`two runs differ for the seeds ${mismatches.join(', ')}`] : []),
       ...falseAlarms.map(({ seed, text }) => `seed ${seed} violates ${text}`),
     ],
-    figures: { server: nameServer(each), seeds, defectSeeds: violations.length - falseAlarms.length, ...figures },
+    figures: {
+      server: nameServer(each),
+      seeds: count,
+      defectSeeds: violations.length - falseAlarms.length,
+      ...figures,
+    },
   };
 }

@@ -1,4 +1,4 @@
-/** The Raft kit with the correct Raft in `examples/async-raft`. `ASYNC_RAFT_SEEDS` sets the size of each campaign. */
+/** The Raft kit with the correct Raft in `examples/async-raft`. `npm run nightly` runs more seeds. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { barksim, workingDirectory } from './support/spawn-barksim.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../../../examples/async-raft', import.meta.url));
 const GRPC = fileURLToPath(new URL('../../processes/node_modules/@grpc', import.meta.url));
-const SEEDS = process.env['ASYNC_RAFT_SEEDS'] ?? '3';
+const SEEDS = '3';
 const TRANSPORTS = ['udp', 'tcp', 'http', 'grpc'];
 const TIMEOUT_MILLIS = 3_600_000;
 

@@ -6,25 +6,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { AREAS } from './areas.mjs';
 import { ENDLESS, isImpossible, KNOWN_FAILURES, removeKnownFailures } from './known-failures.mjs';
 import { runNatively } from './run-natively.mjs';
 import { SimulationWorker } from './simulation-worker.mjs';
-
-const AREAS = [
-  'net',
-  'http',
-  'http2',
-  'timers',
-  'dgram',
-  'dns',
-  'fs',
-  'process',
-  'worker',
-  'child-process-fork',
-  'cluster',
-  'module',
-  'require',
-];
 
 const [suite, ...names] = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
 if (suite === undefined || !fs.existsSync(path.join(suite, 'test', 'parallel'))) {

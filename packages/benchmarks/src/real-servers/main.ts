@@ -51,7 +51,7 @@ function chooseScenarios(chosen: readonly string[]): readonly string[] {
 }
 
 function parseSeeds(typed: string): number[] {
-  const [, first = '1', last] = /^(?:(\d{1,8})\.\.)?(\d{1,8})$/.exec(typed) ?? [];
+  const [, first = '1', last] = /^(?:(\d{1,15})\.\.)?(\d{1,15})$/.exec(typed) ?? [];
   const count = Number(last) - Number(first) + 1;
   if (!(count > 0)) refuse(`invalid --seeds "${typed}": expected a count, or a range such as 1..200`);
   return Array.from({ length: count }, (_, index) => Number(first) + index);

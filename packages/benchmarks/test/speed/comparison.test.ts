@@ -1,6 +1,5 @@
-import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { CAMPAIGNS, type Cost } from '../../src/speed/campaigns.ts';
+import type { Cost } from '../../src/speed/campaigns.ts';
 import { describeComparisons, isTooSlow, takeTurns, type Comparison } from '../../src/speed/comparison.ts';
 
 /** Compares with a commit that takes one second for 1,000 events. The checkout repeats the given times. */
@@ -49,10 +48,5 @@ describe('a comparison with a commit', () => {
       'raft/bench does different work: 2,000 events, and 1,000 at abc. The whole command takes 2.00 times as long.',
     );
     expect(describeComparisons([compare([2])])).not.toContain('different work');
-  });
-
-  it('runs every night for each campaign', () => {
-    const workflow = fs.readFileSync(new URL('../../../../.github/workflows/nightly.yml', import.meta.url), 'utf8');
-    expect(workflow).toContain(`scenario: [${CAMPAIGNS.map(({ scenario }) => scenario).join(', ')}]`);
   });
 });

@@ -1,0 +1,247 @@
+// @ts-check
+/** The jobs of `npm run nightly`. Most steps take about a minute, so that the end of a night loses little work. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { databaseOf } from '../../applications/case.mjs';
+import { CASES } from '../applications/results.mjs';
+import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
+import { COMBINATIONS } from '../user-projects/tools.mjs';
+import { rotated } from './schedule.mjs';
+
+/** @import { Job, Need, Step } from './schedule.mjs' */
+
+/** The seed of a night chooses one range of this size. */
+export const SEEDS_PER_NIGHT = 10_000_000;
+const TEST_SHARDS = 80;
+const BUGS_PER_STEP = 15;
+const NODE_MAJOR = process.versions.node.split('.')[0];
+/** The releases whose tests `known-failures.json` describes, by the version of Node.js that runs them. */
+const NODE_TESTS = { 20: 'v20.11.0', 22: 'v23.9.0', 24: 'v24.12.0' };
+const INSTALL_TOOLS = 'npm run -s install-test-tools';
+
+/** Imports a file when a job starts. Files in `dist` do not exist before the build. */
+const load = (/** @type {string} */ file) => import(pathToFileURL(path.join(WORKSPACE_ROOT, file)).href);
+const succeeds = (/** @type {string} */ line) => spawnSync('sh', ['-c', line], { cwd: WORKSPACE_ROOT }).status === 0;
+const numbers = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => index + 1);
+
+/** @type {(name: string, test: string, line?: string) => Need} */
+const need = (name, test, line = INSTALL_TOOLS) => ({ name, line, isPresent: () => succeeds(test) });
+
+/** @type {(name: string, file: string, product: string) => Need} */
+const server = (name, file, product) => ({
+  name,
+  line: INSTALL_TOOLS,
+  async isPresent() {
+    const { findInstallation } = await load('packages/servers/dist/real/installation.js');
+    const { [product]: wanted } = await load(`packages/servers/dist/${file}`);
+    try {
+      return findInstallation(wanted, {}) !== undefined;
+    } catch {
+      return false;
+    }
+  },
+});
+
+const COMPILER = need('a C compiler', 'command -v cc');
+/** @type {Record<string, Need>} by the first word of a scenario of real servers, or the kind of a database */
+const SERVERS = {
+  postgres: server('PostgreSQL', 'postgres/launch.js', 'POSTGRES'),
+  mysql: server('MariaDB or MySQL', 'mysql/launch.js', 'MYSQL'),
+  mongo: server('MongoDB', 'mongo/launch.js', 'MONGO'),
+  redis: server('Redis', 'redis/real-redis.js', 'REDIS'),
+  etcd: need('etcd', 'command -v etcd'),
+  nats: need('NATS', 'PATH="$PATH:/usr/sbin" command -v nats-server'),
+};
+const needsOfServer = (/** @type {string | undefined} */ kind) => (kind === undefined ? [] : [COMPILER, SERVERS[kind]]);
+
+const TEST_TOOLS = { name: 'the programs for the tests', line: INSTALL_TOOLS };
+const EDITOR = {
+  name: 'code-server',
+  line: INSTALL_TOOLS,
+  isPresent: async () =>
+    (await load('packages/barksim/test/support/find-code-server.mjs')).findCodeServer() !== undefined,
+};
+const ORACLES = need(
+  'the test data of other projects',
+  'test -d .barksim/oracles/elle || test -d ../shared/data',
+  'npm run -s fetch-oracles',
+);
+const TARBALL = { name: 'the packed barksim', line: 'npm run -s pack' };
+const APPLICATIONS = {
+  name: 'the packages of the applications',
+  line: 'npm run -s test:applications -- --tarball barksim.tgz --install',
+};
+const RAFTS = {
+  name: 'two Raft packages',
+  line: 'cd applications/rafts && rm -rf node_modules && npm install --ignore-scripts --no-package-lock',
+};
+const ASYNC_RAFT = {
+  name: 'a project with the async Raft',
+  line: [
+    'rm -rf .barksim/async-raft && cp -r examples/async-raft .barksim && cd .barksim/async-raft',
+    'mkdir node_modules src/node_modules && ln -s ../../../packages/barksim node_modules',
+    'ln -s ../../../../packages/processes/node_modules/@grpc src/node_modules',
+  ].join(' && '),
+};
+const HISTORY = need(
+  'the history of git',
+  'git rev-parse --is-shallow-repository | grep false',
+  'git fetch --unshallow',
+);
+const ARM64 = need(
+  'Debian with an emulator and a compiler for arm64',
+  'grep -x ID=debian /etc/os-release && command -v qemu-system-aarch64 && command -v aarch64-linux-gnu-gcc && command -v cpio',
+  `grep -x ID=debian /etc/os-release && ${INSTALL_TOOLS} -- --arm64`,
+);
+
+/** Returns Node's own tests for the version that runs this script. */
+function suiteOfNode() {
+  const tag = /** @type {Record<string, string | undefined>} */ (NODE_TESTS)[NODE_MAJOR];
+  if (tag === undefined) {
+    const name = `a test suite for Node.js ${NODE_MAJOR}: use one of ${Object.keys(NODE_TESTS).join(', ')}`;
+    return { folder: '', suite: { name, line: 'false' } };
+  }
+  const folder = `.barksim/node-${tag}`;
+  const download = [
+    `rm -rf ${folder}.partial`,
+    `git clone --depth 1 --filter blob:none --sparse --branch ${tag} https://github.com/nodejs/node ${folder}.partial`,
+    `git -C ${folder}.partial sparse-checkout set test`,
+    `mv ${folder}.partial ${folder}`,
+  ];
+  return { folder, suite: need(`the tests of Node.js ${tag} from GitHub`, `test -d ${folder}`, download.join(' && ')) };
+}
+
+/**
+ * @param {number} seed of the night
+ * @returns {Job[]}
+ */
+export function jobsOf(seed) {
+  /** Returns the range of new seeds for a round. */
+  function seeds(/** @type {number} */ count, round = 0) {
+    const first = seed * SEEDS_PER_NIGHT + round * count;
+    return `${first}..${first + count - 1}`;
+  }
+
+  /** @type {(scenario: string, range: string, project?: string) => Step} */
+  function fuzz(scenario, range, project = '.') {
+    const barksim = path.relative(project, 'packages/barksim/bundle/main.js');
+    const line = `cd ${project} && node ${barksim} fuzz ${scenario} --seeds ${range} --out "$OUT"`;
+    return { name: `${scenario} ${range}`, line };
+  }
+
+  /** @type {<T>(items: readonly T[], toSteps: (item: T) => Step | Step[]) => Step[]} */
+  const forEach = (items, toSteps) => rotated(items, seed).flatMap(toSteps);
+
+  return [
+    {
+      name: 'long-tests',
+      steps: () =>
+        forEach(numbers(TEST_SHARDS), (shard) => ({
+          name: `shard ${shard}`,
+          // Without --bail, a step that is stopped would lose its failures.
+          line: `BARKSIM_NIGHTLY=1 npm run -s test:long -- --shard ${shard}/${TEST_SHARDS} --bail 1`,
+          wants: [TEST_TOOLS, SERVERS.mongo, EDITOR, ORACLES],
+        })),
+    },
+    { name: 'fuzz-raft', repeats: true, steps: (round) => [fuzz('raft/swarm', seeds(1_000, round))] },
+    { name: 'fuzz-barkfs', repeats: true, steps: (round) => [fuzz('barkfs/swarm', seeds(300, round))] },
+    {
+      name: 'raft-controls',
+      repeats: true,
+      steps: (round) =>
+        forEach(['udp', 'tcp', 'http', 'grpc', 'long-timeouts'], (name) => ({
+          ...fuzz(name, seeds(10, round), '.barksim/async-raft'),
+          needs: [ASYNC_RAFT],
+        })),
+    },
+    {
+      name: 'real-servers',
+      repeats: true,
+      steps(round) {
+        const files = fs.readdirSync(path.join(WORKSPACE_ROOT, 'packages/benchmarks/real-servers'));
+        const names = files.filter((file) => file.endsWith('.sim.mjs')).map((file) => file.split('.')[0]);
+        return forEach(names, (name) => ({
+          name: `${name} ${seeds(10, round)}`,
+          line: `node packages/benchmarks/dist/real-servers/main.js ${name} --seeds ${seeds(10, round)}`,
+          needs: needsOfServer(name.split('-')[0]),
+        }));
+      },
+    },
+    {
+      name: 'applications',
+      steps() {
+        const cases = CASES.map((each) => ({
+          name: `${each.name} ${seeds(40)}`,
+          line: `npm run -s test:applications -- ${each.name} --tarball barksim.tgz --seeds ${seeds(40)}`,
+          needs: [...needsOfServer(databaseOf(each)?.kind), TARBALL, APPLICATIONS],
+        }));
+        const rafts = { name: 'rafts', line: 'cd applications/rafts && npm test', needs: [TARBALL, RAFTS] };
+        return rotated([...cases, rafts], seed);
+      },
+    },
+    {
+      name: 'zoo',
+      async steps() {
+        /** @type {{ scenarios: { name: string, bugs: { id: string }[] }[] }} */
+        const { scenarios } = await load('packages/scenarios/dist/index.js');
+        const ids = scenarios.flatMap(({ name, bugs }) => (name.endsWith('/swarm') ? bugs.map(({ id }) => id) : []));
+        const search = 'npm run -s zoo -- --seeds 3000';
+        const searches = forEach(numbers(Math.ceil(ids.length / BUGS_PER_STEP)), (number) => {
+          const group = ids.slice((number - 1) * BUGS_PER_STEP, number * BUGS_PER_STEP);
+          return { name: `${group[0]} to ${group.at(-1)}`, line: `${search} --bug ${group.join(',')}` };
+        });
+        // The rates of a few bugs are too noisy for a comparison.
+        return [...searches, { name: 'the rates of all bugs', line: `${search} --compare` }];
+      },
+    },
+    {
+      name: 'service-zoo',
+      async steps() {
+        /** @type {{ name: string, twin: string, needsPostgres?: boolean }[]} */
+        const bugs = (await load('packages/benchmarks/dist/service-zoo/catalog.js')).readBugs();
+        return forEach(bugs, (bug) => {
+          const needs = bug.needsPostgres === true ? needsOfServer('postgres') : [];
+          const search = { name: bug.name, line: `npm run -s zoo:services -- ${bug.name}`, needs };
+          if (bugs.find(({ twin }) => twin === bug.twin) !== bug) return search;
+          return [search, { ...fuzz(bug.twin, seeds(200), 'packages/benchmarks/service-zoo'), needs }];
+        });
+      },
+    },
+    {
+      name: 'tools',
+      steps: () =>
+        forEach(numbers(COMBINATIONS.length), (row) => ({
+          name: `row ${row}`,
+          line: `npm run -s try-as-user -- --tools ${row}`,
+        })),
+    },
+    {
+      name: 'speed',
+      async steps() {
+        /** @type {{ CAMPAIGNS: { scenario: string }[] }} */
+        const { CAMPAIGNS } = await load('packages/benchmarks/dist/speed/campaigns.js');
+        return forEach(CAMPAIGNS, ({ scenario }) => ({
+          name: scenario,
+          line: `npm run -s bench -- ${scenario}`,
+          needs: [HISTORY],
+        }));
+      },
+    },
+    {
+      name: 'tests-of-node',
+      async steps() {
+        /** @type {{ AREAS: string[] }} */
+        const { AREAS } = await load('packages/processes/conformance/areas.mjs');
+        const { folder, suite } = suiteOfNode();
+        return forEach(AREAS, (area) => ({
+          name: area,
+          line: `node packages/processes/conformance/run.mjs ${folder} ${area}-`,
+          needs: [suite],
+        }));
+      },
+    },
+    { name: 'arm64', steps: () => [{ name: 'an emulated machine', line: 'npm run -s test:arm64', needs: [ARM64] }] },
+  ];
+}

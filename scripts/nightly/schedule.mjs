@@ -1,0 +1,153 @@
+// @ts-check
+/** Shares the time of a night between jobs. One step runs at a time, from the job that has used the least time. */
+
+export const MINUTE_MILLIS = 60_000;
+/** A step that takes this long hangs, which is a failure. */
+const HANG_MILLIS = 60 * MINUTE_MILLIS;
+/** One step may take the shares of several jobs, but leaves the rest of the night to the others. */
+const MAX_PART_OF_NIGHT = 1 / 4;
+
+/**
+ * @typedef {object} Command
+ * @property {string} name
+ * @property {string} line for `sh`, in the root of the repository. Failure files go to the folder `$OUT`
+ */
+
+/**
+ * Something that a step uses. Its `line` installs it, at most once a night. Without `isPresent`, the exit status decides.
+ *
+ * @typedef {Command & { isPresent?: () => boolean | Promise<boolean> }} Need
+ */
+
+/**
+ * A step does not run without its `needs`. It runs without its `wants`, but its job then does not pass.
+ *
+ * @typedef {Command & { needs?: readonly Need[], wants?: readonly Need[] }} Step
+ */
+
+/**
+ * @typedef {object} Job
+ * @property {string} name
+ * @property {(round: number) => readonly Step[] | Promise<readonly Step[]>} steps
+ * @property {boolean} [repeats] whether it runs further rounds, with new seeds, until it fails or the night ends
+ */
+
+/**
+ * @typedef {object} Machine
+ * @property {() => number} nowMillis
+ * @property {(job: string, command: Command, limitMillis: number) => Promise<'passed' | 'failed' | 'stopped'>} run
+ */
+
+/** The steps of one job, and their results. */
+export class JobRun {
+  usedMillis = 0;
+  /** The number of steps that have passed, in all rounds. */
+  passed = 0;
+  /** The number of steps in a round. */
+  size = 0;
+  /** @type {string[]} */
+  failed = [];
+  /** @type {string[]} steps that ran out of time */
+  stopped = [];
+  /** @type {Set<string>} needs that could not be installed */
+  missing = new Set();
+  #job;
+  #rounds = 0;
+  #passedBeforeRound = 0;
+  /** @type {Step[]} */
+  #queue = [];
+
+  /** @param {Job} job */
+  constructor(job) {
+    this.name = job.name;
+    this.#job = job;
+  }
+
+  get verdict() {
+    if (this.failed.length > 0) return 'FAILED';
+    if (this.missing.size > 0) return this.passed === 0 ? 'cannot run' : 'incomplete';
+    return this.passed > 0 && this.passed >= this.size && this.stopped.length === 0 ? 'passed' : 'cut short';
+  }
+
+  /** Whether the job has passed a whole round, so that the end of the night cuts nothing short. */
+  get isRepeating() {
+    return this.#rounds > 1;
+  }
+
+  /** Returns the next step, or undefined at the end of the job. */
+  async next() {
+    const repeats = this.#job.repeats === true && this.failed.length === 0 && this.passed > this.#passedBeforeRound;
+    if (this.#queue.length === 0 && (this.#rounds === 0 || repeats)) {
+      this.#queue = [...(await this.#job.steps(this.#rounds))];
+      this.size = this.#queue.length;
+      this.#rounds += 1;
+      this.#passedBeforeRound = this.passed;
+    }
+    return this.#queue.shift();
+  }
+}
+
+/**
+ * Returns the items from a place on that the seed chooses. Short nights thus cover all of them over time.
+ *
+ * @template T
+ * @param {readonly T[]} items
+ * @param {number} seed
+ */
+export function rotated(items, seed) {
+  const start = seed % items.length;
+  return [...items.slice(start), ...items.slice(0, start)];
+}
+
+/**
+ * Runs the jobs until they end, or until `endMillis` on the clock of the machine.
+ *
+ * @param {readonly Job[]} jobs
+ * @param {number} endMillis
+ * @param {Machine} machine
+ */
+export async function runJobs(jobs, endMillis, machine) {
+  const leftMillis = () => endMillis - machine.nowMillis();
+  const maxStepMillis = Math.min(HANG_MILLIS, leftMillis() * Math.max(MAX_PART_OF_NIGHT, 1 / jobs.length));
+  const limitMillis = () => Math.min(maxStepMillis, leftMillis());
+  /** @type {Map<string, boolean>} whether an installation has succeeded, by its line */
+  const installed = new Map();
+
+  /** @type {(run: JobRun, need: Need) => Promise<boolean>} */
+  async function obtain(run, need) {
+    if (await need.isPresent?.()) return true;
+    if (!installed.has(need.line) && leftMillis() > 0) {
+      const command = { name: `get ${need.name}`, line: need.line };
+      const outcome = await machine.run(run.name, command, limitMillis());
+      if (outcome === 'stopped') run.stopped.push(command.name);
+      installed.set(need.line, outcome === 'passed');
+    }
+    const isPresent = (await need.isPresent?.()) ?? installed.get(need.line) === true;
+    if (!isPresent && leftMillis() > 0) run.missing.add(need.name);
+    return isPresent;
+  }
+
+  /** @type {(run: JobRun, step: Step) => Promise<void>} */
+  async function runStep(run, step) {
+    for (const need of step.needs ?? []) if (!(await obtain(run, need))) return;
+    for (const want of step.wants ?? []) await obtain(run, want);
+    const limit = limitMillis();
+    if (limit <= 0) return;
+    const outcome = await machine.run(run.name, step, limit);
+    if (outcome === 'passed') run.passed += 1;
+    else if (outcome === 'failed' || limit === HANG_MILLIS) run.failed.push(step.name);
+    else if (!run.isRepeating || leftMillis() > 0) run.stopped.push(step.name);
+  }
+
+  const runs = jobs.map((job) => new JobRun(job));
+  const unfinished = new Set(runs);
+  while (unfinished.size > 0 && leftMillis() > 0) {
+    const run = [...unfinished].reduce((least, each) => (each.usedMillis < least.usedMillis ? each : least));
+    const startMillis = machine.nowMillis();
+    const step = await run.next();
+    if (step === undefined) unfinished.delete(run);
+    else await runStep(run, step);
+    run.usedMillis += machine.nowMillis() - startMillis;
+  }
+  return runs;
+}
