@@ -257,9 +257,6 @@ importers:
       '@barksim/checkers':
         specifier: workspace:*
         version: link:../checkers
-      '@barksim/explorer':
-        specifier: workspace:*
-        version: link:../explorer
       '@barksim/fuzzer':
         specifier: workspace:*
         version: link:../fuzzer
@@ -272,27 +269,12 @@ importers:
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
-      acorn:
-        specifier: 8.19.2
-        version: 8.19.2
-      acorn-walk:
-        specifier: 8.3.5
-        version: 8.3.5
       barkfs:
         specifier: workspace:*
         version: link:../barkfs
       barksim:
         specifier: workspace:*
         version: link:../barksim
-      express:
-        specifier: 5.3.0
-        version: 5.3.0
-      magic-string:
-        specifier: ~0.30.21
-        version: 0.30.21
-      playwright-core:
-        specifier: 1.66.0
-        version: 1.66.0
       ws:
         specifier: 8.23.3
         version: 8.23.3

@@ -88,17 +88,13 @@ ${describeStory(failure)}
 </details>`;
 }
 
-function describeDefect(id, { failingSeed }) {
-  const search =
-    failingSeed.seed === 'no-faults'
-      ? 'This defect needs no fault, so the first run was the'
-      : `barksim tried seeds from 0, and seed ${failingSeed.seed} was the`;
+function describeDefect(id) {
   return `\`\`\`sh
 npx barksim gallery ${id}
 \`\`\`
 
-A seed is a number that decides all faults and timings of a run. ${search}
-first to fail. The picture shows the shortest failing run that it then found. With the fix, that run passes.
+The picture shows the shortest failing run that barksim has found. With the fix, that run passes.
+\`npx barksim gallery --check\` repeats both.
 
 [Source of the scenario](../../packages/gallery/entries/${id}) · [All entries](README.md)`;
 }

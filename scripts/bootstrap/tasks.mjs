@@ -16,7 +16,6 @@ const BARKFS = path.join('packages', 'barkfs', 'bin', 'barkfs.js');
 const TRIALS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
 const ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'main.js');
 const SERVICE_ZOO = path.join('packages', 'benchmarks', 'dist', 'service-zoo', 'main.js');
-const KIT_ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'kit.js');
 const VITEST = path.join('node_modules', 'vitest', 'vitest.mjs');
 const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'speed', 'main.js');
 
@@ -47,7 +46,6 @@ export const TASKS = {
   barkfs: (args) => commandLine('all', BARKFS, args),
   trial: (args) => commandLine('all', TRIALS, args),
   zoo: (args) => commandLine('all', ZOO, args),
-  'zoo:kit': (args) => commandLine('all', KIT_ZOO, args),
   'zoo:services': (args) => commandLine('all', SERVICE_ZOO, args),
 };
 

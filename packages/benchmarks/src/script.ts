@@ -1,20 +1,4 @@
 /** The input and output that the scripts of this package have in common. */
-import { readFileSync, writeFileSync } from 'node:fs';
-
-/** Replaces the text between `<!-- section: begin -->` and `<!-- section: end -->`. */
-export function writeSection(page: URL, section: string, text: string): void {
-  const [begin, end] = [`<!-- ${section}: begin -->`, `<!-- ${section}: end -->`];
-  const before = readFileSync(page, 'utf8');
-  const [from, to] = [before.indexOf(begin), before.indexOf(end)];
-  if (from < 0 || to < from) throw new Error(`${page.pathname}: expected the markers ${begin} and ${end}`);
-  writeFileSync(page, `${before.slice(0, from + begin.length)}\n\n${text}\n\n${before.slice(to)}`);
-}
-
-/** Prints a table. With `--write`, also updates its section of the page. */
-export function publish(page: URL, section: string, table: string): void {
-  console.log(table);
-  if (process.argv.includes('--write')) writeSection(page, section, table);
-}
 
 /** Returns the lines of a table. */
 export function markdown(head: readonly string[], body: readonly (readonly string[])[]): string[] {

@@ -5,7 +5,7 @@ import { sampled } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
-import { recordedSeedOf } from '../src/service-zoo/results.ts';
+import { countFoundIn100Seeds, PAGE, recordedSeedOf, updatedPage } from '../src/service-zoo/results.ts';
 
 const bugs = readBugs();
 const names = [...new Set(bugs.flatMap(({ name, twin }) => [name, twin]))];
@@ -23,6 +23,14 @@ describe('the service zoo', () => {
 
   it('names no faults and no timeouts', () => {
     expect(files.filter((file) => /\b(faults|faultsEnd|timeouts)\b/.test(fs.readFileSync(file, 'utf8')))).toEqual([]);
+  });
+
+  // `npm run zoo:services -- --seeds 0 --write` updates the page.
+  it('has the figures that its page and the README give', () => {
+    expect(fs.readFileSync(PAGE, 'utf8')).toBe(updatedPage(bugs));
+    const readme = fs.readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
+    const [, planted, found] = /Of (\d+) \[bugs that we planted.*?100 seeds find (\d+)/s.exec(readme) ?? [];
+    expect([planted, found].map(Number)).toEqual([bugs.length, countFoundIn100Seeds(bugs)]);
   });
 
   const passing = names.filter((name) => bugs.find((bug) => bug.name === name)?.needsNoFault !== true);

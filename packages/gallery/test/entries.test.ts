@@ -19,3 +19,9 @@ describe.each(fs.readdirSync(at('entries')))('%s', (id) => {
     for (const { text } of JSON.parse(read(`entries/${id}/failure.json`)).story.lines) expect(page).toContain(text);
   });
 });
+
+it('the README counts the entries that it does not name', () => {
+  const readme = read('../../README.md');
+  const others = fs.readdirSync(at('entries')).filter((id) => !readme.includes(`(docs/gallery/${id}.md)`));
+  expect(readme).toContain(`[The gallery](docs/gallery/README.md) has ${others.length} more.`);
+});

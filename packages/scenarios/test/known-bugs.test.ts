@@ -9,13 +9,10 @@ import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { isUpdatingSnapshots, sampled } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
-
-interface KnownSeed {
-  readonly scenario: string;
-  readonly seed: number;
-}
+import { knownBugsPage, type KnownSeed } from './known-bugs-page.ts';
 
 const GOLDEN = fileURLToPath(new URL('./golden/known-bugs.json', import.meta.url));
+const PAGE = fileURLToPath(new URL('../../../docs/internals/known-bugs.md', import.meta.url));
 const MAX_SEEDS = 5_000;
 
 const seeds: Record<string, KnownSeed> = JSON.parse(readFileSync(GOLDEN, 'utf8'));
@@ -54,8 +51,9 @@ describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name,
   });
 });
 
-it('golden/known-bugs.json has seeds of current bugs only', async () => {
+it('golden/known-bugs.json and its page have seeds of current bugs only', async () => {
   const known = swarms.flatMap(({ bugs }) => bugs.filter(({ id }) => id in seeds));
   const lines = known.map(({ id }) => `  "${id}": ${JSON.stringify(seeds[id])}`);
   await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot(GOLDEN);
+  await expect(knownBugsPage(swarms, seeds)).toMatchFileSnapshot(PAGE);
 });

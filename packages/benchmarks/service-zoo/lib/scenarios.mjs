@@ -1,15 +1,12 @@
 // Defines the scenarios of the zoo. None of them names faults or timeouts.
 import { defineScenario } from 'barksim';
 
-// The runner sets this variable for a version of barksim that has no default faults.
-const faults = process.env.SERVICE_ZOO_FAULTS?.split(',');
-
 /** The options of a program that uses `json-file.mjs`. It exits on purpose when its disk fails. */
 export const SAVES_FILES = { onError: 'report' };
 
 /** Returns a scenario with the default faults. */
 export function scenario(name, options) {
-  return defineScenario({ name, ...options, ...(faults && { faults }) });
+  return defineScenario({ name, ...options });
 }
 
 /**

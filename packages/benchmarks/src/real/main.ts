@@ -1,4 +1,4 @@
-/** `npm run trial`: long trials of BarkFS with real processes, on Linux. docs/real/trials.md has their results. */
+/** `npm run trial`: long trials of BarkFS with real processes, on Linux. docs/real/trials.md describes them. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';

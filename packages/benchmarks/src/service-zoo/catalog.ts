@@ -15,8 +15,6 @@ export interface ServiceBug {
   readonly source: string;
   /** Whether the run without faults shows it, because timing and the sizes of packets vary there too. */
   readonly needsNoFault?: boolean;
-  /** Each later batch was written when the search had been tuned with the earlier ones. Default: the first. */
-  readonly batch?: 2 | 3;
   /** Whether its scenario runs the real PostgreSQL, which must be installed. */
   readonly needsPostgres?: boolean;
 }

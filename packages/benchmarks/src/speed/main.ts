@@ -1,37 +1,26 @@
 /** `npm run bench`: see `USAGE`, and docs/internals/performance.md. */
-import { execFileSync } from 'node:child_process';
-import os from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { parseCount, refuse, writeSection } from '../script.ts';
+import { parseCount, refuse } from '../script.ts';
 import { CAMPAIGNS, CheckoutError, runCampaign, type Campaign, type Cost } from './campaigns.ts';
 import { buildCommit, resolveCommit, THIS_CHECKOUT } from './checkouts.ts';
 import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } from './comparison.ts';
-import { SECTIONS } from './figures.ts';
 
 const SCENARIOS = CAMPAIGNS.map(({ scenario }) => scenario);
 const USAGE = `usage: npm run bench -- [--against COMMIT] [--seeds N] [SCENARIO ...]
          Compares the checkout with a commit, and fails if it is more than a tenth slower.
-         Scenarios: ${SCENARIOS.join(', ')}. Without --against, each has its own baseline.
-       npm run bench -- --write [SECTION ...]
-         Measures the figures of docs/internals/performance.md, and updates the page.
-         Sections: ${Object.keys(SECTIONS).join(', ')}.`;
+         Scenarios: ${SCENARIOS.join(', ')}. Without --against, each has its own baseline.`;
 const OPTIONS = {
   against: { type: 'string' },
   seeds: { type: 'string' },
-  write: { type: 'boolean' },
   help: { type: 'boolean' },
 } as const;
 
-const PAGE = new URL('../../../../docs/internals/performance.md', import.meta.url);
-const PRINT_SECTION = fileURLToPath(new URL('print-section.js', import.meta.url));
 /** A short campaign before the turns fills the caches of the system. */
 const WARM_UP_SEEDS = 5;
 
 const { values, positionals } = readArguments();
 try {
   if (values.help === true) console.log(USAGE);
-  else if (values.write === true) writeFigures();
   else compare();
 } catch (error) {
   if (!(error instanceof CheckoutError)) throw error;
@@ -39,7 +28,7 @@ try {
 }
 
 function compare(): void {
-  const names = chosenOf(SCENARIOS, 'scenario');
+  const names = chosenScenarios();
   const seeds = values.seeds === undefined ? undefined : parseCount('seeds', values.seeds);
   const comparisons = CAMPAIGNS.filter(({ scenario }) => names.includes(scenario)).flatMap(
     (campaign) => compareOne({ ...campaign, seeds: seeds ?? campaign.seeds }) ?? [],
@@ -85,27 +74,11 @@ function compareOne(campaign: Campaign): Comparison | undefined {
   return { scenario, commit, turns };
 }
 
-/** Each section has its own process, so that it has its own memory and compiled code. */
-function writeFigures(): void {
-  if (values.against !== undefined || values.seeds !== undefined)
-    refuse(`bench: --write takes neither --against nor --seeds\n${USAGE}`);
-  const machine = `Node.js ${process.versions.node}, ${os.availableParallelism()} cores, ${os.cpus()[0]?.model.trim()}`;
-  for (const name of chosenOf(Object.keys(SECTIONS), 'section')) {
-    say(`Measuring the section "${name}" ...`);
-    const table = execFileSync(process.execPath, [PRINT_SECTION, name], {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    console.log(table);
-    writeSection(PAGE, name, `${table}\n${machine}`);
-  }
-}
-
-/** Returns the names that the user has typed, or all. */
-function chosenOf(known: readonly string[], kind: string): readonly string[] {
-  const unknown = positionals.find((name) => !known.includes(name));
-  if (unknown !== undefined) refuse(`bench: unknown ${kind} "${unknown}"\n${USAGE}`);
-  return positionals.length === 0 ? known : positionals;
+/** Returns the scenarios that the user has named, or all. */
+function chosenScenarios(): readonly string[] {
+  const unknown = positionals.find((name) => !SCENARIOS.includes(name));
+  if (unknown !== undefined) refuse(`bench: unknown scenario "${unknown}"\n${USAGE}`);
+  return positionals.length === 0 ? SCENARIOS : positionals;
 }
 
 function readArguments(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {

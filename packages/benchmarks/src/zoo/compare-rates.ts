@@ -1,18 +1,15 @@
-/** Compares how many seeds it takes to find the known bugs with the figures in docs/internals/known-bugs.md. */
+/** Compares how many seeds it takes to find the known bugs with their recorded seeds. */
+import fs from 'node:fs';
 
+const SEEDS = new URL('../../../scenarios/test/golden/known-bugs.json', import.meta.url);
 /** How many times as many seeds the bugs may take, on average, before the comparison fails. */
 const TOLERANCE = 1.25;
 const MAX_SHOWN = 10;
 
-/** Returns the median number of seeds by bug. */
-export function recordedRates(page: string): Map<string, number> {
-  const rates = new Map<string, number>();
-  for (const line of page.split('\n')) {
-    const cells = line.split(/(?<!\\)\|/).map((cell) => cell.trim());
-    const median = /^([\d,]+)(?: \/ .*)?$/.exec(cells[6] ?? '')?.[1];
-    if (median !== undefined) rates.set(cells[1]!, Number(median.replaceAll(',', '')));
-  }
-  return rates;
+/** Returns, by bug, the number of seeds from 0 up to its recorded one. */
+export function recordedRates(): Map<string, number> {
+  const recorded: Record<string, { readonly seed: number }> = JSON.parse(fs.readFileSync(SEEDS, 'utf8'));
+  return new Map(Object.entries(recorded).map(([id, { seed }]) => [id, seed + 1]));
 }
 
 /** The text is in Markdown. */

@@ -1,6 +1,5 @@
 /** `npm run zoo`: measures how many seeds of a swarm scenario it takes to find each known bug. */
 import { setMaxListeners } from 'node:events';
-import fs from 'node:fs';
 import os from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { parseArgs } from 'node:util';
@@ -9,19 +8,15 @@ import { didYouMean } from '@barksim/sim-core';
 import { parseCount, refuse } from '../script.ts';
 import { compareRates, recordedRates } from './compare-rates.ts';
 import { runHunts, type Hunt, type HuntResult } from './hunt.ts';
-import { zooPage } from './zoo-page.ts';
 import { expectedPropertyOf, summarizeZoo, type BugSummary, type ZooSummary } from './zoo-summary.ts';
 import { describeZoo } from './zoo-text.ts';
-
-const PAGE = new URL('../../../../docs/internals/known-bugs.md', import.meta.url);
 
 const USAGE = `usage: npm run zoo -- [options]
   --bug IDS    search only for these bugs, such as M1 or E3,E9
   --seeds N    maximum number of seeds per search (default: 1000)
   --repeats N  search N times for each bug, with different seeds (default: 1)
   --workers N  number of threads (default: one per core)
-  --write      update docs/internals/known-bugs.md
-  --compare    exit with 1 if the bugs take more seeds than that page says
+  --compare    exit with 1 if the bugs take more seeds than docs/internals/known-bugs.md says
   --json       print the result as one JSON object`;
 
 const OPTIONS = {
@@ -29,7 +24,6 @@ const OPTIONS = {
   seeds: { type: 'string', default: '1000' },
   repeats: { type: 'string', default: '1' },
   workers: { type: 'string', default: String(os.availableParallelism()) },
-  write: { type: 'boolean', default: false },
   compare: { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
 } as const;
@@ -43,7 +37,6 @@ process.exitCode = await zoo();
 async function zoo(): Promise<number> {
   const options = readOptions();
   const [limit, repeats] = [parseCount('seeds', options.seeds), parseCount('repeats', options.repeats)];
-  if (options.write && options.bug !== undefined) refuse('--write needs all bugs: omit --bug');
   const hunts = selectBugs(options.bug).flatMap((bug) =>
     Array.from({ length: repeats }, (_, range) => ({ ...bug, firstSeed: BigInt(range * limit), limit })),
   );
@@ -52,14 +45,12 @@ async function zoo(): Promise<number> {
   const wallMillis = Math.round(performance.now() - startedAt);
   const summary = summarizeZoo(results, repeats, limit);
   const rates = summary.bugs.map(({ bug, medianSeeds }) => ({ id: bug.id, medianSeeds }));
-  const comparison = options.compare ? compareRates(recordedRates(fs.readFileSync(PAGE, 'utf8')), rates) : undefined;
+  const comparison = options.compare ? compareRates(recordedRates(), rates) : undefined;
   if (options.json) console.log(JSON.stringify({ ...asJson(summary, wallMillis), comparison }));
   else console.log([describeZoo(summary, wallMillis), comparison?.text ?? []].flat().join('\n\n'));
   // The exit statuses are those of barksim. A bug that is missed or misjudged counts as a violation.
   const outcomes = new Set(results.map(({ outcome }) => outcome));
   if (outcomes.has('interrupted')) return 130;
-  if (options.write)
-    fs.writeFileSync(PAGE, zooPage(summary, `npm run zoo -- --seeds ${limit} --repeats ${repeats} --write`));
   if (outcomes.has('broken')) return 3;
   return outcomes.has('missed') || outcomes.has('misjudged') || comparison?.isSlower === true ? 1 : 0;
 }

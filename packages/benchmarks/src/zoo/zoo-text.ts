@@ -30,11 +30,11 @@ function rowOf({ bug, hunts, medianSeeds, worstSeeds }: BugSummary, repeats: num
 }
 
 /** `1234` as `1,234`, and `Infinity` as `-`. */
-export function grouped(count: number): string {
+function grouped(count: number): string {
   return count === Infinity ? '-' : count.toLocaleString('en');
 }
 
-export function timeText(millis: number): string {
+function timeText(millis: number): string {
   return millis < 1_000 ? `${Math.round(millis)}ms` : `${(millis / 1_000).toFixed(1)}s`;
 }
 
@@ -57,8 +57,8 @@ function problemsOf({ bug, hunts }: BugSummary, { limit }: ZooSummary): string[]
   });
 }
 
-/** The totals, for the terminal and for the page in the docs. */
-export function summaryLines(summary: ZooSummary): string[] {
+/** Returns the totals. */
+function summaryLines(summary: ZooSummary): string[] {
   const { bugs, limit, repeats, foundAlways, foundSometimes, foundNever, misjudged, shares } = summary;
   const searches = repeats === 1 ? counted(limit, 'seed') : `${repeats} searches of ${counted(limit, 'seed')} each`;
   const found =

@@ -1,4 +1,4 @@
-import fs from 'node:fs';
+import { scenarios } from '@barksim/scenarios';
 import { expect, it } from 'vitest';
 import { compareRates, recordedRates } from '../../src/zoo/compare-rates.ts';
 
@@ -7,10 +7,10 @@ const RECORDED = new Map([
   ['E2', 10],
 ]);
 
-it('docs/internals/known-bugs.md has a rate for every known bug', () => {
-  const page = fs.readFileSync(new URL('../../../../docs/internals/known-bugs.md', import.meta.url), 'utf8');
-  const count = /^(\d+) bugs, /m.exec(page)?.[1];
-  expect(recordedRates(page).size).toBe(Number(count));
+it('has a recorded rate for every known bug', () => {
+  const bugs = scenarios.filter(({ name }) => name.endsWith('/swarm')).flatMap((swarm) => swarm.bugs);
+  const rates = recordedRates();
+  expect(bugs.filter(({ id }) => !(rates.get(id)! >= 1))).toEqual([]);
 });
 
 it('accepts equal and better rates', () => {

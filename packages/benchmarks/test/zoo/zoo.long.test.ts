@@ -1,16 +1,13 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { scenarios } from '@barksim/scenarios';
 import type { PlantedBug } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { HuntOutcome, HuntResult } from '../../src/zoo/hunt.ts';
-import { zooPage } from '../../src/zoo/zoo-page.ts';
 import { summarizeZoo } from '../../src/zoo/zoo-summary.ts';
-import { describeZoo, summaryLines } from '../../src/zoo/zoo-text.ts';
+import { describeZoo } from '../../src/zoo/zoo-text.ts';
 
 const MAIN = fileURLToPath(new URL('../../dist/zoo/main.js', import.meta.url));
-const PAGE = new URL('../../../../docs/internals/known-bugs.md', import.meta.url);
 
 function zoo(args: string): SpawnSyncReturns<string> {
   return spawnSync(process.execPath, [MAIN, ...args.split(' ')], { encoding: 'utf8' });
@@ -59,7 +56,6 @@ describe('npm run zoo', () => {
   it.each([
     ['--bug ZZ9', 'unknown bug "ZZ9"'],
     ['--repeats some', 'invalid --repeats "some": expected an integer'],
-    ['--bug E3 --write', '--write needs all bugs'],
     ['--help', 'usage: npm run zoo'],
   ])('refuses %s', (args, message) => {
     expect(zoo(args)).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
@@ -128,25 +124,5 @@ describe('summarizeZoo', () => {
     expect(text).toContain(
       `seed 7 violated p/c, expected p/a or p/b; run \`barksim run ${scenario.name} --seed 7 --bug Z1\``,
     );
-  });
-
-  it('appears on the page and in the terminal', () => {
-    const summary = summarizeZoo([result('found', 3)], 1, 100);
-    const page = zooPage(summary, 'npm run zoo -- --write');
-    for (const line of summaryLines(summary)) expect(page).toContain(line);
-    expect(page).toContain(String.raw`a \| b`);
-  });
-});
-
-describe('docs/internals/known-bugs.md', () => {
-  it('has a row for every known bug; to update it, run the command on the page', () => {
-    const page = fs.readFileSync(PAGE, 'utf8');
-    const rows = new Set([...page.matchAll(/^\| (\w+) \| (.*?) \|/gm)].map(([, id, summary]) => `${id} ${summary}`));
-    const bugs = scenarios.filter(({ name }) => name.endsWith('/swarm')).flatMap((swarm) => swarm.bugs);
-    expect(
-      bugs
-        .filter(({ id, summary }) => !rows.has(`${id} ${summary.replaceAll('|', String.raw`\|`)}`))
-        .map(({ id }) => id),
-    ).toEqual([]);
   });
 });

@@ -16,7 +16,7 @@ import { clusterOptions, masterOptions, type BarkfsSettings } from './settings.t
 
 const CORRECT_PROGRAMS = makeBarkfsPrograms();
 
-export const masterKit: Check = raftKit({ group: 'm', ...raftViews });
+const masterKit: Check = raftKit({ group: 'm', ...raftViews });
 
 /** Options of `defineScenario`. A scenario adds its name and duration, and draws settings and faults. */
 export const barkfsCluster: ClusterOptions<BarkfsSettings> = {

@@ -7,8 +7,6 @@ import { barkfsDecommission, barkfsNewServer, barkfsRackLost } from './named/ser
 import { barkfsSwarm } from './swarm.ts';
 import { barkfsTour } from './tour.ts';
 
-export { makeLargeCluster, type LargeClusterSize } from './large-cluster.ts';
-
 /** In the order of `barksim list`. */
 export const barkfsScenarios: readonly Scenario[] = [
   barkfsTour,

@@ -1,4 +1,4 @@
-/** The scenario of the benchmarks: a cluster with common faults, of any length. */
+/** The scenario of the benchmarks: a cluster with common faults. */
 import {
   defineScenario,
   MILLISECOND,
@@ -43,25 +43,20 @@ function drawFaults(random: RandomStream, lengthMicros: Micros): Fault[] {
   return faults;
 }
 
-/** Faults occur until `lengthMicros`. The run itself may be longer. */
-export function makeRaftBench(lengthMicros: Micros): Scenario {
-  return defineScenario({
-    ...raftCluster,
-    name: 'raft/bench',
-    description:
-      'message loss, duplication, partitions and crashes; used by the benchmarks\n' +
-      'Five servers and three clients on a network that loses 5 % and duplicates 2 % of all messages, with a crash ' +
-      'or a partition about every two seconds. All properties except progress are checked.',
-    bugs: [],
-    rules: { expectedCoverage: ['fault/partition', 'fault/crash'] },
-    faults: {
-      ...raftCluster.faults,
-      draw: (streams) => ({
-        settings: SETTINGS,
-        faults: drawFaults(streams.stream('faults'), lengthMicros),
-      }),
-    },
-  });
-}
-
-export const raftBench: Scenario = makeRaftBench(2 * MINUTE);
+export const raftBench: Scenario = defineScenario({
+  ...raftCluster,
+  name: 'raft/bench',
+  description:
+    'message loss, duplication, partitions and crashes; used by the benchmarks\n' +
+    'Five servers and three clients on a network that loses 5 % and duplicates 2 % of all messages, with a crash ' +
+    'or a partition about every two seconds. All properties except progress are checked.',
+  bugs: [],
+  rules: { expectedCoverage: ['fault/partition', 'fault/crash'] },
+  faults: {
+    ...raftCluster.faults,
+    draw: (streams) => ({
+      settings: SETTINGS,
+      faults: drawFaults(streams.stream('faults'), 2 * MINUTE),
+    }),
+  },
+});

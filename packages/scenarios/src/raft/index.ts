@@ -12,8 +12,6 @@ import { raftSmall } from './small.ts';
 import { raftSteady } from './steady.ts';
 import { raftSwarm } from './swarm.ts';
 
-export { makeRaftBench, raftBench } from './bench.ts';
-
 /** In the order of `barksim list`. */
 export const raftScenarios: readonly Scenario[] = [
   raftSteady,

@@ -43,7 +43,7 @@ export function drawMembership(random: RandomStream, settings: RaftSettings): Dr
   return { settings: { ...settings, raft, client, operators }, faults };
 }
 
-export function drawTasks(random: RandomStream, clusterSize: number): OperatorTask[] {
+function drawTasks(random: RandomStream, clusterSize: number): OperatorTask[] {
   const tasks: OperatorTask[] = [];
   const count = random.int(1, 5);
   // With short pauses, replies to messages from before a change arrive after it.

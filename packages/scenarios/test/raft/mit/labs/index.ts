@@ -7,5 +7,8 @@ import { lab4A } from './lab-4a.ts';
 import { lab4B } from './lab-4b.ts';
 import { lab4C } from './lab-4c.ts';
 
-/** The tests of MIT 6.5840, labs 3 and 4, in their order. */
+/**
+ * The tests of MIT 6.5840 (2025), labs 3 and 4, in their order. They follow the intent of the tests, and contain no code
+ * of the labs. Some have fewer failures or shorter rounds. Lab 5 is left out, because there is no sharded store.
+ */
 export const mitScenarios: readonly Scenario[] = [...lab3A, ...lab3B, ...lab3C, ...lab3D, ...lab4A, ...lab4B, ...lab4C];

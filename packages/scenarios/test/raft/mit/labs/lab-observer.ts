@@ -22,12 +22,8 @@ const REQUESTS: ReadonlySet<RaftMessage['type']> = new Set<RaftMessage['type']>(
 interface LabMemory {
   readonly counts: number[];
   readonly settled: number;
-  readonly longestLog: number;
   readonly snapshotIndices: number[];
 }
-
-/** Coverage contains the length of the longest log under this name. */
-export const LONGEST_LOG = 'mit/longest-log';
 
 export class LabObserver implements Observer {
   readonly #view: WorldView;
@@ -41,7 +37,6 @@ export class LabObserver implements Observer {
   #counts: number[];
   /** Number of budgets whose time window is over. */
   #settled = 0;
-  #longestLog = 0;
   #snapshotIndices: number[] = [];
 
   constructor(view: WorldView, report: Reporter, settings: LabSettings) {
@@ -63,11 +58,8 @@ export class LabObserver implements Observer {
   #checkStorage(node: NodeId): void {
     const state: RaftState = this.#view.stateOf(node);
     const { length } = state.log;
-    if (this.#maxLogEntries !== Infinity) {
-      for (; this.#longestLog < length; this.#longestLog += 1) this.#report.sometimes(LONGEST_LOG);
-      if (length > this.#maxLogEntries)
-        this.#reportTooLarge(node, `a log of at most ${this.#maxLogEntries} entries`, `${length} entries`);
-    }
+    if (length > this.#maxLogEntries)
+      this.#reportTooLarge(node, `a log of at most ${this.#maxLogEntries} entries`, `${length} entries`);
     if (this.#maxSnapshotChars === Infinity || state.snapshotIndex === this.#snapshotIndices[node]) return;
     this.#snapshotIndices[node] = state.snapshotIndex;
     const chars = JSON.stringify(this.#view.diskOf(node).cell(SNAPSHOT_CELL).read()).length;
@@ -121,7 +113,6 @@ export class LabObserver implements Observer {
     return {
       counts: this.#counts.slice(),
       settled: this.#settled,
-      longestLog: this.#longestLog,
       snapshotIndices: this.#snapshotIndices.slice(),
     };
   }
@@ -129,7 +120,6 @@ export class LabObserver implements Observer {
   load(saved: LabMemory): void {
     this.#counts = saved.counts.slice();
     this.#settled = saved.settled;
-    this.#longestLog = saved.longestLog;
     this.#snapshotIndices = saved.snapshotIndices.slice();
   }
 }
