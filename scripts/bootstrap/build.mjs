@@ -60,9 +60,9 @@ export function isBuilt(root, scope) {
  */
 function hasOutput(root, folder) {
   if (readManifest(root, folder).scripts?.build === undefined) return true;
-  /** @param {string[]} names */
-  const has = (...names) => fs.existsSync(path.join(root, folder, ...names));
-  return has('dist') && (has('bundle', 'main.js') || !has(BUNDLER_CONFIG));
+  /** @param {string} name */
+  const has = (name) => fs.existsSync(path.join(root, folder, name));
+  return has('dist') && (has('bundle') || !has(BUNDLER_CONFIG));
 }
 
 /**

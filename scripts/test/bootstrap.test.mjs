@@ -158,6 +158,13 @@ describe('a build', () => {
     change();
     expect(isBuilt(root, 'all')).toBe(false);
   });
+
+  it('is up to date with a bundle that has no command', () => {
+    write('packages/a/rolldown.config.ts', 'export default {};');
+    write('packages/a/bundle/nodes.js', '');
+    stamp('all');
+    expect(isBuilt(root, 'all')).toBe(true);
+  });
 });
 
 describe('the setup lock', () => {
