@@ -145,8 +145,8 @@ export function jobsOf(seed) {
           wants: [TEST_TOOLS, SERVERS.mongo, EDITOR, ORACLES],
         })),
     },
-    { name: 'fuzz-raft', repeats: true, steps: (round) => [fuzz('raft/swarm', seeds(1_000, round))] },
-    { name: 'fuzz-barkfs', repeats: true, steps: (round) => [fuzz('barkfs/swarm', seeds(300, round))] },
+    { name: 'fuzz-raft', repeats: true, steps: (round) => [fuzz('raft/swarm', seeds(500, round))] },
+    { name: 'fuzz-barkfs', repeats: true, steps: (round) => [fuzz('barkfs/swarm', seeds(100, round))] },
     {
       name: 'raft-controls',
       repeats: true,

@@ -104,9 +104,9 @@ describe('the jobs', () => {
   }
 
   it('have new seeds in each round and each night', async () => {
-    expect(await stepsOf('fuzz-raft', 7)).toEqual(['raft/swarm 70000000..70000999']);
-    expect(await stepsOf('fuzz-raft', 7, 1)).toEqual(['raft/swarm 70001000..70001999']);
-    expect(await stepsOf('fuzz-raft', 8)).toEqual(['raft/swarm 80000000..80000999']);
+    expect(await stepsOf('fuzz-raft', 7)).toEqual(['raft/swarm 70000000..70000499']);
+    expect(await stepsOf('fuzz-raft', 7, 1)).toEqual(['raft/swarm 70000500..70000999']);
+    expect(await stepsOf('fuzz-raft', 8)).toEqual(['raft/swarm 80000000..80000499']);
   });
 
   it('start at another step each night', async () => {
