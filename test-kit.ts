@@ -5,6 +5,14 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TestContext, TestOptions } from 'vitest';
 
+declare module 'vitest' {
+  /** The summary of `npm test` reads these fields. The result file lacks the note of `skip`. */
+  interface TaskMeta {
+    isSlow?: boolean;
+    reason?: string;
+  }
+}
+
 /** Whether every test runs, as in `npm run test:long`. */
 export const IS_LONG_RUN: boolean = process.env['BARKSIM_LONG_TESTS'] === '1';
 
@@ -64,10 +72,8 @@ export function skipForMissing(context: TestContext, what: string, remedy: strin
 
 /** Like `skipForMissing`, for what CI cannot always get. The summary of `.ci/run` names it. */
 export function skipEvenInCi(context: TestContext, what: string, remedy: string): never {
-  const reason = `missing ${what}: ${remedy}`;
-  // The result file has the metadata of a test, but not the note of `skip`.
-  Object.assign(context.task.meta, { reason });
-  return context.skip(reason);
+  context.task.meta.reason = `missing ${what}: ${remedy}`;
+  return context.skip(context.task.meta.reason);
 }
 
 /** The folder of `npm run fetch-oracles`, and one beside the clone for machines that cannot reach GitHub. */
