@@ -1,10 +1,11 @@
 import pg from 'pg';
+import { PG_OPTIONS } from './pg-options.mjs';
 
 const report = (error) => console.log(`database: ${error.message}`);
 
 /** Returns a pool that survives broken connections. A client that is in use emits its error itself, not on the pool. */
 export function createPool() {
-  const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
+  const pool = new pg.Pool(PG_OPTIONS);
   return pool.on('error', report).on('connect', (client) => client.on('error', report));
 }
 

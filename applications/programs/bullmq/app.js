@@ -2,7 +2,7 @@ import { always } from 'barksim/inside';
 import { FlowProducer, QueueEvents, Worker } from 'bullmq';
 import { serveGracefully } from '../../shared/serve.mjs';
 
-const options = { connection: { host: 'db', port: Number(process.env.DATABASE_PORT) } };
+const options = { connection: { host: 'db', port: Number(process.env.DATABASE_PORT), socketTimeout: 15_000 } };
 const report = (error) => console.log(`bullmq: ${error.message}`);
 const flows = new FlowProducer(options).on('error', report);
 const events = new QueueEvents('sums', options).on('error', report);

@@ -1,1 +1,3 @@
-export default { client: 'pg', connection: process.env.DATABASE_URL };
+import { PG_OPTIONS } from '../../shared/pg-options.mjs';
+
+export default { client: 'pg', connection: PG_OPTIONS };

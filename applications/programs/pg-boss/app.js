@@ -1,11 +1,12 @@
 import { PgBoss } from 'pg-boss';
 import { keepTrying } from '../../shared/keep-trying.mjs';
+import { PG_OPTIONS } from '../../shared/pg-options.mjs';
 import { createPool } from '../../shared/pool.mjs';
 import { serveGracefully } from '../../shared/serve.mjs';
 import { placeOrders, ship } from '../../shared/shop.mjs';
 
 const pool = createPool();
-const boss = new PgBoss(process.env.DATABASE_URL).on('error', (error) => console.log(`pg-boss: ${error.message}`));
+const boss = new PgBoss(PG_OPTIONS).on('error', (error) => console.log(`pg-boss: ${error.message}`));
 
 await keepTrying(() => boss.start());
 await keepTrying(() => boss.createQueue('ship', { retryLimit: 100 }));

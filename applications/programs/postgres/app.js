@@ -2,7 +2,11 @@ import postgres from 'postgres';
 import { applyTransfer, moveMoney } from '../../shared/bank.mjs';
 import { serveGracefully } from '../../shared/serve.mjs';
 
-const sql = postgres(process.env.DATABASE_URL);
+const sql = postgres(process.env.DATABASE_URL, {
+  query_timeout: 10,
+  cancel_timeout: 5,
+  connection: { idle_in_transaction_session_timeout: 15_000 },
+});
 
 function transfer(row) {
   return sql.begin(async (tx) => {

@@ -1,9 +1,10 @@
 import { PrismaPg } from '@prisma/adapter-pg';
 import { moveMoney } from '../../shared/bank.mjs';
+import { PG_OPTIONS } from '../../shared/pg-options.mjs';
 import { serveGracefully } from '../../shared/serve.mjs';
 import { PrismaClient } from './generated/client.ts';
 
-const db = new PrismaClient({ adapter: new PrismaPg({ connectionString: process.env.DATABASE_URL }) });
+const db = new PrismaClient({ adapter: new PrismaPg(PG_OPTIONS) });
 
 function transfer(data) {
   return db.$transaction(async (tx) => {

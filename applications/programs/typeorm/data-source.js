@@ -1,4 +1,5 @@
 import { DataSource, EntitySchema, Table } from 'typeorm';
+import { PG_OPTIONS } from '../../shared/pg-options.mjs';
 
 const integer = { type: 'integer' };
 
@@ -27,7 +28,7 @@ class Bank1700000000000 {
 
 export default new DataSource({
   type: 'postgres',
-  url: process.env.DATABASE_URL,
+  extra: PG_OPTIONS,
   entities: [Account, Transfer],
   migrations: [Bank1700000000000],
 });
