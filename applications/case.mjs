@@ -29,7 +29,7 @@ export const DATABASE_URLS = {
  *
  * @typedef {object} Defect
  * @property {RegExp} violation matches `PROPERTY: SEEN`
- * @property {string} description for the page of results
+ * @property {string} description for the page of applications
  */
 
 /**
@@ -44,8 +44,8 @@ export const DATABASE_URLS = {
 /**
  * @typedef {object} Case
  * @property {string} name also its folder in `programs/`, if it has files
- * @property {readonly string[]} [packages] for the page of results
- * @property {string} [shows] for the page of results
+ * @property {readonly string[]} [packages] for the page of applications
+ * @property {string} [shows] for the page of applications
  * @property {Program} [app] the service. Default: `app.js`
  * @property {string} [sidecar] a second program on the host of the service
  * @property {Readonly<Record<string, string>>} [otherHosts] program files by host name

@@ -6,7 +6,7 @@
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { installBarksim, installPackages, prepareSharedFolder, WORK } from './applications/folders.mjs';
-import { CASES, writeResults } from './applications/results.mjs';
+import { CASES } from './applications/page.mjs';
 import { runCase } from './applications/run-case.mjs';
 import { runChild } from './bootstrap/child.mjs';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
@@ -16,7 +16,7 @@ import { packPackages } from './packages/pack-packages.mjs';
 /** @import { Result } from './applications/run-case.mjs' */
 
 const NODE_MAJOR = 24;
-const USAGE = 'Usage: npm run test:applications -- [CASE ...] [--seeds N|A..B] [--tarball FILE] [--install] [--write]';
+const USAGE = 'Usage: npm run test:applications -- [CASE ...] [--seeds N|A..B] [--tarball FILE] [--install]';
 
 function readArguments() {
   const { values, positionals } = parseArgs({
@@ -25,7 +25,6 @@ function readArguments() {
       seeds: { type: 'string', default: '40' },
       tarball: { type: 'string' },
       install: { type: 'boolean' },
-      write: { type: 'boolean' },
     },
   });
   const [, first = '1', last] = /^(?:(\d{1,15})\.\.)?(\d{1,15})$/.exec(values.seeds) ?? [];
@@ -51,13 +50,14 @@ function formatResult({ problems, figures }) {
   const cost =
     figures &&
     `${figures.answeredSeeds} of ${figures.seeds} seeds answered, ${figures.defectSeeds} with a true defect, ` +
-      `${figures.medianMillis} ms and ${figures.growthKilobytes} kB a seed`;
+      `${figures.medianMillis} ms and ${figures.growthKilobytes} kB a seed` +
+      (figures.server === undefined ? '' : `, on ${figures.server}`);
   const verdict = [problems.length === 0 ? 'passes' : 'FAILS', cost].filter(Boolean).join(': ');
   return [verdict, ...problems].join('\n').replaceAll('\n', '\n    ');
 }
 
 /** @param {ReturnType<typeof readArguments>} options */
-async function testApplications({ cases, seeds, tarball, install, write }) {
+async function testApplications({ cases, seeds, tarball, install }) {
   const node = await nodeBinary(WORKSPACE_ROOT, NODE_MAJOR);
   if (node.file === undefined) throw new Error(node.problem);
   if (node.file !== process.execPath) return restartOn(node.file);
@@ -72,7 +72,6 @@ async function testApplications({ cases, seeds, tarball, install, write }) {
     const result = await runCase(each, seeds);
     console.log(formatResult(result));
     if (result.problems.length > 0) failed.push(each.name);
-    if (write === true) writeResults({ [each.name]: result });
   }
   console.log(failed.length === 0 ? 'No case fails.' : `These cases fail: ${failed.join(' ')}`);
   return failed.length === 0 ? 0 : 1;

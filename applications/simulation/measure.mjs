@@ -1,7 +1,7 @@
 /**
  * Simulates the case in the working directory: `node --expose-gc measure.mjs FIRST_SEED COUNT`. Prints JSON.
  *
- * The first run has no faults, and must give the right answer. It also compiles the modules, so it is timed by itself.
+ * The first run has no faults, and must give the right answer.
  */
 import { defineScenario, runSeed } from 'barksim';
 import scenario, { nodes } from './scenario.mjs';
@@ -40,14 +40,13 @@ function describeProblem(report, notes) {
 async function measure(firstSeed, seedCount) {
   const notes = new Set();
   const trace = ({ kind, node, data }) => void (kind === 'note' && notes.add(`${node}: ${data}`));
-  const first = await timed(() => runSeed(withoutFaults, '0', { strict: true, trace }));
-  const problem = describeProblem(first.report, notes);
+  const first = await runSeed(withoutFaults, '0', { strict: true, trace });
+  const problem = describeProblem(first, notes);
   if (problem !== undefined) return { problem: `without faults: ${problem}` };
 
   const seeds = Array.from({ length: seedCount }, (_, at) => String(firstSeed + at));
   const mismatches = [];
-  if ((await runSeed(withoutFaults, '0', { strict: true })).fingerprint !== first.report.fingerprint)
-    mismatches.push('0');
+  if ((await runSeed(withoutFaults, '0', { strict: true })).fingerprint !== first.fingerprint) mismatches.push('0');
   for (const seed of seeds.slice(0, Math.min(REPEATED_SEEDS, seedCount / 4))) {
     const fingerprint = async () => (await runSeed(scenario, seed, { strict: true })).fingerprint;
     if ((await fingerprint()) !== (await fingerprint())) mismatches.push(seed);
@@ -70,9 +69,7 @@ async function measure(firstSeed, seedCount) {
     mismatches,
     violations,
     answeredSeeds,
-    firstMillis: first.millis,
     medianMillis: times.sort((a, b) => a - b)[half],
-    peakMegabytes: Math.round((process.resourceUsage().maxRSS * 1024) / MEGABYTE),
     growthKilobytes: Math.round(((heapMegabytes() - heapAtHalf) * 1000) / (seedCount - half)),
   };
 }

@@ -5,7 +5,7 @@ import { mongoServer, mysqlServer, postgresServer, redisServer } from 'barksim/s
 
 const { name, hosts, database, port } = JSON.parse(fs.readFileSync(new URL('case.json', import.meta.url), 'utf8'));
 
-/** The recorded results are for these kinds. A case with a database has the default faults. */
+/** A case with a database has the default faults instead. */
 const FAULTS = ['crash', 'pause', 'partition', 'connection-reset', 'slow-link'];
 const SERVERS = {
   postgres: postgresServer,

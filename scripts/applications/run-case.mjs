@@ -19,15 +19,13 @@ const OTHER_RUNS = 8;
  * @property {number} seeds that ran with faults
  * @property {number} answeredSeeds in which the client got the right answer
  * @property {number} defectSeeds that revealed a true defect
- * @property {number} firstMillis processor time of the first run, which compiles the modules
  * @property {number} medianMillis processor time of a seed
- * @property {number} peakMegabytes resident memory
  * @property {number} growthKilobytes of the heap, for each seed
  */
 
 /**
  * @typedef {object} Result
- * @property {string[]} problems none if the case passes. The first line of each is a summary
+ * @property {string[]} problems none if the case passes
  * @property {Figures} [figures] unless the client never got the right answer
  */
 

@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { databaseOf } from '../../applications/case.mjs';
-import { CASES } from '../applications/results.mjs';
+import { CASES } from '../applications/page.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 import { COMBINATIONS } from '../user-projects/tools.mjs';
 import { rotated } from './schedule.mjs';

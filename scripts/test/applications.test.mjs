@@ -1,15 +1,15 @@
-/** Checks the records of `npm run test:applications`. The cases themselves need an install of their own. */
+/** Checks the tables of `npm run test:applications`. The cases themselves need an install of their own. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { APPLICATIONS } from '../applications/folders.mjs';
-import { CASES, formatPage, PAGE_FILE, readResults } from '../applications/results.mjs';
+import { CASES, formatPage, PAGE_FILE } from '../applications/page.mjs';
 
 /** @type {(name: string) => any} */
 const readJson = (name) => JSON.parse(fs.readFileSync(path.join(APPLICATIONS, name), 'utf8'));
 
-it('the page of applications shows the recorded results', async () => {
-  await expect(formatPage(readResults())).toMatchFileSnapshot(PAGE_FILE);
+it('the page of applications lists the cases', async () => {
+  await expect(formatPage()).toMatchFileSnapshot(PAGE_FILE);
 });
 
 it('each folder of programs belongs to a case', () => {
