@@ -116,7 +116,7 @@ async function tryRealServer(folder) {
  * @returns {Promise<string[]>} the files that were written
  */
 async function followInit(folder, exec) {
-  const output = await folder.run(`${exec} barksim init --example`);
+  const output = await folder.run(`${exec} barksim init --example --yes`);
   const [test, campaign] = matches(output.slice(output.indexOf('Next:')), /^ +(\S.*?) {2}/gm);
   await folder.run(test);
   const [replay] = matches(await folder.run(`${campaign} --bail --no-shrink`, 1), /^Replay: (.*)$/gm);

@@ -1,5 +1,4 @@
 /** `barksim init` in projects that have a service. */
-import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -25,15 +24,13 @@ function writeService(code: string, packages: string[] = [], scripts: object = {
 
 /** Returns the output in one line. */
 async function init(expectedStatus: number): Promise<string> {
-  const { status, stdout } = await barksim(['init']);
+  const { status, stdout } = await barksim(['init', '--yes']);
   expect({ status, stdout }).toEqual({ status: expectedStatus, stdout });
   return stdout.replaceAll(/\s+/g, ' ');
 }
 
 it('shows the error of a service that does not start, and writes only its scenario', async () => {
   writeService("console.error('no license'); try { process.exit(1); } catch (error) { console.error(error); }");
-  // An interrupted `init` leaves such a file.
-  writeProject({ '.barksim-trial-9.sim.mjs': '' });
   const output = await init(4);
   expect(output).toContain('no license');
   expect(output).not.toContain('ProcessEnded');
@@ -225,18 +222,12 @@ it('tries the mode for tests if the reply of a stub stops the service', async ()
   expect(read(SCENARIO)).not.toContain('smtpServer');
 });
 
-it(
-  'shows the error of each migration and the files that they leave, and asks for no recording',
-  SLOW,
-  async (context) => {
-    needPostgres(context);
-    writeService(LISTEN, ['pg'], { migrate: 'touch dump.txt; echo first; exit 1', 'db:push': 'echo second; exit 1' });
-    execFileSync('git', ['init', '-q'], { cwd: workingDirectory() });
-    const { stdout, stderr } = await barksim(['init']);
-    expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
-    expect(stderr).toContain('have written dump.txt.');
-  },
-);
+it('shows the error of each migration, and asks for no recording', SLOW, async (context) => {
+  needPostgres(context);
+  writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1', 'db:push': 'echo second; exit 1' });
+  const { stdout } = await barksim(['init', '--yes']);
+  expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
+});
 
 it('names a recorded request that does not replay', SLOW, async () => {
   writeService("require('express')().post('/orders', (_, response) => response.end()).listen(4000);", ['express']);

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../test-kit.ts';
 import { firstTestOf } from '../src/init/first-test.ts';
+import type { Consent } from '../src/init/consent.ts';
 import { placeTest } from '../src/init/place-test.ts';
 import type { UserProject } from '../src/init/user-project.ts';
 import { installPackages } from './support/install-packages.ts';
@@ -19,7 +20,7 @@ describe('init', () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     installPackages();
     const stdout = expect.stringContaining('npx vitest run sim/counter.test.ts');
-    expect(await barksim(['init'])).toMatchObject({ status: 0, stdout, stderr: '' });
+    expect(await barksim(['init', '--yes'])).toMatchObject({ status: 0, stdout });
     const test = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', 'sim'], {
       cwd: workingDirectory(),
       encoding: 'utf8',
@@ -147,7 +148,7 @@ describe('the first test', () => {
     fs.writeFileSync(at('package.json'), '{"scripts":{"test":"vitest --config missing.js"}}');
     fs.mkdirSync(at('tests'));
     for (const name of ['setup.js', 'orders.test.js']) fs.writeFileSync(at(`tests/${name}`), '');
-    const { stdout } = await barksim(['init', '--example']);
+    const { stdout } = await barksim(['init', '--example', '--yes']);
     expect(stdout).toContain('tests/barksim-counter.test.js');
     expect(stdout).toContain('fails, so check');
     expect(stdout).not.toContain('runs the test');
@@ -166,7 +167,7 @@ describe('the first test', () => {
       agent: 'npm',
     };
     const scenario = { name: 'counter', file: 'sim/counter.sim.ts', claim: 'it counts', seeds: 200 };
-    expect(await placeTest(project as UserProject, scenario)).toMatchObject({ file, isMatched });
+    expect(await placeTest(project as UserProject, scenario, {} as Consent)).toMatchObject({ file, isMatched });
     expect(filesIn('.')).toEqual([]);
   });
 

@@ -1,9 +1,12 @@
 /** `barksim record` with a temporary MySQL or MongoDB. */
+import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needMongo, needMysql } from '../../servers/test/installed-servers.ts';
+import { replaceFile } from '../src/record/saved-files.ts';
 import { createProject, read, record, write, writeScenario } from './record/project.ts';
 import { linkPackages } from './support/install-packages.ts';
+import { workingDirectory } from './support/spawn-barksim.ts';
 
 const SCHEMA = `
   create table customers (
@@ -61,7 +64,8 @@ it('saves the rows that tests write to their own database of MySQL, so that they
 it('saves the documents that tests write to their own database of MongoDB, and respects unique indexes', async (context) => {
   needMongo(context);
   write('first.json', '{ "customers": [{ "name": "migrated" }] }');
-  write('sim/service.documents.json', '{ "customers": [{ "name": "of an earlier recording" }] }');
+  const earlier = '{\n"customers": [{ "name": "of an earlier recording" }] }';
+  replaceFile(path.join(workingDirectory(), 'sim/service.documents.json'), earlier);
   writeScenario(
     "db: mongoServer({ user: 'ann', password: 'secret', documents: ['first.json', 'sim/service.documents.json'] })",
   );

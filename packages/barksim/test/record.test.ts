@@ -1,12 +1,11 @@
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
-import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
-import { withDatabaseCopies } from '../src/record/database-files.ts';
+import { checkReplaceable, replaceFile } from '../src/record/saved-files.ts';
 import { describeMail } from '../src/record/session-text.ts';
 import { createProject, read, readEntries, record, write } from './record/project.ts';
 import { filesIn, workingDirectory } from './support/spawn-barksim.ts';
@@ -14,8 +13,6 @@ import { filesIn, workingDirectory } from './support/spawn-barksim.ts';
 // The tools of the real servers include the compiler of the library that confines the command.
 beforeEach((context) => void needPostgres(context));
 beforeEach(createProject);
-
-const DATABASE = 'SQLite format 3\0 with rows';
 
 function sign(key: string): string {
   const content = [{ alg: 'HS256' }, { sub: key.length }]
@@ -94,7 +91,8 @@ describe('barksim record', () => {
     const unix = net.createServer(onConnection).listen(path.join(workingDirectory(), 'docker.sock'));
     await once(unix, 'listening');
     const { port } = tcp.address() as net.AddressInfo;
-    write('sim/service.har', 'earlier');
+    replaceFile(path.join(workingDirectory(), 'sim/service.har'), '{\n  "log": 1\n}\n');
+    const earlier = read('sim/service.har');
     write(
       'reset.cjs',
       `for (const to of [[${port}, '127.0.0.1'], ['docker.sock']]) require('net').connect(...to).on('error', () => console.log('no way'));`,
@@ -107,30 +105,21 @@ describe('barksim record', () => {
     expect(stdout.match(/no way/g)).toHaveLength(6);
     expect(onConnection).not.toHaveBeenCalled();
     expect(stdout).toContain(`refused connections to port ${port}.`);
-    expect([status, read('sim/service.har')]).toEqual([4, 'earlier']);
+    expect([status, read('sim/service.har')]).toEqual([4, earlier]);
   });
 
-  it('gives the command copies of SQLite databases, even of those that no variable names', async () => {
-    write('sim/.data', DATABASE);
-    const { stdout } = await record(`
-      import fs from 'node:fs';
-      console.log(fs.readFileSync('sim/.data', 'utf8'));
-      fs.copyFileSync('sim/.data', 'created.db');
-      for (const file of ['sim/.data', 'sim/.data-wal']) fs.writeFileSync(file, 'reset');`);
-    expect(stdout).toContain(DATABASE);
-    expect(read('sim/.data')).toBe(DATABASE);
-    expect([...filesIn('.'), ...filesIn('sim')].join()).not.toMatch(/originals|-wal|created/);
-  });
-
-  it('moves no database that is in use, and replaces no original that a killed recording has left', async () => {
-    const directory = workingDirectory();
-    const protect = () =>
-      withDatabaseCopies({ directory, settings: {}, sharedSettings: {}, servers: [] }, async () => {});
-    write('shop.db', DATABASE);
-    const descriptor = fs.openSync(path.join(directory, 'shop.db'), 'r');
-    await expect(protect()).rejects.toThrow('uses your database');
-    fs.closeSync(descriptor);
-    fs.mkdirSync(path.join(directory, '.barksim-originals'));
-    await expect(protect()).rejects.toThrow('move them back');
+  it.each([
+    ['service.har', '{\n  "log": 1\n}\n'],
+    ['service.documents.json', '{}\n'],
+    ['service.sql', 'insert into item values (1);\n'],
+  ])('replaces %s only if it has written it, and nobody has edited it', (name, text) => {
+    const file = path.join(workingDirectory(), name);
+    replaceFile(file, text);
+    if (!name.endsWith('.sql')) expect(JSON.parse(read(name))).toMatchObject(JSON.parse(text));
+    expect(() => checkReplaceable([file])).not.toThrow();
+    for (const own of [`${read(name)} `, text]) {
+      write(name, own);
+      expect(() => checkReplaceable([file])).toThrow('rename or delete it');
+    }
   });
 });

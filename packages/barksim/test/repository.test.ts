@@ -99,9 +99,11 @@ it.each([
 
 it.each([
   [{ 'migration:revert': 'a', 'migration:run': 'b', seed: 'c' }, 'npm run migration:run && npm run seed'],
-  [{ orm: 'env-cmd ts-node cli.js', 'db:migrate': 'npm run orm -- up' }, 'ts-node cli.js up'],
+  [{ orm: 'env-cmd ts-node cli.js', 'db:migrate': 'npm run orm -- up' }, 'npm run db:migrate'],
   [{ migrateDown: 'a', migrateToLatest: 'node dist/up.js', build: 'tsc' }, 'npm run build && npm run migrateToLatest'],
-  [{ migrate: 'prisma migrate dev', 'db:setup': 'docker compose up' }, 'prisma/migrations'],
+  [{ migrate: 'node --env-file=.env up.js || rm -rf backups' }, 'npm run migrate'],
+  [{ migrate$HOME: 'a' }, 'npm run migrate\\$HOME'],
+  [{ 'migration:generate': 'a' }, 'prisma/migrations'],
 ])('finds the schema among the scripts %j', (scripts, source) => {
   const service = packageWith({ scripts }, 'prisma/migrations/1/migration.sql');
   const [schema] = findSchemas(service, service, []);
@@ -116,6 +118,13 @@ it.each([
   const service = packageWith({ dependencies }, ...files);
   const [schema] = findSchemas(service, service, []);
   expect(schema?.migrate?.command ?? schema?.sql?.[0]).toContain(source);
+});
+
+it('lists the hooks of a script, and the scripts that it calls', () => {
+  const scripts = { premigrate: 'a', migrate: 'yarn orm up', orm: 'run-s db:*', 'db:a': 'b', postorm: 'c', lint: 'd' };
+  const service = packageWith({ scripts });
+  const [command] = findSchemas(service, service, [])[0]!.commands!;
+  expect(command!.scripts.map(([name]) => name)).toEqual(['premigrate', 'migrate', 'orm', 'postorm', 'db:a']);
 });
 
 it('gives MongoDB its own seeds, even without a migration, and no SQL files', () => {

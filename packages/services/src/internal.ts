@@ -4,6 +4,7 @@ export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from '
 export type { DeviceHost, ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { confirmsWrite, STAND_IN_PREFIX } from './recording/exchange.ts';
+export { allowingMissingRecordings } from './recording/recorded-requests.ts';
 export { isWrite, isWriteRoute } from './recording/routes.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/databases.ts';

@@ -5,11 +5,11 @@ import { printable, wrapped } from '@barksim/debugger';
 import { findProject, findUpwards } from '../config/project.ts';
 import { findScenarioFiles, loadScenarioFiles } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { Consent } from '../init/consent.ts';
 import type { Finding } from '../init/examine-service.ts';
 import { systemPackagesOf } from '../init/find-servers.ts';
 import type { TestedScenario } from '../init/first-test.ts';
-import { placeTest } from '../init/place-test.ts';
-import { removeTrialFiles, stateOf, writeFiles, type Files } from '../init/project-files.ts';
+import { stateOf, writeFiles, type Files } from '../init/project-files.ts';
 import { findRecording, linesToAdd } from '../init/recording.ts';
 import type { SystemPackage } from '../init/server-kinds.ts';
 import { findServices } from '../init/start-command.ts';
@@ -40,11 +40,17 @@ const VERDICTS = {
 export const initCommand: Command = defineCommand({
   options: {
     example: { type: 'boolean', describe: 'Write a small example, instead of a scenario for your service' },
+    yes: { type: 'boolean', describe: 'Run the scripts that init shows, without asking' },
     devcontainer: { type: 'boolean', describe: 'Write only a dev container file, with PostgreSQL and Redis' },
   },
-  examples: [['barksim init --devcontainer', 'Prepare for real servers on macOS or Windows']],
-  execute: (context, { devcontainer, example }) =>
-    devcontainer === true ? initContainer(context) : init(context, example === true),
+  examples: [
+    ['barksim init --yes', 'Run your migrations without a question, as in CI'],
+    ['barksim init --devcontainer', 'Prepare for real servers on macOS or Windows'],
+  ],
+  execute: (context, { devcontainer, example, yes }) =>
+    devcontainer === true
+      ? initContainer(context)
+      : init(context, new Consent(context.terminal, yes === true), example === true),
 });
 
 async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> {
@@ -63,17 +69,16 @@ async function initContainer({ terminal }: CommandContext): Promise<ExitStatus> 
   return EXIT.pass;
 }
 
-async function init({ terminal }: CommandContext, wantsExample: boolean): Promise<ExitStatus> {
+async function init({ terminal }: CommandContext, consent: Consent, wantsExample: boolean): Promise<ExitStatus> {
   const project = await examineProject();
-  for (const { directory } of [project, ...findServices(project)]) removeTrialFiles(directory);
-  if (wantsExample) return initExample(terminal, project);
+  if (wantsExample) return initExample(terminal, project, consent);
   const files = await findScenarioFiles(await findProject(project.directory));
   // A file in TypeScript outside of `src` would change the layout of the project's build.
   const usual = path.join(project.directory, 'sim/service.sim.mjs');
   const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
   if (earlier === undefined && files.length > 0) return initWorkflow(terminal, project, files);
-  if (earlier === undefined && isEmpty(project)) return initExample(terminal, project);
-  return initService(terminal, project, earlier ?? usual);
+  if (earlier === undefined && isEmpty(project)) return initExample(terminal, project, consent);
+  return initService(terminal, project, consent, earlier ?? usual);
 }
 
 async function initWorkflow(terminal: Terminal, project: UserProject, files: readonly string[]): Promise<ExitStatus> {
@@ -89,10 +94,10 @@ async function initWorkflow(terminal: Terminal, project: UserProject, files: rea
   return EXIT.pass;
 }
 
-function initExample(terminal: Terminal, project: UserProject): Promise<ExitStatus> {
+function initExample(terminal: Terminal, project: UserProject, consent: Consent): Promise<ExitStatus> {
   const file = `sim/counter.sim.${project.extension}`;
   const text = readTemplate(`counter.sim.${project.isTypeScript ? 'ts' : 'js'}`);
-  return addTest(terminal, project, {
+  return addTest(terminal, project, consent, {
     scenario: { name: 'counter', file, claim: 'the counter is linearizable', seeds: 200 },
     files: { [path.join(project.directory, file)]: text },
     systemPackages: [],
@@ -103,7 +108,12 @@ function initExample(terminal: Terminal, project: UserProject): Promise<ExitStat
   });
 }
 
-async function initService(terminal: Terminal, project: UserProject, file: string): Promise<ExitStatus> {
+async function initService(
+  terminal: Terminal,
+  project: UserProject,
+  consent: Consent,
+  file: string,
+): Promise<ExitStatus> {
   const [service, ...others] = findServices(project);
   const isEdited = ['edited', 'foreign'].includes(stateOf(file));
   if (service === undefined && !isEdited) {
@@ -119,12 +129,15 @@ async function initService(terminal: Terminal, project: UserProject, file: strin
   if (others.length > 0)
     tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
   const { examineScenario, examineService } = await import('../init/examine-service.ts');
-  const finding = await (isEdited ? examineScenario : examineService)(project, service ?? project, file, tell);
+  if (stateOf(file) === 'unedited') consent.recall(fs.readFileSync(file, 'utf8'));
+  const examine = isEdited ? examineScenario : examineService;
+  const finding = await examine({ project, service: service ?? project, file, consent, tell });
   printFinding(terminal, finding);
+  printRefusals(terminal, project, consent);
   adviseOnRecording(terminal, project, isEdited ? [file] : []);
   print(terminal, '');
   if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
-  return addTest(terminal, project, {
+  return addTest(terminal, project, consent, {
     ...finding,
     scenario: {
       name: finding.name,
@@ -144,6 +157,16 @@ function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding
   if (lines.length > 0)
     print(terminal, `\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
   for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
+}
+
+/** Names the commands that have been refused since the last call. */
+function printRefusals(terminal: Terminal, project: UserProject, consent: Consent): void {
+  const lines = consent.takeRefused().map((line) => `\`${line}\``);
+  if (lines.length === 0) return;
+  const advice = consent.canAsk
+    ? `. If you change your mind, run \`${barksimLine(project, 'init')}\` again.`
+    : `, because it has no terminal in which to ask you. To allow that, run \`${barksimLine(project, 'init --yes')}\`.`;
+  printParagraph(terminal, `\`init\` did not run ${lines.join(', ')}${advice}`);
 }
 
 /** Writes neither a test nor a workflow, because they would test nothing, or fail. */
@@ -197,10 +220,16 @@ interface WorkingScenario extends Pick<Finding, 'files' | 'systemPackages'> {
 }
 
 /** Writes the files of a scenario, with its test and its workflow. */
-async function addTest(terminal: Terminal, project: UserProject, working: WorkingScenario): Promise<ExitStatus> {
+async function addTest(
+  terminal: Terminal,
+  project: UserProject,
+  consent: Consent,
+  working: WorkingScenario,
+): Promise<ExitStatus> {
   const { directory } = project;
   const { scenario, files, systemPackages, hint } = working;
-  const test = await placeTest(project, scenario);
+  const { placeTest } = await import('../init/place-test.ts');
+  const test = await placeTest(project, scenario, consent);
   const workflow = await workflowFile(project, [scenario.name], systemPackages);
   writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
   warnAboutInstallation(terminal, project);
@@ -208,8 +237,13 @@ async function addTest(terminal: Terminal, project: UserProject, working: Workin
     printError(terminal, `\nbarksim: the config file does not match ${scenario.file}: add it to \`scenarios\``);
     return EXIT.usage;
   }
-  if (test.isMatched === undefined)
-    printParagraph(terminal, `\`${test.listCommand}\` fails, so check that your test runner matches ${test.file}.`);
+  if (test.isMatched === undefined) {
+    const problem = consent.takeRefused().length > 0 ? 'was not allowed to run' : 'fails';
+    printParagraph(
+      terminal,
+      `\`${test.listCommand}\` ${problem}, so check that your test runner matches ${test.file}.`,
+    );
+  }
   if (test.isMatched === false)
     print(terminal, `\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
   const seeds: Hint = [

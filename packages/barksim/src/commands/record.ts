@@ -1,7 +1,7 @@
 /** `barksim record`: saves the requests that a service gets while a command runs, and the rows that its tests insert. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { confirmsWrite, isWrite } from '@barksim/services/internal';
+import { allowingMissingRecordings, confirmsWrite, isWrite } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { graphQlOperation } from '@barksim/wire';
 import { findProject } from '../config/project.ts';
@@ -12,9 +12,9 @@ import { counted } from '../output/numbers.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
 import { CredentialMask } from '../record/credentials.ts';
-import { withDatabaseCopies } from '../record/database-files.ts';
 import type { Exchange } from '../record/exchanges.ts';
 import { formatHar, requestOf, responseOf } from '../record/har.ts';
+import { checkReplaceable, replaceFile } from '../record/saved-files.ts';
 import { describeGaps, describeMail, NO_REQUESTS, NO_WRITES, ONLY_REDIRECTS } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
 import { surroundingsOf, type Surroundings } from '../record/surroundings.ts';
@@ -29,7 +29,7 @@ interface Files {
   readonly documents: string;
 }
 
-const SQL_HEADER = '-- Written by `barksim record`: the rows that were inserted outside of any request.';
+const SQL_HEADER = '-- The rows that were inserted outside of any request.';
 const ROW_FILES = { sql: { header: `${SQL_HEADER}\n`, noun: 'row' }, documents: { header: '', noun: 'document' } };
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
@@ -54,23 +54,22 @@ export const recordCommand: Command = defineCommand({
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
     if (process.platform !== 'linux')
       throw new UsageError(
-        'only on Linux can barksim keep a command away from your databases. Use a dev container: `npx barksim init --devcontainer` writes its file',
+        'only on Linux can barksim keep a command away from your files and databases. Use a dev container: `npx barksim init --devcontainer` writes its file',
       );
     const { scenario, files } = await findTarget(catalog.directory, args.scenario ?? 'service');
     const surroundings = surroundingsOf(scenario);
-    checkFiles(files);
+    checkWritable('the recording', files.har);
+    checkReplaceable(Object.values(files));
     printError(terminal, 'Recording until the command ends, or until you press Ctrl-C.');
     return withSignals(async (interruption) => {
-      const session = await withDatabaseCopies(surroundings, () =>
-        recordSession(
-          {
-            ...surroundings,
-            command,
-            rowsFiles: [files.sql, files.documents],
-            onMail: (mail) => printError(terminal, describeMail(mail)),
-          },
-          interruption,
-        ),
+      const session = await recordSession(
+        {
+          ...surroundings,
+          command,
+          rowsFiles: [files.sql, files.documents],
+          onMail: (mail) => printError(terminal, describeMail(mail)),
+        },
+        interruption,
       );
       return report(terminal, session, surroundings, files);
     });
@@ -78,7 +77,7 @@ export const recordCommand: Command = defineCommand({
 });
 
 async function findTarget(directory: string, name: string): Promise<{ scenario: Scenario; files: Files }> {
-  const loaded = await loadScenarioFiles(await findProject(directory), name);
+  const loaded = await allowingMissingRecordings(async () => loadScenarioFiles(await findProject(directory), name));
   for (const { file, scenarios } of loaded) {
     const scenario = scenarios.find((each) => each.name === name);
     const stem = path.join(path.dirname(file), path.basename(name));
@@ -87,12 +86,6 @@ async function findTarget(directory: string, name: string): Promise<{ scenario: 
   }
   const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
   throw unknownName('scenario', name, names, 'run `barksim init` first, or name another one with --scenario');
-}
-
-function checkFiles({ har, sql }: Files): void {
-  checkWritable('the recording', har);
-  if (fs.existsSync(sql) && !fs.readFileSync(sql, 'utf8').startsWith(SQL_HEADER))
-    throw new UsageError(`the recording would replace your own file ${path.relative('', sql)}: rename it`);
 }
 
 /** Unlike `untilInterrupted`, this outlasts any number of signals. Ctrl-C is a normal end here, and npx repeats it. */
@@ -141,6 +134,8 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
   const writes = exchanges.filter(hasWritten);
   const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
   const lines = [`Wrote ${path.relative('', files.har)}: ${requests}.`];
+  // The user may have edited one meanwhile.
+  checkReplaceable(Object.values(files));
   replaceFile(
     files.har,
     formatHar(exchanges, mails, (text) => mask.apply(text)),
@@ -167,15 +162,4 @@ function isRedirectedWrite(exchange: Exchange): boolean {
 
 function isWriteRequest(exchange: Exchange): boolean {
   return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString()));
-}
-
-/** Keeps the earlier content if the disk is full. */
-function replaceFile(file: string, text: string): void {
-  const unfinished = `${file}.${process.pid}`;
-  try {
-    fs.writeFileSync(unfinished, text);
-    fs.renameSync(unfinished, file);
-  } finally {
-    fs.rmSync(unfinished, { force: true });
-  }
 }

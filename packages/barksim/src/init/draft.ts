@@ -3,8 +3,10 @@ import { isIP } from 'node:net';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
+import type { ProjectCopy } from '@barksim/servers/internal';
 import type { Package } from '../repository/packages.ts';
 import { readConfigTemplates, type Variables } from '../repository/settings.ts';
+import type { ProjectCommand } from './consent.ts';
 import type { Schema } from './find-schema.ts';
 import {
   databasesOf,
@@ -25,6 +27,8 @@ import { findMissingTable, lacksModule, type Connection, type Login, type Trial 
 export interface Draft {
   /** Absolute path of the project that gets the scenario. */
   readonly base: string;
+  /** Has the files of the trials. */
+  readonly copy: ProjectCopy;
   readonly service: Package;
   readonly start: StartCommand;
   readonly env: Variables;
@@ -34,6 +38,8 @@ export interface Draft {
   readonly schema: Schema;
   /** The arguments of Node.js for each command that creates tables of SQLite, on the simulated disk. */
   readonly sqliteCommands?: readonly (readonly string[])[];
+  /** The commands of the schema, for which `init` asks before it uses the draft. */
+  readonly allowed?: readonly ProjectCommand[] | undefined;
   readonly stubs: readonly Address[];
   /** The texts of the files that the service misses, by path. That of a folder ends with a slash. */
   readonly files?: Readonly<Record<string, string>>;
@@ -44,14 +50,19 @@ const CREDENTIAL = /SECRET(?!.*_FILE$)|(?:KEY|TOKEN|_ID|_SID|REGION)$/;
 const WEB_PORTS = [80, 443];
 const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
 
-export function firstDraft(base: string, service: Package, start: StartCommand, settings: Variables): Draft {
+export function firstDraft(
+  place: Pick<Draft, 'base' | 'copy' | 'service'>,
+  start: StartCommand,
+  settings: Variables,
+): Draft {
+  const { service } = place;
   const ofScript = Object.entries(start.env).filter(([, value]) => !value.includes('$'));
   const { NODE_OPTIONS: _, ...givenEnv } = { ...settings, ...Object.fromEntries(ofScript) };
   const kinds = expectKinds(service, givenEnv);
   const main = kinds.find(isDatabase);
   const env = withoutPlaceholders(givenEnv, main);
   const serversOf = (variables: Variables): Server[] => kinds.map((kind) => expectServer(kind, variables, main));
-  const draft = { base, service, start, env, givenEnv, servers: serversOf(env), schema: {}, stubs: [] };
+  const draft = { ...place, start, env, givenEnv, servers: serversOf(env), schema: {}, stubs: [] };
   const isOpen = (name: string): boolean =>
     env[name] === '' ? isEssential(name, main) : main !== undefined && selectsOtherDatabase(name, env[name]!, main);
   const filled = withSamples(draft, Object.keys(env).filter(isOpen));

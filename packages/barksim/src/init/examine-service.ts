@@ -1,12 +1,14 @@
 /** Works out the scenario of a service, and says how far it gets. */
 import path from 'node:path';
+import { ProjectCopy } from '@barksim/servers/internal';
 import { isWriteRoute } from '@barksim/services/internal';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
+import type { Consent } from './consent.ts';
 import { firstDraft, lackingFor } from './draft.ts';
 import { findSchemas } from './find-schema.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
-import { listChangedFiles, signed, type Files } from './project-files.ts';
+import { signed, type Files } from './project-files.ts';
 import { findRecording } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
@@ -37,29 +39,39 @@ const MAX_STEPS = 12;
 const DOCUMENTATION = /\b(?:swagger|openapi|documentation|docs)\b/;
 const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
 
-/** `file` is the absolute path of the scenario. `tell` gets the progress. */
-export async function examineService(
-  project: Package,
-  service: Package,
-  file: string,
-  tell: (text: string) => void,
+export interface Examination {
+  readonly project: Package;
+  readonly service: Package;
+  /** The absolute path of the scenario. */
+  readonly file: string;
+  readonly consent: Consent;
+  /** Gets the progress. */
+  readonly tell: (text: string) => void;
+}
+
+export async function examineService(examination: Examination): Promise<Finding> {
+  const copy = new ProjectCopy([examination.service.directory, examination.project.directory]);
+  return examineWith(copy, examination).finally(() => copy.remove());
+}
+
+async function examineWith(
+  copy: ProjectCopy,
+  { project, service, file, consent, tell }: Examination,
 ): Promise<Finding> {
   for (const sentence of describeLacking(service)) tell(sentence);
   const settings = readSettings(service.directory);
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
-  const drafts = starts.map((start) => firstDraft(project.directory, service, start, settings.env));
-  const changedBefore = listChangedFiles(project.directory);
+  const drafts = starts.map((start) => firstDraft({ base: project.directory, copy, service }, start, settings.env));
   const boot = await tryService(
     drafts,
     (database) => findSchemas(service, project, settings.initialSql, database),
+    consent,
     tell,
   );
   const workload = workloadOf(boot);
   const mayWrite = boot.trial.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
   const attempt = mayWrite ? { ...boot, ...(await complete(boot.draft, workload)) } : boot;
   const { draft, trial } = attempt;
-  const changed = listChangedFiles(project.directory).filter((each) => !changedBefore.includes(each));
-  if (changed.length > 0) tell(`The commands of your project have written ${changed.join(', ')}. See \`git status\`.`);
   const state = stateOf(trial, lacksTables(attempt));
   const openPoints = listOpenPoints(attempt, workload);
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
@@ -67,7 +79,7 @@ export async function examineService(
   return {
     name: trial.report?.scenario ?? 'service',
     state,
-    files: { [file]: signed(scenarioText(draft, workload, openPoints)), ...supportFiles(draft) },
+    files: { [file]: signed(scenarioText(draft, { workload, openPoints })), ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
     // A migration can read `.env`, so its output stays out of the scenario.
     openPoints: [...openPoints, ...describeSchemaErrors(attempt), ...listWarnings(trial)],
@@ -80,7 +92,7 @@ export async function examineService(
 }
 
 /** Tries a scenario that the user has edited. */
-export async function examineScenario(project: Package, service: Package, file: string): Promise<Finding> {
+export async function examineScenario({ project, service, file }: Examination): Promise<Finding> {
   const trial = await tryFile(project.directory, file);
   const state = stateOf(trial, findMissingTable(trial) !== undefined);
   return {

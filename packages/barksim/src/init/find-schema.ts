@@ -1,17 +1,23 @@
-/** Finds the ways in which a project may create its tables. barksim keeps each command away from real databases. */
+/** Finds the ways in which a project may create its tables. A script runs whole, through `npm run`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { quote } from 'shell-quote';
 import type { Migration } from '@barksim/servers';
 import { findFiles, relativePath, withSiblings, type Package } from '../repository/packages.ts';
-import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
+import { commandsOf, scriptsRunBy } from '../repository/scripts.ts';
+import type { ProjectCommand } from './consent.ts';
 import type { DatabaseKind } from './server-kinds.ts';
 
-/** Options of a database server. */
+/** `migrate` and `sql` are options of a database server. */
 export interface Schema {
   readonly migrate?: Migration;
   readonly sql?: readonly string[];
+  /** The commands of `migrate`, which the user has to allow. */
+  readonly commands?: readonly ProjectCommand[];
 }
+
+/** Commands that run one after another, until one fails. */
+type Sequence = readonly ProjectCommand[];
 
 /** Names of scripts, the likeliest first. */
 const MIGRATES = [
@@ -25,9 +31,6 @@ const OTHER_PURPOSE =
   /\b(?:gen|generate|create|make|new|add|revert|undo|down|rollback|redo|drop|reset|status|show|list|check|studio|start|watch|docker)\b/;
 const FOR_ANOTHER_USE = /prod|stag|test|e2e/;
 const FOR_DOCUMENTS = /mongo|document/;
-/** `init` runs no script with such a command, because it changes the repository or the machine. */
-const HAS_SIDE_EFFECTS =
-  /^(?:docker|podman|sudo|git\b)|^(?:install|ci|i)\b|migrate dev|drizzle-kit generate|migration:(?:generate|create)/;
 /** For a project that has the tool, but no script. */
 const TOOL_COMMANDS = {
   knex: 'knex migrate:latest',
@@ -64,14 +67,14 @@ export function findSchemas(
   const owners = [...withSiblings(service), ...(base.directory === service.directory ? [] : [base])];
   const ofFiles = (files: readonly string[]): Schema[] =>
     files.length === 0 ? [] : [{ sql: files.map((file) => relativePath(base.directory, file)) }];
-  const ofCommands = (list: (owner: Package) => string[]): Schema[] =>
-    owners.flatMap((owner) => list(owner).map((command) => migrationOf(owner, command, base.directory)));
-  if (database?.rowsOption === 'documents') return ofCommands(documentLines);
+  const ofCommands = (list: (owner: Package) => Sequence[]): Schema[] =>
+    owners.flatMap((owner) => list(owner).map((commands) => migrationOf(owner, commands, base.directory)));
+  if (database?.rowsOption === 'documents') return ofCommands(documentSequences);
   return [
-    ...ofCommands((owner) => withSeeds(owner, scriptLines(owner))),
+    ...ofCommands((owner) => withSeeds(owner, scriptSequences(owner))),
     ...owners.map(findSqitchChanges).flatMap(ofFiles),
     ...ofFiles(owners.flatMap(findSqlMigrations).slice(0, 1)),
-    ...ofCommands((owner) => withSeeds(owner, toolLines(owner))),
+    ...ofCommands((owner) => withSeeds(owner, toolSequences(owner))),
     ...ofFiles(owners.flatMap(findOtherSql).slice(0, 1)),
     ...ofFiles(initialSql),
   ];
@@ -87,46 +90,52 @@ export function variablesOf({ inputs }: Migration, base: string): string[] {
   return text.match(/(?<=\benv(?:\.|\[['"])|\bget\w*(?:<\w+>)?\(['"])[A-Z][A-Z\d_]+\b(?!\W{0,3}(?:\|\||\?\?))/g) ?? [];
 }
 
-function scriptLines(owner: Package): string[] {
+function scriptSequences(owner: Package): Sequence[] {
   return findScripts(owner, MIGRATES)
     .slice(0, MAX_SCRIPTS)
-    .map((name) =>
-      [...(needsBuild(owner, name) ? ['build'] : []), name].map((each) => lineOf(owner, each)).join(' && '),
-    );
+    .map((name) => [...(needsBuild(owner, name) ? ['build'] : []), name].map((each) => scriptCommand(owner, each)));
 }
 
 /** A database of documents needs no migration, so its seeds also run alone. */
-function documentLines(owner: Package): string[] {
-  const choose = (patterns: readonly RegExp[]): string[] => {
+function documentSequences(owner: Package): Sequence[] {
+  const choose = (patterns: readonly RegExp[]): ProjectCommand[] => {
     const names = findScripts(owner, patterns);
     const name = names.find((each) => FOR_DOCUMENTS.test(each)) ?? names[0];
-    return name === undefined ? [] : [lineOf(owner, name)];
+    return name === undefined ? [] : [scriptCommand(owner, name)];
   };
   const migration = [...choose(MIGRATES), ...installed(owner, DOCUMENT_TOOL_COMMANDS)].slice(0, 1);
-  const parts = [...new Set([...migration, ...choose(SEEDS)])];
-  return parts.length > 1 ? [parts.join(' && '), ...parts] : parts;
+  const parts = [...migration, ...choose(SEEDS).filter(({ line }) => line !== migration[0]?.line)];
+  return [...(parts.length > 1 ? [parts] : []), ...parts.map((part) => [part])];
 }
 
 /** Whether a script starts with a file that the script `build` makes. */
 function needsBuild(owner: Package, script: string): boolean {
-  const usesBuild = withHooks(owner, script)[0]?.words.some((word) => /(?:^|=)(?:\.\/)?(?:dist|build)\//.test(word));
-  return usesBuild === true && findScripts(owner, [/^build$/]).length > 0;
+  const [first] = [`pre${script}`, script].flatMap((name) => commandsOf(owner, name));
+  return (
+    'build' in owner.scripts && first?.words.some((word) => /(?:^|=)(?:\.\/)?(?:dist|build)\//.test(word)) === true
+  );
 }
 
-/** Returns each line with the command that inserts the first rows, and then without it. */
-function withSeeds(owner: Package, lines: readonly string[]): string[] {
+/** Returns each sequence with the command that inserts the first rows, and then without it. */
+function withSeeds(owner: Package, sequences: readonly Sequence[]): Sequence[] {
   const scripts = findScripts(owner, SEEDS).filter((name) => !/migrat/.test(name));
   const hasFiles = findFiles(owner.directory, ['**/{seeds,seeders}/*.*', NO_SOURCES]).length > 0;
-  const [seed] = [...scripts.map((name) => lineOf(owner, name)), ...(hasFiles ? installed(owner, TOOL_SEEDS) : [])];
-  return lines.flatMap((line) => (seed === undefined ? [line] : [`${line} && ${seed}`, line]));
+  const [seed] = [
+    ...scripts.map((name) => scriptCommand(owner, name)),
+    ...(hasFiles ? installed(owner, TOOL_SEEDS) : []),
+  ];
+  return sequences.flatMap((each) => (seed === undefined ? [each] : [[...each, seed], each]));
 }
 
-function installed({ packages }: Package, linesByPackage: Readonly<Record<string, string>>): string[] {
-  return Object.entries(linesByPackage).flatMap(([name, line]) => (name in packages ? [line] : []));
+function installed(owner: Package, linesByPackage: Readonly<Record<string, string>>): ProjectCommand[] {
+  return Object.entries(linesByPackage).flatMap(([name, line]) =>
+    name in owner.packages ? toolCommand(owner, line) : [],
+  );
 }
 
-function toolLines(owner: Package): string[] {
-  return [...installed(owner, TOOL_COMMANDS), ...('typeorm' in owner.packages ? typeOrmLines(owner) : [])];
+function toolSequences(owner: Package): Sequence[] {
+  const ofTypeOrm = 'typeorm' in owner.packages ? typeOrmLines(owner).map((line) => toolCommand(owner, line)) : [];
+  return [...installed(owner, TOOL_COMMANDS), ...ofTypeOrm].map((command) => [command]);
 }
 
 /** TypeORM needs the file of its data source. Before 0.3, it takes its settings from `ormconfig` or from variables. */
@@ -144,43 +153,36 @@ function findScripts(owner: Package, patterns: readonly RegExp[]): string[] {
   const names = Object.keys(owner.scripts)
     .filter(
       (name) =>
-        !OTHER_PURPOSE.test(name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()) && !/^(?:pre|post(?!gres))/.test(name),
+        !OTHER_PURPOSE.test(name.replaceAll(/_|(?=[A-Z])/g, ' ').toLowerCase()) &&
+        !/^(?:-|pre|post(?!gres))/.test(name),
     )
-    .filter((name) => !withHooks(owner, name).some(({ words }) => HAS_SIDE_EFFECTS.test(words.join(' '))))
     .sort((left, right) => left.length - right.length);
   const found = [...new Set(patterns.flatMap((pattern) => names.filter((name) => pattern.test(name))))];
   const isUnlikely = (name: string): boolean => FOR_ANOTHER_USE.test(name) || FOR_DOCUMENTS.test(name);
   return found.sort((left, right) => Number(isUnlikely(left)) - Number(isUnlikely(right)));
 }
 
-function withHooks(owner: Package, script: string): ScriptCommand[] {
-  return [`pre${script}`, script, `post${script}`].flatMap((name) => commandsOf(owner, name));
+function scriptCommand(owner: Package, script: string): ProjectCommand {
+  const scripts = scriptsRunBy(owner, script).map((name) => [name, owner.scripts[name]!] as const);
+  return { line: `npm run ${quoted(script)}`, directory: owner.directory, scripts };
 }
 
-/** Spells out a script that loads `.env`, which may be missing, or that calls a package manager, which may need the network. */
-function lineOf(owner: Package, script: string): string {
-  const commands = withHooks(owner, script);
-  const isPlain =
-    !commands.some(({ loadsEnvFile }) => loadsEnvFile) && !/\b(?:pnpm|yarn)\b/.test(owner.scripts[script]!);
-  if (isPlain) return `npm run ${quoted(script)}`;
-  const lines = commands.map(({ env, words }) => [
-    ...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`),
-    ...words.map(quoted),
-  ]);
-  return lines.map((words) => words.join(' ')).join(' && ');
+function toolCommand({ directory }: Package, line: string): ProjectCommand {
+  return { line, directory, scripts: [] };
 }
 
 function quoted(word: string): string {
-  return /^[\w@:=./$-]+$/.test(word) ? word : quote([word]);
+  return /^[\w@:=./-]+$/.test(word) ? word : quote([word]);
 }
 
-function migrationOf({ directory }: Package, line: string, base: string): Schema {
+function migrationOf({ directory }: Package, commands: Sequence, base: string): Schema {
   const folder = relativePath(base, directory);
   const places = findFiles(directory, [...SCHEMA_FILES, NO_SOURCES])
     .map(schemaFolderOf)
     .filter((place) => !isDumpOfMigrations(path.join(directory, place)));
   const inputs = [...new Set(['package.json', ...places])].map((place) => path.posix.join(folder, place));
-  return { migrate: { command: line, ...(folder !== '' && { cwd: folder }), inputs } };
+  const command = commands.map(({ line }) => line).join(' && ');
+  return { migrate: { command, ...(folder !== '' && { cwd: folder }), inputs }, commands };
 }
 
 /** Tools such as dbmate dump the schema after they migrate. As an input, the dump would invalidate the cache. */

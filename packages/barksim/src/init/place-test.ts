@@ -1,11 +1,13 @@
 /** Finds a file name for the first test that the test runner of the project matches. */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
+import { ProjectCopy, TemporaryNetwork, type ConfinedCommand } from '@barksim/servers/internal';
+import { ScenarioError } from '@barksim/sim-core';
 import { globSync } from 'tinyglobby';
 import { findFiles, readYaml, relativePath } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
+import type { Consent } from './consent.ts';
 import { firstTestOf, type FirstTest, type TestedScenario } from './first-test.ts';
-import { withTemporaryFiles } from './project-files.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
 /** The second pattern also matches files that only support tests. */
@@ -14,14 +16,16 @@ const USUAL_TESTS = ['test/', 'tests/', 'src/'].flatMap((folder) =>
   ['test.js', 'spec.js', 'test.ts', 'spec.ts'].map((end) => `${folder}any.${end}`),
 );
 const MAX_PLACES = 30;
+const PURPOSE = 'find a place for the test, in a temporary copy of your project';
 
 /**
  * Tries the folder of the scenario, then the places of the project's own tests, and then the usual ones. `isMatched` is
- * undefined if the runner fails to list its files.
+ * undefined if the runner has not listed its files.
  */
 export async function placeTest(
   project: UserProject,
   scenario: TestedScenario,
+  consent: Consent,
 ): Promise<FirstTest & { readonly isMatched: boolean | undefined }> {
   const { directory } = project;
   const usual = firstTestOf(project, scenario);
@@ -32,8 +36,7 @@ export async function placeTest(
   const tests = TEST_FILES.flatMap((pattern) => findFiles(directory, [pattern, '!{dist,build}/**']));
   const own = [...new Set(tests.map(beside))].slice(0, MAX_PLACES);
   const places = [usual.file, ...own, ...USUAL_TESTS.map(beside)];
-  const empty = Object.fromEntries(places.map((file) => [path.join(directory, file), '']));
-  const listed = await withTemporaryFiles(empty, () => listTests(project, usual));
+  const listed = await listTests(project, usual, places, consent);
   if (listed === undefined && usual.listCommand !== undefined)
     return { ...firstTestOf(project, scenario, own[0]), isMatched: undefined };
   const file = listed === undefined ? usual.file : places.find((place) => listed.includes(place));
@@ -47,18 +50,51 @@ export async function placeTest(
   };
 }
 
-/** Returns the relative paths of the files that the runner matches, or undefined if they are unknown. */
-function listTests(project: UserProject, { listCommand }: FirstTest): string[] | undefined {
-  const cwd = project.directory;
-  if (listCommand === undefined) {
-    const patterns = patternsInScript(project);
-    return patterns.length === 0 ? undefined : globSync(patterns, { cwd, ignore: ['**/node_modules/**'] });
+/** Returns the relative paths that the runner matches if all `places` exist, or undefined if they are unknown. */
+async function listTests(
+  project: UserProject,
+  { listCommand: line }: FirstTest,
+  places: readonly string[],
+  consent: Consent,
+): Promise<string[] | undefined> {
+  const { directory } = project;
+  const patterns = patternsInScript(project);
+  // A runner executes its configuration.
+  const canList =
+    line === undefined ? patterns.length > 0 : await consent.allows([{ line, directory, scripts: [] }], PURPOSE);
+  if (!canList) return undefined;
+  const copy = new ProjectCopy([directory]);
+  try {
+    const cwd = copy.pathOf(directory);
+    for (const file of places) copy.add(path.join(cwd, file), '');
+    if (line === undefined) return globSync(patterns, { cwd, ignore: ['**/node_modules/**'] });
+    const lines = (await outputOf(line, copy, directory))?.split(/\r?\n/);
+    return lines?.map((each) => relativePath(cwd, path.resolve(cwd, each.replace(/^\[.*?] /, ''))));
+  } finally {
+    copy.remove();
   }
+}
+
+/** Runs a line of shell in the copy of a folder. Returns undefined if it fails. Only Linux can confine it. */
+async function outputOf(line: string, copy: ProjectCopy, folder: string): Promise<string | undefined> {
   // npx would install a runner that is missing.
-  const env = { ...process.env, npm_config_yes: 'false', npm_config_offline: 'true' };
-  const { status, stdout } = spawnSync(listCommand, { cwd, env, encoding: 'utf8', shell: true });
-  const files = stdout.split(/\r?\n/).map((line) => path.resolve(cwd, line.replace(/^\[.*?] /, '')));
-  return status === 0 ? files.map((file) => relativePath(cwd, file)) : undefined;
+  const env = { npm_config_yes: 'false', npm_config_offline: 'true' };
+  if (process.platform !== 'linux')
+    return run({ words: [line], cwd: copy.pathOf(folder), env: { ...process.env, ...env } }, true);
+  const network = new TemporaryNetwork();
+  try {
+    return run(network.confine(['/bin/sh', '-c', line], { copy, cwd: folder, env }), false);
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  } finally {
+    await network.close();
+  }
+}
+
+function run({ words: [program, ...args], cwd, env }: ConfinedCommand, shell: boolean): string | undefined {
+  const { status, stdout } = spawnSync(program!, args, { cwd, env, encoding: 'utf8', shell });
+  return status === 0 ? stdout : undefined;
 }
 
 /** mocha and node:test cannot list their files. */

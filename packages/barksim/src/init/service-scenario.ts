@@ -4,6 +4,7 @@ import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
 import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from '../templates.ts';
+import { checksumOf } from './consent.ts';
 import type { Draft } from './draft.ts';
 import { isLocal, mainDatabaseOf, needsRealRedis, type Address, type Server } from './find-servers.ts';
 import type { Files } from './project-files.ts';
@@ -28,8 +29,16 @@ const CREATE_FILES = 'sim/create-files.cjs';
 export const CREATE_TABLES = 'sim/create-tables.mjs';
 const COMMENT_WIDTH = 116;
 
-/** Without a workload, the scenario only starts the service, for a trial. */
-export function scenarioText(draft: Draft, workload?: Workload, openPoints: readonly string[] = []): string {
+export interface TextOptions {
+  /** Without a workload, the scenario only starts the service, for a trial. */
+  readonly workload?: Workload | undefined;
+  readonly openPoints?: readonly string[];
+  /** Returns the path by which the service imports a support file. Default: its place in the package. */
+  readonly placeOf?: (file: string) => string;
+}
+
+export function scenarioText(draft: Draft, options: TextOptions): string {
+  const { workload, openPoints = [] } = options;
   const { env, givenEnv, servers } = draft;
   const names = [
     'defineScenario',
@@ -40,6 +49,10 @@ export function scenarioText(draft: Draft, workload?: Workload, openPoints: read
   const creators = [...new Set(servers.map(({ kind }) => kind.create))].sort();
   return [
     ...openPoints.map((point) => wrapped(`TODO: ${printable(point)}`, COMMENT_WIDTH).replaceAll(/^/gm, '// ')),
+    ...only(
+      draft.allowed,
+      `// \`barksim init\` asks again if the scripts that you have allowed change. (${draft.allowed?.map(checksumOf).join(' ')})`,
+    ),
     `import { ${names.join(', ')} } from 'barksim';`,
     ...only(servers[0], `import { ${creators.join(', ')} } from 'barksim/servers';`),
     '',
@@ -62,7 +75,7 @@ export function scenarioText(draft: Draft, workload?: Workload, openPoints: read
       ...indented([
         ...servers.flatMap((server) => serverLines(draft, server, workload)),
         ...stubLines(draft),
-        ...serviceLines(draft, workload),
+        ...serviceLines(draft, options),
       ]),
       '},',
       ...localhostLines(draft, workload),
@@ -76,14 +89,20 @@ export function scenarioText(draft: Draft, workload?: Workload, openPoints: read
 
 /** Returns the other files that the scenario names. */
 export function supportFiles(draft: Draft): Files {
-  return Object.fromEntries([
-    ...draft.stubs.map((stub) => [path.join(draft.base, stubFileOf(stub)), readTemplate('stub.mjs')]),
-    ...only(draft.files, [path.join(draft.service.directory, CREATE_FILES), readTemplate('create-files.cjs')]),
-    ...only(draft.sqliteCommands, [
-      path.join(draft.service.directory, CREATE_TABLES),
-      readTemplate('create-tables.mjs'),
-    ]),
-  ]);
+  const preloaded = preloadsOf(draft).map(([file, text]) => [path.join(draft.service.directory, file), text]);
+  return { ...stubFiles(draft), ...Object.fromEntries(preloaded) };
+}
+
+export function stubFiles({ base, stubs }: Draft): Files {
+  return Object.fromEntries(stubs.map((stub) => [path.join(base, stubFileOf(stub)), readTemplate('stub.mjs')]));
+}
+
+/** Returns the paths in the package, and the texts, of the support files that the service preloads. */
+export function preloadsOf({ files, sqliteCommands }: Draft): [string, string][] {
+  return [
+    ...only<[string, string]>(files, [CREATE_FILES, readTemplate('create-files.cjs')]),
+    ...only<[string, string]>(sqliteCommands, [CREATE_TABLES, readTemplate('create-tables.mjs')]),
+  ];
 }
 
 export function stubFileOf(stub: Address): string {
@@ -141,13 +160,14 @@ function stubLines({ stubs }: Draft): string[] {
   return [...new Set(lines)];
 }
 
-function serviceLines(draft: Draft, workload: Workload | undefined): string[] {
+function serviceLines(draft: Draft, given: TextOptions): string[] {
   const { base, service, start } = draft;
+  const { workload, placeOf = (file) => importPathOf(service, start, file) } = given;
   const options = optionLines({
     args: start.args,
     nodeOptions: [
-      ...only(draft.files, '--require', importPathOf(service, start, CREATE_FILES)),
-      ...only(draft.sqliteCommands, '--import', importPathOf(service, start, CREATE_TABLES)),
+      ...only(draft.files, '--require', placeOf(CREATE_FILES)),
+      ...only(draft.sqliteCommands, '--import', placeOf(CREATE_TABLES)),
       ...start.nodeOptions,
     ],
     substitutes: findUnbuiltSiblings(service, base),

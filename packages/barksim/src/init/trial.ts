@@ -1,5 +1,4 @@
 /** Runs the text of a scenario once without faults, and returns what its service has done. */
-import path from 'node:path';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { isWriteRoute } from '@barksim/services/internal';
 import {
@@ -13,7 +12,6 @@ import {
 } from '@barksim/sim-core';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import type { Address } from './find-servers.ts';
-import { TRIAL_PREFIX, withTemporaryFiles } from './project-files.ts';
 
 export interface Connection extends Address {
   /** The packages on the stack of the call, the nearest first. */
@@ -60,15 +58,6 @@ export interface Trial extends Observations {
 
 const OBSERVED = 'observed ';
 const RUN_LIMIT_MILLIS = 300_000;
-/** Node.js loads each path only once. */
-let trialCount = 0;
-
-/** `files` exist during the run. They are texts by absolute path. */
-export function tryText(base: string, text: string, files: Readonly<Record<string, string>>): Promise<Trial> {
-  trialCount += 1;
-  const file = path.join(base, `${TRIAL_PREFIX}${trialCount}.sim.mjs`);
-  return withTemporaryFiles({ ...files, [file]: text }, () => tryFile(base, file));
-}
 
 export async function tryFile(base: string, file: string): Promise<Trial> {
   const output: string[] = [];

@@ -1,15 +1,17 @@
 /** Starts a service in simulations, and completes its draft until it runs, or until nothing more can be learned. */
+import fs from 'node:fs';
 import path from 'node:path';
+import { isFile } from '../repository/packages.ts';
 import { commandsIn } from '../repository/scripts.ts';
 import { readTemplate } from '../templates.ts';
+import type { Consent, ProjectCommand } from './consent.ts';
 import { amend, differs, withSamples, type Draft } from './draft.ts';
 import { variablesOf, type Schema } from './find-schema.ts';
 import { hasSqliteClient, mainDatabaseOf } from './find-servers.ts';
-import { TRIAL_PREFIX } from './project-files.ts';
 import type { DatabaseKind } from './server-kinds.ts';
-import { CREATE_TABLES, scenarioText, supportFiles, type Workload } from './service-scenario.ts';
-import { importPathOf, isBuild, nodeArgumentsOf } from './start-command.ts';
-import { lacksModule, tryText, type Trial } from './trial.ts';
+import { CREATE_TABLES, preloadsOf, scenarioText, stubFiles, type Workload } from './service-scenario.ts';
+import { isBuild, nodeArgumentsOf } from './start-command.ts';
+import { lacksModule, tryFile, type Trial } from './trial.ts';
 
 export interface Attempt {
   readonly draft: Draft;
@@ -23,12 +25,18 @@ type FindSchemas = (database?: DatabaseKind) => readonly Schema[];
 
 /** A service may name only one missing variable at each start. */
 const MAX_TRIALS = 20;
-const OBSERVER = `${TRIAL_PREFIX}observer.cjs`;
+const OBSERVER = 'observer.cjs';
+/** In the copy of the service's package. Outside of its own package, a process sees only folders of this name. */
+const PRELOADS = '.barksim-trial/node_modules';
+const PURPOSE = 'set up the database from a temporary copy of your project';
+/** Node.js loads each path only once. */
+let trialCount = 0;
 
 /** Returns the first of the drafts that boots, or else how far the first one gets, or its build if it lacks a module. */
 export async function tryService(
   drafts: readonly Draft[],
   findSchemas: FindSchemas,
+  consent: Consent,
   tell: (text: string) => void,
 ): Promise<Attempt> {
   const attempts: Attempt[] = [];
@@ -36,7 +44,7 @@ export async function tryService(
     tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
     // A migration needs the variables and the login that these trials find.
     const bare = await complete(draft);
-    const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, findSchemas)));
+    const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, findSchemas), consent));
     if (attempt.trial.hasBooted) return attempt;
     attempts.push(attempt);
   }
@@ -52,7 +60,7 @@ async function avoidStubs(attempt: Attempt): Promise<Attempt> {
   return forTests.trial.hasBooted ? { ...attempt, ...forTests } : attempt;
 }
 
-/** Returns undefined for a service that prefers SQLite, whose migration would change the user's own database file. */
+/** Returns undefined for a service that prefers SQLite. */
 export function usedDatabaseOf({ servers, service }: Draft): DatabaseKind | undefined {
   const main = mainDatabaseOf(servers);
   return main?.isCalled === true || !hasSqliteClient(service) ? main?.kind : undefined;
@@ -61,22 +69,29 @@ export function usedDatabaseOf({ servers, service }: Draft): DatabaseKind | unde
 /** Returns a draft for each schema that suits the database of the service. */
 function withSchemas({ draft, trial }: Attempt, findSchemas: FindSchemas): Draft[] {
   const database = usedDatabaseOf(draft);
-  if (database !== undefined) return findSchemas(database).map((schema) => ({ ...draft, schema }));
-  const { service } = draft;
-  const lines =
-    hasSqliteClient(service) && !trial.tables.includes('sqlite') && !lacksModule(trial)
-      ? findSchemas().flatMap(({ migrate }) => migrate?.command ?? [])
-      : [];
-  return lines.flatMap((line) => {
-    const sqliteCommands = commandsIn(service, line).map((command) => nodeArgumentsOf(service, command, draft.start));
-    return sqliteCommands.every((each) => each !== undefined) ? [{ ...draft, sqliteCommands }] : [];
+  if (database !== undefined)
+    return findSchemas(database).map((schema) => ({ ...draft, schema, allowed: schema.commands }));
+  if (!hasSqliteClient(draft.service) || trial.tables.includes('sqlite') || lacksModule(trial)) return [];
+  return findSchemas().flatMap(({ commands }) => {
+    const sqliteCommands = commands?.map((command) => soleProgramOf(draft, command));
+    return sqliteCommands?.every((each) => each !== undefined) ? [{ ...draft, sqliteCommands, allowed: commands }] : [];
   });
 }
 
-async function addSchema(bare: Attempt, drafts: readonly Draft[]): Promise<Attempt> {
-  if (bare.trial.report === undefined) return { ...bare, draft: drafts[0] ?? bare.draft };
+/** A simulation has no shell. Returns the arguments of Node.js if a command does nothing but run one program. */
+function soleProgramOf({ service, start }: Draft, { line, directory, scripts }: ProjectCommand): string[] | undefined {
+  const [command, ...others] = commandsIn(service, line);
+  const isPlain = scripts.every(([name, text]) => /^[\w@:=.,/ -]+$/.test(text) && !/^(?:pre|post(?!gres))/.test(name));
+  const isSole = command !== undefined && others.length === 0 && Object.keys(command.env).length === 0;
+  return directory === service.directory && isPlain && isSole ? nodeArgumentsOf(service, command, start) : undefined;
+}
+
+/** Only this function gives a schema to a draft, so a scenario has no command that the user has not allowed. */
+async function addSchema(bare: Attempt, drafts: readonly Draft[], consent: Consent): Promise<Attempt> {
   const schemaErrors: string[] = [];
   for (const draft of drafts) {
+    if (!(await consent.allows(draft.allowed ?? [], PURPOSE))) continue;
+    if (bare.trial.report === undefined) return { ...bare, draft };
     const attempt = await trySchema(draft);
     if (attempt.trial.hasBooted) return { ...attempt, schemaErrors };
     const error = schemaErrorOf(attempt, bare.trial);
@@ -128,12 +143,21 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
   }
 }
 
+/** Writes the files of the trial to the copy. The service runs from the project, which a simulation cannot change. */
 function observe(draft: Draft, workload: Workload | undefined): Promise<Trial> {
-  const observer = importPathOf(draft.service, draft.start, OBSERVER);
-  const start = { ...draft.start, nodeOptions: ['--require', observer, ...draft.start.nodeOptions] };
-  const files = {
-    ...supportFiles(draft),
-    [path.join(draft.service.directory, OBSERVER)]: readTemplate('observer.cjs'),
-  };
-  return tryText(draft.base, scenarioText({ ...draft, start }, workload), files);
+  const { copy, service } = draft;
+  const base = copy.pathOf(draft.base);
+  const placeOf = (file: string): string => path.join(copy.pathOf(service.directory), PRELOADS, file);
+  copy.add(placeOf(OBSERVER), readTemplate(OBSERVER));
+  for (const [file, text] of preloadsOf(draft)) {
+    const edited = path.join(service.directory, file);
+    copy.add(placeOf(file), isFile(edited) ? fs.readFileSync(edited, 'utf8') : text);
+  }
+  const start = { ...draft.start, nodeOptions: ['--require', placeOf(OBSERVER), ...draft.start.nodeOptions] };
+  const moved = { ...draft, base, start };
+  for (const [file, text] of Object.entries(stubFiles(moved))) copy.add(file, text);
+  trialCount += 1;
+  const file = path.join(base, `.barksim-trial-${trialCount}.sim.mjs`);
+  copy.add(file, scenarioText(moved, { workload, placeOf }));
+  return tryFile(base, file);
 }

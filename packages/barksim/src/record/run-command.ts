@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ConfinedCommand } from '@barksim/servers/internal';
 import { EVENTS_VARIABLE } from './events.ts';
 
 /** A terminal sends Ctrl-C to the command too, which gets this time before another signal. */
@@ -12,11 +13,10 @@ const POLL_MILLIS = 50;
 
 /** Returns the exit status or the signal of the command, or undefined if the user has ended it. */
 export async function runCommand(
-  [program, ...args]: readonly string[],
-  env: NodeJS.ProcessEnv,
+  { words: [program, ...args], cwd, env }: ConfinedCommand,
   interruption: AbortSignal,
 ): Promise<number | string | undefined> {
-  const child = spawn(program!, args, { env, stdio: 'inherit' });
+  const child = spawn(program!, args, { cwd, env, stdio: 'inherit' });
   const mark = `${EVENTS_VARIABLE}=${env[EVENTS_VARIABLE]}\0`;
   await Promise.race([once(child, 'exit'), once(interruption, 'abort')]);
   if (interruption.aborted) await endProcesses(mark, 0, OWN_END_MILLIS);
@@ -36,20 +36,13 @@ async function endProcesses(mark: string, signal: NodeJS.Signals | 0, maxMillis:
 
 /** Returns the number of processes. A process group would lose the terminal, and miss those that have left it. */
 function signalProcesses(mark: string, signal: NodeJS.Signals | 0): number {
-  return findProcesses(
-    (folder, pid) => fs.readFileSync(`${folder}/environ`).includes(mark) && process.kill(pid, signal),
-  ).length;
-}
-
-/** Returns the ids of the processes that `accepts` accepts. It gets their folders in /proc. */
-export function findProcesses(accepts: (folder: string, pid: number) => boolean): number[] {
   const pids = fs.readdirSync('/proc').map(Number).filter(Number.isInteger);
   return pids.filter((pid) => {
     try {
-      return accepts(`/proc/${pid}`, pid);
+      return fs.readFileSync(`/proc/${pid}/environ`).includes(mark) && process.kill(pid, signal);
     } catch {
       // The process has ended, or belongs to another user.
       return false;
     }
-  });
+  }).length;
 }

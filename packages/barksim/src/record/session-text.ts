@@ -25,6 +25,8 @@ export const NO_WRITES =
 export const ONLY_REDIRECTS = `Your writes redirect, and a refused form does that too, so barksim can't tell whether they succeed.
 Check their effect in the scenario's \`finalCheck\`, and add rules: { disable: ['writes/succeed'] }.`;
 
+const ONLY_COPY = 'It ran in a temporary copy of your project, and could only write there and to $TMPDIR.';
+
 /** Shows what a person needs to log in: the text, and the links that only the HTML has. */
 export function describeMail({ to, subject, text, html }: Mail): string {
   const markup = html
@@ -40,7 +42,7 @@ export function describeMail({ to, subject, text, html }: Mail): string {
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {
   const lines: string[] = [];
   if (end !== undefined && end !== 0)
-    lines.push(`The command failed with ${typeof end === 'number' ? `status ${end}` : end}.`);
+    lines.push(`The command failed with ${typeof end === 'number' ? `status ${end}` : end}. ${ONLY_COPY}`);
   if (refusedPorts.length > 0)
     lines.push(
       `barksim refused connections to port ${refusedPorts.join(', ')}. The command can only reach its own processes and the scenario's PostgreSQL, MySQL, MongoDB, Redis and SMTP servers. ` +

@@ -1,8 +1,16 @@
-/** Runs a command among temporary servers, and returns what its service has got. */
+/** Runs a command in a copy of the project, among temporary servers, and returns what its service has got. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { TemporaryNetwork, type Fixtures, type Mail, type TemporaryServer } from '@barksim/servers/internal';
+import {
+  ProjectCopy,
+  TemporaryNetwork,
+  withWorkspace,
+  type ConfinedCommand,
+  type Fixtures,
+  type Mail,
+  type TemporaryServer,
+} from '@barksim/servers/internal';
 import { PACKAGE } from '../templates.ts';
 import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
 import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
@@ -26,8 +34,6 @@ export interface Session extends Traffic {
   readonly refusedPorts: readonly number[];
 }
 
-const ENV_FILE = 'barksim-record.env';
-
 export async function recordSession(options: SessionOptions, interruption: AbortSignal): Promise<Session> {
   const network = new TemporaryNetwork();
   const mails: SentMail[] = [];
@@ -35,6 +41,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     mails.push({ mail, atMillis: performance.timeOrigin + performance.now() });
     options.onMail(mail);
   };
+  let copy: ProjectCopy | undefined;
   try {
     let database: TemporaryServer | undefined;
     for (const { setup, ports } of options.servers) {
@@ -42,17 +49,19 @@ export async function recordSession(options: SessionOptions, interruption: Abort
       await network.add(server, ports);
       if (server.fixtures !== undefined) database ??= server;
     }
+    copy = new ProjectCopy([options.directory, process.cwd()].flatMap(withWorkspace));
+    copy.addEnvFiles(options.directory);
     interruption.throwIfAborted();
     const eventsFile = path.join(network.directory, 'events');
     fs.writeFileSync(eventsFile, '');
-    const { words, env } = describeCommand(options, network, eventsFile);
-    const end = await withEnvFile(options, network.directory, () => runCommand(words, env, interruption));
+    const end = await runCommand(describeCommand(options, network, copy, eventsFile), interruption);
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const { exchanges } = traffic;
     const fixtures =
       exchanges.length === 0 ? undefined : await database?.fixtures?.((write) => isDirectWrite(exchanges, write));
     return { ...traffic, end, mails, fixtures, refusedPorts: network.refusedPorts };
   } finally {
+    copy?.remove();
     await network.close();
   }
 }
@@ -60,8 +69,9 @@ export async function recordSession(options: SessionOptions, interruption: Abort
 function describeCommand(
   { command, settings }: SessionOptions,
   network: TemporaryNetwork,
+  copy: ProjectCopy,
   eventsFile: string,
-): { words: string[]; env: NodeJS.ProcessEnv } {
+): ConfinedCommand {
   const recorder = fileURLToPath(new URL('bundle/recorder.cjs', PACKAGE));
   const env = {
     ...settings,
@@ -70,23 +80,10 @@ function describeCommand(
     // The mail server has no valid certificate, and no real host is in reach.
     NODE_TLS_REJECT_UNAUTHORIZED: '0',
   };
-  return network.confine(command, env, `--require ${JSON.stringify(recorder)}`);
-}
-
-/** `node --env-file=.env` fails without that file. If it is missing, it is a link into `folder` while `work` runs. */
-async function withEnvFile<Result>(
-  { directory }: Surroundings,
-  folder: string,
-  work: () => Promise<Result>,
-): Promise<Result> {
-  const [link, target] = [path.join(directory, '.env'), path.join(folder, ENV_FILE)];
-  const removeLink = (): void => {
-    const isLink = fs.lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-    if (isLink && path.basename(fs.readlinkSync(link)) === ENV_FILE) fs.unlinkSync(link);
-  };
-  // A recording that was killed has left its link.
-  removeLink();
-  fs.writeFileSync(target, '');
-  if (fs.lstatSync(link, { throwIfNoEntry: false }) === undefined) fs.symlinkSync(target, link);
-  return work().finally(removeLink);
+  return network.confine(command, {
+    copy,
+    cwd: process.cwd(),
+    env,
+    nodeOptions: `--require ${JSON.stringify(recorder)}`,
+  });
 }

@@ -1,4 +1,7 @@
-/** Reads the scripts of a package as plain commands, without the programs that only start other programs. */
+/**
+ * Reads the scripts of a package as plain commands, without the programs that only start other programs. The result is a
+ * guess that lacks the operators of the shell, so it must never become a line of shell again.
+ */
 import path from 'node:path';
 import { parse } from 'shell-quote';
 import { readYaml, type Package } from './packages.ts';
@@ -7,8 +10,6 @@ export interface ScriptCommand {
   /** The program and its arguments. */
   readonly words: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Whether the script loads a file such as `.env` for it. `words` does not. */
-  readonly loadsEnvFile: boolean;
 }
 
 const MANAGERS = ['npm', 'pnpm', 'yarn', 'bun'];
@@ -25,8 +26,24 @@ export function commandsOf(owner: Package, script: string): ScriptCommand[] {
 
 /** Like `commandsOf`, for a line of the shell. */
 export function commandsIn(owner: Package, line: string): ScriptCommand[] {
-  const plain = { env: {}, loadsEnvFile: false };
-  return splitLine(line).flatMap((words) => unwrap(owner, { ...plain, words }, 0));
+  return splitLine(line).flatMap((words) => unwrap(owner, { env: {}, words }, 0));
+}
+
+/** Returns the names of the scripts that `npm run` starts for a script, and of those that they seem to call. */
+export function scriptsRunBy({ scripts }: Package, script: string): string[] {
+  const withHooks = (name: string): string[] =>
+    [`pre${name}`, name, `post${name}`].filter((each) => Object.hasOwn(scripts, each));
+  const found = new Set(withHooks(script));
+  for (const name of found) {
+    const [, calls = ''] = /\b(?:npm|pnpm|yarn|bun|run)\b(.*)/s.exec(scripts[name]!) ?? [];
+    for (const word of calls.split(/[\s'";&|()]+|npm:/)) {
+      const [start, ...rest] = word.split('*');
+      const isCalled = (each: string): boolean =>
+        rest.length > 0 && start !== '' ? each.startsWith(start!) : each === word;
+      for (const called of Object.keys(scripts).filter(isCalled).flatMap(withHooks)) found.add(called);
+    }
+  }
+  return [...found];
 }
 
 function splitLine(line: string): string[][] {
@@ -42,8 +59,7 @@ function splitLine(line: string): string[][] {
 function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCommand[] {
   const [first, ...rest] = command.words;
   if (first === undefined || depth > MAX_DEPTH) return [];
-  const next = (words: string[], more?: Partial<ScriptCommand>): ScriptCommand[] =>
-    unwrap(owner, { ...command, ...more, words }, depth + 1);
+  const next = (words: string[]): ScriptCommand[] => unwrap(owner, { ...command, words }, depth + 1);
   const nextLine = (line: string, args: string[] = []): ScriptCommand[] =>
     splitLine(line).flatMap((words, at, all) => next(at === all.length - 1 ? [...words, ...args] : words));
 
@@ -53,7 +69,7 @@ function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCo
   const program = path.basename(first);
   if (LAUNCHERS.includes(program)) return next(skipOptions(rest));
   if (ENV_LOADERS.includes(program))
-    return next(rest.includes('--') ? rest.slice(rest.indexOf('--') + 1) : skipOptions(rest), { loadsEnvFile: true });
+    return next(rest.includes('--') ? rest.slice(rest.indexOf('--') + 1) : skipOptions(rest));
   if (program === 'concurrently') return rest.flatMap((line) => nextLine(line.replace(/^npm:/, 'npm run ')));
   if (SCRIPT_RUNNERS.includes(program)) return rest.flatMap((script) => nextLine(owner.scripts[script] ?? ''));
   if (/^(?:ba)?sh$/.test(program) && rest[0] === '-c') return nextLine(rest[1] ?? '');
@@ -70,7 +86,7 @@ function unwrap(owner: Package, command: ScriptCommand, depth: number): ScriptCo
   }
   const at = rest.findIndex((word) => word.startsWith('--env-file'));
   if (at < 0) return [command];
-  return next([first, ...rest.toSpliced(at, rest[at]!.includes('=') ? 1 : 2)], { loadsEnvFile: true });
+  return next([first, ...rest.toSpliced(at, rest[at]!.includes('=') ? 1 : 2)]);
 }
 
 function skipOptions(words: string[]): string[] {

@@ -85,7 +85,9 @@ export function isShared(file: string): boolean {
   // It may be a link to `.env`.
   const { dir: cwd, base: name } = path.parse(fs.realpathSync(file));
   if (TEMPLATE.test(name)) return true;
-  return FOR_DEVELOPMENT.test(name) && spawnSync('git', ['ls-files', '--error-unmatch', name], { cwd }).status === 0;
+  // The settings of a repository can name a program as its monitor, which git would run.
+  const args = ['-c', 'core.fsmonitor=', 'ls-files', '--error-unmatch', name];
+  return FOR_DEVELOPMENT.test(name) && spawnSync('git', args, { cwd }).status === 0;
 }
 
 function readEnvFile(file: string): Variables {

@@ -1,18 +1,16 @@
 /*
  * Keeps a migration command away from existing databases. Its connections to PostgreSQL lead to the server of barksim,
- * whatever their host. Besides, it reaches only the Unix sockets of its own processes, and cannot write to SQLite.
+ * whatever their host. Besides, it reaches only the Unix sockets of its own processes.
  */
 #include "preload.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -37,19 +35,19 @@ void confine_migration(const char *socket_path) {
   migration_socket = strdup(socket_path);
   scenario_port = parse_number(getenv("BARKSIM_PRELOAD_PORT"), 10);
   ancestor = parse_number(getenv("BARKSIM_PRELOAD_ANCESTOR"), 10);
-  filter_connections(true);
-}
-
-struct sockaddr_un address_of(const char *path) {
-  struct sockaddr_un address = {.sun_family = AF_UNIX};
-  strncpy(address.sun_path, path, sizeof address.sun_path - 1);
-  return address;
+  confine_process();
 }
 
 int connect_to(const char *path, int flags) {
-  struct sockaddr_un address = address_of(path);
+  /* An address has at most 107 bytes, and the path may be longer. */
+  int file = open(path, O_PATH | O_CLOEXEC);
+  if (file < 0) return -1;
+  struct sockaddr_un address = {.sun_family = AF_UNIX};
+  snprintf(address.sun_path, sizeof address.sun_path, "/proc/self/fd/%d", file);
   int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | flags, 0);
-  if (connect_with_mark(fd, &address, sizeof address) == 0) return fd;
+  bool is_connected = connect_with_mark(fd, &address, sizeof address) == 0;
+  close(file);
+  if (is_connected) return fd;
   close(fd);
   return -1;
 }
@@ -92,24 +90,6 @@ static bool is_part_of_command(pid_t pid) {
 static int refuse(void) {
   errno = EACCES;
   return -1;
-}
-
-/* A new database is empty, but SQLite opens its journal before the first write. */
-static bool is_file_of_sqlite(const char *path) {
-  static const char header[] = "SQLite format 3";
-  if (fnmatch("*-journal", path, 0) == 0) return true;
-  struct stat status;
-  if (stat(path, &status) != 0 || !S_ISREG(status.st_mode)) return false;
-  char start[sizeof header];
-  int fd = openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
-  bool is_read = pread(fd, start, sizeof start, 0) == sizeof start;
-  close(fd);
-  return is_read && memcmp(start, header, sizeof header) == 0;
-}
-
-int open_file(const char *path, int flags, mode_t mode) {
-  if (migration_socket != NULL && (flags & O_ACCMODE) != O_RDONLY && is_file_of_sqlite(path)) return refuse();
-  return openat(AT_FDCWD, path, flags, mode);
 }
 
 /* Tools such as tsx talk to their own processes. Any other socket, such as that of Docker, may lead to a database. */

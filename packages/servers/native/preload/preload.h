@@ -1,6 +1,6 @@
 /*
- * A library for LD_PRELOAD, which keeps a command of the user away from the user's own databases. migration.c and
- * migration-filter.c are for the commands that create a schema. recording.c is for the command of `barksim record`.
+ * A library for LD_PRELOAD, which keeps a command of the user away from the user's own databases and files. migration.c
+ * is for the commands that create a schema, and recording.c for that of `barksim record`. Both use the other files.
  */
 #ifndef PRELOAD_H
 #define PRELOAD_H
@@ -30,17 +30,38 @@ void confine_migration(const char *socket_path);
 /* From now on, this process and all that it starts can reach only each other, and the servers in this folder. */
 void confine_recording(const char *folder);
 
-/* Like `open`, but a migration command cannot write to a database of SQLite. */
-int open_file(const char *path, int flags, mode_t mode);
-
 /* Set in a recorded command. */
 extern const char *recording_folder;
 
 /* The `connect` of a recorded command. */
 int connect_recorded(int fd, const struct sockaddr *address, socklen_t length);
 
-/* Makes the kernel stop each `connect` without the mark. With a supervisor, may return in a new child of it. */
-void filter_connections(bool has_supervisor);
+/* Sets up the parts that the kernel enforces, unless they are inherited. May return in a new child. */
+void confine_process(void);
+
+/* Returns the version of Landlock, or -1 if the kernel has none. */
+int landlock_version(void);
+
+/* From now on, only the folders in these lines can be written to. Returns false after an error. */
+bool confine_files(const char *folders);
+
+/* A system call that changes attributes of a file. */
+struct attribute_call {
+  int number;
+  /* How its first arguments name the file. BY_LINK does not follow a link. BY_BOTH: a folder and a path. */
+  enum { BY_PATH, BY_LINK, BY_DESCRIPTOR, BY_BOTH } naming;
+  /* The argument that may have AT_SYMLINK_NOFOLLOW, or 0. */
+  int flags_at;
+};
+
+extern const struct attribute_call ATTRIBUTE_CALLS[];
+extern const size_t ATTRIBUTE_CALL_COUNT;
+
+/* Returns 0 if a stopped call of ATTRIBUTE_CALLS may run, or else the number of its error. */
+int judge_attribute_call(int number, pid_t pid, const unsigned long long *args);
+
+/* Reads from another process. Returns the number of bytes, or -1. */
+ssize_t read_memory(pid_t pid, uint64_t address, void *buffer, size_t length);
 
 enum { POSTGRES_PORT = 5432 };
 
@@ -57,8 +78,6 @@ int port_of(const struct sockaddr *address);
 
 /* Returns the number after a label in a file of /proc, or 0. */
 int read_proc_field(const char *path, const char *label, int base);
-
-struct sockaddr_un address_of(const char *path);
 
 /* Returns a socket that is connected to the path, or -1. */
 int connect_to(const char *path, int flags);

@@ -1,6 +1,6 @@
 /*
  * Decides where the command of `barksim record` may connect: to the temporary servers, and to sockets on which one of
- * its own processes listens. migration-filter.c refuses all connections that bypass this library.
+ * its own processes listens. filter.c refuses all connections that bypass this library.
  *
  * The processes share a folder. It has a socket for each port of a temporary server, and an empty file for each
  * listening socket and each refused port. src/temporary/temporary-network.ts is the other side.
@@ -30,8 +30,7 @@ static void restore_node_options(void) {
 
 void confine_recording(const char *folder) {
   recording_folder = strdup(folder);
-  /* A supervisor would end at Ctrl-C, before the command. */
-  filter_connections(false);
+  confine_process();
   /* Shells have a `setenv` of their own, which does not work this early. */
   if (strncmp(program_invocation_short_name, "node", strlen("node")) == 0) restore_node_options();
 }

@@ -69,7 +69,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
 }
 
 function stepOf({ command, cwd, env, stopAfter }: Migration): MigrationStep {
-  return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], cwd, env, isShown: true, stopAfter };
+  return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], cwd, env, isOfUser: true, stopAfter };
 }
 
 /** Returns the packed image. A migration command is asynchronous, so it runs beside the server in another process. */

@@ -9,10 +9,11 @@ import net from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import v8 from 'node:v8';
+import { confineCommand } from '../confinement/confine-command.ts';
+import { ProjectCopy } from '../confinement/project-copy.ts';
 import { packImage, unpackImage } from '../real/image.ts';
 import type { Launch } from '../real/launch.ts';
-import { copyLibrary, LIBRARY } from '../real/native.ts';
-import { inheritedVariables, inTemporaryFolder } from '../real/server-directory.ts';
+import { inheritedVariables } from '../real/server-directory.ts';
 import { ServerError } from '../real/server-error.ts';
 import { StandaloneServer } from '../real/standalone-server.ts';
 import { describeOutput, describeWait } from './command-output.ts';
@@ -47,14 +48,15 @@ export interface MigrationStep {
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** Its standard input. Default: none. */
   readonly input?: string | Uint8Array;
-  /** Whether it may take long enough for a line of progress. */
-  readonly isShown?: boolean;
+  /** A command of the user runs in a copy of the project, and may take long enough for a line of progress. */
+  readonly isOfUser?: boolean;
   /** It has succeeded once it prints this text, and is then killed. */
   readonly stopAfter?: string | undefined;
 }
 
 /** `native/preload/migration.c` redirects it to the server. */
 export const MIGRATION_PORT = '1';
+const SOCKET = 'migration';
 const PARENT_CHECK_MILLIS = 500;
 const RESULT_FD = 3;
 /** In wall-clock time. A command that forgets to close its pool never ends. */
@@ -67,6 +69,7 @@ const MAX_SERVICE_SECONDS = 300;
 const NOTICE_SECONDS = 20;
 /** The exit status of a shell that does not find a program. */
 const NOT_FOUND = 127;
+const ONLY_COPY = ' It can write only to $TMPDIR, and to a copy of the project without its installed packages.';
 
 /** The whole program that builds an image. It reads its job from the standard input, and writes its result to a pipe. */
 export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
@@ -84,33 +87,49 @@ export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promi
 async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtocol<Data>): Promise<Buffer> {
   const server = new StandaloneServer(job.launch, unpackImage(job.emptyImage));
   // The path of a socket has at most 107 bytes, and that of the directory may be longer.
-  const socket = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}/migration`;
+  const shortPath = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}`;
   const listener = net.createServer();
   try {
-    inTemporaryFolder(() => copyLibrary(server.directory));
     const relay = new MigrationRelay(server, protocol.follow);
     protocol.begin?.(relay, job.data);
-    await once(listener.on('connection', (client) => relay.serve(client)).listen(socket), 'listening');
-    for (const step of job.steps) {
-      const cwd = path.resolve(job.directory, step.cwd ?? '.');
-      const own = { ...environmentOf(job, cwd), ...step.env };
-      const env = {
-        ...own,
-        // A path in LD_PRELOAD cannot contain spaces.
-        LD_PRELOAD: LIBRARY,
-        LD_LIBRARY_PATH: [server.directory, own['LD_LIBRARY_PATH']].filter(Boolean).join(path.delimiter),
-        BARKSIM_PRELOAD_MODE: 'migrate',
-        BARKSIM_PRELOAD_SOCKET: socket,
-        BARKSIM_PRELOAD_PORT: String(job.port),
-        BARKSIM_PRELOAD_ANCESTOR: String(process.pid),
-      };
-      await runStep(step, relay, { cwd, env });
-    }
+    await once(
+      listener.on('connection', (client) => relay.serve(client)).listen(`${shortPath}/${SOCKET}`),
+      'listening',
+    );
+    for (const step of job.steps) await runConfined(step, job, relay, server.directory);
     protocol.end?.(relay, job.data);
     return packImage(relay.shutDown(protocol.stopSignal));
   } finally {
     listener.close();
     server.close();
+  }
+}
+
+/** `directory` is that of the server. */
+async function runConfined(
+  step: MigrationStep,
+  job: MigrationJob,
+  relay: MigrationRelay,
+  directory: string,
+): Promise<void> {
+  const original = path.resolve(job.directory, step.cwd ?? '.');
+  const isOfUser = step.isOfUser === true;
+  const copy = isOfUser ? new ProjectCopy([original, job.directory]) : undefined;
+  try {
+    copy?.addEnvFiles(original);
+    const cwd = copy?.pathOf(original) ?? original;
+    const own = { ...environmentOf(job, cwd), PWD: cwd, ...step.env };
+    const writable = copy === undefined ? [] : [copy.directory];
+    const env = {
+      ...confineCommand(own, { directory, project: original, writable, isOfUser }),
+      BARKSIM_PRELOAD_MODE: 'migrate',
+      BARKSIM_PRELOAD_SOCKET: path.join(directory, SOCKET),
+      BARKSIM_PRELOAD_PORT: String(job.port),
+      BARKSIM_PRELOAD_ANCESTOR: String(process.pid),
+    };
+    await runStep(step, relay, { cwd, env });
+  } finally {
+    copy?.remove();
   }
 }
 
@@ -126,12 +145,12 @@ function listProgramFolders(directory: string): string[] {
 }
 
 async function runStep(
-  { name, args: [program, ...args], input, isShown, stopAfter }: MigrationStep,
+  { name, args: [program, ...args], input, isOfUser, stopAfter }: MigrationStep,
   relay: MigrationRelay,
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
-  if (isShown === true)
+  if (isOfUser === true)
     console.error(`Running ${name}${until}. barksim caches the database until its options or input files change.`);
   const child = spawn(program!, args, options);
   // A command that fails does not read all of it.
@@ -171,7 +190,8 @@ async function runStep(
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
   const outcome = status === 0 || isDone() ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
-  throw new Error(`${name} ${outcome}${advice}.${details}`);
+  const limit = /EACCES: |Permission denied/.test(output) ? ONLY_COPY : '';
+  throw new Error(`${name} ${outcome}${advice}.${limit}${details}`);
 }
 
 /** Returns what may help a command that has not connected. */

@@ -10,7 +10,7 @@ export interface DatabaseOptions extends Partial<PortOptions>, InstallationOptio
   readonly user?: string;
   /** The database that gets the schema and the checks. */
   readonly database?: string;
-  /** The command that creates the schema. It runs once, outside of the simulation. */
+  /** The command that creates the schema. It runs once, outside of the simulation, in a copy of the project. */
   readonly migrate?: Migration;
   /** Settings of the server, by name. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;

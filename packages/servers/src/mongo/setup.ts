@@ -46,9 +46,11 @@ function readDocuments(base: string, file: string): ImageContent['collections'] 
   try {
     const content = JSON.parse(fs.readFileSync(path.resolve(base, file), 'utf8')) as BsonValue;
     if (!isDocument(content)) throw new Error('it is not an object');
+    // No collection has a `$` in its name.
+    const { $comment: _, ...collections } = content;
     // This finds invalid values.
-    encodeDocument(content);
-    return Object.entries(content).map(([name, documents]) => {
+    encodeDocument(collections);
+    return Object.entries(collections).map(([name, documents]) => {
       if (!Array.isArray(documents) || !documents.every(isDocument)) throw new Error(`${name} is no list of documents`);
       return [name, documents];
     });

@@ -86,13 +86,21 @@ function removeStaleDirectories(): void {
   for (const name of fs.readdirSync(os.tmpdir())) {
     const [, pid] = new RegExp(`^${PREFIX}(\\d+)-\\w{6}$`).exec(name) ?? [];
     const directory = path.join(os.tmpdir(), name);
-    // A process of another container has no entry in /proc.
-    if (pid === undefined || fs.existsSync(`/proc/${pid}`) || hasReader(path.join(directory, REQUESTS))) continue;
+    // A process of another container seems to have ended.
+    if (pid === undefined || isRunning(Number(pid)) || hasReader(path.join(directory, REQUESTS))) continue;
     try {
       removeTree(directory);
     } catch {
       // It belongs to another user.
     }
+  }
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }
 

@@ -2,19 +2,37 @@
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
-import { copyLibrary, LIBRARY } from '../real/native.ts';
-import { createServerDirectory, inheritedVariables } from '../real/server-directory.ts';
+import { ignoringErrors } from '@barksim/services/internal';
+import { confineCommand } from '../confinement/confine-command.ts';
+import type { ProjectCopy } from '../confinement/project-copy.ts';
+import { createServerDirectory, inheritedVariables, removeTree } from '../real/server-directory.ts';
 import { readBytes, type TemporaryServer } from './temporary-server.ts';
 
 const PID_BYTES = 4;
 /** Clients such as nodemailer try a name server first, and then the resolver of the system, which knows every name. */
 const DNS_PORT = 53;
 
+export interface CommandOptions {
+  readonly copy: ProjectCopy;
+  /** The real folder in which the user would run the command. */
+  readonly cwd: string;
+  /** Variables besides those of the shell. */
+  readonly env?: NodeJS.ProcessEnv;
+  /** For all its Node.js processes. */
+  readonly nodeOptions?: string;
+}
+
+export interface ConfinedCommand {
+  readonly words: readonly string[];
+  readonly cwd: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
 export class TemporaryNetwork {
-  /** Also has room for files of the caller. `close` removes it. */
-  readonly directory: string = createServerDirectory();
+  /** Also has room for files of the caller. The command can write to it, and `close` removes it. */
+  readonly directory: string = fs.realpathSync(createServerDirectory());
   readonly #descriptor = fs.openSync(this.directory, 'r');
-  /** The path of a socket has at most 107 bytes, and one in LD_PRELOAD cannot contain spaces. */
+  /** The path of a socket has at most 107 bytes, and that of the directory may be longer. */
   readonly #shortPath = `/proc/${process.pid}/fd/${this.#descriptor}`;
   readonly #listeners = new Map<number, net.Server>();
   readonly #servers: TemporaryServer[] = [];
@@ -31,25 +49,18 @@ export class TemporaryNetwork {
     }
   }
 
-  /** Returns the words and the variables that run a command in this network. Its Node.js processes get `nodeOptions`. */
-  confine(
-    command: readonly string[],
-    env: NodeJS.ProcessEnv,
-    nodeOptions: string,
-  ): { words: string[]; env: NodeJS.ProcessEnv } {
-    copyLibrary(this.directory);
-    // The shell loads the filter also for a static program. Linux only warns if it cannot preload a library.
-    const script = `[ "$(BARKSIM_PRELOAD_MODE=probe /bin/sh -c :)" = loaded ] && exec "$@"
-      echo 'barksim cannot keep this command away from other databases: set TMPDIR to a folder that allows programs' >&2
-      exit 126`;
+  /** Returns how to run a command in this network and in a copy. Throws ScenarioError if it cannot run. */
+  confine(command: readonly string[], { copy, cwd, env, nodeOptions }: CommandOptions): ConfinedCommand {
+    const { directory } = this;
+    const own = { ...inheritedVariables(), ...env, PWD: copy.pathOf(cwd) };
     return {
-      words: ['/bin/sh', '-c', script, 'barksim', ...command],
+      // The shell loads the library also for a static program.
+      words: ['/bin/sh', '-c', 'exec "$@"', 'barksim', ...command],
+      cwd: own.PWD,
       env: {
-        ...inheritedVariables(),
-        ...env,
-        LD_PRELOAD: `${this.#shortPath}/${LIBRARY}`,
+        ...confineCommand(own, { directory, project: cwd, writable: [copy.directory, directory], isOfUser: true }),
         BARKSIM_PRELOAD_MODE: 'record',
-        BARKSIM_PRELOAD_SOCKET: this.#shortPath,
+        BARKSIM_PRELOAD_SOCKET: directory,
         BARKSIM_PRELOAD_NODE_OPTIONS: nodeOptions,
       },
     };
@@ -69,7 +80,7 @@ export class TemporaryNetwork {
     for (const client of this.#clients) client.destroy();
     for (const server of this.#servers) await server.stop?.();
     fs.closeSync(this.#descriptor);
-    fs.rmSync(this.directory, { recursive: true, force: true });
+    ignoringErrors(() => removeTree(this.directory));
   }
 
   async #accept(client: net.Socket, server: TemporaryServer): Promise<void> {

@@ -183,12 +183,10 @@ it('keeps a command away from the ports and Unix sockets of this machine, but no
   );
 });
 
-it('lets a command write to no database of SQLite', () => {
-  const cwd = writeFiles({ data: 'SQLite format 3\0', log: '' });
-  const command = 'for file in data new-journal log; do echo reset > $file; done';
+it('lets a command change only a copy of its folder', () => {
+  const cwd = writeFiles({ data: 'rows' });
+  const command = `echo reset > data; cat data; echo reset > "${cwd}/data"; touch new`;
   const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });
-  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow('without connecting');
-  const isReset = (file: string): boolean => fs.readFileSync(path.join(cwd, file), 'utf8') === 'reset\n';
-  expect(['data', 'log'].filter(isReset)).toEqual(['log']);
-  expect(fs.readdirSync(cwd)).not.toContain('new-journal');
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(/\| reset[^]*Permission denied/);
+  expect([fs.readdirSync(cwd), fs.readFileSync(path.join(cwd, 'data'), 'utf8')]).toEqual([['data'], 'rows']);
 });

@@ -1,4 +1,6 @@
 /** Turns a recording into steps. They hand their requests to the test process, which sends them. */
+import fs from 'node:fs';
+import path from 'node:path';
 import type { StepContext } from '@barksim/authoring';
 import type { Step } from '@barksim/authoring/internal';
 import { baseDirectoryOf, noteInput } from '@barksim/processes';
@@ -22,6 +24,7 @@ export interface ReplayContext extends StepContext {
 const recordedSteps = new WeakMap<Step, RecordedStep>();
 /** By the arguments of `recordedRequests`. */
 const loaded = new Map<string, Recording>();
+let mayBeMissing = false;
 
 /**
  * Returns a workload with a step for each route of a HAR file, such as one of `barksim record`. Tokens, cookies and ids flow
@@ -35,11 +38,22 @@ const loaded = new Map<string, Recording>();
  */
 export function recordedRequests(file: string, options: RecordingOptions): Record<string, Step> {
   const base = baseDirectoryOf(recordedRequests);
+  if (mayBeMissing && !fs.existsSync(path.resolve(base, String(file)))) return { [file]: () => {} };
   const recording = checkArguments(rememberCaller(recordedRequests), () =>
     withoutGuards(() => loadRecording(file, options, base)),
   );
   loaded.set(JSON.stringify([file, options]), recording);
   return stepsOf(recording);
+}
+
+/** For `barksim record`, which runs no step. While `load` runs, a missing file stands for one step that does nothing. */
+export async function allowingMissingRecordings<Result>(load: () => Promise<Result>): Promise<Result> {
+  mayBeMissing = true;
+  try {
+    return await load();
+  } finally {
+    mayBeMissing = false;
+  }
 }
 
 /** Returns the steps that an earlier call of `recordedRequests` with these arguments has loaded, if there was one. */

@@ -1,10 +1,10 @@
 /*
- * Confines the programs of a migration command that preloading does not reach: those that are linked statically, as in
- * Go, and those with a cleared environment.
+ * Confines the programs of a command that preloading does not reach: those that are linked statically, as in Go, and
+ * those with a cleared environment.
  *
- * A seccomp filter stops each `connect` that does not come from this library. The first process of the command gets a
- * notification (seccomp_unotify(2)), and replaces the socket or refuses the call. The call itself never runs. If the
- * kernel has no notifications, the filter refuses all such calls.
+ * A seccomp filter stops each `connect` that does not come from this library, and each call that changes attributes of
+ * a file. The first process of the command gets a notification (seccomp_unotify(2)), and decides. In a migration, it
+ * replaces the socket of a `connect`. If the kernel has no notifications, the filter refuses all such calls.
  */
 #include "preload.h"
 
@@ -16,6 +16,7 @@
 #include <signal.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
@@ -33,10 +34,9 @@ int connect_with_mark(int fd, const void *address, socklen_t length) {
   return result;
 }
 
-/* `action` applies to a `connect` without the mark. */
+/* `action` applies to the calls that the filter stops. */
 static int install_filter(uint32_t action, long flags) {
-  struct sock_filter steps[] = {
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
+  const struct sock_filter for_sockets[] = {
     /* A replaced socket has no options of TCP, so setting one succeeds without an effect. */
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_setsockopt, 0, 3),
     BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1])),
@@ -48,13 +48,30 @@ static int install_filter(uint32_t action, long flags) {
     BPF_STMT(BPF_RET | BPF_K, action),
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
   };
+  struct sock_filter steps[1 + 2 * ATTRIBUTE_CALL_COUNT + sizeof for_sockets / sizeof *for_sockets], *next = steps;
+  *next++ = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
+  for (size_t at = 0; at < ATTRIBUTE_CALL_COUNT; at += 1) {
+    *next++ = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ATTRIBUTE_CALLS[at].number, 0, 1);
+    *next++ = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, action);
+  }
+  memcpy(next, for_sockets, sizeof for_sockets);
   struct sock_fprog filter = {.len = sizeof steps / sizeof *steps, .filter = steps};
   return syscall(SYS_seccomp, (long)SECCOMP_SET_MODE_FILTER, flags, &filter);
 }
 
 static void give_up(void) {
-  perror("barksim cannot keep this command away from other databases (seccomp)");
+  perror("barksim cannot keep this command away from your files and databases");
   _exit(1);
+}
+
+ssize_t read_memory(pid_t pid, uint64_t address, void *buffer, size_t length) {
+  char path[64];
+  snprintf(path, sizeof path, "/proc/%d/mem", pid);
+  int memory = open(path, O_RDONLY);
+  if (memory < 0) return -1;
+  ssize_t count = pread(memory, buffer, length, address);
+  close(memory);
+  return count;
 }
 
 /* The headers of Linux 5.9 and later have it. */
@@ -100,15 +117,24 @@ static int open_replacement(const struct seccomp_notif *call) {
   struct sockaddr *address = (struct sockaddr *)&storage;
   socklen_t length = call->data.args[2];
   if (length == 0 || length > sizeof storage) return -1;
+  if (read_memory(call->pid, call->data.args[1], address, length) != length) return -1;
   char path[64];
-  snprintf(path, sizeof path, "/proc/%d/mem", call->pid);
-  int memory = open(path, O_RDONLY);
-  bool is_read = pread(memory, address, length, call->data.args[1]) == length;
-  close(memory);
-  if (!is_read) return -1;
   snprintf(path, sizeof path, "/proc/%d/fdinfo/%d", call->pid, (int)call->data.args[0]);
   int flags = read_proc_field(path, "flags:", 8) & O_NONBLOCK;
   return port_of(address) == DNS_PORT ? connect_to_names(flags) : connect_to_database(address, length, flags);
+}
+
+/* Returns 0 or the number of an error. The call itself never runs. */
+static int replace_socket(int listener, const struct seccomp_notif *call) {
+  int fd = recording_folder == NULL ? open_replacement(call) : -1;
+  if (fd < 0) return EACCES;
+  struct seccomp_notif_addfd replacement = {
+    .id = call->id, .flags = SECCOMP_ADDFD_FLAG_SETFD, .srcfd = fd, .newfd = call->data.args[0],
+    .newfd_flags = O_CLOEXEC,
+  };
+  bool is_replaced = ioctl(listener, SECCOMP_IOCTL_NOTIF_ADDFD, &replacement) >= 0;
+  close(fd);
+  return is_replaced ? 0 : EACCES;
 }
 
 static void handle_next_call(int listener) {
@@ -117,20 +143,27 @@ static void handle_next_call(int listener) {
     if (errno != EINTR && errno != ENOENT) give_up();
     return;
   }
-  int fd = open_replacement(&call);
-  struct seccomp_notif_addfd replacement = {
-    .id = call.id, .flags = SECCOMP_ADDFD_FLAG_SETFD, .srcfd = fd, .newfd = call.data.args[0], .newfd_flags = O_CLOEXEC,
-  };
-  bool is_replaced = fd >= 0 && ioctl(listener, SECCOMP_IOCTL_NOTIF_ADDFD, &replacement) >= 0;
-  if (fd >= 0) close(fd);
-  struct seccomp_notif_resp reply = {.id = call.id, .error = is_replaced ? 0 : -EACCES};
+  struct seccomp_notif_resp reply = {.id = call.id};
+  if (call.data.nr == SYS_connect) {
+    reply.error = -replace_socket(listener, &call);
+  } else {
+    reply.error = -judge_attribute_call(call.data.nr, call.pid, call.data.args);
+    if (reply.error == 0) reply.flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE;
+  }
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &reply);
 }
 
+/* Reaps the children that have ended. If the command is among them, this process ends in the same way. */
 static void end_with_command(int unused) {
-  int status;
-  if (waitpid(command, &status, WNOHANG) != command) return;
-  _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status));
+  int status, earlier_error = errno;
+  for (pid_t child; (child = waitpid(-1, &status, WNOHANG)) > 0;) {
+    if (child != command) continue;
+    if (WIFEXITED(status)) _exit(WEXITSTATUS(status));
+    signal(WTERMSIG(status), SIG_DFL);
+    raise(WTERMSIG(status));
+    _exit(128 + WTERMSIG(status));
+  }
+  errno = earlier_error;
 }
 
 /* Returns true in a new child, which goes on as the command. Returns false if the kernel has no notifications. */
@@ -142,6 +175,11 @@ static bool supervise(void) {
   command = fork();
   if (command < 0) give_up();
   if (command == 0) return close(listener) == 0;
+  /* The command gets these signals too, and may need time to end. */
+  const int endings[] = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
+  for (size_t at = 0; at < sizeof endings / sizeof *endings; at += 1) signal(endings[at], SIG_IGN);
+  /* A path of the command that is resolved here by mistake, such as /proc/thread-self/cwd, must not be writable. */
+  if (chdir("/") != 0) give_up();
   signal(SIGCHLD, end_with_command);
   /* The command may have ended already. */
   end_with_command(SIGCHLD);
@@ -152,9 +190,10 @@ static bool supervise(void) {
 static bool supervise(void) { return false; }
 #endif
 
-void filter_connections(bool has_supervisor) {
+void confine_process(void) {
   /* Only under an inherited filter does this succeed for an invalid socket. */
   if (setsockopt(-1, IPPROTO_TCP, 0, NULL, 0) == 0) return;
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) give_up();
-  if (!(has_supervisor && supervise()) && install_filter(SECCOMP_RET_ERRNO | EACCES, 0) != 0) give_up();
+  if (!confine_files(getenv("BARKSIM_PRELOAD_WRITABLE"))) give_up();
+  if (!supervise() && install_filter(SECCOMP_RET_ERRNO | EACCES, 0) != 0) give_up();
 }

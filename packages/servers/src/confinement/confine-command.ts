@@ -1,0 +1,66 @@
+/** Sets up the library of `native/preload`, which keeps a command away from the user's files and databases. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { ScenarioError } from '@barksim/sim-core';
+import { copyLibrary, LIBRARY } from '../real/native.ts';
+import { inTemporaryFolder } from '../real/server-directory.ts';
+
+/** Browsers and database servers need it. */
+const SHARED_MEMORY = '/dev/shm';
+
+export interface Confinement {
+  /** A temporary folder. It gets the library, and the temporary files of the command. */
+  readonly directory: string;
+  /** The real folder of the project. */
+  readonly project: string;
+  /** The only other folders that the command can change: at most two real paths. */
+  readonly writable: readonly string[];
+  /** False for the clients of a database that barksim itself runs. They also run on a kernel without Landlock. */
+  readonly isOfUser: boolean;
+}
+
+/**
+ * Returns `env` with the variables that confine a command. The caller adds those of its mode. The first program must be
+ * linked dynamically, as the shell is. Throws ScenarioError if this machine cannot confine the command.
+ */
+export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement): NodeJS.ProcessEnv {
+  const { project, writable, isOfUser } = confinement;
+  const directory = fs.realpathSync(confinement.directory);
+  const temporary = path.join(directory, 'tmp');
+  inTemporaryFolder(() => {
+    copyLibrary(directory);
+    fs.mkdirSync(temporary, { recursive: true });
+  });
+  const isInMemory = `${fs.realpathSync(project)}/`.startsWith(`${SHARED_MEMORY}/`);
+  const preload = preloading(directory, env);
+  if (isOfUser) checkMachine(preload);
+  return {
+    ...env,
+    ...preload,
+    BARKSIM_PRELOAD_WRITABLE: [...writable, temporary, !isInMemory && SHARED_MEMORY].filter(Boolean).join('\n'),
+    TMPDIR: temporary,
+    // npm cannot write to its cache.
+    npm_config_logs_max: '0',
+    npm_config_update_notifier: 'false',
+  };
+}
+
+/** A path in LD_PRELOAD cannot contain spaces. */
+function preloading(directory: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  if (!directory.includes(' ')) return { LD_PRELOAD: path.join(directory, LIBRARY) };
+  return { LD_PRELOAD: LIBRARY, LD_LIBRARY_PATH: [directory, env['LD_LIBRARY_PATH']].filter(Boolean).join(':') };
+}
+
+/** Linux only warns if it cannot preload a library. */
+function checkMachine(env: NodeJS.ProcessEnv): void {
+  const ask = (mode: string): string =>
+    spawnSync('/bin/sh', ['-c', ':'], { env: { ...env, BARKSIM_PRELOAD_MODE: mode }, encoding: 'utf8' }).stdout;
+  if (ask('landlock') === 'available\n') return;
+  const reason =
+    ask('probe') === 'loaded\n'
+      ? 'this kernel has no Landlock. Use Linux 5.13 or later with Landlock enabled. In place of `migrate`, the option `sql` works without it'
+      : `its library does not load from ${os.tmpdir()}. Set TMPDIR to a folder that allows programs`;
+  throw new ScenarioError(`barksim cannot keep a command away from your files, because ${reason}`, undefined);
+}

@@ -1,0 +1,193 @@
+/**
+ * A throw-away copy of a project, in which commands of the user run. It mirrors the whole file system, so that relative
+ * paths work. A file that is not copied is a link to its original, which `confineCommand` makes read-only.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import { ignoringErrors } from '@barksim/services/internal';
+import { createServerDirectory, inTemporaryFolder, removeTree } from '../real/server-directory.ts';
+import { isDiskFull } from '../real/server-error.ts';
+
+/** Beyond these limits, folders become links. The nearest ones are copied first. */
+const MAX_ENTRIES = 30_000;
+const MAX_BYTES = 1 << 30;
+/** A larger file becomes a link, unless it belongs to a database of SQLite. */
+const MAX_FILE_BYTES = 16 << 20;
+const SQLITE_HEADER = 'SQLite format 3\0';
+/** Matches the history, installed packages, and the files of the kernel. */
+const LINKED = /\/\.git$|\/node_modules\/(?:@[^/]+\/[^/]+|(?!@|\.bin$)[^/]+)$|^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)/;
+/** Tools write to these folders, which start empty. */
+const CACHES = /\/node_modules\/\.(?:cache|tmp|vite[\w-]*)$/;
+
+export class ProjectCopy {
+  /** Has all that a command may change. Only its owner can enter it. */
+  readonly directory: string;
+  readonly #outer = createServerDirectory();
+  /** The real paths that have a folder in the copy, and whether its content is copied. */
+  readonly #folders = new Map<string, boolean>();
+  /** The real paths of the project's own links. */
+  readonly #links: string[] = [];
+  #entryCount = 0;
+  #bytes = 0;
+
+  /** Copies these folders, and the targets of their links. Throws if the disk is full. */
+  constructor(folders: readonly string[]) {
+    this.directory = path.join(fs.realpathSync(this.#outer), 'copy');
+    try {
+      inTemporaryFolder(() => this.#fill(folders.map((folder) => fs.realpathSync(folder))));
+    } catch (error) {
+      this.remove();
+      throw error;
+    }
+  }
+
+  /** Returns the place in the copy of an existing file or folder. */
+  pathOf(original: string): string {
+    return this.#mirror(fs.realpathSync(original));
+  }
+
+  /** Writes a missing file of the copy. Does nothing if a link would lead it out of the copy. */
+  add(file: string, text: string): void {
+    const nearest = [file, ...foldersAbove(file)].find(isPresent)!;
+    if (nearest === file || !fs.statSync(nearest, { throwIfNoEntry: false })?.isDirectory()) return;
+    if (!isInside(fs.realpathSync(nearest), this.directory)) return;
+    inTemporaryFolder(() => {
+      fs.mkdirSync(path.dirname(file), { recursive: true });
+      fs.writeFileSync(file, text, { flag: 'wx' });
+    });
+  }
+
+  /** Adds an empty `.env` to a folder and its workspace, if they have none. `node --env-file=.env` fails without it. */
+  addEnvFiles(original: string): void {
+    for (const folder of withWorkspace(fs.realpathSync(original))) this.add(path.join(this.pathOf(folder), '.env'), '');
+  }
+
+  /** If a process still writes to the copy, a later command of barksim removes the rest. */
+  remove(): void {
+    ignoringErrors(() => removeTree(this.#outer));
+  }
+
+  #mirror(real: string): string {
+    return path.join(this.directory, 'files', real.replace(/^(\w):/, '$1'));
+  }
+
+  /** Makes all links last, so that nothing is written through one. */
+  #fill(folders: readonly string[]): void {
+    fs.mkdirSync(this.directory, { mode: 0o700 });
+    for (const root of folders) this.#copyTree(root);
+    // This list grows meanwhile.
+    for (const link of this.#links) {
+      if (link.includes(`${path.sep}node_modules`) || !fs.existsSync(link)) continue;
+      const target = fs.realpathSync(link);
+      const isShared = /[/\\](?:node_modules|\.git)(?:[/\\]|$)/.test(target);
+      if (!isShared && !folders.some((folder) => isInside(folder, target))) this.#copyTree(target);
+    }
+    for (const link of this.#links) ignoringErrors(() => this.#copyLink(link));
+    for (const folder of this.#folders.keys())
+      for (const name of listNames(folder)) {
+        const real = path.join(folder, name);
+        if (!isPresent(this.#mirror(real))) ignoringErrors(() => fs.symlinkSync(real, this.#mirror(real), 'junction'));
+      }
+  }
+
+  #copyTree(root: string): void {
+    for (const folder of foldersAbove(root).reverse()) this.#makeFolder(folder);
+    const queue = [root];
+    for (const real of queue) {
+      if (this.#entryCount >= MAX_ENTRIES || this.#bytes >= MAX_BYTES) return;
+      try {
+        for (const name of this.#copyEntry(real)) queue.push(path.join(real, name));
+      } catch (error) {
+        // Any other file stays a link, such as one that the user cannot read.
+        if (isDiskFull(error)) throw error;
+      }
+    }
+  }
+
+  /** Returns the names in a folder that are to be copied next. */
+  #copyEntry(real: string): string[] {
+    const [status, copy] = [fs.lstatSync(real), this.#mirror(real)];
+    const name = real.replaceAll(path.sep, '/');
+    this.#entryCount += 1;
+    if (status.isSymbolicLink()) {
+      this.#links.push(real);
+    } else if (CACHES.test(name)) {
+      fs.mkdirSync(copy);
+    } else if (LINKED.test(name) || real === path.dirname(this.directory)) {
+      return [];
+    } else if (status.isDirectory() && this.#folders.get(real) !== true) {
+      const names = fs.readdirSync(real);
+      this.#makeFolder(real);
+      this.#folders.set(real, true);
+      return names;
+    } else if (status.isFile() && (status.size <= MAX_FILE_BYTES || isOfSqlite(real))) {
+      fs.copyFileSync(real, copy, fs.constants.COPYFILE_EXCL | fs.constants.COPYFILE_FICLONE);
+      // Build tools compare these times.
+      fs.utimesSync(copy, status.atime, status.mtime);
+      this.#bytes += status.size;
+    }
+    return [];
+  }
+
+  #makeFolder(real: string): void {
+    if (this.#folders.has(real)) return;
+    fs.mkdirSync(this.#mirror(real), { recursive: true });
+    this.#folders.set(real, false);
+  }
+
+  #copyLink(real: string): void {
+    const target = fs.readlinkSync(real);
+    fs.symlinkSync(path.isAbsolute(target) ? this.#mirror(target) : target, this.#mirror(real), 'junction');
+  }
+}
+
+/** Returns a folder, and then the top of the nearest workspace above it, if there is one. */
+export function withWorkspace(folder: string): string[] {
+  return [folder, ...foldersAbove(folder).filter(isWorkspace).slice(0, 1)];
+}
+
+function isWorkspace(folder: string): boolean {
+  if (fs.existsSync(path.join(folder, 'pnpm-workspace.yaml'))) return true;
+  try {
+    return 'workspaces' in JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
+  } catch {
+    return false;
+  }
+}
+
+function isOfSqlite(file: string): boolean {
+  const [descriptor, start] = [fs.openSync(file.replace(/-(?:wal|journal)$/, ''), 'r'), Buffer.alloc(16)];
+  try {
+    fs.readSync(descriptor, start);
+    return start.toString() === SQLITE_HEADER;
+  } finally {
+    fs.closeSync(descriptor);
+  }
+}
+
+/** The nearest comes first. */
+function foldersAbove(file: string): string[] {
+  const parent = path.dirname(file);
+  return parent === file ? [] : [parent, ...foldersAbove(parent)];
+}
+
+function isInside(file: string, folder: string): boolean {
+  return file === folder || foldersAbove(file).includes(folder);
+}
+
+/** Unlike `existsSync`, this is true for a dangling link. */
+function isPresent(file: string): boolean {
+  try {
+    return fs.lstatSync(file, { throwIfNoEntry: false }) !== undefined;
+  } catch {
+    return false;
+  }
+}
+
+function listNames(folder: string): string[] {
+  try {
+    return fs.readdirSync(folder);
+  } catch {
+    return [];
+  }
+}
