@@ -108,6 +108,8 @@ function suiteOfNode() {
     `rm -rf ${folder}.partial`,
     `git clone --depth 1 --filter blob:none --sparse --branch ${tag} https://github.com/nodejs/node ${folder}.partial`,
     `git -C ${folder}.partial sparse-checkout set test`,
+    // The tests are CommonJS, unlike the package around them.
+    `echo {} > ${folder}.partial/package.json`,
     `mv ${folder}.partial ${folder}`,
   ];
   return { folder, suite: need(`the tests of Node.js ${tag} from GitHub`, `test -d ${folder}`, download.join(' && ')) };
