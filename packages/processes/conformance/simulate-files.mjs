@@ -39,8 +39,8 @@ function findFailure(file) {
     }),
     substitute: (specifier) => (specifier === 'test' ? nodeTest : undefined),
   });
-  /** @type {string | undefined} */
-  let exit;
+  /** @type {number | undefined} */
+  let exitCode;
   let lastNote = '';
   /** @type {import('@barksim/sim-core').Scenario} */
   const scenario = {
@@ -59,8 +59,8 @@ function findFailure(file) {
   };
   try {
     const { violations } = runSeed(scenario, '1', {
-      trace({ kind, data }) {
-        if (kind === 'exit') exit = String(data);
+      trace({ kind, data, fact }) {
+        if (fact?.type === 'exit') exitCode = fact.code;
         // The checks at the exit also fail after an uncaught error.
         if (kind === 'note' && !/^un(?:caught|handled) /.test(lastNote)) lastNote = String(data);
         if (kind === 'note' && process.env['PRINT'] !== undefined) console.error(data);
@@ -70,6 +70,6 @@ function findFailure(file) {
   } catch (error) {
     return `${error}`;
   }
-  if (exit === undefined) return `still running after ${DURATION_MICROS / SECOND} s`;
-  return exit === 'exits with code 0' ? undefined : `${exit}: ${lastNote}`;
+  if (exitCode === undefined) return `still running after ${DURATION_MICROS / SECOND} s`;
+  return exitCode === 0 ? undefined : `exits with code ${exitCode}: ${lastNote}`;
 }
