@@ -45,7 +45,7 @@ export { createInside } from './guest/inside-module.ts';
 export type { Life } from './guest/life.ts';
 export type { Inside } from './inside.ts';
 export type { Machine } from './machine/machine.ts';
-export { WORKING_DIRECTORY } from './guest/project.ts';
+export { HIDDEN_SETTINGS, WORKING_DIRECTORY } from './guest/project.ts';
 export { addressOfNode, HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 

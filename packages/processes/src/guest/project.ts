@@ -14,8 +14,11 @@ import { outsideOfGuests } from './current-guest.ts';
 export const WORKING_DIRECTORY = '/app';
 const WORKSPACE = '/workspace';
 
-/** Settings of one machine, which may have secrets. Templates such as `.env.example` have none. */
-const SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
+/**
+ * Settings of one machine, which may have secrets. Templates such as `.env.example` have none. `is_hidden` in the
+ * supervisor of real servers has the same rule.
+ */
+export const HIDDEN_SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
 /** Directories whose contents differ between checkouts of one commit. */
 const LOCAL_DIRECTORIES = /(?:^|\/)(?:\.git|\.barksim|barksim-failures)(?:\/|$)/;
 
@@ -110,7 +113,7 @@ export class Project {
     if (!(isInside(real, this.#directory) || real.includes('/node_modules/')) || !this.#exists(file)) return false;
     const names = [real, this.#targetOf(file)].map((each) => path.posix.relative(this.#directory, each));
     if (names.some((name) => this.#options.visibleFiles?.includes(name) === true)) return false;
-    return names.some((name) => SETTINGS.test(name) && !name.includes('node_modules/'));
+    return names.some((name) => HIDDEN_SETTINGS.test(name) && !name.includes('node_modules/'));
   }
 
   /** Returns the names of the real files that the process sees in a directory. */

@@ -85,6 +85,18 @@ bool set_up_paths(const char *directory, char **command) {
   return realpath(directory, real_directory) != NULL;
 }
 
+/* The rule is that of HIDDEN_SETTINGS in the package `processes`. A test compares the two. */
+bool is_hidden(const char *virtual, mode_t mode) {
+  static const char *const TEMPLATES[] = {".env.example", ".env.sample", ".env.template"};
+  const char *name = strrchr(virtual, '/');
+  if (name == NULL || S_ISDIR(mode) || strstr(virtual, "/node_modules/") != NULL) return false;
+  name += 1;
+  for (size_t i = 0; i < sizeof TEMPLATES / sizeof *TEMPLATES; i += 1)
+    if (strcmp(name, TEMPLATES[i]) == 0) return false;
+  return strcmp(name, ".env") == 0 || strncmp(name, ".env.", 5) == 0 || strcmp(name, ".envrc") == 0 ||
+         strcmp(name, ".npmrc") == 0;
+}
+
 bool is_writable(enum area area) { return area == AREA_DATA || area == AREA_TEMPORARY; }
 
 const char *real_process_path(const char *name) {
@@ -175,6 +187,7 @@ static long look_at(struct path *path) {
   TRY(make_real(path));
   path->exists = lstat(path->real, &path->status) == 0;
   if (!path->exists && errno != ENOENT) return -errno;
+  if (path->exists && path->area == AREA_HOST && is_hidden(path->virtual, path->status.st_mode)) path->exists = false;
   const char *fd = path->exists && !path->is_mount ? inside("/proc/self/fd", path->virtual) : NULL;
   path->file = fd != NULL && file_of_type(atoi(fd + 1), &DISK_FILE) == NULL ? file_of(atoi(fd + 1)) : NULL;
   return 0;

@@ -56,6 +56,9 @@ long read_descriptor_path(int fd, char text[PATH_MAX]);
 /* Turns a real path into the one that the server sees. */
 void make_virtual(char text[PATH_MAX]);
 
+/* Whether a file of the real machine has settings such as those of `.env`. It does not exist for the server. */
+bool is_hidden(const char *virtual, mode_t mode);
+
 bool is_writable(enum area area);
 
 /* Returns the address of the real path, for an injected call. */

@@ -105,10 +105,13 @@ long on_fstatfs(int fd, address_t status) { return file_of(fd) == NULL ? -EBADF 
 /* ---- Directories ---- */
 
 /* Appends an entry in the format of getdents64. */
-static void add_entry(struct disk_file *folder, int real_fd, const struct dirent *real_entry) {
+static void add_entry(struct disk_file *folder, const char *folder_path, int real_fd, const struct dirent *real_entry) {
   struct stat real = {.st_dev = folder->status.st_dev, .st_ino = real_entry->d_ino};
   real.st_mode = DTTOIF(real_entry->d_type);
   if (real_entry->d_type == DT_UNKNOWN) fstatat(real_fd, real_entry->d_name, &real, AT_SYMLINK_NOFOLLOW);
+  char virtual[2 * PATH_MAX];
+  snprintf(virtual, sizeof virtual, "%s/%s", folder_path, real_entry->d_name);
+  if (folder->area == AREA_HOST && is_hidden(virtual, real.st_mode)) return;
   size_t length = roundup(offsetof(struct dirent, d_name) + strlen(real_entry->d_name) + 1, sizeof(long));
   struct dirent entry;
   memset(&entry, 0, sizeof entry);
@@ -125,11 +128,13 @@ static void add_entry(struct disk_file *folder, int real_fd, const struct dirent
 static long list_folder(struct disk_file *folder, int fd) {
   int real_fd = result_of(open(real_descriptor_path(fd), O_DIRECTORY));
   TRY(real_fd);
+  char folder_path[PATH_MAX] = "";
+  if (folder->area == AREA_HOST) read_descriptor_path(fd, folder_path);
   struct dirent **entries = NULL;
   int count = result_of(scandir(real_descriptor_path(fd), &entries, NULL, alphasort));
   folder->listing_length = 0;
   for (int i = 0; i < count; i += 1) {
-    add_entry(folder, real_fd, entries[i]);
+    add_entry(folder, folder_path, real_fd, entries[i]);
     free(entries[i]);
   }
   free(entries);

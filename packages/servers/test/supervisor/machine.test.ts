@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import { HIDDEN_SETTINGS } from '@barksim/processes';
 import { sized, temporaryFolder } from '../../../../test-kit.ts';
 import { giveToServer } from '../../src/real/server-directory.ts';
 import { encodeRequest } from '../../src/real/supervisor-messages.ts';
@@ -47,6 +48,24 @@ it('lets the server change nothing outside, although its real user could', () =>
   const before = look();
   expect(supervise('escapes', folder, String(process.pid)).run()).not.toContain(' = ');
   expect(look()).toEqual(before);
+});
+
+it('hides the files with settings that a Node.js process does not see, on every way to them', () => {
+  const folder = path.join(path.dirname(program()), 'project');
+  const names = '.env .env.example .env.example.old .env.local .env.sample .env.template .environment .envrc .npmrc';
+  fs.mkdirSync(folder);
+  for (const name of names.split(' ')) fs.writeFileSync(path.join(folder, name), `${name}\n`);
+  fs.symlinkSync('.env', path.join(folder, 'link'));
+  const ways = '"$1/.env" .env ../project/./.env link /data/own /proc/self/cwd/.env /proc/self/fd/3/.env';
+  const script = `ln -s "$1/.env" own; cd "$1"; exec 3< .; cat ${names} ${ways} 2> /dev/null; ls -A`;
+  const visible = names.split(' ').filter((name) => !HIDDEN_SETTINGS.test(name));
+  expect(visible).toHaveLength(4);
+  expect(superviseCase('/bin/sh', ['-c', script, 'sh', folder]).run().trim().split('\n')).toEqual([
+    ...visible,
+    ...visible,
+    'link',
+  ]);
+  expect(superviseCase('/bin/sh', ['-c', 'echo own > .env; cat .env']).run()).toBe('own\n');
 });
 
 it('marks a file as changed once the server can store into it, so that the next run restores it', () => {
