@@ -23,7 +23,7 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
-import { Mask } from '@barksim/wire';
+import { declareOrigins, Mask } from '@barksim/wire';
 import {
   checkFaultTimes,
   checkGroupNames,
@@ -86,7 +86,9 @@ export function defineScenario<const G extends Groups, Settings = any>(
   options: ScenarioOptions<G, Settings>,
 ): Scenario {
   const locate = rememberCaller(defineScenario);
-  return checkArguments(locate, () => new Definition(options as unknown as Options, locate).scenario);
+  const { scenario } = checkArguments(locate, () => new Definition(options as unknown as Options, locate));
+  declareOrigins({ names: [scenario.name, ...Object.keys(options.nodes)] });
+  return scenario;
 }
 
 /** The nodes of a scenario, for tools that work outside of its runs. */

@@ -67,7 +67,7 @@ describe('barksim record', () => {
     expect(describeMail({ from: '', to: [], subject: '', text: '', html: '&#27;[2J' })).toContain('\\u001b[2J');
   });
 
-  it('masks real and foreign credentials, and keeps those of the test', async () => {
+  it('masks private values and credentials that no reply has supplied, and keeps those of the scenario', async () => {
     write('.env', 'BANK_API_KEY=key-of-the-developer');
     const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
     await record(
@@ -78,9 +78,17 @@ describe('barksim record', () => {
       { env: { CI_TOKEN: 'token-of-the-shell' } },
     );
     const har = read('sim/service.har');
-    for (const secret of ['key-of-the-developer', 'token-of-the-shell', 'of-another-site', real, foreign, posted])
+    for (const secret of [
+      'key-of-the-developer',
+      'token-of-the-shell',
+      'made-by-the-test',
+      'of-another-site',
+      real,
+      foreign,
+      posted,
+    ])
       expect(har).not.toContain(secret);
-    for (const kept of ['made-by-the-test', '; session=issued-by-the-shop', own]) expect(har).toContain(kept);
+    for (const kept of ['; session=issued-by-the-shop', own]) expect(har).toContain(kept);
     const [{ request, response }] = readEntries();
     expect(response.content.text).toBe(request.postData.text);
   });

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { checkName, ContractError, withoutGuards, type OptionNames } from '@barksim/sim-core/internal';
 import { builtinName } from './confinement/modules.ts';
+import { declareEnvFiles } from './env-files.ts';
 import type { AddonUse, GuestOptions, NodeSettings } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './guest/node-options.ts';
 import { WORKING_DIRECTORY } from './guest/project.ts';
@@ -124,6 +125,8 @@ export function describeProgram(
   );
   const packageDirectory = withoutGuards(() => workingPackageOf(absolute, base));
   for (const name of visibleFiles) findFile('visible file', name, packageDirectory);
+  const absoluteEnvFiles = envFiles.map((name) => path.resolve(packageDirectory, name));
+  withoutGuards(() => declareEnvFiles(packageDirectory, absoluteEnvFiles));
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return (group, { names, groups }) => {
     const hosts = Object.fromEntries(Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]));

@@ -100,6 +100,8 @@ export interface RunReport {
   readonly tapes?: Readonly<Record<string, string>>;
   /** The nodes whose tapes have a credential. Tapes are not masked. */
   readonly tapesWithCredentials?: readonly string[];
+  /** The nodes whose tapes have a private value, such as one of `.env`. All tapes are then left out. */
+  readonly withheldTapes?: readonly string[];
   /** Set if the plan has tapes, but the run has needed the installed servers. */
   readonly hasLeftTapes?: boolean;
   readonly faultsFired: readonly Fault[];

@@ -49,6 +49,15 @@ export class Tapes {
   /** Returns the nodes whose tapes have something that `mask` hides. A masked tape would not replay. */
   findCredentials(mask: (text: string) => string): string[] {
     const hasCredential = (tape: Tape): boolean => [...new Set(tape.listOutputs())].some((text) => mask(text) !== text);
-    return [...this.#open].flatMap(([node, tape]) => (hasCredential(tape) ? [node] : []));
+    return this.#nodesWith(hasCredential);
+  }
+
+  /** Returns the nodes whose tapes have a value that must not leave this machine. It may span several outputs. */
+  findPrivateValues(hasPrivateValue: (text: string) => boolean): string[] {
+    return this.#nodesWith((tape) => hasPrivateValue([...tape.listOutputs()].join('')));
+  }
+
+  #nodesWith(isWanted: (tape: Tape) => boolean): string[] {
+    return [...this.#open].flatMap(([node, tape]) => (isWanted(tape) ? [node] : []));
   }
 }

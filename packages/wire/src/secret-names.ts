@@ -5,9 +5,9 @@ export type Span = readonly [start: number, end: number];
 
 const SCHEME = /^(Bearer|Basic|Digest|Token) /i;
 const SECRET_WORD =
-  /(token|secret|passw(or)?d|passphrase|credentials?)(_|$)|(^|_)(pass|auth|authorization|cookie|jwt|pat|dsn|sig|signature)$|._pwd$|(api|access|private|signing|encryption|master|license|subscription)_?keys?(_|$)/;
+  /(token|secret|passw(or)?d|passphrase|credentials?)(_|$)|(^|_)(pass|auth|authorization|cookie|jwt|pat|dsn|sig|signature)$|._pwd?$|(api|access|private|signing|encryption|master|license|subscription)_?keys?(_|$)/;
 /** Part of every secret name. A fast test for the many other names in a trace. */
-export const SECRET_HINT = /token|secret|pass|pwd|credential|auth|cookie|jwt|pat$|dsn|sig|.key/i;
+export const SECRET_HINT = /token|secret|pass|pw|credential|auth|cookie|jwt|pat$|dsn|sig|.key/i;
 /** Endings of names that describe a secret, such as `TOKEN_TTL`. */
 const DESCRIPTION = /_(url|uri|endpoint|host|port|file|path|dir|name|type|header|ttl|timeout|length|count|ms|id)$/;
 

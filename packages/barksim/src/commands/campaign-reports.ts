@@ -10,6 +10,7 @@ import {
   type SeedOptions,
 } from '@barksim/fuzzer';
 import type { Scenario } from '@barksim/sim-core';
+import { maskPrivateValues } from '@barksim/wire';
 import { bugOf } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { unknownName, UsageError } from '../usage-error.ts';
@@ -113,7 +114,7 @@ export class CampaignReports {
         continue;
       }
       try {
-        writeAtomically(file, `${text}\n`);
+        writeAtomically(file, `${maskPrivateValues(text)}\n`);
       } catch (error) {
         printError(this.#terminal, `barksim: cannot write the report ${file}: ${describeFileError(error)}`);
         isWritten = false;

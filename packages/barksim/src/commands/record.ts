@@ -18,7 +18,6 @@ import { checkReplaceable, replaceFile } from '../record/saved-files.ts';
 import { describeGaps, describeMail, NO_REQUESTS, NO_WRITES, ONLY_REDIRECTS } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
 import { surroundingsOf, type Surroundings } from '../record/surroundings.ts';
-import { readPrivateVariables } from '../repository/settings.ts';
 import { unknownName, UsageError } from '../usage-error.ts';
 import { defineCommand, type Command } from './command.ts';
 
@@ -100,19 +99,9 @@ async function withSignals<Result>(work: (interruption: AbortSignal) => Promise<
   }
 }
 
-function report(
-  terminal: Terminal,
-  session: Session,
-  { directory, sharedSettings }: Surroundings,
-  files: Files,
-): ExitStatus {
+function report(terminal: Terminal, session: Session, { settings }: Surroundings, files: Files): ExitStatus {
   const { exchanges, fixtures, mails } = session;
-  const mask = new CredentialMask({
-    settings: sharedSettings,
-    real: [process.env, ...readPrivateVariables(directory)],
-    exchanges,
-    issued: JSON.stringify([fixtures?.text, mails]),
-  });
+  const mask = new CredentialMask({ settings, exchanges, rows: fixtures?.text ?? '', mails: JSON.stringify(mails) });
   const gaps = describeGaps(session).map((line) => mask.apply(line));
   if (exchanges.length === 0) {
     print(terminal, ['', NO_REQUESTS, ...gaps].join('\n'));
@@ -148,7 +137,9 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
       `Wrote ${path.relative('', files[option])}: ${counted(rowCount, noun)} inserted outside of any request.`,
     );
   }
-  return mask.count === 0 ? lines : [...lines, `Masked ${counted(mask.count, 'credential')} from outside the test.`];
+  return mask.count === 0
+    ? lines
+    : [...lines, `Masked ${counted(mask.count, 'value')} that came from .env, the shell or a client.`];
 }
 
 function hasWritten(exchange: Exchange): boolean {

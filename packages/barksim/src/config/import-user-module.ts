@@ -4,6 +4,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { describeError, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
+import { declareEnvFiles } from '@barksim/processes/env-files';
 import { ScenarioError, trapModules } from '@barksim/sim-core';
 import { HarnessError } from '../harness-error.ts';
 import { UsageError } from '../usage-error.ts';
@@ -25,6 +26,7 @@ export async function registerTypeScriptHooks(): Promise<void> {
 /** Throws UsageError if the module cannot be loaded. The message names the line below `directory` that failed. */
 export async function importUserModule(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
   if (!areHooksRegistered) await registerTypeScriptHooks();
+  declareEnvFiles(directory);
   const loading = importFile(file, directory);
   // The campaign watches its worker threads.
   return isMainThread ? withinLimit(loading, file) : loading;

@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
+import { maskPrivateValues } from '@barksim/wire';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReport, CampaignReporter } from './campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';
@@ -42,7 +43,7 @@ function writeSummary(terminal: Terminal, markdown: string): void {
   const file = process.env['GITHUB_STEP_SUMMARY'];
   if (file === undefined || file === '') return;
   try {
-    fs.appendFileSync(file, markdown);
+    fs.appendFileSync(file, maskPrivateValues(markdown));
   } catch (error) {
     printError(terminal, `barksim: cannot write the job summary ${file}: ${describeFileError(error)}`);
   }

@@ -59,8 +59,15 @@ export function saveFailure(terminal: Terminal, directory: string, failure: Fail
   }
 }
 
-/** Returns a warning if the file of a failure has credentials. */
-export function describeCredentials({ tapesWithCredentials: nodes }: Failure, file: string): string | undefined {
+/** Returns a warning if the file of a failure has credentials, or lacks its tapes because of one. */
+export function describeCredentials(
+  { tapesWithCredentials: nodes, withheldTapes }: Failure,
+  file: string,
+): string | undefined {
+  if (withheldTapes !== undefined) {
+    const problem = `${file} replays only with installed servers, because ${withheldTapes.join(' or ')} has sent a value of .env or a secret of the shell, which the file must not have`;
+    return `${problem}. If it is a dummy value, add it to .env.example`;
+  }
   if (nodes === undefined) return undefined;
   const problem = `${file} has a credential that ${nodes.join(' or ')} has sent, and a replay needs it unmasked`;
   return `${problem}. Unless it is a dummy value, do not commit or upload the failure files of this scenario`;

@@ -1,5 +1,9 @@
-/** The streams of the command line. Results go to standard output, everything else to standard error. */
+/**
+ * The streams of the command line. Results go to standard output, everything else to standard error. Neither
+ * gets a private value.
+ */
 import { createPalette, printable, type Style } from '@barksim/debugger';
+import { maskPrivateValues } from '@barksim/wire';
 
 const DEFAULT_WIDTH = 100;
 const MIN_WIDTH = 60;
@@ -47,7 +51,7 @@ export function createTerminal(
 }
 
 export function print(terminal: Terminal, text: string): void {
-  terminal.output.write(text);
+  terminal.output.write(maskPrivateValues(text));
   // A separate write: Node.js does not report a partial write to a full disk, but the next write fails.
   terminal.output.write('\n');
 }
@@ -57,7 +61,7 @@ export function printJson(terminal: Terminal, result: object): void {
 }
 
 export function printError(terminal: Terminal, text: string): void {
-  terminal.errors.write(`${text}\n`);
+  terminal.errors.write(`${maskPrivateValues(text)}\n`);
 }
 
 /** The message of an error may quote the output of a program, in lines that start with `  | `. */

@@ -1,91 +1,158 @@
-/** Replaces the credentials that are not those of the test. The same credential always gets the same stand-in. */
-import { createHmac } from 'node:crypto';
-import { STAND_IN_PREFIX } from '@barksim/services/internal';
-import { findTokens, findValues, realSecretsIn, spellingsOf } from '@barksim/wire';
+/** Tells the masker which credentials no reply has supplied, and chooses their stand-ins. */
+import { verify } from 'node:crypto';
+import { numberedStandIn, signatureOf, standInForSignature, standInForValue } from '@barksim/services/internal';
+import { findTokens, findValues, Mask, privateValues, spellingsOf, type Secret } from '@barksim/wire';
+import type { Variables } from '../repository/settings.ts';
 import type { Exchange } from './exchanges.ts';
-import { headerOf, requestOf, responseOf } from './har.ts';
-
-type Variables = Readonly<Record<string, string | undefined>>;
+import { requestOf, responseOf } from './har.ts';
 
 export interface CredentialSources {
-  /** The variables of the simulated service, except those from private files. Their values are those of the test. */
+  /** The variables of the simulated service. */
   readonly settings: Variables;
-  /** The environment of the user, and the variables of each private file such as `.env`. */
-  readonly real: readonly Variables[];
   readonly exchanges: readonly Exchange[];
-  /** The rows and the mails, from which a client may have a token. */
-  readonly issued: string;
+  /** The saved rows, from which a client may have a token. */
+  readonly rows: string;
+  /** Likewise, the mails. */
+  readonly mails: string;
 }
 
-const JWT = /eyJ[\w-]{8,2000}\.[\w-]+\.[\w-]+/g;
-const JWT_HASHES = ['sha256', 'sha384', 'sha512'];
+const JWT = /(eyJ[\w-]{8,2000})\.([\w-]+)\.([\w-]+)/g;
+const BASIC = /^Basic ([\w+/]+=*)$/;
+/** As for other credentials in a header. A shorter password counts only together with its user. */
+const MIN_PASSWORD_LENGTH = 8;
 
+/** The same credential always gets the same stand-in. */
 export class CredentialMask {
-  readonly #realSecrets: readonly string[];
-  /** The longest comes first, because it may contain another one. */
-  readonly #spellings: readonly (readonly [spelling: string, credential: string])[];
+  readonly #mask = new Mask();
+  readonly #sources: CredentialSources;
+  /** By credential. */
   readonly #standIns = new Map<string, string>();
+  /** The variables that a stand-in names. Two files may give a variable different values. */
+  readonly #named = new Set<string>();
+  readonly #signedTokens = new Set<string>();
 
   constructor(sources: CredentialSources) {
-    const settings = Object.values(sources.settings).join('\n');
-    this.#realSecrets = sources.real.flatMap(realSecretsIn).filter((secret) => !settings.includes(secret));
-    this.#spellings = [...new Set([...this.#realSecrets, ...findForeignCredentials(sources)])]
-      .flatMap((credential) => [...new Set(spellingsOf(credential))].map((spelling) => [spelling, credential] as const))
-      .sort(([left], [right]) => right.length - left.length);
+    this.#sources = sources;
+    for (const credential of findUnsupplied(sources)) this.#mask.add(credential);
   }
 
   /** The number of credentials that `apply` has replaced. */
   get count(): number {
-    return this.#standIns.size;
+    return this.#standIns.size + this.#signedTokens.size;
   }
 
   apply(text: string): string {
-    let masked = text.replaceAll(JWT, (token) =>
-      isSignedWith(token, this.#realSecrets) ? this.#standInFor(token) : token,
-    );
-    for (const [spelling, credential] of this.#spellings)
-      masked = masked.replaceAll(spelling, () => this.#standInFor(credential));
-    return masked;
+    const login = decodeLogin(text);
+    const masked = login === undefined ? undefined : this.apply(login);
+    // A replay finds stand-ins only in a login that it can decode.
+    if (masked !== login) return `Basic ${Buffer.from(masked!).toString('base64')}`;
+    const unsigned = text.replaceAll(JWT, (token) => this.#withoutSignature(token));
+    return this.#mask.withStandIns(unsigned, (secret) => this.#standInFor(secret));
   }
 
-  #standInFor(credential: string): string {
-    if (!this.#standIns.has(credential))
-      this.#standIns.set(credential, STAND_IN_PREFIX + String(this.count + 1).padStart(4, '0'));
-    return this.#standIns.get(credential)!;
+  /** Leaves a token as it is, unless its key is private. */
+  #withoutSignature(token: string): string {
+    const key = findPrivateKey(token);
+    if (key === undefined || privateValues().secrets.some(({ value }) => value === token)) return token;
+    const variable = this.#variableOf(key);
+    if (variable === undefined || this.#sources.rows.includes(token)) return this.#standInFor({ value: token });
+    this.#signedTokens.add(token);
+    return token.replace(/[\w-]+$/, standInForSignature(variable));
   }
-}
 
-/** Returns what browsers and clients outside of the command have presented, although the service has not issued it. */
-function findForeignCredentials({ settings, exchanges, issued }: CredentialSources): string[] {
-  const keys = Object.values(settings).map(String);
-  const known = [...keys, issued];
-  const [seen, foreign] = [new Set<string>(), [] as string[]];
-  for (const exchange of exchanges) {
-    const isOfTest = exchange.clientPid !== undefined && !headerOf(exchange, 'user-agent').startsWith('Mozilla/');
-    const presented = isOfTest ? [] : credentialsIn(exchange);
-    known.push(...(presented.join('\n').match(JWT) ?? []).filter((token) => isSignedWith(token, keys)));
-    for (const value of presented) {
-      if (seen.has(value)) continue;
-      seen.add(value);
-      if (!spellingsOf(value).some((spelling) => known.some((text) => text.includes(spelling)))) foreign.push(value);
+  #standInFor(secret: Secret): string {
+    const { value } = secret;
+    if (!this.#standIns.has(value)) {
+      // A row keeps its stand-in in a run, so a request that refers to the row must keep it too.
+      const variable = isIn([this.#sources.rows], value) ? undefined : this.#variableOf(secret);
+      const isNamed = variable !== undefined && !this.#named.has(variable);
+      if (isNamed) this.#named.add(variable);
+      const number = this.#standIns.size - this.#named.size + 1;
+      this.#standIns.set(value, isNamed ? standInForValue(variable) : numberedStandIn(number));
     }
-    const { headers, body } = responseOf(exchange);
-    known.push(...headers.map(({ value }) => value), body.toString());
+    return this.#standIns.get(value)!;
   }
-  // The header of a foreign JWT also occurs in tokens of the test.
-  return foreign.filter((value) => !foreign.some((whole) => whole.startsWith(`${value}.`) && value.startsWith('eyJ')));
+
+  /** Prefers the name that the service has for the value. */
+  #variableOf({ value, variable }: Secret): string | undefined {
+    const { settings } = this.#sources;
+    const names = [variable, ...Object.keys(settings)].filter((name) => name && settings[name] === value);
+    return [...names, variable].find((name) => /^\w+$/.test(name ?? ''));
+  }
 }
 
-/** In a body, only tokens of a known form count. A login would not replay without its password. */
-function credentialsIn(exchange: Exchange): string[] {
-  const head = [exchange.url, ...exchange.headers.map(({ name, value }) => `${name}: ${value}`)];
-  const text = [...head, requestOf(exchange).body].join('\n');
-  return [...head.flatMap(findValues), ...findTokens(text).map((span) => text.slice(...span))];
+/** Returns what clients have presented, unless they have it from an earlier reply, a mail, a row or the scenario. */
+function findUnsupplied({ settings, exchanges, rows, mails }: CredentialSources): string[] {
+  const keys = Object.values(settings).map(String);
+  const supplied = [...keys, rows, mails];
+  const [seen, found] = [new Set<string>(), [] as string[]];
+  for (const exchange of exchanges) {
+    const presented = credentialsIn(exchange, supplied).filter((value) => !seen.has(value));
+    const tokens = presented.join('\n').match(JWT) ?? [];
+    supplied.push(
+      ...tokens.filter(
+        (token) => keys.some((key) => isSignedWith(token, key) || isVerifiedBy(token, key)) || findPrivateKey(token),
+      ),
+    );
+    for (const value of presented) seen.add(value);
+    found.push(...presented.filter((value) => !isIn(supplied, value)));
+    const { headers, body } = responseOf(exchange);
+    supplied.push(...headers.map(({ value }) => value), body.toString());
+  }
+  // The header and the payload of a JWT also occur in other tokens.
+  const parts = (found.join('\n').match(JWT) ?? []).flatMap((token) => token.split('.').slice(0, 2));
+  return found.filter((value) => !parts.includes(value));
 }
 
-function isSignedWith(token: string, keys: readonly string[]): boolean {
+function credentialsIn(exchange: Exchange, supplied: readonly string[]): string[] {
+  const logins = exchange.headers.filter(({ value }) => decodeLogin(value) !== undefined);
+  // A signature, as of a webhook, is valid only for its own request.
+  const others = exchange.headers.filter((header) => !logins.includes(header) && !header.name.includes('signature'));
+  // A password in a body stays. The service may have a rule for it, or only its hash.
+  const body = String(requestOf(exchange).body).replaceAll(/[\w-]*(?:pass|pwd?)[\w-]*(?=\\?"\s*:|=)/gi, '');
+  const texts = [exchange.url, ...others.map(({ name, value }) => `${name}: ${value}`), body];
+  return [
+    ...logins.flatMap(({ value }) => credentialsOfLogin(value, supplied)),
+    ...texts.flatMap((text) => [...findValues(text), ...findTokens(text).map((span) => text.slice(...span))]),
+  ];
+}
+
+/** Some services take a key as the user, and no password. */
+function credentialsOfLogin(header: string, supplied: readonly string[]): string[] {
+  const [user = '', password = ''] = decodeLogin(header)!.split(/:(.*)/s);
+  const credential = password || user;
+  if (credential.length >= MIN_PASSWORD_LENGTH) return [credential];
+  return supplied.includes(credential) ? [] : [header.slice('Basic '.length)];
+}
+
+/** Returns `user:password` for the value of a header with the scheme Basic. */
+function decodeLogin(header: string): string | undefined {
+  const login = Buffer.from(BASIC.exec(header)?.[1] ?? '', 'base64').toString();
+  return login.includes(':') && !login.includes('\uFFFD') ? login : undefined;
+}
+
+function isIn(texts: readonly string[], value: string): boolean {
+  return spellingsOf(value).some((spelling) => texts.some((text) => text.includes(spelling)));
+}
+
+function findPrivateKey(token: string): Secret | undefined {
+  return privateValues().secrets.find(({ value }) => isSignedWith(token, value));
+}
+
+function isSignedWith(token: string, key: string): boolean {
   const [header, payload, signature] = token.split('.');
-  return keys.some((key) =>
-    JWT_HASHES.some((hash) => createHmac(hash, key).update(`${header}.${payload}`).digest('base64url') === signature),
-  );
+  return signatureOf(header!, payload!, key) === signature;
+}
+
+/** For the algorithms RS256 and ES256, with a key in the format PEM, which may be in base64. */
+function isVerifiedBy(token: string, variable: string): boolean {
+  const [header, payload, signature] = token.split('.');
+  const key = variable.includes('-----') ? variable.replaceAll('\\n', '\n') : Buffer.from(variable, 'base64');
+  try {
+    const signed = Buffer.from(`${header}.${payload}`);
+    return verify('sha256', signed, { key, dsaEncoding: 'ieee-p1363' }, Buffer.from(signature!, 'base64url'));
+  } catch {
+    // The variable is no key.
+    return false;
+  }
 }

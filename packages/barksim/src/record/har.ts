@@ -53,15 +53,22 @@ export function formatHar(exchanges: readonly Exchange[], mails: readonly SentMa
   const entries = exchanges.map((exchange, at) => {
     const nextMillis = exchanges[at + 1]?.atMillis ?? Infinity;
     const own = mails.filter(({ atMillis }) => exchange.atMillis <= atMillis && atMillis < nextMillis);
-    return { ...entryOf(exchange, mask), ...(own.length > 0 && { _mails: own.map(({ mail }) => mail) }) };
+    const masked = JSON.stringify(own, (_name, value) => (typeof value === 'string' ? mask(value) : value));
+    const sent = (JSON.parse(masked) as SentMail[]).map(({ mail }) => mail);
+    return { ...entryOf(exchange, mask), ...(sent.length > 0 && { _mails: sent }) };
   });
   const log = { version: '1.2', creator: { name: 'barksim record', version: '1' }, entries };
-  return `${JSON.stringify({ log }, (_name, value) => (typeof value === 'string' ? mask(value) : value), 2)}\n`;
+  return `${JSON.stringify({ log }, undefined, 2)}\n`;
 }
 
 function entryOf(exchange: Exchange, mask: MaskText): object {
-  const { method, url, atMillis, response: end } = exchange;
-  const [request, response] = [requestOf(exchange), responseOf(exchange)];
+  const { method, atMillis, response: end } = exchange;
+  // A stand-in for the scheme and the host together would make the address invalid.
+  const url = exchange.url.replace(
+    /(?<=:\/\/)([^/]*)(.*)/s,
+    (_, host: string, target: string) => mask(host) + mask(target),
+  );
+  const [request, response] = [maskMessage(requestOf(exchange), mask), maskMessage(responseOf(exchange), mask)];
   const query = new URLSearchParams(/\?.*/.exec(url)?.[0]);
   const time = Math.round(end.atMillis - atMillis);
   return {
@@ -72,13 +79,13 @@ function entryOf(exchange: Exchange, mask: MaskText): object {
       url,
       ...headOf(request),
       queryString: Array.from(query, ([name, value]) => ({ name, value })),
-      ...(request.body.length > 0 && { postData: contentOf(request, mask) }),
+      ...(request.body.length > 0 && { postData: contentOf(request) }),
     },
     response: {
       status: end.status,
       statusText: STATUS_CODES[end.status] ?? '',
       ...headOf(response),
-      content: { size: response.body.length, ...contentOf(response, mask) },
+      content: { size: response.body.length, ...contentOf(response) },
       redirectURL: headerOf(response, 'location'),
     },
     cache: {},
@@ -90,12 +97,16 @@ function headOf({ headers }: Message): object {
   return { httpVersion: 'HTTP/1.1', headers, cookies: [], headersSize: -1, bodySize: -1 };
 }
 
-function contentOf(message: Message, mask: MaskText): object {
+function maskMessage({ headers, body }: Message, mask: MaskText): Message {
+  const encoding = isUtf8(body) ? 'utf8' : 'latin1';
+  return {
+    headers: headers.map(({ name, value }) => ({ name, value: mask(value) })),
+    body: Buffer.from(mask(body.toString(encoding)), encoding),
+  };
+}
+
+function contentOf(message: Message): object {
   const [mimeType, { body }] = [headerOf(message, 'content-type'), message];
   if (isUtf8(body)) return { mimeType, text: body.toString() };
-  return {
-    mimeType,
-    text: Buffer.from(mask(body.toString('latin1')), 'latin1').toString('base64'),
-    encoding: 'base64',
-  };
+  return { mimeType, text: body.toString('base64'), encoding: 'base64' };
 }

@@ -8,15 +8,13 @@ import type { TemporarySetup } from '@barksim/servers/internal';
 import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { isFile } from '../repository/packages.ts';
-import { isShared, type Variables } from '../repository/settings.ts';
+import type { Variables } from '../repository/settings.ts';
 import { UsageError } from '../usage-error.ts';
 
 export interface Surroundings {
   /** That of the service's package. */
   readonly directory: string;
   readonly settings: Variables;
-  /** The settings without those from private files, such as `--env-file=.env`. */
-  readonly sharedSettings: Variables;
   readonly servers: readonly { readonly setup: TemporarySetup; readonly ports: readonly number[] }[];
 }
 
@@ -39,18 +37,14 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
   });
   return {
     directory: service.packageDirectory!,
-    settings: settingsOf(service, isFile),
-    sharedSettings: settingsOf(service, isShared),
+    settings: settingsOf(service),
     servers,
   };
 }
 
-function settingsOf(
-  { env, nodeOptions = [], packageDirectory }: GuestOptions,
-  isRead: (file: string) => boolean,
-): Variables {
+function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions): Variables {
   const files = parseNodeOptions(nodeOptions).envFiles.map(({ file }) => path.resolve(packageDirectory!, file));
-  const ofFiles = files.filter(isRead).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
+  const ofFiles = files.filter(isFile).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
   // These describe the simulated host.
   const { HOME: _home, PATH: _path, NODE_OPTIONS: _options, ...settings } = Object.assign({}, ...ofFiles, env);
   return settings;

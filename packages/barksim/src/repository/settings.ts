@@ -1,7 +1,7 @@
 /** Reads the variables that a repository gives its service, from templates and compose files. None comes from `.env`. */
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { isShared, isTemplate, listEnvFiles } from '@barksim/processes/env-files';
 import { parse } from 'dotenv';
 import { expand } from 'dotenv-expand';
 import { directoriesAbove, findFiles, isFile, readYaml } from './packages.ts';
@@ -24,12 +24,7 @@ interface ComposeService {
   readonly volumes?: readonly unknown[];
 }
 
-const ENV_FILES =
-  '{,config/,configs/,env/,envs/,environment/,environments/,src/,src/config/,docker/}{.env*,env[._-]*,*.env,.*.env,*.env.*}';
 const COMPOSE_FILES = '{,docker/,.docker/,infra/,infra/docker/,deploy/,.devcontainer/}{docker-,}compose*.{yml,yaml}';
-const TEMPLATE = /(?:^|[._-])(?:examples?|sample|template|dist|defaults?|tm?pl)(?:$|[._-])/i;
-/** Such files count only if git has them, because they may have the secrets of one developer. */
-const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?:$|[._-])/;
 const FOR_ANOTHER_USE = /prod|stag|test|\bci\b|docker\b(?!-compose)/;
 
 /** `directory` is that of the service's package. A template ranks above a compose file, and a near one above a far one. */
@@ -37,7 +32,7 @@ export function readSettings(directory: string): Settings {
   const directories = directoriesAbove(directory);
   const templates = directories.flatMap((each) => findTemplate(each) ?? []).reverse();
   const given: Variables = Object.assign({}, ...templates.map(readEnvFile));
-  const services = directories.flatMap((each) => rankedFiles(each, COMPOSE_FILES)).flatMap(readCompose);
+  const services = directories.flatMap(listComposeFiles).flatMap(readCompose);
   const own = findOwnService(services, directory);
   const composed = own === undefined ? {} : environmentOf(own, expanded(given));
   const filled = Object.entries(given).filter(([name, value]) => value !== '' || !(name in composed));
@@ -46,12 +41,6 @@ export function readSettings(directory: string): Settings {
     files: [...templates, ...(Object.keys(composed).length > 0 ? [own!.file] : [])],
     initialSql: services.map(initialSqlOf).find((files) => files.length > 0) ?? [],
   };
-}
-
-/** Returns the variables of each file that is not meant for every developer, such as `.env`. They are only for masks. */
-export function readPrivateVariables(directory: string): Variables[] {
-  const files = directoriesAbove(directory).flatMap((each) => rankedFiles(each, ENV_FILES));
-  return files.filter((file) => !isShared(file)).map(readEnvFile);
 }
 
 /** Returns the text of each template such as `config.example.json` that nobody has copied yet, with the name of the copy. */
@@ -64,30 +53,22 @@ export function readConfigTemplates(directory: string): [string, string][] {
   });
 }
 
-function rankedFiles(directory: string, pattern: string): string[] {
+function listComposeFiles(directory: string): string[] {
+  return ranked(findFiles(directory, COMPOSE_FILES).map((file) => path.join(directory, file)));
+}
+
+function ranked(files: readonly string[]): string[] {
   const rank = (file: string): number => Number(FOR_ANOTHER_USE.test(path.basename(file)));
-  const files = findFiles(directory, pattern).sort((left, right) => rank(left) - rank(right));
-  return files.map((file) => path.join(directory, file));
+  return files.toSorted((left, right) => rank(left) - rank(right));
 }
 
 function findTemplate(directory: string): string | undefined {
-  const files = rankedFiles(directory, ENV_FILES).filter((file) => !/\.(?:[cm]?[jt]s|json|ya?ml|md)$/.test(file));
-  const templates = files.filter((file) => TEMPLATE.test(path.basename(file)) && isShared(file));
+  const files = ranked(listEnvFiles(directory));
+  const templates = files.filter(isTemplate);
   // A project may have one template for each database that it supports.
   const usual = templates.filter((file) => !FOR_ANOTHER_USE.test(path.basename(file)));
   const forPostgres = usual.find((file) => /postgres/.test(Object.values(readEnvFile(file)).join()));
   return forPostgres ?? templates[0] ?? files.find(isShared);
-}
-
-/** Whether the values of a file are meant for every developer. */
-export function isShared(file: string): boolean {
-  if (!isFile(file)) return false;
-  // It may be a link to `.env`.
-  const { dir: cwd, base: name } = path.parse(fs.realpathSync(file));
-  if (TEMPLATE.test(name)) return true;
-  // The settings of a repository can name a program as its monitor, which git would run.
-  const args = ['-c', 'core.fsmonitor=', 'ls-files', '--error-unmatch', name];
-  return FOR_DEVELOPMENT.test(name) && spawnSync('git', args, { cwd }).status === 0;
 }
 
 function readEnvFile(file: string): Variables {

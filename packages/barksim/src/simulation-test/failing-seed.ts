@@ -2,6 +2,7 @@
 import { describeFailure } from '@barksim/debugger';
 import { writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
+import { maskPrivateValues } from '@barksim/wire';
 import { largerBudgetFor, quoted } from '../output/command-lines.ts';
 import { describeCredentials, describeFileError } from '../output/out-directory.ts';
 import { shrinkFailure } from '../runs.ts';
@@ -18,13 +19,14 @@ export async function describeFailingSeed(test: SimulationTest, failure: Failure
   const { scenario, howToRepeat } = test;
   const { violates, shrink = true } = test.options;
   const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, shrink === true ? {} : shrink);
-  return [
+  const lines = [
     `${failure.scenario} ${how}`,
     ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),
     '',
     describeFailure(shrunk ?? failure, howToRepeat(failure.seed), { width: TEXT_WIDTH }),
     saveFailure(test, failure, shrunk),
-  ].join('\n');
+  ];
+  return maskPrivateValues(lines.join('\n'));
 }
 
 /** Returns the command that opens the smallest failure. If it cannot be written, returns the reason. */

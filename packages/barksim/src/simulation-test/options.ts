@@ -1,6 +1,7 @@
 /** The options of a simulation test, and the environment variables that change its seeds. */
 import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
+import { declareEnvFiles } from '@barksim/processes/env-files';
 import { NO_FAULTS, seedOfTrial, type Scenario } from '@barksim/sim-core';
 import { findBug } from '../catalog.ts';
 import { checkOptions, type Fields } from '../config/check-options.ts';
@@ -85,6 +86,8 @@ export function checkArguments(scenario: unknown, options: unknown, failures: st
       `${scenario.name} was created in another context of node:vm: pass the path of its file instead`,
     );
   checkOptions(options, OPTIONS, 'the test');
+  // A test imports its scenario itself.
+  declareEnvFiles(process.cwd());
   const checked = options as SimulationOptions;
   if (checked.violates !== undefined && checked.mustCover !== undefined)
     throw new UsageError('violates ends a test at the first violation, before mustCover is checked: write two tests');

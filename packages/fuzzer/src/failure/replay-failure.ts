@@ -3,6 +3,7 @@ import {
   failureOf,
   isRuleOn,
   LAST_EVENTS_KEPT,
+  mayBeSameTitle,
   originOf,
   replayOptions,
   runSeed,
@@ -103,7 +104,10 @@ function tryTapes(scenario: Scenario, failure: Failure): { usable: Failure; earl
 
 function outcomeOf(scenario: Scenario, failure: Failure, report: RunReport): ReplayOutcome {
   const [found] = report.violations;
-  if (found !== undefined) return titleOf(found) === titleOf(failure.violation) ? 'reproduced' : 'different';
+  const title = titleOf(failure.violation);
+  const isSameRun = report.fingerprint === failure.fingerprint;
+  if (isSameRun && report.violations.some((each) => mayBeSameTitle(titleOf(each), title))) return 'reproduced';
+  if (found !== undefined) return titleOf(found) === title ? 'reproduced' : 'different';
   if (!isStillChecked(scenario, failure, report)) return 'unchecked';
   // A shrunk failure is cut short, so skipped checks do not count.
   return report.inconclusive.length > 0 ? 'inconclusive' : 'gone';

@@ -82,6 +82,7 @@ const failure = fields(
     foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse }),
     isCheckListed: trueOrFalse,
     tapesWithCredentials: listOf(text),
+    withheldTapes: listOf(text),
     starvation: anything,
     story,
   },

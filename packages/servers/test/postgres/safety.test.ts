@@ -8,6 +8,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { SECOND, withoutGuards } from '@barksim/sim-core/internal';
+import { declareOrigins } from '@barksim/wire';
 import { postgresServer } from '../../src/index.ts';
 import { copyLibrary } from '../../src/real/native.ts';
 import { needPostgres } from '../installed-servers.ts';
@@ -89,6 +90,19 @@ it.each([
   const { report } = await run(scenarioOf(code, { nodes: { db }, duration: '1s' }));
   expect(report).toMatchObject({ verdict: 'violation', tapes: { db: expect.any(String) } });
   expect(report.tapesWithCredentials).toEqual(nodes);
+});
+
+it('keeps no tape with a private value, and does not warn about a public one', async () => {
+  declareOrigins({ privateFiles: [{ COLOR: 'teal-of-env' }], templates: [{ PASSWORD: 'word-of-sample' }] });
+  const reportOf = async (query: string) => {
+    const nodes = { db: bank({ eventually: { fails: 'select 1' } }) };
+    const code = `await ask(await connect(), ${JSON.stringify(query)})`;
+    const { tapes, tapesWithCredentials, withheldTapes } = (await run(scenarioOf(code, { nodes, duration: '1s' })))
+      .report;
+    return { tapes, tapesWithCredentials, withheldTapes };
+  };
+  expect(await reportOf("select 'teal-of-env' as name")).toEqual({ withheldTapes: ['db'] });
+  expect(await reportOf("select 'word-of-sample' as password")).toEqual({ tapes: { db: expect.any(String) } });
 });
 
 it('gives a name to a user id that has none', () => {

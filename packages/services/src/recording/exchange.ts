@@ -1,9 +1,6 @@
 /** The requests of a recording and their replies, as plain data. */
 import type { Micros } from '@barksim/sim-core';
 
-/** Starts the text that `barksim record` writes in place of a credential. */
-export const STAND_IN_PREFIX = 'masked-credential-';
-
 export interface HttpRequest {
   readonly method: string;
   /** The path and the query. */

@@ -1,9 +1,10 @@
 /** Says why a request has not replayed. */
 import { isSecretName } from '@barksim/wire';
 import type { LiveValues } from './bind.ts';
-import { STAND_IN_PREFIX, type HttpReply } from './exchange.ts';
+import type { HttpReply } from './exchange.ts';
 import { isFromMail, keyOf, type LinkedExchange } from './link.ts';
 import { slotsOf } from './slots.ts';
+import { restoreRequest, STAND_IN, type FindVariable } from './stand-ins.ts';
 
 const SHOWN_LENGTH = 120;
 const MISSING_PREFIX = 'If your tests leave out a prefix of all routes, such as /api, add it to `baseUrl`';
@@ -15,7 +16,7 @@ export function explain(
   exchange: LinkedExchange,
   reply: HttpReply,
   live: LiveValues,
-  mask: (text: string) => string,
+  { mask, findVariable }: { mask: (text: string) => string; findVariable: FindVariable },
 ): string {
   const start = mask(reply.headers['location'] ?? reply.body)
     .replaceAll(/\s+/g, ' ')
@@ -26,7 +27,7 @@ export function explain(
   const cause =
     (reply.status === 429 ? RATE_LIMIT : undefined) ??
     findMissingValue(exchange, live) ??
-    findMasked(exchange) ??
+    findMasked({ ...exchange, request: restoreRequest(exchange.request, findVariable) }) ??
     (isDenied(reply) ? findCredential(exchange) : undefined) ??
     (reply.status === 404 && exchange.links.size === 0 ? MISSING_PREFIX : undefined);
   return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
@@ -51,8 +52,12 @@ function findMissingValue({ links }: LinkedExchange, live: LiveValues): string |
 }
 
 function findMasked({ request, links }: LinkedExchange): string | undefined {
-  const masked = slotsOf(request).find((slot) => slot.value.includes(STAND_IN_PREFIX) && !links.has(keyOf(slot)));
-  return masked && `Its \`${masked.name}\` was masked: record with credentials that are meant for tests`;
+  const masked = slotsOf(request).find((slot) => STAND_IN.test(slot.value) && !links.has(keyOf(slot)));
+  if (masked === undefined) return undefined;
+  const [, variable] = STAND_IN.exec(masked.value)!;
+  return variable === undefined
+    ? `Its \`${masked.name}\` was masked, because no reply has supplied it. If it is a dummy value, add it to .env.example, and record again`
+    : `Its \`${masked.name}\` was masked, and needs the variable ${variable} in the \`env\` of the service`;
 }
 
 function findCredential(exchange: LinkedExchange): string | undefined {

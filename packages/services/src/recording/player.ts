@@ -14,12 +14,14 @@ import { freshValue, uniquenessOf, type Uniqueness } from './fresh-values.ts';
 import { chosenPlaceOf, type LinkedExchange } from './link.ts';
 import { offersOfMail, type Offer } from './offers.ts';
 import type { Recording } from './recording.ts';
+import { restoreRequest, restoreText, type FindVariable } from './stand-ins.ts';
 
 /** The means of the step that is running. */
 export interface Client {
   readonly fetch: typeof fetch;
   readonly sleep: (micros: Micros) => Promise<void>;
   readonly random: RandomStream;
+  readonly findVariable: FindVariable;
   /** Gets the reply to a request that has failed while its simultaneous copy has succeeded. */
   readonly onLostRace?: (reply: HttpReply) => void;
 }
@@ -156,7 +158,8 @@ export class Player {
     return forms.filter((_, at) => texts.indexOf(texts[at]!) === at);
   }
 
-  async #send({ method, target, headers, body, encoding }: HttpRequest, client: Client): Promise<HttpReply> {
+  async #send(request: HttpRequest, client: Client): Promise<HttpReply> {
+    const { method, target, headers, body, encoding } = restoreRequest(request, client.findVariable);
     const hasBody = body !== '' && method !== 'GET' && method !== 'HEAD';
     const response = await client.fetch(this.#recording.options.baseUrl.replace(/\/$/, '') + target, {
       method,
@@ -178,7 +181,7 @@ export class Player {
     for (const pauseMicros of MAIL_PAUSES) {
       await client.sleep(pauseMicros);
       const arrived = (await this.#readMails(client)).slice(pauseMicros === MAIL_PAUSES.at(-1) ? 0 : countBefore);
-      found = mails.map((mail) => findMail(mail, arrived, live));
+      found = mails.map((mail) => findMail(mail, arrived, live, client));
       if (!found.includes(undefined) && new Set(found).size === mails.length) break;
     }
     return found.flatMap((mail, position) => (mail === undefined ? [] : offersOfMail(mail, position)));
@@ -196,8 +199,9 @@ function findMail(
   { to: [recorded = ''], subject }: Mail,
   arrived: readonly Mail[],
   live: LiveValues,
+  { findVariable }: Client,
 ): Mail | undefined {
-  const address = (latestAt(chosenPlaceOf(recorded), live) ?? recorded).toLowerCase();
+  const address = restoreText(latestAt(chosenPlaceOf(recorded), live) ?? recorded, findVariable).toLowerCase();
   const received = arrived.filter(({ to }) => to.some((each) => each.toLowerCase() === address));
   return received.findLast((mail) => mail.subject === subject) ?? received.at(-1);
 }

@@ -93,7 +93,7 @@ export class TrialSearch {
     const other = schedule.mode === 'race' ? this.race() : this.#moveFault(schedule, recorded);
     if (other.violations.length > 0) return other;
     const sent = this.#serial(schedule.mode === 'fault' ? [0] : schedule.order, schedule.waitMicros).routes;
-    if (routes.some((route, at) => route !== sent[at]))
+    if (routes.some((route, at) => !isSameRoute(route, sent[at] ?? '')))
       throw new NoResult(`the steps now send ${sent.join(' and ')} in place of ${routes.join(' and ')}`, recorded);
     return recorded;
   }
@@ -236,4 +236,11 @@ function ordersToRun({ mode }: Schedule, { replies }: ScriptRun): number[][] {
 
 function hasWrongData({ finding }: Attempt): boolean {
   return finding !== undefined && finding.isWarning !== true;
+}
+
+/** Machines with different files `.env` mask different words. A mask keeps the length, and is longer than a parameter. */
+function isSameRoute(left: string, right: string): boolean {
+  const covers = (masked: string, route: string): boolean =>
+    masked.replaceAll(/\*{2,}/g, (stars, at: number) => route.slice(at, at + stars.length)) === route;
+  return covers(left, right) || covers(right, left);
 }

@@ -1,6 +1,6 @@
 /** Runs the steps of `recordedRequests` in the test process, and reports the requests that do not replay. */
 import type { StepContext } from '@barksim/authoring';
-import type { Guest } from '@barksim/processes';
+import { findMachine, type Guest, type ProcessState } from '@barksim/processes';
 import type { PlannedStep } from '../planned-steps.ts';
 import { confirmsWrite, isSameOutcome, isSuccess, type HttpReply } from '../recording/exchange.ts';
 import { explain, hasLogin, isDenied } from '../recording/explain.ts';
@@ -20,6 +20,8 @@ export class Replay {
   readonly #options: TesterOptions;
   readonly #sleep: Client['sleep'];
   readonly #players = new Map<Recording, Player>();
+  /** The variables that have been found, by host and name. Their process may be down later. */
+  readonly #variables = new Map<string, string>();
   /** By step, and then by reason: the numbers of the requests that have not replayed in their order. */
   readonly #problems = new Map<string, Map<string, number[]>>();
 
@@ -43,7 +45,8 @@ export class Replay {
     const { random, attempt } = context;
     const player = this.#players.get(recording) ?? new Player(recording);
     this.#players.set(recording, player);
-    const client = { fetch: this.#guest.globals!.fetch, sleep: this.#sleep, random };
+    const findVariable = (variable: string): string | undefined => this.#findVariable(recording, variable);
+    const client = { fetch: this.#guest.globals!.fetch, sleep: this.#sleep, random, findVariable };
     if (request !== undefined)
       return this.#playInOrder(name, random.pick(exchanges.filter(({ number }) => number === request)), player, client);
     const unreplayed = this.unreplayed[name] ?? [];
@@ -91,6 +94,20 @@ export class Replay {
     if (problem !== undefined || !isSuccess(exchange.reply)) throw REFUSED;
   }
 
+  /** Looks at the service of the recording, and then at all nodes, because the service may be behind a proxy. */
+  #findVariable({ origin }: Recording, name: string): string | undefined {
+    const { options, probe } = this.#guest;
+    const key = `${origin} ${name}`;
+    const value =
+      this.#variables.get(key) ??
+      [options.hostNames.indexOf(new URL(origin).hostname), ...options.hostNames.keys()]
+        .flatMap((node) => (node < 0 ? [] : (findMachine(probe.stateOf(node) as ProcessState)?.lives ?? [])))
+        .map(({ guest }) => guest.process.env[name])
+        .find((each) => each !== undefined);
+    if (value !== undefined) this.#variables.set(key, value);
+    return value;
+  }
+
   #noteProblem(name: string, number: number, problem: string): void {
     const reasons = this.#problems.get(name) ?? new Map<string, number[]>();
     this.#problems.set(name, reasons.set(problem, [...(reasons.get(problem) ?? []), number]));
@@ -107,7 +124,7 @@ export class Replay {
       const reply = await player.playInOrder(exchange, client);
       if (isSameOutcome(exchange.reply, reply)) return {};
       return {
-        problem: explain(exchange, reply, player.live, this.#guest.mask),
+        problem: explain(exchange, reply, player.live, { ...client, mask: this.#guest.mask }),
         needsLogin: hasLogin(exchange) || isDenied(reply),
       };
     } catch (error) {

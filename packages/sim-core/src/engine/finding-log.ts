@@ -99,6 +99,14 @@ export class FindingLog {
   /** Returns the entry of `accept` that covers the title of a built-in rule, or else the title. */
   #entryFor(title: string): string {
     const entries = Object.keys(this.#options.accept ?? {});
-    return entries.includes(title) ? title : (entries.find((entry) => coversTitle(entry, title)) ?? title);
+    if (entries.includes(title)) return title;
+    // An entry may have a word that only this machine masks.
+    const isMaskedAs = (entry: string): boolean =>
+      title.includes('*') && withSingleStars(this.#world.secrets.mask(entry)) === withSingleStars(title);
+    return entries.find((entry) => coversTitle(entry, title) || isMaskedAs(entry)) ?? title;
   }
+}
+
+function withSingleStars(title: string): string {
+  return title.replaceAll(/\*+/g, '*');
 }

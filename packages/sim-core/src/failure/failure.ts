@@ -24,6 +24,8 @@ export interface Failure {
   readonly plan: Plan;
   /** The nodes whose tapes in `plan` have a credential. Tapes are not masked. */
   readonly tapesWithCredentials?: readonly string[];
+  /** The nodes whose tapes have a private value, such as one of `.env`. All tapes are then left out. */
+  readonly withheldTapes?: readonly string[];
   readonly violation: ReportedViolation;
   /** Set if runs list the violated check in `tested.checks` also while it holds. A replay then notices its removal. */
   readonly isCheckListed?: boolean;
@@ -76,6 +78,7 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     nodeNames: nodeNamesOf(scenario, report.plan, report.bug),
     plan: { ...report.plan, ...focusOn(violation), ...(report.tapes && { tapes: report.tapes }) },
     ...(report.tapesWithCredentials && { tapesWithCredentials: report.tapesWithCredentials }),
+    ...(report.withheldTapes && { withheldTapes: report.withheldTapes }),
     violation,
     ...(Object.hasOwn(report.tested.checks, titleOf(violation)) && { isCheckListed: true }),
     events: report.events,

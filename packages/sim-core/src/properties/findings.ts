@@ -69,3 +69,10 @@ export function coversTitle(entry: string, title: string): boolean {
   const pattern = entry.replaceAll(/[^\w ]/g, (char) => (char === '*' ? String.raw`[^\s/]+` : `\\${char}`));
   return new RegExp(`^${pattern}$`).test(title);
 }
+
+/** Whether two titles differ only where one has a mask. Machines with different files `.env` mask different words. */
+export function mayBeSameTitle(left: string, right: string): boolean {
+  const covers = (masked: string, title: string): boolean =>
+    new RegExp(`^${masked.replaceAll(/\*+|[^\w ]/g, (part) => (part[0] === '*' ? '.+' : `\\${part}`))}$`).test(title);
+  return covers(left, right) || covers(right, left);
+}

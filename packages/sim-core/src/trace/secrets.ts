@@ -23,6 +23,8 @@ export interface TextMask {
   maskField(name: string, value: string): string;
   /** Returns undefined unless all items of this field are credentials. */
   maskList(name: string, items: readonly unknown[]): string[] | undefined;
+  /** Whether a text has a value that must not leave this machine, such as one of `.env`. */
+  hasPrivateValue(text: string): boolean;
 }
 
 /** All executions of a run share `learned`: the values that have turned out to be credentials. The mask adds to them. */

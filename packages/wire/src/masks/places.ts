@@ -6,6 +6,8 @@ import { isHeader, isSecretField, isSecretName, isTrivial, SECRET_HINT, spanOf, 
 const MIN_SEEN_LENGTH = 8;
 /** For a part of such a value, such as the id in a signed cookie. */
 const MIN_PART_LENGTH = 16;
+/** For a value whose name or place also suits other things, such as `LOCK_KEY=jobs` or a segment of a path. */
+const MIN_OPAQUE_LENGTH = 12;
 
 /** A name, its separator, and the quote that opens its value. Quotes may be escaped. Source code has `=` or `??`. */
 const NAMED =
@@ -18,6 +20,8 @@ const UNNAMED = [
   /* oxlint-enable no-control-regex */
   /\bBearer ([\w.~+/=-]{16,}|(?=[\w.~+/=-]*\d)[\w.~+/=-]{6,})/dg,
   /--(?:password|token|secret|api-key)[\s,'"]+([^\s,'"-][^\s,'"]*)/dg,
+  // A short value under these names is usually the key of a store, or the token of a lock.
+  new RegExp(String.raw`(?:[?&]key=|\btoken\\?["']?: ?\\?["'])([\w+/=-]{${MIN_OPAQUE_LENGTH},})`, 'dg'),
 ];
 
 /** The keys of Stripe, GitHub, GitLab, Slack, OpenAI, Anthropic and AWS. The prefix stays visible. */
@@ -66,7 +70,7 @@ function findPlacesInText(text: string): Span[] {
 
 /** Returns the credentials that a text has in their places. */
 export function findValues(text: string): string[] {
-  if (!SECRET_HINT.test(text) && !/Bearer |:\/\/\S{1,512}@/.test(text)) return [];
+  if (!SECRET_HINT.test(text) && !/Bearer |key=|:\/\/\S{1,512}@/.test(text)) return [];
   return findPlaces(text).flatMap((span) => valuesIn(text.slice(...span)));
 }
 
@@ -90,7 +94,16 @@ function endOfValue(quote: string | undefined, isParameter: boolean): RegExp {
 
 /** Returns the parts of an environment variable that are credentials. */
 export function findInVariable(name: string, value: string): Span[] {
-  // `LOCK_KEY=jobs` is not a secret, but a long key is.
-  const isSecret = isSecretName(name) || (/(^|_)KEY$/i.test(name) && value.length >= 16);
-  return isSecret && !isTrivial(value) ? [[0, value.length]] : findPlaces(value);
+  const isSecret = isSecretName(name) || (/(^|_)KEY$/i.test(name) && value.length >= MIN_OPAQUE_LENGTH);
+  if (isSecret && !isTrivial(value)) return [[0, value.length]];
+  // The address of a webhook is all that its caller needs.
+  return [...findPlaces(value), ...(/^https:\/\/[^/]+\./.test(value) ? findLongSegments(value) : [])];
+}
+
+/** Finds the long segments in the path and the query of an address. */
+export function findLongSegments(address: string): Span[] {
+  const pathStart = /^[^/]*:\/\/[^/?]*/.exec(address)?.[0].length ?? 0;
+  return Array.from(address.matchAll(/[^/?#&=]+/dg), ({ indices }): Span => indices![0]!).filter(
+    ([start, end]) => start >= pathStart && end - start >= MIN_OPAQUE_LENGTH,
+  );
 }

@@ -43,6 +43,7 @@ describe('a credential in its usual place', () => {
     '{"user":"a","password":"<b\\"c>","accessToken":"<abc>"}',
     String.raw`"{\"client_secret\":\"<abc>\",\"user\":\"a\"}"`,
     'GET /a?page=2&access_token=<abc>&X-Amz-Signature=<f00>&token=<abc> HTTP/1.1',
+    'GET /maps?key=<AIzaSyD-0123456789> {"token":"<0123456789abcdef>"}',
     'postgres://app:<p@ss>@db:5432/shop and https://<ghp_0123456789abcdef>@github.com',
   ])('is masked: %j', (example) => {
     const [text, masked] = marked(example);
@@ -67,6 +68,8 @@ describe('an environment variable', () => {
     ['PGPASSWORD', '<hunter2>'],
     ['STRIPE_KEY', '<sk_live_0123456789>'],
     ['DATABASE_URL', 'postgres://app:<hunter2>@db'],
+    ['SLACK_WEBHOOK_URL', 'https://hooks.slack.com/services/T1/<abcdefghijklmnop>'],
+    ['BANK_URL', 'http://bank/standing-orders'],
     ['LOCK_KEY', 'jobs'],
     ['TOKEN_TTL', '3600000'],
     ['PASSWORD_FILE', '/run/password'],

@@ -1,0 +1,85 @@
+/** Finds the files with variables in a project, and tells the masker which of their values are private. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { parseEnv } from 'node:util';
+import { declareOrigins } from '@barksim/wire';
+import { findProjectRoot } from './paths/project-boundary.ts';
+
+const FOLDERS = ['', 'config', 'configs', 'env', 'envs', 'environment', 'environments', 'src', 'src/config', 'docker'];
+const ENV_FILE = /^\.env|^env[._-]|\.env(?:\.|$)/;
+const OTHER_FORMAT = /\.(?:[cm]?[jt]sx?|json|ya?ml|md)$/;
+const TEMPLATE = /(?:^|[._-])(?:examples?|sample|template|dist|defaults?|tm?pl)(?:$|[._-])/i;
+/** Such files are shared only if git has them, because they may have the secrets of one developer. */
+const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?:$|[._-])/;
+
+/** The directories and files that have been read. */
+const declared = new Set<string>();
+
+/** Returns the files with variables in a directory and its usual folders, the shortest path first. */
+export function listEnvFiles(directory: string): string[] {
+  const files = FOLDERS.map((folder) => path.join(directory, folder)).flatMap((folder) =>
+    orElse([], () => fs.readdirSync(folder))
+      .filter((name) => ENV_FILE.test(name) && !OTHER_FORMAT.test(name))
+      .map((name) => path.join(folder, name)),
+  );
+  return files
+    .filter(isFile)
+    .sort()
+    .sort((left, right) => left.length - right.length);
+}
+
+export function isTemplate(file: string): boolean {
+  // It may be a link to `.env`.
+  return isFile(file) && TEMPLATE.test(path.basename(fs.realpathSync(file)));
+}
+
+/** Whether the values of a file are meant for every developer. */
+export function isShared(file: string): boolean {
+  if (!isFile(file)) return false;
+  if (isTemplate(file)) return true;
+  const { dir: cwd, base: name } = path.parse(fs.realpathSync(file));
+  // The settings of a repository can name a program as its monitor, which git would run.
+  const args = ['-c', 'core.fsmonitor=', 'ls-files', '--error-unmatch', name];
+  return FOR_DEVELOPMENT.test(name) && spawnSync('git', args, { cwd }).status === 0;
+}
+
+/** Declares the files of a directory, those above it in its repository, and `others`. Reads each of them only once. */
+export function declareEnvFiles(directory: string, others: readonly string[] = []): void {
+  const directories = declared.has(directory) ? [] : directoriesUpToRoot(directory).filter(isNew);
+  const files = [...directories.flatMap(listEnvFiles), ...others].filter(isNew);
+  if (directories.length + files.length === 0) return;
+  const shared = files.filter(isShared);
+  declareOrigins({
+    privateFiles: files.filter((file) => !shared.includes(file)).map(readVariables),
+    templates: shared.map(readVariables),
+    names: directories,
+  });
+}
+
+function isNew(name: string): boolean {
+  return !declared.has(name) && Boolean(declared.add(name));
+}
+
+function directoriesUpToRoot(directory: string): string[] {
+  const [found, root] = [[directory], findProjectRoot(directory) ?? directory];
+  while (found.at(-1)!.length > root.length) found.push(path.dirname(found.at(-1)!));
+  return found;
+}
+
+/** No program of this user can leak a file that barksim cannot read. */
+function readVariables(file: string): NodeJS.Dict<string> {
+  return orElse({}, () => parseEnv(fs.readFileSync(file, 'utf8')) as NodeJS.Dict<string>);
+}
+
+function isFile(file: string): boolean {
+  return orElse(false, () => fs.statSync(file).isFile());
+}
+
+function orElse<Result>(fallback: Result, read: () => Result): Result {
+  try {
+    return read();
+  } catch {
+    return fallback;
+  }
+}

@@ -1,0 +1,55 @@
+/** The texts that `barksim record` writes in place of credentials, and the way back from them. */
+import { createHmac } from 'node:crypto';
+import type { HttpRequest } from './exchange.ts';
+import { mapSlots } from './slots.ts';
+
+/** Returns the value that a variable has in the run, if it has one. */
+export type FindVariable = (name: string) => string | undefined;
+
+/** The first group is the variable, if the stand-in has one. */
+export const STAND_IN = /masked-(?:credential-\d+|(\w+)-(?:value|signature))/;
+const VALUE = /masked-(\w+)-value/g;
+const SIGNED_TOKEN = /(eyJ[\w-]+)\.([\w-]+)\.masked-(\w+)-signature/g;
+
+/** A replay cannot restore such a credential. */
+export function numberedStandIn(number: number): string {
+  return `masked-credential-${String(number).padStart(4, '0')}`;
+}
+
+export function standInForValue(variable: string): string {
+  return `masked-${variable}-value`;
+}
+
+/** It replaces the last part of a JSON Web Token that is signed with the value of the variable. */
+export function standInForSignature(variable: string): string {
+  return `masked-${variable}-signature`;
+}
+
+/** Returns the HMAC of a JSON Web Token. `header` and `payload` are in base64. */
+export function signatureOf(header: string, payload: string, key: string): string {
+  const bits = /"HS(384|512)"/.exec(Buffer.from(header, 'base64url').toString())?.[1] ?? '256';
+  return createHmac(`sha${bits}`, key).update(`${header}.${payload}`).digest('base64url');
+}
+
+/** Replaces the stand-ins of the variables that the run has. */
+export function restoreText(text: string, find: FindVariable): string {
+  if (!text.includes('masked-')) return text;
+  return text
+    .replaceAll(VALUE, (standIn, name: string) => find(name) ?? standIn)
+    .replaceAll(SIGNED_TOKEN, (token, header: string, payload: string, name: string) => {
+      const key = find(name);
+      return key === undefined ? token : `${header}.${payload}.${signatureOf(header, payload, key)}`;
+    });
+}
+
+/** A value gets the escapes of its slot. Outside of slots, as in plain text, it gets none. */
+export function restoreRequest(request: HttpRequest, find: FindVariable): HttpRequest {
+  const restore = (text: string): string => restoreText(text, find);
+  const { target, headers, body } = mapSlots(request, ({ value }) => restore(value));
+  return {
+    ...request,
+    target: restore(target),
+    headers: Object.fromEntries(Object.entries(headers).map(([name, text]) => [name, restore(text)])),
+    body: restore(body),
+  };
+}

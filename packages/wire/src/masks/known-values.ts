@@ -1,0 +1,150 @@
+/** Finds known values in texts, also encoded or cut off. */
+import { encodeUtf8 } from '../bytes.ts';
+import type { Span } from '../secret-names.ts';
+
+export interface Secret {
+  readonly value: string;
+  /** The variable of which this is the whole value. */
+  readonly variable?: string | undefined;
+  /** Set if the start or the end of the value says nothing, as for a URL. */
+  readonly isOnlyWhole?: boolean;
+}
+
+export interface Occurrence {
+  readonly span: Span;
+  readonly secret: Secret;
+}
+
+/** `cut` also finds the start and the end of a value. `open` is the same for a text that may continue elsewhere. */
+export type Match = 'whole' | 'cut' | 'open';
+
+/** Shorter values occur in ordinary text too often. */
+export const MIN_VALUE_LENGTH = 4;
+/** With more spellings, a text is searched only for those whose start or end it contains. */
+const MAX_UNINDEXED_SPELLINGS = 200;
+/** This many characters identify a value, even if the rest is missing. */
+const PREFIX_LENGTH = 12;
+/** Many values have the same end, such as a domain. */
+const SUFFIX_LENGTH = 16;
+/** Follows a text that was shortened. */
+const CUT = /^["']? ?(…|\.\.\.)/;
+const HTML_ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+
+/** Spells a value as text, as UTF-8 bytes, in JSON, HTML and URLs, and in base64 at each of its three alignments. */
+export function spellingsOf(value: string): string[] {
+  const bytes = encodeUtf8(value);
+  const base64 = [0, 1, 2].map((offset) =>
+    // The characters at both ends also depend on the neighboring bytes.
+    btoa(' '.repeat(offset) + bytes).slice(Math.ceil((offset * 4) / 3), Math.floor(((offset + bytes.length) * 4) / 3)),
+  );
+  const inJson = (text: string): string => JSON.stringify(text).slice(1, -1);
+  const withPercents = (escaped: RegExp): string =>
+    bytes.replaceAll(escaped, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);
+  // As `encodeURIComponent`, `URLSearchParams` and `URL` write it.
+  const inUrl = [/[^\w.!~*'()-]/g, /[^\w.*-]/g, /[^!-~]|["<>]/g].map(withPercents);
+  const spellings = [
+    value,
+    bytes,
+    inJson(value),
+    inJson(inJson(value)),
+    value.replaceAll(/[&<>"]/g, (character) => HTML_ESCAPES[character]!),
+    ...inUrl,
+    ...inUrl.map((text) => text.replaceAll('%20', '+')),
+    value.replaceAll(/%([0-7][\dA-F])/gi, (_escape, code: string) => String.fromCharCode(Number.parseInt(code, 16))),
+    ...base64,
+    ...base64.map((text) => text.replaceAll('+', '-').replaceAll('/', '_')),
+  ];
+  return [...new Set(spellings)];
+}
+
+export class KnownValues {
+  /** By spelling. */
+  readonly #secrets = new Map<string, Secret>();
+  /** The spellings by their first characters, and by their last ones. Undefined until there are many. */
+  #index: Map<string, string[]> | undefined;
+
+  /** Ignores spellings that are shorter than `minLength`, or that an earlier secret has. */
+  add(secret: Secret, minLength: number): void {
+    for (const spelling of spellingsOf(secret.value)) {
+      if (spelling.length < minLength || this.#secrets.has(spelling)) continue;
+      this.#secrets.set(spelling, secret);
+      this.#addToIndex(spelling);
+    }
+  }
+
+  find(text: string, match: Match): Occurrence[] {
+    const found: Occurrence[] = [];
+    for (const spelling of this.#candidatesFor(text)) {
+      const secret = this.#secrets.get(spelling)!;
+      const spans =
+        match === 'whole' || secret.isOnlyWhole === true
+          ? findWhole(text, spelling)
+          : [...findStarts(text, spelling, match === 'open'), ...findEnds(text, spelling)];
+      for (const span of spans) found.push({ span, secret });
+    }
+    return found;
+  }
+
+  #addToIndex(spelling: string): void {
+    for (const key of [spelling.slice(0, MIN_VALUE_LENGTH), spelling.slice(-MIN_VALUE_LENGTH)])
+      if (this.#index?.get(key)?.push(spelling) === undefined) this.#index?.set(key, [spelling]);
+  }
+
+  /** Returns the spellings that may occur in a text. */
+  #candidatesFor(text: string): Iterable<string> {
+    if (this.#secrets.size <= MAX_UNINDEXED_SPELLINGS) return this.#secrets.keys();
+    if (this.#index === undefined) {
+      this.#index = new Map();
+      for (const spelling of this.#secrets.keys()) this.#addToIndex(spelling);
+    }
+    const lists = new Set<string[] | undefined>();
+    for (let at = 0; at < text.length; at += 1) lists.add(this.#index.get(text.slice(at, at + MIN_VALUE_LENGTH)));
+    return new Set([...lists].flatMap((spellings) => spellings ?? []));
+  }
+}
+
+function findWhole(text: string, value: string): Span[] {
+  const spans: Span[] = [];
+  for (let start = text.indexOf(value); start >= 0; start = text.indexOf(value, start + 1))
+    spans.push([start, start + value.length]);
+  return spans;
+}
+
+/** Finds a value, or its start if the rest is cut off. */
+function findStarts(text: string, value: string, isOpen: boolean): Span[] {
+  return findWhole(text, value.slice(0, MIN_VALUE_LENGTH)).flatMap(([start, firstEnd]): Span[] => {
+    let end = firstEnd;
+    while (end < text.length && text[end] === value[end - start]) end += 1;
+    const isCut = end === text.length ? isOpen : CUT.test(text.slice(end, end + 5));
+    return isCut || end - start >= Math.min(value.length, PREFIX_LENGTH) ? [[start, end]] : [];
+  });
+}
+
+/** Finds the end of a value whose start is cut off. */
+function findEnds(text: string, value: string): Span[] {
+  if (value.length <= SUFFIX_LENGTH) return [];
+  return findWhole(text, value.slice(-SUFFIX_LENGTH)).map(([lastStart, end]) => {
+    let start = lastStart;
+    while (start > 0 && text[start - 1] === value[value.length - (end - start) - 1]) start -= 1;
+    return [start, end];
+  });
+}
+
+/** Replaces each occurrence. Of two that overlap, the second gets only its rest. */
+export function replaceSpans<Found extends { readonly span: Span }>(
+  text: string,
+  found: readonly Found[],
+  replace: (length: number, occurrence: Found) => string,
+): string {
+  if (found.length === 0) return text;
+  let [replaced, done] = ['', 0];
+  for (const occurrence of found.toSorted(
+    ({ span: left }, { span: right }) => left[0] - right[0] || right[1] - left[1],
+  )) {
+    const [start, end] = [Math.max(done, occurrence.span[0]), occurrence.span[1]];
+    if (end <= start) continue;
+    replaced += text.slice(done, start) + replace(end - start, occurrence);
+    done = end;
+  }
+  return replaced + text.slice(done);
+}
