@@ -60,7 +60,7 @@ function findFailure(file) {
   try {
     const { violations } = runSeed(scenario, '1', {
       trace({ kind, data, fact }) {
-        if (fact?.type === 'exit') exitCode = fact.code;
+        if (kind === 'exit' && fact !== undefined && 'code' in fact) exitCode = Number(fact.code);
         // The checks at the exit also fail after an uncaught error.
         if (kind === 'note' && !/^un(?:caught|handled) /.test(lastNote)) lastNote = String(data);
         if (kind === 'note' && process.env['PRINT'] !== undefined) console.error(data);
