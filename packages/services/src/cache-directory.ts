@@ -4,7 +4,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-export function findCache(folder: 'servers' | 'profiles'): string {
+const FOLDERS = ['servers', 'profiles'] as const;
+
+export function findCache(folder: (typeof FOLDERS)[number]): string {
   const { BARKSIM_CACHE, XDG_CACHE_HOME } = process.env;
   return path.resolve(
     BARKSIM_CACHE || path.join(XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'barksim'),
@@ -17,22 +19,57 @@ export function digestOf(...parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);
 }
 
-/** A file may have some megabytes. */
-const MAX_FILES = 40;
+/** The size limit of all folders together. */
+const MAX_BYTES = 1 << 30;
+/** A smaller file counts as this size, which limits the number of files. */
+const LEAST_FILE_BYTES = 1 << 20;
+/** The names that barksim gives to its files. The suffix marks one that a process is writing. */
+const OWN_NAMES = {
+  servers: /^[a-z][\w-]*-[\da-f]{16}\.(?:bin|image)(\.\d+-\d+)?$/,
+  profiles: /^profile-[\da-f]{16}\.json(\.\d+-\d+)?$/,
+};
+/** After this time, the process that was writing a file must have been killed. */
+const ABANDONED_MILLIS = 3_600_000;
 
 /** Keeps a file longer than those that were used before. */
 export function markUsed(file: string): void {
   ignoringErrors(() => fs.utimesSync(file, new Date(), new Date()));
 }
 
-export function removeLeastUsed(directory: string): void {
+/**
+ * Removes the files that were used longest ago, until the cache is within its size limit. `newest` always stays. Another
+ * process reads a file at once and as a whole, and builds a missing one again.
+ */
+export function removeLeastUsed(newest: string): void {
+  const files = FOLDERS.flatMap((folder) => listOwnFiles(findCache(folder), OWN_NAMES[folder]));
+  const rankOf = ({ file, usedMillis }: CachedFile): number => (file === newest ? Number.MAX_VALUE : usedMillis);
+  let totalBytes = 0;
+  for (const { file, bytes, usedMillis, isUnfinished } of files.sort((left, right) => rankOf(right) - rankOf(left))) {
+    if (!isUnfinished) totalBytes += Math.max(bytes, LEAST_FILE_BYTES);
+    const isRemoved = isUnfinished ? Date.now() - usedMillis > ABANDONED_MILLIS : totalBytes > MAX_BYTES;
+    if (isRemoved && file !== newest) ignoringErrors(() => fs.unlinkSync(file));
+  }
+}
+
+interface CachedFile {
+  readonly file: string;
+  readonly bytes: number;
+  readonly usedMillis: number;
+  readonly isUnfinished: boolean;
+}
+
+/** The directory may be one in which the user has other files. */
+function listOwnFiles(directory: string, ownName: RegExp): CachedFile[] {
+  const files: CachedFile[] = [];
   ignoringErrors(() => {
-    // The directory may be one in which the user has other files.
-    const names = fs.readdirSync(directory).filter((name) => /-[\da-f]{16}\.(?:bin|image|json)/.test(name));
-    const files = names.map((name) => path.join(directory, name));
-    const newestFirst = files.toSorted((left, right) => fs.statSync(right).mtimeMs - fs.statSync(left).mtimeMs);
-    for (const file of newestFirst.slice(MAX_FILES)) fs.rmSync(file);
+    for (const name of fs.readdirSync(directory)) {
+      const [file, match] = [path.join(directory, name), ownName.exec(name)];
+      const status = match === null ? undefined : fs.lstatSync(file, { throwIfNoEntry: false });
+      if (status?.isFile() !== true) continue;
+      files.push({ file, bytes: status.size, usedMillis: status.mtimeMs, isUnfinished: match![1] !== undefined });
+    }
   });
+  return files;
 }
 
 /** For work that fails if the cache is read-only or if another process does the same. */

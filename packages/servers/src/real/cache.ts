@@ -31,7 +31,7 @@ export function cached(name: string, build: () => Buffer): Buffer {
   }
   const built = build();
   const stored = inCache(directory, () => store(file, built));
-  removeLeastUsed(directory);
+  removeLeastUsed(file);
   return stored;
 }
 

@@ -84,5 +84,5 @@ function writeProfile(file: string, cached: CachedProfile): void {
     fs.writeFileSync(unfinished, JSON.stringify(cached), { mode: 0o600 });
     fs.renameSync(unfinished, file);
   });
-  removeLeastUsed(path.dirname(file));
+  removeLeastUsed(file);
 }

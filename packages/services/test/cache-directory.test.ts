@@ -1,0 +1,52 @@
+/** The size limit of the cache. The files are sparse, and take no space. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { temporaryFolder } from '../../../test-kit.ts';
+import { markUsed, removeLeastUsed } from '../src/cache-directory.ts';
+
+const DIGEST = '0123456789abcdef';
+const [OLD, PROFILE, NEW] = [
+  `servers/old-${DIGEST}.image`,
+  `profiles/profile-${DIGEST}.json`,
+  `servers/new-${DIGEST}.bin`,
+];
+let cache: string;
+
+beforeEach(({ skip }) => {
+  if (process.platform === 'win32') skip();
+  cache = temporaryFolder('cache-');
+  vi.stubEnv('BARKSIM_CACHE', cache);
+});
+
+afterEach(() => void vi.unstubAllEnvs());
+
+function add(name: string, megabytes: number, usedSeconds?: number): string {
+  const file = path.join(cache, name);
+  fs.mkdirSync(path.dirname(file), { recursive: true });
+  fs.writeFileSync(file, '');
+  fs.truncateSync(file, megabytes * 2 ** 20);
+  if (usedSeconds !== undefined) fs.utimesSync(file, usedSeconds, usedSeconds);
+  return file;
+}
+
+const existing = (...names: string[]): string[] => names.filter((name) => fs.existsSync(path.join(cache, name)));
+
+it('removes the file of any folder that was used longest ago, once the cache has more than 1 GiB', () => {
+  markUsed(add(OLD, 400, 1));
+  add(PROFILE, 400, 2);
+  removeLeastUsed(add(NEW, 200));
+  expect(existing(OLD, PROFILE, NEW)).toEqual([OLD, PROFILE, NEW]);
+  removeLeastUsed(add(NEW, 400));
+  expect(existing(OLD, PROFILE, NEW)).toEqual([OLD, NEW]);
+});
+
+it("keeps the newest file, the user's files, and a file that another process is writing", () => {
+  const others = ['servers/notes.txt', `profiles/report-${DIGEST}.json`, `${OLD}.backup`];
+  for (const name of others) add(name, 2_000, 1);
+  const [unfinished, abandoned] = [`${OLD}.7-0`, `${OLD}.8-0`];
+  add(unfinished, 1);
+  add(abandoned, 1, 1);
+  removeLeastUsed(add(NEW, 2_000, 1));
+  expect(existing(...others, unfinished, abandoned, NEW)).toEqual([...others, unfinished, NEW]);
+});
