@@ -26,7 +26,7 @@ const IGNORED_RESOLUTIONS = ['node10', 'node16-cjs'];
 const FOR_JEST = /\/bundle\/(jest-refusal|inside)\.cjs$/;
 const IGNORED_MESSAGE = 'EXPORTS_TYPES_INVALID_FORMAT';
 
-/** The built library must load with glibc 2.34, as in RHEL 9. Ubuntu 22.04 and Debian 12 have later versions. */
+/** The built parts must load with glibc 2.34, as in RHEL 9. Ubuntu 22.04 and Debian 12 have later versions. */
 const OLDEST_GLIBC_MINOR = 34;
 
 /**
@@ -39,10 +39,10 @@ function problemsOfNativeParts(tarball) {
     (part) => !archive.includes(`/native/built/${part}-${process.arch}-`),
   );
   if (missing.length > 0) return missing.map((part) => `native/${part} is not built: pack on Linux, with a C compiler`);
-  // A library has the versions of the symbols that it needs as strings.
+  // A built part has the versions of the symbols that it needs as strings.
   const minor = Math.max(...Array.from(archive.matchAll(/\0GLIBC_2\.(\d+)/g), ([, digits]) => Number(digits)));
   return minor > OLDEST_GLIBC_MINOR
-    ? [`the built library needs glibc 2.${minor}: expected only functions of 2.${OLDEST_GLIBC_MINOR}`]
+    ? [`a built part needs glibc 2.${minor}: expected only functions of 2.${OLDEST_GLIBC_MINOR}`]
     : [];
 }
 

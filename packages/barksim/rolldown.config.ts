@@ -178,18 +178,15 @@ const constantFunctions: Plugin = {
 };
 
 /** The licenses of the bundled packages. Most require that copies include their text. */
-function licenseTexts(dependencies: readonly Dependency[], otherNotices: readonly string[]): string {
+function licenseTexts(dependencies: readonly Dependency[]): string {
   return dependencies
     .filter(({ name }) => !name?.startsWith('@barksim/'))
     .map((dependency) => dependency.text())
-    .concat(otherNotices.map((file) => fs.readFileSync(fileAt(file), 'utf8')))
     .join('\n\n---\n\n');
 }
 
-/** `otherNotices` are files, for shipped code that is in no package. */
-function noticesIn(file: string, otherNotices: readonly string[] = []): ReturnType<typeof license> {
-  const template = (dependencies: readonly Dependency[]): string => licenseTexts(dependencies, otherNotices);
-  return license({ thirdParty: { output: { file: fileAt(file), template } } });
+function noticesIn(file: string): ReturnType<typeof license> {
+  return license({ thirdParty: { output: { file: fileAt(file), template: licenseTexts } } });
 }
 
 /** Returns the absolute path of a file in this package. */
@@ -240,7 +237,7 @@ export const code: BuildOptions = {
     javaScriptTemplate,
     editorExtension,
     constantFunctions,
-    noticesIn('bundle/THIRD-PARTY-NOTICES.txt', ['glibc-notice.txt']),
+    noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
   ],
   output: {
     dir: fileAt('bundle'),

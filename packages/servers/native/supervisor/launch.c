@@ -47,12 +47,18 @@ static void replace_real_descriptors(void) {
     if (atoi(entry->d_name) > STDERR_FILENO) fcntl(atoi(entry->d_name), F_SETFD, FD_CLOEXEC);
 }
 
+static void remove_server_prefixes(void) {
+  for (char **variable = environ; *variable != NULL; variable += 1)
+    if (strncmp(*variable, SERVER_PREFIX, strlen(SERVER_PREFIX)) == 0) *variable += strlen(SERVER_PREFIX);
+}
+
 /* The pipe `gate` gets a byte once this process is traced. It exits with `errno` if it cannot install the filter. */
 static _Noreturn void become_server(char **command, const int gate[2]) {
   close(gate[1]);
   if (read(gate[0], &(char){0}, 1) != 1) _exit(0);
   setsid();
   replace_real_descriptors();
+  remove_server_prefixes();
   for (int number = 1; number < NSIG; number += 1) signal(number, SIG_DFL);
   set_real_limit(RLIMIT_NOFILE, RLIM_INFINITY);
   set_real_limit(RLIMIT_STACK, STACK_BYTES);

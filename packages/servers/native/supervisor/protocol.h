@@ -7,11 +7,15 @@
  * server gets the environment, the standard output and the standard error of the supervisor. PROGRAM is an absolute
  * path. `--trace` appends a line for each call to FILE. `--patience` is for RECORD_SPINS, and 20,000 by default.
  *
+ * A variable such as LD_PRELOAD would change the supervisor too. It is passed with SERVER_PREFIX before its name.
+ *
  * When the pipe of the requests closes, the supervisor kills the server and removes DIRECTORY.
  */
 #pragma once
 
 #include <stdint.h>
+
+#define SERVER_PREFIX "BARKSIM_SERVER_"
 
 enum { REQUESTS_FD = 3, REPLIES_FD = 4 };
 

@@ -1,6 +1,13 @@
 /* The declarations that every unit needs: the basics of libc, replies to barksim, and fatal errors. */
 #pragma once
 
+/* Since 2.38, glibc has new versions of `strtol` and `sscanf`. A supervisor that uses them would not load on older systems. */
+#include <features.h>
+#undef __GLIBC_USE_C2X_STRTOL
+#define __GLIBC_USE_C2X_STRTOL 0
+#undef __GLIBC_USE_C23_STRTOL
+#define __GLIBC_USE_C23_STRTOL 0
+
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>

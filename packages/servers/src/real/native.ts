@@ -30,7 +30,13 @@ export interface Target {
   readonly compiler: string;
 }
 
-const ARCHITECTURES = ['x64', 'arm64'];
+/** The dynamic linker of glibc, for each supported processor. */
+const LINKERS: Readonly<Record<string, string>> = {
+  x64: '/lib64/ld-linux-x86-64.so.2',
+  arm64: '/lib/ld-linux-aarch64.so.1',
+};
+/** The exit code of the supervisor without arguments. */
+const USAGE_CODE = 2;
 const VDSO_OPTIONS = ['-O2', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-s'];
 const VDSO_LINKING = '-Wl,-T,vdso/vdso.ld,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1';
 
@@ -38,9 +44,10 @@ const SUPERVISOR: Part = {
   folder: 'supervisor',
   listSteps: (units, output) => [
     [...VDSO_OPTIONS, VDSO_LINKING, '-o', path.join(path.dirname(output), 'vdso.so'), 'vdso/vdso.c'],
-    ['-O1', '-D_GNU_SOURCE', '-static', '-s', '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
+    ['-O1', '-D_GNU_SOURCE', '-Wl,-z,now', '-s', '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
   ],
-  isUsable: () => true,
+  // It needs glibc too. The linker runs a file that is not executable, such as one from a package.
+  isUsable: (file) => spawnSync(LINKERS[process.arch]!, [file], { env: {} }).status === USAGE_CODE,
 };
 
 const PRELOAD: Part = {
@@ -57,7 +64,7 @@ const built = new Map<Part, Buffer>();
 
 /** Returns the program. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
 export function findSupervisor(): Buffer {
-  if (process.platform === 'linux' && ARCHITECTURES.includes(process.arch)) return find(SUPERVISOR);
+  if (process.platform === 'linux' && process.arch in LINKERS) return find(SUPERVISOR);
   const remedy = 'Use a dev container: `npx barksim init --devcontainer` writes its file';
   throw new ScenarioError(`real servers run only on Linux, on x86-64 and arm64. ${remedy}`, undefined);
 }
@@ -122,7 +129,7 @@ function runCompiler(compiler: string, args: readonly string[], cwd: string): vo
   if (status === 0) return;
   const problem =
     error === undefined ? `${compiler} has failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
-  const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc glibc-static', conda: 'gcc' });
+  const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc', conda: 'gcc' });
   throw new ScenarioError(
     `real servers need some C code, which barksim compiles once, but ${problem}Install a compiler: ${command}`,
     undefined,
