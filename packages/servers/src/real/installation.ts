@@ -4,6 +4,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { ContractError, ScenarioError } from '@barksim/sim-core';
+import { SERVER_USER } from './server-directory.ts';
+import { quoteLines } from './server-error.ts';
 
 /** The names of a package in Debian, Fedora and conda-forge. A missing name means that there is no such package. */
 interface PackageNames {
@@ -48,6 +50,8 @@ export interface Installation {
 
 /** In the home folder. It has an environment for each server from conda-forge. */
 const CONDA_FOLDER = '.barksim';
+/** Of the output of a program that does not run. */
+const SHOWN_LINES = 5;
 
 /** Throws ContractError if an option is invalid. */
 export function checkInstallationOptions({ name, versions }: Product, { version, binary }: InstallationOptions): void {
@@ -73,11 +77,15 @@ export function findInstallation(product: Product, options: InstallationOptions)
   const usual = versions.toReversed().flatMap((version) => product.foldersOf(version));
   const folders = new Set([...onPath, ...usual, ...condaFolders(packages, versions)]);
   const others = new Set<string>();
+  let unusable: string | undefined;
   for (const file of (given === undefined ? [...folders] : [given]).flatMap((each) => listPrograms(product, each))) {
     const found = examine(product, file);
-    if (found !== undefined && versions.includes(found.major)) return found;
-    if (found !== undefined) others.add(found.name);
+    if (typeof found === 'string') unusable ??= found;
+    else if (found !== undefined && versions.includes(found.major)) return found;
+    else if (found !== undefined) others.add(found.name);
   }
+  if (unusable !== undefined && (given !== undefined || others.size === 0))
+    refuse(`the scenario needs ${wanted}, but ${unusable}`);
   const but = others.size === 0 ? '' : `, but ${[...others].join(' and ')}`;
   if (given !== undefined) {
     const source = options.binary === undefined ? variable : 'the option `binary`';
@@ -119,11 +127,35 @@ function listPrograms({ programs }: Product, place: string): string[] {
   return [place, ...programs.map((program) => path.join(place, program))].filter(isFile);
 }
 
-function examine(product: Product, file: string): Installation | undefined {
+/** Returns why the user of servers cannot run a program, with a remedy. Undefined if that user can. */
+export function findAccessProblem(binary: string, reinstall?: string): string | undefined {
+  const canRun = (user: typeof SERVER_USER): boolean =>
+    spawnSync('/bin/sh', ['-c', 'test -x "$0"', binary], { ...user, cwd: '/', env: {} }).status === 0;
+  if (canRun(SERVER_USER)) return undefined;
+  if (!canRun({})) return `${binary} is not executable. Allow it with \`chmod a+x\`, in a folder that allows programs`;
+  const install = reinstall === undefined ? '' : `: ${reinstall}`;
+  return (
+    `the user nobody cannot run ${binary}, and servers run as that user when barksim runs as root. ` +
+    `Run barksim as another user, or install the program in a folder that everyone can read, such as /opt${install}`
+  );
+}
+
+/** Runs the program as the user of servers. Returns a problem and its remedy if it cannot run, or undefined if it is another one. */
+function examine(product: Product, file: string): Installation | string | undefined {
   const binary = path.resolve(file);
-  const { stdout } = spawnSync(binary, ['--version'], { encoding: 'utf8', env: {} });
+  const options = { ...SERVER_USER, cwd: '/', env: {}, encoding: 'utf8' } as const;
+  const { stdout, stderr, status, signal, error } = spawnSync(binary, ['--version'], options);
   const name = product.readVersion(stdout ?? '');
-  if (name === undefined) return undefined;
+  if (name === undefined && status === 0) return undefined;
+  if (name === undefined) {
+    const how = error?.message ?? `\`--version\` ends with ${signal ?? `code ${status}`}`;
+    const remedy = `Install it again, with its libraries: ${installCommand(product.packages)}. Or set ${product.variable} to another build`;
+    const output = stderr ? `. It prints:${quoteLines(stderr.trim().split('\n').slice(0, SHOWN_LINES))}` : '';
+    return (
+      findAccessProblem(binary, product.packages.conda && condaCommand(product.packages.conda)) ??
+      `${binary} does not run (${how}). ${remedy}${output}`
+    );
+  }
   const major = Number.parseInt(name.split(' ').at(-1)!);
   return { name, major, binary, identity: `${binary} ${fs.statSync(binary).size} ${stdout}` };
 }

@@ -13,7 +13,7 @@ import {
   withoutGuards,
   type OptionNames,
 } from '@barksim/sim-core/internal';
-import type { Installation } from './installation.ts';
+import { findAccessProblem, type Installation } from './installation.ts';
 import type { NodeLaunch, ServerPlace, ServerSetup } from './launch.ts';
 import { realServer } from './real-server.ts';
 
@@ -114,8 +114,14 @@ function identify(word: string, base: string): string {
 
 function findProgram(command: string, locate: () => string | undefined): Installation {
   const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), ...SERVER_FOLDERS];
-  const binary = folders.map((folder) => path.resolve(folder, command)).find(isFile);
+  const files = [...new Set(folders.map((folder) => path.resolve(folder, command)))].filter(isFile);
+  const binary = files.find((file) => findAccessProblem(file) === undefined);
   if (binary !== undefined) return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
+  if (files.length > 0)
+    throw new ScenarioError(
+      `the scenario needs the program '${command}', but ${findAccessProblem(files[0]!)}`,
+      locate(),
+    );
   const remedy = command.includes(' ') ? 'Its arguments go into `args`' : 'Install it, or set `command` to its path';
   throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
 }

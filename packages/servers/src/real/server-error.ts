@@ -8,6 +8,9 @@ const SHOWN_INPUT_LENGTH = 200;
 /** The exit codes that stand for a fatal signal. */
 const SIGNAL_CODES = { first: 129, last: 192 };
 
+/** The exit code of a program that Linux or its dynamic linker cannot load. */
+const NOT_LOADED_CODE = 127;
+
 /** The server does not work. This is an error of the harness. */
 export class ServerError extends OutsideError {
   override readonly name = 'ServerError';
@@ -32,16 +35,27 @@ export function failureOf(problem: string, log: string, refusedCalls: ReadonlySe
   return new ServerError(problem + calls + (log === '' ? '' : `. Its log ends with:${quoteLines(log.split('\n'))}`));
 }
 
-/**
- * Returns the error for a server that exits in its first boot, before any fault. The user's input is the cause,
- * unless the supervisor may be: it has refused a call, or a signal has ended the server.
- */
+/** Returns the error for a server that cannot be started. `problem` ends with a remedy. */
+export function unstartable(problem: string, log: string, refusedCalls: ReadonlySet<string>): ScenarioError {
+  return new ScenarioError(maskText(failureOf(problem, log, refusedCalls).message), undefined);
+}
+
+/** Returns the error for a server that exits in its first boot, before any fault. */
 export function startFailureOf(name: string, { code, log }: ServerExit, refusedCalls: ReadonlySet<string>): Error {
-  const problem = `${name} does not start: it exits with code ${code}`;
-  const hasCrashed = code >= SIGNAL_CODES.first && code <= SIGNAL_CODES.last;
-  if (hasCrashed || refusedCalls.size > 0) return failureOf(problem, log, refusedCalls);
-  const remedy = code === 0 ? 'It must stay in the foreground' : 'Check its options in the scenario';
-  return new ScenarioError(maskText(failureOf(`${problem}. ${remedy}`, log, refusedCalls).message), undefined);
+  return unstartable(
+    `${name} does not start: it exits with code ${code}. ${adviseExit(code, refusedCalls)}`,
+    log,
+    refusedCalls,
+  );
+}
+
+function adviseExit(code: number, refusedCalls: ReadonlySet<string>): string {
+  if (code === 0) return 'It must stay in the foreground';
+  if (code === NOT_LOADED_CODE)
+    return 'Install the libraries or the interpreter that it needs, where every user can read them';
+  if (code >= SIGNAL_CODES.first && code <= SIGNAL_CODES.last)
+    return 'A signal has ended it. Check that it runs on this machine, or use another build';
+  return `Check its options in the scenario${refusedCalls.size > 0 ? ', or use another build' : ''}`;
 }
 
 /** Returns the output of a program for an error message. The command line prints such lines as lines. */

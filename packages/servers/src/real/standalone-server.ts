@@ -19,8 +19,6 @@ const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } }
 
 interface StandaloneOptions {
   readonly seed?: number;
-  /** Whether the user's input may keep the server from starting. Default: true. */
-  readonly hasUserOptions?: boolean;
   /** Default: a clock that starts before the start of a run. */
   readonly readWallMicros?: () => number;
 }
@@ -30,20 +28,14 @@ export class StandaloneServer {
   readonly link: ServerLink;
   readonly #server: SupervisedServer;
   readonly #name: string;
-  readonly #hasUserOptions: boolean;
   /** MySQL listens before it has checked all its settings. */
   #hasReplied = false;
   #nowMicros: Micros = 0;
 
   /** Boots the server, and runs it until it listens on its main port. */
-  constructor(
-    launch: Launch,
-    image: Image,
-    { seed = 0, hasUserOptions = true, readWallMicros }: StandaloneOptions = {},
-  ) {
+  constructor(launch: Launch, image: Image, { seed = 0, readWallMicros }: StandaloneOptions = {}) {
     this.#server = new SupervisedServer(launch, image);
     this.#name = launch.installation.name;
-    this.#hasUserOptions = hasUserOptions;
     this.link = new ServerLink({
       exchange: (request) => this.#exchange(request),
       readClock: () => ({
@@ -56,7 +48,10 @@ export class StandaloneServer {
     });
     try {
       this.link.boot(seed);
-      this.waitUntil(() => this.link.isListening, 'does not start');
+      if (!this.link.runUntil(() => this.link.isListening, PATIENCE_MICROS))
+        this.#server.failToStart(
+          `does not start: it never listens on port ${launch.port}. Check its options in the scenario`,
+        );
     } catch (error) {
       this.close();
       throw error;
@@ -94,20 +89,20 @@ export class StandaloneServer {
     const reply = this.#server.exchange(request);
     this.#hasReplied ||= reply.outputs.some(({ bytes }) => bytes !== '');
     const hasFailed = (reply.exit?.code ?? 0) !== 0;
-    if (hasFailed && !this.#hasReplied && this.#hasUserOptions)
+    if (hasFailed && !this.#hasReplied)
       throw startFailureOf(
         this.#name,
         reply.exit!,
         new Set([...this.link.refusedCalls, ...(reply.refusedCalls ?? [])]),
       );
-    if (hasFailed) this.#server.fail(this.#hasReplied ? 'has failed' : 'does not start');
+    if (hasFailed) this.#server.fail('has failed');
     return reply;
   }
 }
 
 /**
  * Runs a tool that creates the files of a server in `/data`, and returns them. Under the supervisor, they are the same each
- * time, so a seed does not depend on the cache. Throws ServerError if the tool fails.
+ * time, so a seed does not depend on the cache. Throws ScenarioError if the tool fails.
  */
 export function runTool(server: Installation, [binary, ...args]: readonly string[], image: Image = new Map()): Image {
   const installation = { ...server, binary: binary! };
@@ -121,7 +116,10 @@ export function runTool(server: Installation, [binary, ...args]: readonly string
     let reply = tool.exchange({ operation: 'boot', bytes: encodeIdentity(IDENTITY), ...clockAt(0) });
     while (reply.wakeMicros !== null && reply.wakeMicros < PATIENCE_MICROS)
       reply = tool.exchange({ operation: 'tick', ...clockAt(reply.wakeMicros) });
-    if (reply.exit?.code !== 0) tool.fail(`cannot create its files with ${binary}`);
+    if (reply.exit?.code !== 0)
+      tool.failToStart(
+        `cannot create its files with ${binary}. Check that its installation is complete, and that every user can read it`,
+      );
     return tool.captureImage();
   } finally {
     tool.close();

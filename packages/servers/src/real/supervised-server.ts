@@ -18,7 +18,7 @@ import {
   SERVER_ENVIRONMENT,
   SERVER_USER,
 } from './server-directory.ts';
-import { failureOf, summarizeInput } from './server-error.ts';
+import { failureOf, summarizeInput, unstartable } from './server-error.ts';
 import {
   addRecord,
   encodeRequest,
@@ -112,6 +112,11 @@ export class SupervisedServer {
   /** Throws ServerError. `problem` follows the name of the server. */
   fail(problem: string): never {
     throw failureOf(`${this.#name} ${problem}`, this.#readLog(), this.#refusedCalls);
+  }
+
+  /** Throws ScenarioError. `problem` follows the name of the server, and ends with a remedy. */
+  failToStart(problem: string): never {
+    throw unstartable(`${this.#name} ${problem}`, this.#readLog(), this.#refusedCalls);
   }
 
   #readReply(): ServerReply {
@@ -209,7 +214,7 @@ function startSupervisor(
   const child = spawn(path.join(directory, 'supervisor'), [...options, directory, installation.binary, ...args], {
     ...SERVER_USER,
     cwd: path.join(directory, 'data'),
-    env: { ...SERVER_ENVIRONMENT, ...env },
+    env: hideFromLinker({ ...SERVER_ENVIRONMENT, ...env }),
     stdio: ['ignore', log, log, requests.reading, replies.writing],
     // Ctrl-C must not reach the server before barksim has ended the run.
     detached: true,
@@ -221,6 +226,13 @@ function startSupervisor(
   for (const descriptor of Object.values(kept)) fs.closeSync(descriptor);
   const remedy = `set TMPDIR to a folder that allows programs${'uid' in SERVER_USER ? ' of the user nobody' : ''}`;
   throw new ScenarioError(`cannot start a program in the temporary folder ${os.tmpdir()}: ${remedy}`, undefined);
+}
+
+/** The dynamic linker of the supervisor must not see these variables. `protocol.h` has the prefix too. */
+function hideFromLinker(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return Object.fromEntries(
+    Object.entries(env).map(([name, value]) => [name.replace(/^LD_/, 'BARKSIM_SERVER_$&'), value]),
+  );
 }
 
 function openPipe(file: string): { readonly reading: number; readonly writing: number } {

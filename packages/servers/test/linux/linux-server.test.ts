@@ -116,10 +116,16 @@ describe('a Linux program', () => {
     expect([report.fingerprint, report.hasLeftTapes]).toEqual([fingerprint, undefined]);
   });
 
-  it('is a usage error if it refuses to start, and an error of the harness if it crashes instead', async () => {
+  it('is a usage error with a remedy if it refuses to start, or crashes instead', async () => {
     const errorWith = (args: string[]) => printedBy('', { args }).catch(String);
     expect(await errorWith([])).toMatch(/^ScenarioError: .*line-server does not start.*giving up/s);
-    expect(await errorWith(['7000', '7000'])).toMatch(/^ServerError: .*does not start: it exits with code 134/);
+    expect(await errorWith(['7000', '7000'])).toMatch(/^ScenarioError: .*does not start: .* code 134.* another build/);
+  });
+
+  it('gets the variables of the dynamic linker, which do not reach the supervisor', async () => {
+    // With this variable, a program only lists its libraries.
+    const error = await printedBy('', { env: { LD_TRACE_LOADED_OBJECTS: '1' } }).catch(String);
+    expect(error).toMatch(/line-server does not start: it exits with code 0.*libc\.so/s);
   });
 
   it('is a usage error if it refuses to start outside of a run, even after it has begun to listen', () => {
