@@ -486,6 +486,7 @@ class Definition {
       plan,
       faultsEnd: checked.faultsEnd,
       limitMicros: patience.limitMicros,
+      isLimitSet: patience.isBound,
     };
     const endRules = combineEndRules(cluster.endRules, ruleFacts);
     const servers = cluster.serversByGroup(this.#faults.on);

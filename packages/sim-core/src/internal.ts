@@ -5,7 +5,10 @@
 export * from './index.ts';
 export { World } from './engine/world.ts';
 export { WorldSource } from './build-world.ts';
-export { liftGuards, withGuards, withoutGuards } from './guards/guards.ts';
+export { limitRuns } from './engine/heartbeat.ts';
+export { MAX_WAITING_WORK, waitingWorkOf } from './engine/overtime.ts';
+export { endTerminatedRun } from './engine/moment.ts';
+export { withGuards, withoutGuards } from './guards/guards.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';
 export { CauseFinder } from './timeline/causes.ts';
 export * from './timeline/checkpoint.ts';

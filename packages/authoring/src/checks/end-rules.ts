@@ -23,6 +23,8 @@ export interface EndRule {
 export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'>, Pick<CheckedRun, 'plan' | 'faultsEnd'> {
   /** The time that the system gets to recover. */
   readonly limitMicros: Micros;
+  /** Whether the scenario has set this time. */
+  readonly isLimitSet: boolean;
 }
 
 /** Returns the rules as the engine takes them, or undefined if none is on. */
@@ -38,6 +40,9 @@ export function combineEndRules(all: readonly EndRule[], run: RuleFacts): EndRul
   return {
     names: rules.map(({ rule }) => rule),
     atMicros: run.durationMicros,
+    assuredUntilMicros: run.isLimitSet
+      ? Math.max(run.faultsEndMicros, run.durationMicros) + run.limitMicros
+      : undefined,
     suspect: (view) => rules.flatMap((each) => suspect(view, each)),
   };
 }

@@ -4,9 +4,7 @@
  */
 import { REFUSED } from '@barksim/sim-core';
 import { watchRefusals } from '../errors/not-simulated.ts';
-import { handleFatalError } from '../node-internals/ticks.ts';
 import type { Guest, GuestGlobals } from './guest.ts';
-import { ProcessEnded } from './process-ended.ts';
 
 let current: Guest | null = null;
 
@@ -80,8 +78,8 @@ export function currentGuest(): Guest {
 
 /** Ends the code that is running if its execution was terminated, which skips the ends of all calls. */
 export function endTerminatedCode(): void {
+  current = findGuestOnStack();
   exposing = waiting = null;
-  if (current === null) return;
-  handleFatalError(new ProcessEnded(), false);
+  current?.endTerminated();
   current = null;
 }

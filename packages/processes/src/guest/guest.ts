@@ -26,7 +26,7 @@ import {
 } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
-import { handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
+import { endsSoon, handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
 import { currentStack, inOneLine, mapFiles, partsOfError, placeOfCaller, withPlace } from '../source-positions.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
@@ -321,6 +321,13 @@ export class Guest {
     }
     if (!this.isDead) this.stalls.release();
     this.exitCode ??= this.process.exitCode ?? 0;
+  }
+
+  /** Ends the process after its code was terminated. Its ticks and promise reactions must not run after the simulation. */
+  endTerminated(): void {
+    this.exitCode ??= 137;
+    do handleFatalError(new ProcessEnded(), false);
+    while (!endsSoon(() => this.#drain()));
   }
 
   /** Ends the process without its `exit` listeners, because its node has crashed or the run is over. */

@@ -1,5 +1,6 @@
 /** Runs ticks and promise reactions in the middle of a call. Node.js runs them only when the stack is empty. */
 import process from 'node:process';
+import { runInNewContext } from 'node:vm';
 import { required } from './private-parts.ts';
 
 /**
@@ -13,6 +14,23 @@ export const runTicksAndReactions: () => void = takeMethod('_tickCallback');
  * Node.js aborts after an error in a tick. No public function does that.
  */
 export const handleFatalError: (error: unknown, isFromPromise: boolean) => boolean = takeMethod('_fatalException');
+
+/** In wall-clock time. A call that is only slow is repeated. */
+const DRAIN_MILLIS = 500;
+
+/**
+ * Calls `drain`, which runs ticks and promise reactions, and terminates it if one of them loops. Returns false then.
+ * Assumes that Node.js drops such a tick, and that V8 drops all reactions after such a reaction.
+ */
+export function endsSoon(drain: () => void): boolean {
+  try {
+    runInNewContext('drain()', { drain }, { timeout: DRAIN_MILLIS });
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    return false;
+  }
+}
 
 /** Takes it before a run replaces or patches the process object. */
 function takeMethod(name: string): any {

@@ -171,19 +171,20 @@ function setTimeZone(zone: string | undefined): void {
   else env['TZ'] = zone;
 }
 
-let replaced: readonly Replaced[] = [];
+/** Grows step by step, so that `remove` also works after a terminated `install`. */
+let replaced: Replaced[] = [];
 let showBarksimFrames: (() => void) | undefined;
 let allowGlobals: (() => void) | undefined;
 
-function replace(owner: object, key: string, replacement: PropertyDescriptor): Replaced {
+function replace(owner: object, key: string, replacement: PropertyDescriptor): void {
   const original = Object.getOwnPropertyDescriptor(owner, key);
+  replaced.push({ owner, key, original });
   // Other attributes would make `Math` a slow object.
   Object.defineProperty(owner, key, { configurable: true, enumerable: original?.enumerable ?? true, ...replacement });
-  return { owner, key, original };
 }
 
 /** Each process has its own value of this global. Other code gets the real one. */
-function replaceOwnGlobal(name: string): Replaced {
+function replaceOwnGlobal(name: string): void {
   const original = Object.getOwnPropertyDescriptor(globalThis, name);
   let real: PropertyDescriptor = NETWORK_GLOBALS.has(name)
     ? { value: notSimulated(`${name} in a check of the scenario`, 'send the request from a process') }
@@ -205,7 +206,7 @@ function replaceOwnGlobal(name: string): Replaced {
       else Object.defineProperty(globals, name, { value });
     },
   };
-  return replace(globalThis, name, accessors);
+  replace(globalThis, name, accessors);
 }
 
 let otherListeners: readonly (readonly [event: string, listeners: readonly Function[]])[] = [];
@@ -241,17 +242,15 @@ export const processRealm: Realm = {
   endCodeCoverage: endCounting,
 
   install() {
+    originalTimeZone = process.env['TZ'];
     allReplacements ??= collectReplacements();
     sharedObjects ??= new SharedObjects(listSimulatedObjects());
-    originalTimeZone = process.env['TZ'];
     setTimeZone(TIME_ZONE);
     showBarksimFrames = hideBarksimFrames();
     allowGlobals = denyGlobals();
-    replaced = [
-      ...allReplacements.map(([owner, key, property]) => replace(owner, key, property)),
-      ...OWN_GLOBALS.map(replaceOwnGlobal),
-      ...(hasMarks() ? [replace(Function.prototype, 'toString', { value: textWithoutCounters })] : []),
-    ];
+    for (const [owner, key, property] of allReplacements) replace(owner, key, property);
+    for (const name of OWN_GLOBALS) replaceOwnGlobal(name);
+    if (hasMarks()) replace(Function.prototype, 'toString', { value: textWithoutCounters });
     // Test runners have listeners of their own, which would report the errors of processes as failures of the test.
     otherListeners = ['unhandledRejection', 'uncaughtException'].map((event) => [
       event,
@@ -267,8 +266,8 @@ export const processRealm: Realm = {
   },
 
   endTerminatedRun() {
-    abandonIsolation();
     endTerminatedCode();
+    abandonIsolation();
     endCounting();
   },
 
@@ -286,5 +285,6 @@ export const processRealm: Realm = {
       process.removeAllListeners(event);
       for (const listener of listeners) process.on(event, listener as () => void);
     }
+    [replaced, otherListeners] = [[], []];
   },
 };

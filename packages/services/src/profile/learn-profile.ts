@@ -13,7 +13,15 @@ import {
   type ExtendedScenario,
   type RehearsalSetup,
 } from '@barksim/authoring/internal';
-import { MINUTE, ScenarioError, SECOND, type Micros, type Plan } from '@barksim/sim-core';
+import {
+  MAX_WAITING_WORK,
+  MINUTE,
+  ScenarioError,
+  SECOND,
+  waitingWorkOf,
+  type Micros,
+  type Plan,
+} from '@barksim/sim-core/internal';
 import { TEST_NODE, type Workload } from '../planned-steps.ts';
 import { progressOf, type TesterOptions } from '../test-contract.ts';
 import { LongTimerWatch, type LongTimers } from './long-timers.ts';
@@ -116,8 +124,18 @@ function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'
   const isChecking = (): boolean => progressOf(run.view)?.checkingSinceMicros !== undefined;
   const isReady = (): boolean => progressOf(run.view)?.readyMicros !== undefined;
   const { patienceMicros } = setup.scenario.build(setup.plan).nodes.at(-1)!.options as TesterOptions;
-  if (!isReady()) run.runUntil(setup.untilMicros + patienceMicros, isReady);
-  if (isReady() && !isChecking()) run.runUntil(run.nowMicros + setup.untilMicros + SPARE_MICROS, isChecking);
+  // If the test hangs, the run without faults gives the verdict.
+  const waitFor = (isDone: () => boolean, fromMicros: Micros, untilMicros: Micros): void => {
+    let maxWork = Infinity;
+    run.runUntil(untilMicros, () => {
+      const work = waitingWorkOf(run.events, run.extraWork);
+      if (run.nowMicros >= fromMicros) maxWork = Math.min(maxWork, work + MAX_WAITING_WORK.inRealms);
+      return isDone() || work >= maxWork;
+    });
+  };
+  if (!isReady()) waitFor(isReady, setup.untilMicros, setup.untilMicros + patienceMicros);
+  const plannedMicros = run.nowMicros + setup.untilMicros;
+  if (isReady() && !isChecking()) waitFor(isChecking, plannedMicros, plannedMicros + SPARE_MICROS);
   const { readyMicros = lateMicros, checkingSinceMicros = run.nowMicros, stepMicros = {} } = progressOf(run.view) ?? {};
   run.runUntil(checkingSinceMicros + CHECK_MICROS);
   const { unreplayed, replayedMicros = readyMicros } = progressOf(run.view) ?? {};

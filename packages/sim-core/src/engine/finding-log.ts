@@ -88,6 +88,13 @@ export class FindingLog {
     if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
+  /** Whether the finding is neither a mere warning nor accepted. */
+  wouldFail(finding: RuleFinding): boolean {
+    const { accept = {}, failOnWarnings } = this.#options;
+    if (finding.isWarning === true && failOnWarnings !== true) return false;
+    return !Object.hasOwn(accept, this.#entryFor(this.titleOf(finding)));
+  }
+
   /** Returns whether `accept` has exactly this title, and records the occurrence if so. */
   accepts(title: string, seen: string): boolean {
     if (!Object.hasOwn(this.#options.accept ?? {}, title)) return false;

@@ -2,6 +2,7 @@
 import { MESSAGE, TIMER } from '../events/event-kind.ts';
 import type { EventQueue } from '../events/event-queue.ts';
 import { callSite } from '../guards/call-site.ts';
+import { liftGuards } from '../guards/guards.ts';
 import { takePromise } from '../guards/promise-watch.ts';
 import type { NodeId, Typed } from '../ids.ts';
 import { formatMicros, type Micros } from '../time.ts';
@@ -21,6 +22,7 @@ export interface Execution {
   /** The message or timer that the event handles, if any. */
   readonly handled: unknown;
   readonly overtime: { readonly awaited: string | undefined };
+  dispose(): void;
 }
 
 /** The node whose handler is running. Undefined for events without a node, such as faults. */
@@ -72,6 +74,14 @@ export function watchHandlers<Result>(world: Execution, body: () => Result): Res
   } finally {
     watched = outer;
   }
+}
+
+/** Cleans up after a run whose execution was terminated, which skips all `finally` blocks. */
+export function endTerminatedRun(): void {
+  const world = watched;
+  watched = undefined;
+  liftGuards();
+  world?.dispose();
 }
 
 /** Throws ContractError if a handler of a strict run has created a promise. */

@@ -2,6 +2,8 @@
  * Overtime tells a system that is slow to recover from one that is stuck. If a patient deadline is missed, the run goes on.
  * All patient deadlines are then checked again and again, until they hold together, or one has used up its patience. The
  * run also goes on while a built-in rule has a suspicion.
+ *
+ * The work of the overtime is limited. What is still open at that limit is undecided.
  */
 import { DEADLINE } from '../events/event-kind.ts';
 import { LAST_TIE } from '../events/event-queue.ts';
@@ -21,8 +23,20 @@ const SLOW_MICROS: Micros = SECOND;
 /** Until then, a check that fails with another text has a new cause. Later, its text may only show the passing time. */
 const SETTLING_MICROS: Micros = 10 * SECOND;
 
+/** The most work of a wait. The events of state machines are many times faster than those in a realm. */
+export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
+/** The events of a wait are mostly timers. `extraWork` is measured in ordinary events, which take longer. */
+const TIMERS_PER_EVENT = 3;
+
+/** Returns the work of a run, in the unit of `MAX_WAITING_WORK`. */
+export function waitingWorkOf(events: number, extraWork: number): number {
+  return events + TIMERS_PER_EVENT * extraWork;
+}
+
 /** Plain data. */
 export interface OvertimeState {
+  /** The work of the run before its first wait. */
+  workBefore?: number;
   /** The time of the next check, or 0 if there is none. */
   nextCheckMicros: Micros;
   /** For each deadline that does not hold, by position: the event since which it has failed, and how. */
@@ -101,13 +115,42 @@ export class Overtime {
   #checkAgain(): void {
     const { nowMicros, tally } = this.#world;
     const due = [...this.#deadlines.entries()].filter(([, each]) => each.patience && each.atMicros <= nowMicros);
-    const times = [
-      ...(this.#hasCheckedEndRules ? this.#checkEndRules() : []),
-      ...due.flatMap(([position]) => (this.#hasHeldInTime(position) ? [] : (this.#check(position) ?? []))),
-    ];
+    const times = this.#hasCheckedEndRules ? this.#checkEndRules() : [];
+    const open: Deadline[] = [];
+    for (const [position, deadline] of due) {
+      const againMicros = this.#hasHeldInTime(position) ? undefined : this.#check(position);
+      if (againMicros === undefined) continue;
+      times.push(againMicros);
+      open.push(deadline);
+    }
     this.state.nextCheckMicros = 0;
-    if (times.length > 0) return this.#schedule(Math.min(...times));
+    if (times.length > 0) return this.#isOutOfWork(open) ? this.#giveUp(open) : this.#schedule(Math.min(...times));
     for (const [, { property }] of due) if (tally.checks.get(property) === 0) tally.countCheck(property);
+  }
+
+  #isOutOfWork(open: readonly Deadline[]): boolean {
+    const { realms, nowMicros, view } = this.#world;
+    const maxWork = realms.length > 0 ? MAX_WAITING_WORK.inRealms : MAX_WAITING_WORK.otherwise;
+    if (!this.#extendsRun || this.#work - this.state.workBefore! < maxWork) return false;
+    // A time that the scenario has set is never cut short.
+    const hasTimeLeft = ({ isBound, sinceMicros, limitMicros }: Patience): boolean =>
+      isBound && nowMicros < (sinceMicros(view) ?? nowMicros) + limitMicros;
+    if (this.#suspected.size > 0 && nowMicros < (this.#endRules!.assuredUntilMicros ?? 0)) return false;
+    return !open.some(({ patience }) => hasTimeLeft(patience!));
+  }
+
+  get #work(): number {
+    return waitingWorkOf(this.#world.eventCount, this.#world.tally.extraWork);
+  }
+
+  /** Ends the wait. More time might have helped, so this is no violation. */
+  #giveUp(open: readonly Deadline[]): void {
+    const world = this.#world;
+    const giveUp = (property: string, seen: string): void =>
+      world.giveUp(property, `${seen} (${describeCut(world.nowMicros)})`);
+    for (const { property, check } of open) giveUp(property, check(world.view) ?? 'it does not hold yet');
+    for (const { suspicion } of this.#suspected.values())
+      if (world.findings.wouldFail(suspicion)) giveUp(suspicion.rule, suspicion.subject);
   }
 
   /** Reports the suspicions that are due. Returns the time for the next check of each other one. */
@@ -188,6 +231,7 @@ export class Overtime {
 
   #schedule(atMicros: Micros): void {
     this.state.nextCheckMicros = atMicros;
+    this.state.workBefore ??= this.#work;
     if (this.#extendsRun) this.untilMicros = atMicros;
     this.#world.queue.push(atMicros, LAST_TIE, DEADLINE, -1, this.#deadlines.length, 0, 0, undefined);
   }
@@ -198,6 +242,11 @@ function describeWait({ limitMicros, isBound }: Patience, waitedMicros: Micros):
     return `${isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(limitMicros)} without faults`;
   const waited = formatDuration(waitedMicros - (waitedMicros % SECOND));
   return `still so after ${waited} without faults; to wait longer, set \`recoversWithin\``;
+}
+
+function describeCut(nowMicros: Micros): string {
+  const time = formatDuration(nowMicros - (nowMicros % SECOND));
+  return `still so at ${time}, when the wait had used up its events; to wait longer, set or raise \`recoversWithin\``;
 }
 
 function pauseAfter(waitedMicros: Micros): Micros {

@@ -25,9 +25,13 @@ interface Guard {
 }
 
 let installedDepth = 0;
+/** True from the start of `install` to the end of `lift`. A termination may interrupt both. */
+let needsLift = false;
 let isStrictlyInstalled = false;
 /** Take the place of the guards. */
 let installedRealms: readonly Realm[] = [];
+/** The realms that `withoutGuards` has removed for the moment. */
+let suspendedRealms: readonly Realm[] = [];
 let usualGuards: readonly Guard[] | undefined;
 let strictGuards: readonly Guard[] | undefined;
 
@@ -110,18 +114,19 @@ function collect(calls: readonly GuardedCall[]): Guard[] {
 }
 
 function install(isStrict: boolean, realms: readonly Realm[]): void {
+  if (realms.length === 0) usualGuards ??= collect(GUARDED_ALWAYS);
+  if (realms.length === 0 && isStrict) strictGuards ??= collect(GUARDED_STRICTLY);
+  needsLift = true;
   installedRealms = realms;
   for (const realm of realms) realm.install();
   if (realms.length > 0) return;
-  usualGuards ??= collect(GUARDED_ALWAYS);
+  isStrictlyInstalled = isStrict;
   // Install the strict guards first: those on `Date.prototype` must find `Date` before it is replaced.
   if (isStrict) {
-    strictGuards ??= collect(GUARDED_STRICTLY);
-    putUp(strictGuards);
+    putUp(strictGuards!);
     watchPromises();
   }
-  putUp(usualGuards);
-  isStrictlyInstalled = isStrict;
+  putUp(usualGuards!);
 }
 
 function putUp(guards: readonly Guard[]): void {
@@ -134,9 +139,14 @@ function putUp(guards: readonly Guard[]): void {
 function lift(): void {
   if (installedRealms.length > 0) {
     for (const realm of installedRealms.toReversed()) realm.remove();
-    installedRealms = [];
-    return;
+  } else {
+    takeDownGuards();
   }
+  needsLift = false;
+  installedRealms = [];
+}
+
+function takeDownGuards(): void {
   takeDown(usualGuards as readonly Guard[]);
   if (!isStrictlyInstalled) return;
   unwatchPromises();
@@ -177,11 +187,14 @@ export function withoutGuards<T>(body: () => T): T {
   // The body may start a run of its own, which installs and removes the guards. So the depth must be 0 meanwhile.
   const depth = installedDepth;
   const [isStrict, realms] = [isStrictlyInstalled, installedRealms];
+  const outer = suspendedRealms;
+  if (realms.length > 0) suspendedRealms = realms;
   installedDepth = 0;
   lift();
   try {
     return body();
   } finally {
+    suspendedRealms = outer;
     installedDepth = depth;
     install(isStrict, realms);
   }
@@ -189,7 +202,17 @@ export function withoutGuards<T>(body: () => T): T {
 
 /** Removes the guards of a run whose execution was terminated. */
 export function liftGuards(): void {
-  if (installedDepth === 0) return;
+  const suspended = suspendedRealms;
+  suspendedRealms = [];
+  if (needsLift) endAndLift();
+  installedDepth = 0;
+  if (suspended.length === 0) return;
+  // The programs of that run may have queued code, which must not meet the real platform.
+  install(false, suspended);
+  endAndLift();
+}
+
+function endAndLift(): void {
   installedDepth = 0;
   for (const realm of installedRealms) realm.endTerminatedRun?.();
   lift();

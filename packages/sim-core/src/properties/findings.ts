@@ -37,6 +37,8 @@ export interface EndRules {
   readonly names: readonly Rule[];
   /** The time of their first check. */
   readonly atMicros: Micros;
+  /** Until then, a suspicion gets its time however much work that takes. */
+  readonly assuredUntilMicros?: Micros | undefined;
   suspect(view: WorldView): readonly Suspicion[];
 }
 
