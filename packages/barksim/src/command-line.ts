@@ -3,7 +3,7 @@ import yargs, { type Arguments, type Argv } from 'yargs';
 import type { Catalog } from './catalog.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './commands/command.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
-import { HarnessError, InterruptedError, isDivergenceError, isUsageError } from './harness-error.ts';
+import { HarnessError, InterruptedError, isDivergenceError, isTimeoutError, isUsageError } from './harness-error.ts';
 import { explainUsage } from './commands/explain-usage.ts';
 import { withCheckedOutput } from './output/checked-output.ts';
 import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
@@ -190,6 +190,11 @@ function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatu
   }
   const { message, cause, result } =
     error instanceof HarnessError ? error : new HarnessError('internal error', error, {});
+  if (isTimeoutError(cause)) {
+    printProblem(terminal, `${message}: ${cause.message}`);
+    if (args.includes('--json')) printJson(terminal, { ...result, error: cause.message });
+    return EXIT.inconclusive;
+  }
   const text = printHarnessError(terminal, message, cause);
   if (args.includes('--json')) printJson(terminal, { ...result, error: text });
   return EXIT.harness;

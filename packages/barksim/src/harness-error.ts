@@ -24,6 +24,16 @@ export function isDivergenceError(error: unknown): error is Error {
   return error instanceof Error && error.name === 'DivergenceError';
 }
 
+/** Whether a run has exceeded its time limit. */
+export function isTimeoutError(error: unknown): error is Error {
+  return error instanceof Error && error.name === 'SeedTimeoutError';
+}
+
+/** A rejection handler for runs whose result the caller can do without. */
+export function ignoreTimeout(error: unknown): undefined {
+  if (!isTimeoutError(error)) throw error;
+}
+
 /** Returns a rejection handler, which turns unexpected errors into a HarnessError. */
 export function asHarnessError(message: string, result: object = {}): (error: unknown) => never {
   return (error) => {

@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { ScenarioError, type Host, type Scenario } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../src/assert-holds.ts';
 import { dice } from './support/dice.ts';
 
@@ -117,12 +118,12 @@ Debug:  npx barksim debug ${file}`.trim(),
     );
   });
 
-  it('fails if a seed hangs, and shows the last event', async () => {
+  it('fails if a seed hangs, and shows the last event', SLOW, async () => {
     const waitForTwo = (_roll: number, { clock }: Host): void => {
       while (clock.monotonic() === 2_000);
     };
     const { message } = await errorOf(dice({ onRoll: waitForTwo }), { seedLimitMillis: 500 });
-    expect(message).toContain('dice does not end with seed no-faults: no result after 0.5 s of wall-clock time');
+    expect(message).toContain('dice does not end with seed no-faults: no result after 0.5 s of processor time');
     expect(message).toContain('\n  #2  0.002000s  player  timer roll\n\nReplay: ');
   });
 

@@ -110,7 +110,7 @@ describe('a run that does not end', () => {
     const ended = await barksim(['run', 'odd/spinning', '--seed-time', '500ms', '--trace', 'run.jsonl', '--json'], {
       main: ODD_MAIN,
     });
-    expect(ended.status).toBe(3);
+    expect(ended.status).toBe(4);
     expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.5 s of .*in build \(.*odd-catalog\.mjs:\d+\)/);
     expect(parsed(ended)).toMatchObject({ verdict: 'error', violations: [] });
     expect(filesIn('.')).toEqual([]);
@@ -119,7 +119,7 @@ describe('a run that does not end', () => {
   it('cannot be debugged', async () => {
     const ended = await barksim(['debug', 'odd/spinning', '--seed-time', '500ms'], { main: ODD_MAIN });
     expect(ended).toMatchObject({
-      status: 3,
+      status: 4,
       stdout: '',
       stderr: expect.stringMatching(/in build \(.*odd-catalog\.mjs:\d+\)/),
     });

@@ -84,7 +84,7 @@ describe('with program files, barksim', () => {
     ]);
     expect(stdout).toContain('starts (loops.ts:3)');
     expect(stderr).toContain('It is in loop (loops.ts:4)');
-    expect(status).toBe(3);
+    expect(status).toBe(4);
   });
 
   it.each([

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { nodeKindsOf, SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
@@ -54,7 +55,6 @@ function clockReader(): Scenario {
 
 describe('a campaign', () => {
   afterEach(() => {
-    vi.useRealTimers();
     vi.restoreAllMocks();
   });
 
@@ -158,21 +158,14 @@ describe('a campaign', () => {
     expect(result).toMatchObject({ endedBy: 'interrupted', seedsRun: 0 });
   });
 
-  it('reports a seed that does not end with its call stack, and counts the seeds before it', async () => {
-    const limitMillis = 400;
-    vi.useFakeTimers({ toFake: ['setInterval', 'setTimeout'] });
-    // Time advances only during the endless seed. On a busy machine, other seeds could exceed the limit.
-    const spinning = new BroadcastChannel('spinning');
-    // It takes no processor time, so the limit grows as far as it can.
-    spinning.onmessage = () => void vi.advanceTimersByTime(6 * limitMillis);
+  it('reports a seed that does not end with its call stack, and counts the seeds before it', SLOW, async () => {
     const result = await runCampaign({
       scenario: sometimesEndless,
       seeds: firstSeeds(10),
       run: { bug: 'D1' },
-      workers: { ...workers(1)!, seedLimitMillis: limitMillis },
+      workers: { ...workers(1)!, seedLimitMillis: 1_500 },
       returnsBroken: true,
     });
-    spinning.close();
     const before = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(4), run: { bug: 'D1' } });
     expect(before.failures.length).toBeGreaterThan(0);
     expect(result).toMatchObject({
@@ -182,7 +175,7 @@ describe('a campaign', () => {
       broken: { seed: '4' },
     });
     expect(result.broken!.message).toMatch(
-      /^no result after 0\.4 s of wall-clock time; a handler may be in an infinite loop\. It is in spin \(.*token-ring\.mjs:\d+\), called by draw \(.*token-ring\.mjs:\d+\), called by learnAndDraw \(.*build-world\.ts:\d+\)/,
+      /^no result after 1\.5 s of processor time; a handler may be in an infinite loop\. It is in spin \(.*token-ring\.mjs:\d+\), called by draw \(.*token-ring\.mjs:\d+\), called by learnAndDraw \(.*build-world\.ts:\d+\)/,
     );
   });
 

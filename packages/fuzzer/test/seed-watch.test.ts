@@ -4,6 +4,12 @@ import { runWatched, reportSeedStart, type SeedsBegun } from '../src/seeds/seed-
 
 const seed = vi.hoisted(() => ({ end: (_result: string): void => undefined }));
 
+vi.mock('../src/seeds/processor-time.ts', () => ({
+  findSystemThread: () => 0,
+  findSlowdown: () => 1,
+  processorMillisOf: () => 0,
+}));
+
 vi.mock('../src/seeds/innermost-calls.ts', () => ({
   innermostCalls: async () => {
     seed.end('result');
@@ -18,7 +24,11 @@ it('a slow seed is not terminated if it ends while its call stack is read', asyn
       return new Promise<string>((resolve) => (seed.end = resolve));
     },
   };
-  expect(await runWatched(pool as unknown as Tinypool, {}, 30)).toBe('result');
+  vi.useFakeTimers({ toFake: ['setInterval'] });
+  const watched = runWatched(pool as unknown as Tinypool, {}, 30);
+  vi.advanceTimersByTime(1_100);
+  vi.useRealTimers();
+  expect(await watched).toBe('result');
 });
 
 it('a thread that runs out of memory is reported with the position of its seed', async () => {

@@ -156,6 +156,7 @@ const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {
   nondeterministic: EXIT.harness,
   broken: EXIT.harness,
   violation: EXIT.violation,
+  timeout: EXIT.inconclusive,
   untested: EXIT.inconclusive,
   inconclusive: EXIT.inconclusive,
   pass: EXIT.pass,

@@ -78,12 +78,19 @@ export const debugCommand = defineCommand({
     const runs = await findRuns(context, words, args, isScreen);
     const { target, catalogUrl } = runs[0];
     const { scenario, seed, name: _name, recorded: _recorded, lineSource: _lineSource, ...options } = target;
-    // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
-    const { ended } = await runLimited({ scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] }, () => ({
-      ended: isScreen
+    const start = (): { readonly ended: Promise<number> } => {
+      const ended = isScreen
         ? startScreen({ runs, input, output, hasColor }).then(() => 0)
-        : startDebugSession({ target, input, output, hasColor }),
-    })).catch(asHarnessError(`cannot run ${nameTarget(target)}`));
+        : startDebugSession({ target, input, output, hasColor });
+      // Nothing awaits a session that the time limit has stopped.
+      ended.catch(() => undefined);
+      return { ended };
+    };
+    // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
+    const { ended } = await runLimited(
+      { scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] },
+      start,
+    ).catch(asHarnessError(`cannot run ${nameTarget(target)}`));
     return (await ended) === 0 ? EXIT.pass : EXIT.usage;
   },
 });

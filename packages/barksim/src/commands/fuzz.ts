@@ -24,6 +24,7 @@ import {
 } from '@barksim/fuzzer';
 import { isUnknownScenario, type Catalog } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { ignoreTimeout, isTimeoutError } from '../harness-error.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../input/option-values.ts';
 import { replayRecordedFile } from '../input/recorded-file.ts';
 import { failuresByTitle, type CampaignReport, type RecordedFailure } from '../output/campaign-report.ts';
@@ -35,7 +36,7 @@ import { SHOWN_PER_TITLE } from '../output/campaign-text.ts';
 import { EarlyReport } from '../output/early-report.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
 import { createProgress, withProgress, withRunProgress } from '../output/progress.ts';
-import { printError, printHarnessError } from '../output/terminal.ts';
+import { printError, printHarnessError, printProblem } from '../output/terminal.ts';
 import { runCampaign } from '../runs.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
@@ -157,6 +158,12 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
     if (error instanceof UsageError) throw error;
+    if (isTimeoutError(error)) {
+      const message = `cannot replay the saved failures of ${scenario.name}: ${error.message}`;
+      printProblem(terminal, message);
+      reports.reportError(scenario.name, message);
+      return EXIT.inconclusive;
+    }
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
     return EXIT.harness;
   }
@@ -304,7 +311,10 @@ async function shrinkFirstFailures(
     const [{ title, failure }, key] = [first, keyOfFailure(first)];
     const file = files.get(key);
     if (failure === undefined || file === undefined || signal.aborted || known.includes(title)) continue;
-    const small = await shrinkWithProgress(terminal, scenario, failure, { signal });
+    const small = await shrinkWithProgress(terminal, scenario, failure, {
+      seedLimitMillis: args['seed-time'],
+      signal,
+    }).catch(ignoreTimeout);
     const smallFile = small && saveShrunk(terminal, file, small);
     if (smallFile === undefined) continue;
     shrunk.set(key, small as Failure);

@@ -1,10 +1,10 @@
 /** Runs a seed in this thread, with a time limit and an optional trace. */
-import { describeEndlessRun, runPrepared, SEED_LIMIT_MILLIS, type RunToLimit } from '@barksim/fuzzer';
+import { describeEndlessRun, runPrepared, SEED_LIMIT_MILLIS, SeedTimeoutError, type RunToLimit } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import type { TraceFile } from '../output/trace-file.ts';
 import { whileWriting } from './interruption.ts';
 
-/** If the run does not end, it runs again to find the loop. */
+/** If a handler does not return, the run runs again to find the loop. */
 export interface LimitedRun extends RunToLimit {
   readonly catalogUrl: string;
   /** Default: one minute. */
@@ -13,7 +13,7 @@ export interface LimitedRun extends RunToLimit {
 }
 
 /**
- * Calls `work`, which executes the run. Rejects with a text if the run does not end.
+ * Calls `work`, which executes the run. Rejects with SeedTimeoutError if the run does not end.
  * Completes the trace, or discards it if the run has no result.
  */
 export function runLimited<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
@@ -22,7 +22,7 @@ export function runLimited<Result>(run: LimitedRun, work: () => Result): Promise
 }
 
 async function execute<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
-  const { scenario, seed, options, catalogUrl, trace, limitMillis = SEED_LIMIT_MILLIS } = run;
+  const { catalogUrl, trace, limitMillis = SEED_LIMIT_MILLIS } = run;
   // The reader of a pipe can block the run, so it has no time limit.
   const limit = trace !== undefined && trace.unfinished === undefined ? undefined : limitMillis;
   const ended = await callFromEventLoop(() => runPrepared(run, work, limit)).catch((error: unknown) => {
@@ -34,6 +34,7 @@ async function execute<Result>(run: LimitedRun, work: () => Result): Promise<Res
     return ended.result;
   }
   trace?.discard();
-  // oxlint-disable-next-line typescript/only-throw-error -- the stack of an error would hide that of the loop
-  throw await describeEndlessRun(scenario, seed, options, catalogUrl, limitMillis);
+  if (ended.end === 'stopped') throw new SeedTimeoutError(ended.message);
+  const placed = await describeEndlessRun(run, catalogUrl, limitMillis);
+  throw new SeedTimeoutError(placed ?? `${ended.message}. If it is only slow, raise --seed-time`);
 }

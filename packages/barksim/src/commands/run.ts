@@ -119,8 +119,8 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   const { scenario, seed, options, isJson, codeCoverage } = plan;
   const startedAt = performance.now();
   const narration = plan.isNarrated ? new Narration() : undefined;
-  const tracing = tracingFor({ trace: plan.trace, narration });
-  const work = (): RunReport => runSeed(scenario, seed, { ...options, codeCoverage, ...tracing });
+  const work = (): RunReport =>
+    runSeed(scenario, seed, { ...options, codeCoverage, ...tracingFor({ trace: plan.trace, narration }) });
   const report = await withRunProgress(terminal, 'running', () => runLimited(plan, work))
     .catch(
       asHarnessError(`cannot run ${scenario.name}, seed ${seed}`, {

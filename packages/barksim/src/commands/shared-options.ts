@@ -41,14 +41,14 @@ const SHORTEST_SEED_TIME_MILLIS = 100;
 /** Longer timers of Node.js fire immediately. */
 const LONGEST_TIMER_MILLIS = 2 ** 31 - 1;
 
-/** In milliseconds of wall-clock time. It has no `default`, so that modes without a time limit can refuse it. */
+/** In milliseconds of processor time. It has no `default`, so that modes without a time limit can refuse it. */
 export const SEED_TIME_OPTION = {
   coerce(typed: string): number {
     const millis = asMillis(typed);
     if (millis < SHORTEST_SEED_TIME_MILLIS) expected(`${SHORTEST_SEED_TIME_MILLIS}ms or more`);
     return Math.min(millis, LONGEST_TIMER_MILLIS);
   },
-  describe: 'Stop a seed that takes longer, and show where it hangs',
+  describe: 'Stop a run after this much processor time',
   defaultDescription: `${SEED_LIMIT_MILLIS / 1_000}s`,
 } as const;
 

@@ -4,6 +4,7 @@ import { describeFailure, printable } from '@barksim/debugger';
 import { writeShrunkFailure, type ShrinkOptions } from '@barksim/fuzzer';
 import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { EXIT } from '../exit-status.ts';
+import { asHarnessError } from '../harness-error.ts';
 import { readFailure } from '../input/failure-file.ts';
 import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
@@ -15,7 +16,7 @@ import { replayFailure, shrinkFailure } from '../runs.ts';
 import { defineCommand } from './command.ts';
 import { untilInterrupted } from './interruption.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
-import { FILE_ARGUMENT, JSON_OPTION, OUT_OPTION } from './shared-options.ts';
+import { FILE_ARGUMENT, JSON_OPTION, OUT_OPTION, SEED_TIME_OPTION } from './shared-options.ts';
 
 export const shrinkCommand = defineCommand({
   positionals: FILE_ARGUMENT,
@@ -25,6 +26,7 @@ export const shrinkCommand = defineCommand({
       describe: 'Stop after about this many events, in all runs together',
       defaultDescription: '10 million; 200,000 with WebAssembly; 30,000 or 40 runs with processes',
     },
+    'seed-time': SEED_TIME_OPTION,
     out: { ...OUT_OPTION, defaultDescription: 'beside the file' },
     json: JSON_OPTION,
     ...SCENARIO_OPTIONS,
@@ -32,13 +34,17 @@ export const shrinkCommand = defineCommand({
   examples: [['$0 shrink sim/failures/FILE.json', 'Write sim/failures/FILE.small.json']],
   async execute(context, args) {
     const { catalog, terminal } = await withScenarioOptions(context, args);
-    const { file, out, 'max-events': maxEvents } = args;
+    const { file, out, 'max-events': maxEvents, 'seed-time': seedLimitMillis } = args;
     const { scenario, failure } = await readFailure(catalog, file);
     if (out !== undefined) checkOutDirectory(out);
     const { shrunk, isInterrupted } = await untilInterrupted(async (signal) => ({
-      shrunk: await shrinkWithProgress(terminal, scenario, failure, { ...(maxEvents && { maxEvents }), signal }),
+      shrunk: await shrinkWithProgress(terminal, scenario, failure, {
+        ...(maxEvents && { maxEvents }),
+        seedLimitMillis,
+        signal,
+      }),
       isInterrupted: signal.aborted,
-    }));
+    })).catch(asHarnessError(`cannot shrink ${file}`));
     if (shrunk === undefined) {
       const isUnchecked = !isInterrupted && (await replayFailure(scenario, failure)).outcome === 'unchecked';
       if (args.json === true) printJson(terminal, { events: null, file: null });

@@ -49,7 +49,9 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   );
   if (broken !== undefined) {
     const command = brokenSeedLine(terminal, scenario, broken, options);
-    add('error', 'harness error', `seed ${broken.seed} cannot run`, broken.message, command);
+    if (broken.isTimedOut === true)
+      add('inconclusive', 'time limit', `seed ${broken.seed} does not end`, broken.message, command);
+    else add('error', 'harness error', `seed ${broken.seed} cannot run`, broken.message, command);
   }
   if (result.endedBy === 'interrupted') {
     add('error', 'interrupted', 'the campaign was interrupted', `only ${counted(seedsRun, 'seed')} ran`);

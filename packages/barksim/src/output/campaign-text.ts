@@ -192,11 +192,11 @@ function diagnosis({ style, width }: Terminal, { nondeterministic: [first] }: Ca
 
 function brokenSeed(terminal: Terminal, { result, options }: CampaignReport): string {
   if (result.broken === undefined) return '';
-  const { seed, message, isEndless = false } = result.broken;
+  const { seed, message, isEndless = false, isTimedOut = false } = result.broken;
   const [problem = '', ...quoted] = splitAtQuotes(message);
   const { style, width } = terminal;
   return [
-    `${style.bad('Harness error')}: seed ${seed} ${isEndless ? 'does not end' : 'cannot run'}; the campaign stopped`,
+    `${style.bad(isTimedOut ? 'Inconclusive' : 'Harness error')}: seed ${seed} ${isEndless ? 'does not end' : 'cannot run'}; the campaign stopped`,
     wrapped(problem, width, '  ', '  '),
     ...quoted.map(printable),
     `  ${style.strong('Reproduce:')} ${brokenSeedLine(terminal, result.scenario, result.broken, options)}`,

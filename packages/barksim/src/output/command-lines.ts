@@ -14,12 +14,13 @@ export function debugLine(terminal: Terminal, scenario: string, seed: string, op
 
 /** Returns the command that shows again why a seed cannot run. */
 export function brokenSeedLine(terminal: Terminal, scenario: string, broken: BrokenSeed, options: SeedOptions): string {
-  const { seed, isEndless, needsStrict } = broken;
-  if (isEndless !== true)
+  const { seed, isEndless, isTimedOut, needsStrict } = broken;
+  // Only a worker thread survives a full heap.
+  if (isEndless !== true || isTimedOut === true)
     return runLine(terminal, scenario, seed, needsStrict ? { ...options, strict: true } : options);
   // Every campaign starts with the run without faults.
   const seeds = seed === NO_FAULTS ? '1' : `${seed}..${seed}`;
-  return scenarioLine(terminal, 'fuzz', scenario, ['--seeds', seeds, '--seed-time', '5s', ...wordsOf(options)]);
+  return scenarioLine(terminal, 'fuzz', scenario, ['--seeds', seeds, ...wordsOf(options)]);
 }
 
 function scenarioLine(terminal: Terminal, command: string, scenario: string, options: readonly string[]): string {

@@ -20,6 +20,10 @@ export class Narration {
     if (NARRATED_KINDS.has(line.kind)) this.#lines.push(line);
   };
 
+  clear(): void {
+    this.#lines.length = 0;
+  }
+
   /** Call this after the run, because a reader such as `less` could block it until its time limit. */
   print(terminal: Terminal, { scenario, seed, options }: RunToLimit): void {
     if (this.#lines.length === 0) return;
@@ -35,8 +39,13 @@ export interface RunOutputs {
   readonly narration?: Narration | undefined;
 }
 
-/** Returns no options without a receiver, because runs without a trace are faster. */
+/**
+ * Call this at each start of the run: it clears the receivers. Returns no options without a receiver, because runs without
+ * a trace are faster.
+ */
 export function tracingFor({ trace, narration }: RunOutputs): Pick<RunOptions, 'trace' | 'peek'> {
+  trace?.clear();
+  narration?.clear();
   return { ...(trace && { trace: trace.add }), ...(narration && { peek: narration.add }) };
 }
 

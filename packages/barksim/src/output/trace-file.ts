@@ -19,7 +19,7 @@ export class TraceFile {
   readonly #target: string;
   /** The temporary file. Undefined if the target is written directly. */
   readonly unfinished: string | undefined;
-  readonly #descriptor: number;
+  #descriptor: number;
   #buffer: string[] = [];
   #buffered = 0;
   #problem: unknown = undefined;
@@ -42,6 +42,14 @@ export class TraceFile {
     this.#buffered += text.length;
     if (this.#buffered >= BUFFERED_CHARACTERS) this.#flush();
   };
+
+  /** Forgets the lines so far. A run into a pipe has no time limit, and so never starts again. */
+  clear(): void {
+    if (this.unfinished === undefined) return;
+    [this.#buffer, this.#buffered] = [[], 0];
+    fs.closeSync(this.#descriptor);
+    this.#descriptor = fs.openSync(this.unfinished, 'w');
+  }
 
   #flush(): void {
     try {

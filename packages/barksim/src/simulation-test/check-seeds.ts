@@ -66,13 +66,14 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
     throw new SimulationError(`${text}\n\nReplay: ${howToRepeat(seed)}`);
   },
   async broken(test) {
-    const { seed, message, isEndless = false, needsStrict = false, isUsageError = false } = test.result.broken!;
+    const { seed, message, needsStrict = false, isUsageError = false } = test.result.broken!;
     // Every campaign starts with the run without faults, so its usage errors need no seed.
     if (isUsageError && seed === NO_FAULTS) throw new SimulationError(message);
-    const what = isEndless ? `does not end with seed ${seed}` : `cannot run seed ${seed}`;
-    const cause =
-      isEndless || isUsageError ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
-    throw new SimulationError(`${test.scenario.name} ${what}: ${message}\n\nReplay: ${test.howToRepeat(seed)}`, cause);
+    const cause = isUsageError ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
+    throw new SimulationError(
+      `${test.scenario.name} cannot run seed ${seed}: ${message}\n\nReplay: ${test.howToRepeat(seed)}`,
+      cause,
+    );
   },
   async violation(test) {
     const { result, options, choice } = test;
@@ -89,6 +90,12 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
       others.map(({ violation }) => violation),
     );
     throw new SimulationError([await describeFailingSeed(test, failure, how), ...also].join('\n\n'), cause);
+  },
+  timeout({ scenario, result, howToRepeat }) {
+    const { seed, message } = result.broken!;
+    throw new SimulationError(
+      `${scenario.name} does not end with seed ${seed}: ${message}\n\nReplay: ${howToRepeat(seed)}`,
+    );
   },
   untested({ result, howToRepeat }) {
     const gaps = describeGaps(OUTPUT, result.gaps);

@@ -3,6 +3,7 @@ import { describeFailure } from '@barksim/debugger';
 import { writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
+import { ignoreTimeout } from '../harness-error.ts';
 import { largerBudgetFor, quoted } from '../output/command-lines.ts';
 import { describeCredentials, describeFileError } from '../output/out-directory.ts';
 import { shrinkFailure } from '../runs.ts';
@@ -17,8 +18,9 @@ export const TEXT_WIDTH = 100;
  */
 export async function describeFailingSeed(test: SimulationTest, failure: Failure, how: string): Promise<string> {
   const { scenario, howToRepeat } = test;
-  const { violates, shrink = true } = test.options;
-  const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, shrink === true ? {} : shrink);
+  const { violates, shrink = true, seedLimitMillis } = test.options;
+  const options = { ...(typeof shrink === 'object' && shrink), seedLimitMillis };
+  const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, options).catch(ignoreTimeout);
   const lines = [
     `${failure.scenario} ${how}`,
     ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),

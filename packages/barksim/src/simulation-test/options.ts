@@ -31,7 +31,7 @@ export interface SimulationOptions {
    * `barksim.config.ts`, or `sim/failures`.
    */
   readonly failures?: string;
-  /** Wall-clock limit for one run. Default: one minute. */
+  /** Processor time for one run, with its real servers. Default: one minute. */
   readonly seedLimitMillis?: number;
   /** Plants this known bug of the scenario. */
   readonly bug?: string;

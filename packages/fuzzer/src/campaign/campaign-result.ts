@@ -66,6 +66,7 @@ export type CampaignVerdict =
   | 'nondeterministic'
   | 'broken'
   | 'violation'
+  | 'timeout'
   | 'untested'
   | 'inconclusive'
   | 'pass';
@@ -83,8 +84,9 @@ export type CampaignVerdict =
 export function verdictOf(result: CampaignResult): CampaignVerdict {
   if (result.endedBy === 'interrupted') return 'interrupted';
   if (result.nondeterministic.length > 0) return 'nondeterministic';
-  if (result.broken !== undefined) return 'broken';
+  if (result.broken !== undefined && result.broken.isTimedOut !== true) return 'broken';
   if (result.failures.length > 0) return 'violation';
+  if (result.broken !== undefined) return 'timeout';
   if (result.gaps.length > 0) return 'untested';
   return result.undecided.length > 0 ? 'inconclusive' : 'pass';
 }

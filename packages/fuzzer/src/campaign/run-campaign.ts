@@ -49,7 +49,7 @@ export interface CampaignOptions {
   readonly workers?: WorkerOptions;
   /** Runs the batches instead of `workers`, so that several campaigns can share their threads. */
   readonly runner?: BatchRunner;
-  /** Wall-clock limit for one run in this thread. Default: none. Workers have a limit of their own. */
+  /** Processor time for one run in this thread. Default: none. Workers have a limit of their own. */
   readonly seedLimitMillis?: number;
   /** Whether a sample of the seeds also runs twice in strict mode. Default: true. Benchmarks turn it off. */
   readonly checksSample?: boolean;

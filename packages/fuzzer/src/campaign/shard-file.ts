@@ -112,7 +112,7 @@ const shardFile = fields({
       codeCoverage: recordOf(fields({ lines: counts, handlers: counts })),
       broken: fields(
         { seed: text, message: text },
-        { isEndless: trueOrFalse, isUsageError: trueOrFalse, needsStrict: trueOrFalse },
+        { isEndless: trueOrFalse, isTimedOut: trueOrFalse, isUsageError: trueOrFalse, needsStrict: trueOrFalse },
       ),
     },
   ),

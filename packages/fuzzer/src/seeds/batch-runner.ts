@@ -1,10 +1,11 @@
 /** Runs batches of seeds, in this thread or in worker threads. Both give the same results. */
 import { Tinypool } from 'tinypool';
 import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
-import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
-import { SEED_LIMIT_MILLIS, SeedTimeoutError, runWatched } from './seed-watch.ts';
+import { runBatch, type BatchResult, type BatchTask, type BrokenSeed, type RunInBatch } from './run-batch.ts';
+import { LostThreadError, runWatched } from './seed-watch.ts';
 import { StartWatch } from './start-watch.ts';
-import { SECOND_RUN_MILLIS } from './stoppable.ts';
+import { SECOND_RUN_MILLIS, type RunToLimit } from './stoppable.ts';
+import { SEED_LIMIT_MILLIS } from './time-limit.ts';
 import { countFittingWorkers } from './worker-memory.ts';
 import type { WorkerTask } from './worker.ts';
 
@@ -68,7 +69,7 @@ export interface WorkerOptions {
   readonly catalogUrl: string;
   /** URL of the compiled `worker.js`. Only needed if this package runs from its sources. */
   readonly entryUrl?: string;
-  /** Wall-clock limit for one seed. Default: one minute. */
+  /** Processor time for one run, with its real servers. Default: one minute. */
   readonly seedLimitMillis?: number;
   /** If set, only as many threads go on after the first batch as fit into memory. Gets their number, if it is smaller. */
   readonly onFewerWorkers?: (count: number) => void;
@@ -83,15 +84,20 @@ export class PoolRunner implements BatchRunner {
   readonly #pool: Tinypool;
   readonly #catalogUrl: string;
   readonly #seedLimitMillis: number;
+  readonly #handlerMillis: number;
   readonly #starts: StartWatch;
   /** Undefined after the first batch. */
   #limitWorkers: (() => void) | undefined;
 
-  /** A queued batch keeps the threads busy while results are in transit. It is wasted if the campaign ends early. */
-  constructor(workers: WorkerOptions, queuesBatch = true) {
+  /**
+   * A queued batch keeps the threads busy while results are in transit. It is wasted if the campaign ends early.
+   * `maxHandlerMillis` terminates a single handler sooner than the limit of its run.
+   */
+  constructor(workers: WorkerOptions, queuesBatch = true, maxHandlerMillis = Infinity) {
     this.concurrency = workers.count + Number(queuesBatch);
     this.#catalogUrl = workers.catalogUrl;
     this.#seedLimitMillis = workers.seedLimitMillis ?? SEED_LIMIT_MILLIS;
+    this.#handlerMillis = Math.min(this.#seedLimitMillis, maxHandlerMillis);
     this.#starts = new StartWatch(this.#seedLimitMillis);
     const bytesBefore = process.memoryUsage.rss();
     this.#limitWorkers = () => {
@@ -112,22 +118,27 @@ export class PoolRunner implements BatchRunner {
   }
 
   async run(batch: BatchTask): Promise<BatchResult> {
-    const task: Omit<WorkerTask, 'begun' | 'phase'> = { ...batch, catalogUrl: this.#catalogUrl };
+    const limitMillis = this.#seedLimitMillis;
+    const task: Omit<WorkerTask, 'begun' | 'phase'> = { ...batch, catalogUrl: this.#catalogUrl, limitMillis };
     try {
       const result = await this.#starts.watch((phase) =>
-        runWatched<BatchResult>(this.#pool, { ...task, phase }, this.#seedLimitMillis),
+        runWatched<BatchResult>(this.#pool, { ...task, phase }, limitMillis, this.#handlerMillis),
       );
       this.#limitWorkers?.();
       this.#limitWorkers = undefined;
       return result;
     } catch (error) {
-      if (!(error instanceof SeedTimeoutError)) throw error;
+      if (!(error instanceof LostThreadError)) throw error;
       // The results of the earlier seeds were lost with the thread.
       const before = await this.run({ ...batch, seeds: batch.seeds.slice(0, error.position) });
-      return {
-        ...before,
-        broken: before.broken ?? { seed: batch.seeds[error.position]!, message: error.message, isEndless: true },
+      const { position, message, isTimedOut } = error;
+      const broken: BrokenSeed = {
+        seed: batch.seeds[position]!,
+        message,
+        isEndless: true,
+        ...(isTimedOut && { isTimedOut }),
       };
+      return { ...before, broken: before.broken ?? broken };
     }
   }
 
@@ -136,19 +147,19 @@ export class PoolRunner implements BatchRunner {
   }
 }
 
-/** Finds out where a run hangs: runs it again in a worker thread, whose call stack can be read. */
+/**
+ * Finds out where a run hangs: runs it again in a worker thread, whose call stack can be read. Returns undefined if it
+ * does not hang there.
+ */
 export async function describeEndlessRun(
-  scenario: Scenario,
-  seed: string,
-  options: BatchTask['options'],
+  { scenario, seed, options }: RunToLimit,
   catalogUrl: string,
   limitMillis: number,
-): Promise<string> {
-  const stopped = `no result after ${limitMillis / 1_000} s of wall-clock time (--seed-time)`;
-  const runner = new PoolRunner({ count: 1, catalogUrl, seedLimitMillis: Math.min(limitMillis, SECOND_RUN_MILLIS) });
+): Promise<string | undefined> {
+  const runner = new PoolRunner({ count: 1, catalogUrl, seedLimitMillis: limitMillis }, false, SECOND_RUN_MILLIS);
   try {
     const { broken } = await runner.run({ scenario: scenario.name, seeds: [seed], options, bail: false });
-    return `${stopped}. ${broken === undefined ? 'A second run ended normally' : `Second run: ${broken.message}`}`;
+    return broken?.isEndless === true ? broken.message : undefined;
   } finally {
     await runner.close();
   }

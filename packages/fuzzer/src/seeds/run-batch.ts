@@ -32,7 +32,7 @@ import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { addRemarks, remarksOf, type CountedRemark } from './remark-tally.ts';
 import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
-import { SeedTimeoutError } from './seed-watch.ts';
+import { SeedTimeoutError } from './time-limit.ts';
 import { findMismatches } from './verify-batch.ts';
 
 /**
@@ -89,6 +89,8 @@ export interface BrokenSeed {
   readonly message: string;
   /** The run exceeded its time limit or the heap. */
   readonly isEndless?: true;
+  /** The run exceeded its time limit, so the seed is undecided. */
+  readonly isTimedOut?: true;
   /** The error may occur only in a strict run. */
   readonly needsStrict?: true;
   /** An option or a check of the scenario is invalid. */
@@ -136,8 +138,8 @@ export interface BatchResult {
 export type RunInBatch = (scenario: Scenario, seed: string, options: RunOptions, position: number) => RunReport;
 
 interface ThreadOptions {
-  /** Starts the time limit again, for a run that does not go through `run`. */
-  readonly onRun?: (position: number) => void;
+  /** Applies the time limit to work that does not go through `run`. */
+  readonly limit?: <Result>(position: number, work: () => Result) => Result;
   /** Whether other threads get the profile from the result of the run without faults. */
   readonly sharesProfile?: boolean;
 }
@@ -146,7 +148,7 @@ export function runBatch(
   scenario: Scenario,
   task: Omit<BatchTask, 'scenario'>,
   run: RunInBatch = runSeed,
-  { onRun, sharesProfile = false }: ThreadOptions = {},
+  { limit = (_position, work) => work(), sharesProfile = false }: ThreadOptions = {},
 ): BatchResult {
   const { seeds, options, bail, sample, throughImmer } = task;
   // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
@@ -188,8 +190,9 @@ export function runBatch(
       if (seed === NO_FAULTS) coldRun = coldRunOf(scenario, runs.report);
       const isChecked = (strictEvents > 0 || throughImmer !== undefined) && runs.judged.verdict !== 'violation';
       if (isChecked && sample?.coldRun !== undefined && warmRun === undefined) {
-        onRun?.(position);
-        const mismatch = findColdMismatch(scenario, sample.coldRun, () => run(scenario, NO_FAULTS, options, position));
+        const { coldRun: cold } = sample;
+        const runWithoutFaults = (): RunReport => run(scenario, NO_FAULTS, options, position);
+        const mismatch = limit(position, () => findColdMismatch(scenario, cold, runWithoutFaults));
         warmRun = { mismatch };
         if (mismatch !== undefined) nondeterministic.push(NO_FAULTS);
       }
@@ -197,10 +200,8 @@ export function runBatch(
         gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
       // Without a workload, this seed has not needed the profile, and each worker would learn it on its own.
       const goesOn = seed === NO_FAULTS && runs.judged.verdict !== 'violation' && gaps.length === 0;
-      if (goesOn && sharesProfile && hasCostlyRuns(scenario)) {
-        onRun?.(position);
-        withGuards(() => learning?.learn());
-      }
+      if (goesOn && sharesProfile && hasCostlyRuns(scenario))
+        limit(position, () => withGuards(() => learning?.learn()));
     } catch (error) {
       broken = brokenSeed(seed, error);
       break;
@@ -327,7 +328,7 @@ function runChecked(
 }
 
 function brokenSeed(seed: string, error: unknown): BrokenSeed {
-  if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true };
+  if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true, isTimedOut: true };
   if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
   return { seed, message: describeError(error), ...(error instanceof ContractError ? { needsStrict: true } : {}) };
 }

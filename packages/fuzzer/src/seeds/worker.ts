@@ -3,12 +3,14 @@ import { Console } from 'node:console';
 import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
 import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
-import { reportSeedStart, type SeedsBegun } from './seed-watch.ts';
+import { reportProgress, reportSeedStart, type SeedsBegun } from './seed-watch.ts';
 import { reportPhase, type SharedPhase } from './start-watch.ts';
 import { prepareRun } from './stoppable.ts';
+import { TimeLimit } from './time-limit.ts';
 
 export interface WorkerTask extends BatchTask {
   readonly catalogUrl: string;
+  readonly limitMillis: number;
   readonly begun: SeedsBegun;
   readonly phase: SharedPhase;
 }
@@ -22,12 +24,15 @@ export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   if (task.options.strict === true) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
   reportPhase(task.phase, 'preparing');
-  const onRun = (position: number): void => reportSeedStart(task.begun, position);
+  const onCheck = (): void => reportProgress(task.begun);
+  const limit = <Result>(position: number, work: () => Result): Result => {
+    reportSeedStart(task.begun, position);
+    return new TimeLimit(task.limitMillis).apply(work, onCheck);
+  };
   const run: RunInBatch = (variant, seed, options, position) => {
     prepareRun({ scenario, options });
     reportPhase(task.phase, 'running');
-    onRun(position);
-    return runSeed(variant, seed, options);
+    return limit(position, () => runSeed(variant, seed, options));
   };
-  return callFromEventLoop(() => runBatch(scenario, task, run, { onRun, sharesProfile: true }));
+  return callFromEventLoop(() => runBatch(scenario, task, run, { limit, sharesProfile: true }));
 }

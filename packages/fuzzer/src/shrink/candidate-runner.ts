@@ -23,14 +23,9 @@ import {
   type TraceLine,
 } from '@barksim/sim-core/internal';
 import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
+import { SeedTimeoutError } from '../seeds/time-limit.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 import type { Strategy } from './strategies.ts';
-
-/** Wall-clock limit for infinite loops. Other runs are much shorter, so that the result does not depend on the machine. */
-const RUN_LIMIT_MILLIS = 60_000;
-
-/** Why a run has no report. */
-type Stop = Exclude<Stoppable<RunReport>['end'], 'done'>;
 
 export class CandidateRunner {
   runs = 0;
@@ -43,9 +38,12 @@ export class CandidateRunner {
   readonly #patiencesMicros: Micros[];
   /** The candidates that have not counted, as JSON. */
   readonly #rejected = new Set<string>();
+  readonly #limitMillis: number;
   #options: RunOptions;
 
-  constructor(scenario: Scenario, failure: Failure, strategy: Strategy) {
+  /** `limitMillis` is the processor time for one run. */
+  constructor(scenario: Scenario, failure: Failure, strategy: Strategy, limitMillis: number) {
+    this.#limitMillis = limitMillis;
     this.#strategy = strategy;
     this.#patiencesMicros = [...strategy.patiencesMicros];
     this.#scenario = scenario;
@@ -56,16 +54,18 @@ export class CandidateRunner {
 
   /**
    * Runs the failure as it was found. The other runs are strict only if it does not occur otherwise.
-   * Returns undefined only if the run has ended without the violation. Throws the errors of the harness.
+   * Returns undefined only if the run has ended without the violation. Throws the errors of the harness, and
+   * SeedTimeoutError.
    */
-  runOriginal(): FailingRun | Stop | undefined {
+  runOriginal(): FailingRun | undefined {
     const { seed, plan, options } = this.#failure;
     const original = { seed, plan: withoutTapes(plan), maxEvents: Infinity };
     // A migration may take longer than the limit of a run.
     this.#scenario.prepare?.();
-    const execute = (): FailingRun | Stop | undefined => {
+    const execute = (): FailingRun | undefined => {
       const ended = this.#runWithinLimit(original);
-      return ended.end === 'done' ? this.#judge(original, ended.result) : ended.end;
+      if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
+      return this.#judge(original, ended.result);
     };
     const failing = execute();
     if (failing !== undefined || !options.strict) return failing;
@@ -124,18 +124,23 @@ export class CandidateRunner {
   readonly draw = (count: number): readonly Plan[] => {
     const drawPlan = (_: unknown, seed: number): Plan => learnAndDraw(this.#scenario, String(seed));
     try {
-      const ended = withinLimit(() => Array.from({ length: count }, drawPlan));
+      const ended = runStoppable(() => Array.from({ length: count }, drawPlan), this.#limitMillis);
       return ended.end === 'done' ? ended.result : [];
     } catch {
       return [];
     }
   };
 
-  /** Runs with the full patience of the property. Returns undefined if the run then does not violate it. */
+  /**
+   * Runs with the full patience of the property. Returns undefined if the run then does not violate it. Throws
+   * SeedTimeoutError.
+   */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...recorded } = replayOptions(this.#failure);
     const options = { ...recorded, ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
-    const report = runSeed(this.#scenario, seed, options);
+    const ended = runStoppable(() => runSeed(this.#scenario, seed, options), this.#limitMillis);
+    if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
+    const report = ended.result;
     const [violation] = report.violations;
     if (!this.#isWanted(violation)) return undefined;
     const { eventIndex, atMicros } = violation;
@@ -162,12 +167,8 @@ export class CandidateRunner {
   #runWithinLimit({ seed, plan, maxEvents }: Candidate): Stoppable<RunReport> {
     const options = { ...this.#options, maxEvents, ...this.#optionsFor(plan) };
     const scenario = withPatience(this.#scenario, titleOf(this.#failure.violation), this.#patiencesMicros[0]);
-    return withinLimit(() => runSeed(scenario, seed, options));
+    return runStoppable(() => runSeed(scenario, seed, options), this.#limitMillis);
   }
-}
-
-function withinLimit<Result>(work: () => Result): Stoppable<Result> {
-  return runStoppable(work, RUN_LIMIT_MILLIS);
 }
 
 /** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */

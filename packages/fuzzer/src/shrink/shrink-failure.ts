@@ -7,6 +7,7 @@
  * has none.
  */
 import { callFromEventLoop, countFaults, type Failure, type Scenario } from '@barksim/sim-core';
+import { SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
 import { CandidateRunner } from './candidate-runner.ts';
 import type { Candidate, FailingRun, Stage } from './failing-run.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
@@ -22,6 +23,8 @@ export interface ShrinkOptions {
    * 10. It grows with `maxEvents`.
    */
   readonly limitMillis?: number;
+  /** Processor time for one run. Default: one minute. */
+  readonly seedLimitMillis?: number | undefined;
   readonly onProgress?: (progress: ShrinkProgress) => void;
   /** Ends the search early. The result is the smallest failure so far. */
   readonly signal?: AbortSignal;
@@ -41,7 +44,7 @@ type Steps<Result> = Generator<ShrinkProgress, Result, boolean | undefined>;
 
 /**
  * Returns the smallest failure that was found, or undefined if the failure does not occur any more. Throws if the failure
- * cannot run, for example without its real server.
+ * cannot run, for example without its real server, or within `seedLimitMillis`.
  */
 export async function shrinkFailure(
   scenario: Scenario,
@@ -60,13 +63,10 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   const strategy = chooseStrategy(scenario, failure.plan);
   const { limitMillis = strategy.limitMillis * Math.max(1, (options.maxEvents ?? 0) / strategy.maxEvents) } = options;
   const stopAtMillis = performance.now() + limitMillis;
-  const runner = new CandidateRunner(scenario, failure, strategy);
+  const runner = new CandidateRunner(scenario, failure, strategy, options.seedLimitMillis ?? SEED_LIMIT_MILLIS);
   const found = runner.runOriginal();
   const { events: foundEvents } = failure.foundIn ?? failure;
   if (found === undefined) return undefined;
-  // A run that has not ended does not show that the failure is gone.
-  if (typeof found === 'string')
-    return { ...failure, foundIn: { events: foundEvents, ...(found === 'timeout' && { isTimedOut: true }) } };
   const { maxEvents = Math.max(strategy.maxEvents, strategy.leastRuns * runner.events) } = options;
   const context = { scenario, work: scenario.extension?.work, found, trace: runner.trace, draw: runner.draw };
   let smallest = found;

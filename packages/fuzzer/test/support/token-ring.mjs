@@ -127,12 +127,7 @@ export const sometimesEndless = {
   },
 };
 
-/** Taken before a run refuses it. */
-const Channel = BroadcastChannel;
-
-/** Notifies the thread of the test, and then never returns. */
 function spin() {
-  new Channel('spinning').postMessage('started');
   for (;;);
 }
 

@@ -1,0 +1,60 @@
+/** Measures the processor time of one thread, with the processes that it has started, such as real servers. */
+import fs from 'node:fs';
+import path from 'node:path';
+import process from 'node:process';
+
+/** `/proc` counts in hundredths of a second on every Linux. */
+const MILLIS_PER_TICK = 10;
+
+/** Returns the id that Linux has for this thread, or 0 on other systems. */
+export function findSystemThread(): number {
+  try {
+    return Number(path.basename(fs.readlinkSync('/proc/thread-self')));
+  } catch {
+    return 0;
+  }
+}
+
+/** `thread` is a result of `findSystemThread`. For 0, returns the time of the whole process. */
+export function processorMillisOf(thread: number): number {
+  if (thread === 0) {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1_000;
+  }
+  const task = `/proc/self/task/${thread}`;
+  // The other two counters belong to all threads.
+  const [user = 0, system = 0] = readTicks(task);
+  return (user + system + ticksOfChildren(task)) * MILLIS_PER_TICK;
+}
+
+/** Returns the factor by which other programs have slowed this thread down so far. It is 1 if the system does not tell. */
+export function findSlowdown(): number {
+  const [runningNanos = 0, queuedNanos = 0] = read('/proc/thread-self/schedstat').split(' ').map(Number);
+  return runningNanos > 0 ? 1 + queuedNanos / runningNanos : 1;
+}
+
+function ticksOfChildren(task: string): number {
+  let ticks = 0;
+  for (const pid of read(`${task}/children`).match(/\d+/g) ?? []) {
+    for (const counter of readTicks(`/proc/${pid}`)) ticks += counter;
+    ticks += ticksOfChildren(`/proc/${pid}/task/${pid}`);
+  }
+  return ticks;
+}
+
+/** Returns the fields `utime`, `stime`, `cutime` and `cstime` of proc_pid_stat(5). */
+function readTicks(folder: string): number[] {
+  const stat = read(`${folder}/stat`);
+  // The name of the program, in parentheses, may contain anything.
+  const fields = stat.slice(stat.lastIndexOf(')')).split(' ');
+  return fields.slice(12, 16).map(Number);
+}
+
+function read(file: string): string {
+  try {
+    return fs.readFileSync(file, 'latin1');
+  } catch {
+    // The process has ended.
+    return '';
+  }
+}
