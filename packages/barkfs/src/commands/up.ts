@@ -17,7 +17,7 @@ import {
 } from '../cluster/cluster-folder.ts';
 import { createCluster } from '../cluster/create-cluster.ts';
 import { isComplete } from '../cluster/status.ts';
-import { superviseNode } from '../cluster/supervisor.ts';
+import { superviseNode, type NodeFailure } from '../cluster/supervisor.ts';
 import { ignoring } from '../http-error.ts';
 import { OWN_DIRECTORY } from '../files/paths.ts';
 
@@ -42,16 +42,25 @@ export async function up(folder: string, layout: LocalLayout, restartMillis: num
   setMaxListeners(0, signal);
   for (const name of ['SIGINT', 'SIGTERM']) process.once(name, () => stop.abort());
   console.log(`Starting the cluster in ${folder} ...`);
-  /** The nodes that cannot start. The cluster continues without them, if it can. */
+  /** The nodes that have failed during the start. The cluster starts without them, if it can. */
   const failed: string[] = [];
+  let isStarting = true;
   let fatalError: Error | undefined;
+  const onFailure = (name: string, { text, needsUser }: NodeFailure): void => {
+    // Once the cluster is up, no node ends it.
+    if (!isStarting || failed.includes(name)) return;
+    if (canServeWithout(cluster, [...failed, name])) return void failed.push(name);
+    if (!needsUser) return;
+    fatalError = new SetupError(text);
+    stop.abort();
+  };
   const supervise = (node: BarkfsNode): Promise<void> =>
-    superviseNode(node, { folder, restartMillis, signal, say: console.log }).catch((error: Error) => {
-      if (signal.aborted) return;
-      failed.push(node.name);
-      if (canServeWithout(cluster, failed)) return console.error(error.message);
-      fatalError = error;
-      stop.abort();
+    superviseNode(node, {
+      folder,
+      restartMillis,
+      signal,
+      say: console.log,
+      onFailure: (failure) => onFailure(node.name, failure),
     });
   const nodes = presentNodes(cluster).map(supervise);
   const stopWatching = watchCluster(folder, cluster, {
@@ -65,6 +74,7 @@ export async function up(folder: string, layout: LocalLayout, restartMillis: num
   });
   try {
     await untilReady(client, cluster, failed, signal);
+    isStarting = false;
     const running = { ...cluster, nodes: presentNodes(cluster).filter(({ name }) => !failed.includes(name)) };
     if (!signal.aborted) console.log(instructions(folder, running, client.connection));
     if (!signal.aborted) await once(signal, 'abort');
