@@ -63,23 +63,21 @@ function serverCard(node, id, leader) {
   ]);
 }
 
-function chunkRow({ handle, path, version, replicas, missing, lease, repair }, names) {
+function chunkRow({ handle, path, version, good, corrupt, isUnavailable, missing, lease, repair }, names) {
+  const namesOf = (ids) => ids.map((id) => names[id]).sort();
+  const holders = [...namesOf(good), ...namesOf(corrupt).map((name) => `${name} (corrupt)`)].join(' ');
   const waiting = missing > 0 ? `${missing} missing` : '';
   return element('tr', [
     element('td', handle),
     element('td', path.replace(/^\/\.barkfs\/.*/, '(upload in progress)').replace(/^\/\.deleted\/.*/, '(deleted)')),
     element('td', version),
-    replicas.length === 0
-      ? element('td', 'none', 'bad')
-      : element(
-          'td',
-          replicas
-            .map((id) => names[id])
-            .sort()
-            .join(' '),
-        ),
+    element('td', holders || 'none', isUnavailable ? 'bad' : ''),
     element('td', lease ? `${names[lease.primary]} for ${(lease.leftMicros / 1e6).toFixed(1)} s` : ''),
-    element('td', repair ? `copying ${names[repair.source]} → ${names[repair.target]}` : waiting, 'warning'),
+    element(
+      'td',
+      repair ? `copying ${namesOf(repair.sources).join(' ')} → ${names[repair.target]}` : waiting,
+      'warning',
+    ),
   ]);
 }
 

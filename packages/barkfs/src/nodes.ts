@@ -3,6 +3,7 @@
 export {
   BARKFS_MESSAGE_TYPES,
   MAX_ATTRIBUTES_LENGTH,
+  describeReplicas,
   emptyMetadata,
   encodeRecord,
   formatRestoredMaster,
@@ -35,6 +36,7 @@ export type {
   MetadataBackup,
   OperatorOperation,
   ReadResult,
+  ReplicaSummary,
   ReportResult,
   StatResult,
   TopologyChange,

@@ -43,7 +43,9 @@ test('a file without a good replica shows in the log and in the status, and can 
   let result = { status: 0, output: '' };
   await until(async () => {
     result = await runBarkfs('status', '--dir', cluster.folder);
-    return /m1 .* retired[^]*cs1 .* down[^]*cs2 .* damaged[^]*Some chunks have no good replica/.test(result.output);
+    return /m1 .* retired[^]*cs1 .* down[^]*cs2 .* damaged[^]*Some chunks have blocks that no reachable/.test(
+      result.output,
+    );
   });
   expect(result.status).toBe(1);
   await cluster.client.move('/rotten', '/moved');

@@ -1,6 +1,7 @@
 /** BarkFS, a small file system after GFS. See docs/reference/barkfs.md. */
 export * from './bytes.ts';
 export * from './checksum.ts';
+export * from './corrupt-blocks.ts';
 export * from './options.ts';
 export * from './messages.ts';
 export { MAX_ATTRIBUTES_LENGTH, type Attributes, type WithAttributes } from './metadata/attributes.ts';
@@ -19,6 +20,7 @@ export {
   type MasterProgram,
   type MetadataMachine,
 } from './master/master-program.ts';
+export { describeReplicas, type ReplicaSummary } from './master/damaged-chunks.ts';
 export type * from './master/reports.ts';
 export { formatRestoredMaster } from './master/restore.ts';
 export type * from './chunk-server/chunk-server-state.ts';

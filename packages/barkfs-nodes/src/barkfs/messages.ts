@@ -4,6 +4,7 @@
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { OnceHeader, Payload } from '@barksim/authoring/protocols';
+import type { WithCorruptBlocks } from './corrupt-blocks.ts';
 import type { ChunkOrigin } from './metadata/master-metadata.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './metadata/operations.ts';
 
@@ -14,10 +15,11 @@ export const NO_SESSION = -1;
 /** No chunk server. */
 export const NO_SERVER = -1;
 
-export interface ReplicaReport {
+export interface ReplicaReport extends WithCorruptBlocks {
   readonly handle: ChunkHandle;
   readonly version: number;
-  readonly corrupt: boolean;
+  /** A checksum of the whole replica, as it was written. */
+  readonly digest: number;
 }
 
 export interface ChunkVersion {
@@ -90,8 +92,10 @@ export interface ChunkLocation {
   readonly version: number;
   /** `NO_SERVER` in a reply to `find-locations`, unless a strict read has to use the primary. */
   readonly primary: NodeId;
-  /** The replicas to use. Empty if none is reachable. */
+  /** The replicas to use: the good ones, or else the corrupt ones. Empty if none is reachable. */
   readonly replicas: readonly NodeId[];
+  /** The blocks that no replica has intact. A read of one fails at once. */
+  readonly lostBlocks: readonly number[];
   /** Number of chunks in the file, without trailing chunks that were never written. */
   readonly chunkCount: number;
 }
@@ -217,7 +221,7 @@ export type ChunkReply =
       readonly offset: number;
       /** Length of the whole replica. */
       readonly chunkLength: number;
-      /** Shorter than requested if the replica ends earlier. */
+      /** Shorter than requested if the replica ends earlier, or if the next block is corrupt or unreadable. */
       readonly data: Payload;
     }
   | { readonly type: 'read-refused'; readonly request: number; readonly reason: ReadRefusal }
@@ -264,6 +268,7 @@ export type PeerMessage =
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly offset: number;
+      /** Ends before the first block that is corrupt or unreadable, and may therefore be empty. */
       readonly data: Payload;
       /** Length of the whole replica. */
       readonly length: number;
@@ -296,23 +301,9 @@ export type ServerReport =
       /** Whether a write has failed for lack of space. The server then gets no new replicas, and no writes. */
       readonly diskIsFull: boolean;
     }
-  | {
-      readonly type: 'version-adopted';
-      readonly session: Micros;
-      readonly sentAt: Micros;
-      readonly handle: ChunkHandle;
-      readonly version: number;
-      /** A checksum of the whole replica. */
-      readonly digest: number;
-    }
+  | (ReplicaReport & { readonly type: 'version-adopted'; readonly session: Micros; readonly sentAt: Micros })
   | { readonly type: 'lease-held'; readonly session: Micros; readonly handle: ChunkHandle; readonly version: number }
-  | {
-      readonly type: 'chunk-cloned';
-      readonly session: Micros;
-      readonly sentAt: Micros;
-      readonly handle: ChunkHandle;
-      readonly version: number;
-    }
+  | (ReplicaReport & { readonly type: 'chunk-cloned'; readonly session: Micros; readonly sentAt: Micros })
   /** The server has no replica of the chunk any more. */
   | {
       readonly type: 'replica-deleted';
@@ -358,17 +349,18 @@ export type OrderBody =
       readonly type: 'clone-chunk';
       readonly handle: ChunkHandle;
       readonly version: number;
-      readonly source: NodeId;
+      /** One good replica, or corrupt ones that have every block between them. The target may be one of them. */
+      readonly sources: readonly NodeId[];
     }
   /**
-   * Deletes a replica of this version or a lower one. With `corrupt`, deletes it only if it is still corrupt. The master
-   * repeats the order until the server confirms it.
+   * Deletes a replica of this version or a lower one. The master repeats the order until the server confirms it.
    */
   | {
       readonly type: 'delete-replica';
       readonly handle: ChunkHandle;
       readonly version: number;
-      readonly corrupt: boolean;
+      /** For a corrupt replica: `sentAt` of the report. A copy that has replaced the replica since is not deleted. */
+      readonly corruptAt?: Micros;
     };
 
 export type BarkfsMessage =

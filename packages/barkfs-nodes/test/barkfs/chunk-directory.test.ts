@@ -26,10 +26,10 @@ const chunk = fc.constantFrom(...CHUNKS);
 const handle = fc.constantFrom(...CHUNKS, ORPHAN);
 
 const report = fc
-  .record({ server, handle, version: fc.nat(3), corrupt: fc.boolean() })
+  .record({ server, handle, version: fc.nat(3), corruptBlocks: fc.subarray([0, 1]) })
   .map((replica): Change => (master, now) => {
     if (!master.leading.servers.has(replica.server)) addServer(master, replica.server);
-    recordReplica(rules, master, replica.server, replica, now);
+    recordReplica(rules, master, replica.server, { ...replica, digest: replica.version }, now);
   });
 const deletion = fc.tuple(server, handle).map(
   ([from, of]): Change =>
@@ -89,9 +89,15 @@ function scan({ leading, machine }: MasterNode): Indexes {
     new Set([...leading.coordination.values()].filter(matches).map((found) => found.handle));
   const exists = ({ handle: of }: ChunkCoordination): boolean => machine.chunks.has(of);
   const countCurrent = ({ handle: of, replicas }: ChunkCoordination): number =>
-    replicas.filter(({ version, corrupt }) => !corrupt && version >= machine.chunks.get(of)!.version).length;
-  const hasSource = ({ handle: of, replicas }: ChunkCoordination): boolean =>
-    replicas.some(({ version, corrupt }) => !corrupt && version >= machine.chunks.get(of)!.settledVersion);
+    replicas.filter(
+      ({ version, corruptBlocks }) => corruptBlocks.length === 0 && version >= machine.chunks.get(of)!.version,
+    ).length;
+  const hasSource = ({ handle: of, replicas }: ChunkCoordination): boolean => {
+    const { version, settledVersion } = machine.chunks.get(of)!;
+    const usable = replicas.filter((replica) => replica.version >= settledVersion);
+    const hasBlock = (block: number): boolean => usable.some(({ corruptBlocks }) => !corruptBlocks.includes(block));
+    return usable.some((replica) => replica.version < version) || [0, 1].every(hasBlock);
+  };
   const misses = (missing: number, each: ChunkCoordination): boolean =>
     missing > 0 && exists(each) && hasSource(each) && countCurrent(each) === GOAL - missing;
   return {

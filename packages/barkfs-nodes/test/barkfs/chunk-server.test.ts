@@ -251,12 +251,22 @@ describe('a chunk server', () => {
       length,
     });
 
-    it('stops using the replica once it has found the corruption, and tells the master', () => {
+    it('sends the other blocks, and tells the master which one is corrupt', () => {
+      expect(deliver(read(2, 22), CLIENT)).toMatchObject([{ message: { data: 'cdefgh', chunkLength: 24 } }]);
+      expect(deliver(read(8, 16), CLIENT)).toMatchObject([{ message: { type: 'read-refused', reason: 'corrupt' } }]);
       expect(deliver(read(16, 8), CLIENT)).toMatchObject([{ message: { type: 'read-reply', data: 'qrstuvwx' } }]);
-      expect(deliver(read(0, 24), CLIENT)).toMatchObject([{ message: { type: 'read-refused', reason: 'corrupt' } }]);
-      expect(deliver(read(16, 8), CLIENT)).toMatchObject([{ message: { type: 'read-refused', reason: 'corrupt' } }]);
       program.onTimer(state, { type: 'tick' }, host);
-      expect(host.takeSent()).toMatchObject([{ message: { changed: [{ handle: 7, corrupt: true }] } }]);
+      expect(host.takeSent()).toMatchObject([{ message: { changed: [{ handle: 7, corruptBlocks: [1] }] } }]);
+    });
+
+    it('ignores an order to delete the replica that is older than the corruption', () => {
+      host.monotonicMicros += 10;
+      deliver(read(8, 8), CLIENT);
+      const order = { type: 'delete-replica', term: 1, session, handle: 7, version: 1 } as const;
+      deliver({ ...order, corruptAt: host.monotonicMicros - 1 }, MASTER);
+      expect(stored()).toBeDefined();
+      deliver({ ...order, corruptAt: host.monotonicMicros }, MASTER);
+      expect(stored()).toBeUndefined();
     });
 
     it('rejects a write that changes part of the corrupt block', () => {
@@ -271,8 +281,10 @@ describe('a chunk server', () => {
       expect(deliver(read(0, 24), CLIENT)).toMatchObject([{ message: { data: `abcd${'X'.repeat(16)}uvwx` } }]);
     });
 
-    it('does not send it to another server', () => {
-      expect(deliver({ type: 'pull-chunk', handle: 7, version: 1, offset: 0 }, PEER)).toEqual([]);
+    it('sends another server only the blocks before it', () => {
+      const pull = (offset: number): SentMessage[] =>
+        deliver({ type: 'pull-chunk', handle: 7, version: 1, offset }, PEER);
+      expect([...pull(0), ...pull(8)]).toMatchObject([{ message: { data: 'abcdefgh' } }, { message: { data: '' } }]);
     });
   });
 
@@ -332,7 +344,7 @@ describe('a chunk server', () => {
       host.takeSent();
       expect(reported()).toEqual([]);
       settle(program, state, host);
-      expect(reported()).toEqual([{ handle: 7, version: 3, corrupt: false }]);
+      expect(reported()).toEqual([{ handle: 7, version: 3, digest: expect.any(Number), corruptBlocks: [] }]);
     });
 
     it('does not create a replica of a chunk that already has content', () => {
@@ -342,16 +354,16 @@ describe('a chunk server', () => {
 
     it('ignores a late order to delete a replica that is good by now', () => {
       adopt(2, true);
-      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1, corrupt: false }, MASTER);
-      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 2, corrupt: true }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1 }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 2, corruptAt: 0 }, MASTER);
       expect(stored()?.version).toBe(2);
-      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 2, corrupt: false }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 2 }, MASTER);
       expect(stored()).toBeUndefined();
     });
 
     it('ignores a late order to create a replica that was deleted', () => {
       adopt(1, true);
-      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1, corrupt: false }, MASTER);
+      deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1 }, MASTER);
       expect(adopt(1, true)).toEqual([]);
       expect(stored()).toBeUndefined();
     });
@@ -361,7 +373,7 @@ describe('a chunk server', () => {
       adopt(3, true);
       expect(deliver(copy, PEER)).toEqual([]);
       expect(
-        deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, source: PEER }, MASTER),
+        deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, sources: [PEER] }, MASTER),
       ).toMatchObject([{ to: PEER, message: { type: 'pull-chunk', version: 4, offset: 0 } }]);
       expect(deliver(copy, PEER)).toMatchObject([{ to: MASTER, whenDurable: true, message: { type: 'chunk-cloned' } }]);
       expect(stored()).toMatchObject({ version: 4, data: 'copied' });
@@ -370,7 +382,7 @@ describe('a chunk server', () => {
     it('does not replace a higher version with a late copy, even if it is corrupt', () => {
       adopt(5, true);
       receiveMutation({ version: 5, data: 'newer' });
-      deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, source: PEER }, MASTER);
+      deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, sources: [PEER] }, MASTER);
       corruptByte(0);
       deliver({ type: 'read', isLeased: false, request: 1, handle: 7, version: 5, offset: 0, length: 5 }, CLIENT);
       const copy: BarkfsMessage = { type: 'chunk-copy', handle: 7, version: 4, offset: 0, data: 'older', length: 5 };
@@ -379,16 +391,27 @@ describe('a chunk server', () => {
     });
   });
 
+  it('assembles a copy from sources that lack different blocks, and differ in length', () => {
+    const piece = (offset: number, data: string, length: number, from: number): SentMessage[] =>
+      deliver({ type: 'chunk-copy', handle: 7, version: 4, offset, data, length }, from);
+    deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, sources: [PEER, OTHER_PEER] }, MASTER);
+    expect(piece(0, '', 20, PEER)).toMatchObject([{ to: OTHER_PEER, message: { type: 'pull-chunk', offset: 0 } }]);
+    piece(0, 'abcdefgh', 24, OTHER_PEER);
+    expect(piece(8, '', 24, OTHER_PEER)).toMatchObject([{ to: PEER, message: { type: 'pull-chunk', offset: 8 } }]);
+    piece(8, 'ijklmnopqrst', 20, PEER);
+    expect(stored()).toMatchObject({ version: 4, data: 'abcdefghijklmnopqrst' });
+  });
+
   it('does not take a copy for complete because an earlier one has become durable', () => {
     const order = { type: 'clone-chunk', term: 1, session, handle: 7, version: 4 } as const;
-    deliver({ ...order, source: PEER }, MASTER);
+    deliver({ ...order, sources: [PEER] }, MASTER);
     program.onMessage(
       state,
       { type: 'chunk-copy', handle: 7, version: 4, offset: 0, data: 'woof', length: 4 },
       PEER,
       host,
     );
-    deliver({ ...order, source: OTHER_PEER }, MASTER);
+    deliver({ ...order, sources: [OTHER_PEER] }, MASTER);
     expect(stored()).toBeUndefined();
   });
 

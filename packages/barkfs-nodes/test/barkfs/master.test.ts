@@ -71,7 +71,15 @@ describe('a master', () => {
   function adopted(server: number, version: number): SentMessage[] {
     const session = sessionOf(server);
     return deliver(
-      { type: 'version-adopted', digest: 0, session, sentAt: host.monotonicMicros, handle: 1, version },
+      {
+        type: 'version-adopted',
+        digest: 0,
+        corruptBlocks: [],
+        session,
+        sentAt: host.monotonicMicros,
+        handle: 1,
+        version,
+      },
       server,
     );
   }
@@ -159,7 +167,7 @@ describe('a master', () => {
     adopted(1, 1);
     const session = sessionOf(3);
     host.monotonicMicros += 1;
-    const report = { handle: 1, version: 1, corrupt: true };
+    const report = { handle: 1, version: 1, digest: 0, corruptBlocks: [0] };
     deliver(
       {
         type: 'heartbeat',
@@ -174,7 +182,15 @@ describe('a master', () => {
     );
     expect(
       deliver(
-        { type: 'version-adopted', digest: 0, session, sentAt: host.monotonicMicros - 1, handle: 1, version: 1 },
+        {
+          type: 'version-adopted',
+          digest: 0,
+          corruptBlocks: [],
+          session,
+          sentAt: host.monotonicMicros - 1,
+          handle: 1,
+          version: 1,
+        },
         3,
       ),
     ).toEqual([]);
@@ -208,7 +224,7 @@ describe('a master', () => {
     settle();
     boot();
     lead();
-    const replicas = [{ handle: 1, version: 1, corrupt: false }];
+    const replicas = [{ handle: 1, version: 1, digest: 0, corruptBlocks: [] }];
     host.monotonicMicros += 1;
     for (const server of SERVERS) register(server, { replicas });
     expect([...deliver(findPrimary(3), CLIENT), ...settle()]).toEqual([]);
@@ -236,8 +252,8 @@ describe('a master', () => {
     for (const server of SERVERS) adopted(server, 1);
     settle();
     const replicas = [
-      { handle: 1, version: 0, corrupt: false },
-      { handle: 8, version: 1, corrupt: false },
+      { handle: 1, version: 0, digest: 0, corruptBlocks: [] },
+      { handle: 8, version: 1, digest: 0, corruptBlocks: [] },
     ];
     register(3, { sentAt: host.monotonicMicros + 1, replicas });
     const deletions = tick().filter(({ message }) => message.type === 'delete-replica');

@@ -103,7 +103,7 @@ const STEPS: readonly (readonly [(server: Server) => void, string])[] = [
   [(server) => server.mutate(7, 2, 2, 'append', 28, '!'), 'ABCDEFGHIJKLMNOPQrstuvwxyz\0\0!'],
   [
     (server) => {
-      server.order({ type: 'clone-chunk', handle: 7, version: 3, source: PEER });
+      server.order({ type: 'clone-chunk', handle: 7, version: 3, sources: [PEER] });
       for (let offset = 0; offset < COPY.length; offset += OPTIONS.copyBytes) {
         const data = COPY.slice(offset, offset + OPTIONS.copyBytes);
         server.deliver({ type: 'chunk-copy', handle: 7, version: 3, offset, data, length: COPY.length }, PEER);

@@ -195,7 +195,7 @@ describe('a copy', () => {
     session: state.session,
     handle: 7,
     version: 4,
-    source: PEER,
+    sources: [PEER],
   });
   const piece = (offset: number, data: string): BarkfsMessage => ({
     type: 'chunk-copy',
@@ -268,11 +268,11 @@ describe('background verification', () => {
     expect(firstHandles).toEqual([7, 8]);
   });
 
-  it('gives up a replica that is unreadable twice in a row', () => {
+  it('gives up a block that is unreadable twice in a row', () => {
     host.disk.damageFile(state.replicas.get(7)!.file);
     tick(OPTIONS.scrubMicros);
-    expect(state.replicas.get(7)!.corrupt).toBe(false);
+    expect(state.replicas.get(7)!.corruptBlocks).toEqual([]);
     tick(OPTIONS.scrubMicros);
-    expect(state.replicas.get(7)!.corrupt).toBe(true);
+    expect(state.replicas.get(7)!.corruptBlocks).toEqual([0]);
   });
 });

@@ -13,7 +13,8 @@ it('the master clones first what a client waits for, then what misses most, and 
   const master = makeMaster(options, [deleted, missesOne, missesTwo, awaited]);
   const report = (server: number, handles: readonly number[]): void => {
     addServer(master, server);
-    for (const handle of handles) recordReplica(rules, master, server, { handle, version: 1, corrupt: false }, 0);
+    for (const handle of handles)
+      recordReplica(rules, master, server, { handle, version: 1, digest: 0, corruptBlocks: [] }, 0);
   };
   report(1, [deleted, missesOne, missesTwo, awaited]);
   report(2, [missesOne, awaited]);

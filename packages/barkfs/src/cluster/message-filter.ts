@@ -63,13 +63,16 @@ const PUSH = { ...CALL, client: node };
 const DATA = { data: payload, pushed: optional(record(PUSH)) };
 const REPORT = { session: integer, sentAt: integer };
 const ORDER = { session: integer, term: natural };
-const REPLICAS = listOf(record({ ...CHUNK, corrupt: flag }));
+const BLOCKS = listOf(inChunk);
+const REPLICA = { ...CHUNK, digest: integer, corruptBlocks: BLOCKS };
+const REPLICAS = listOf(record(REPLICA));
 const LOCATION = {
   ...CHUNK,
   index: integer,
   fileId: natural,
   primary: nodeOrNone,
   replicas: listOf(node),
+  lostBlocks: BLOCKS,
   chunkCount: natural,
 };
 const ATTRIBUTES: Check = (value, bounds) => record({})(value, bounds) && listOf(text)(Object.values(value), bounds);
@@ -152,9 +155,9 @@ const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
     },
   ],
   heartbeat: [SERVER_REPORT, { ...REPORT, changed: REPLICAS, extend: listOf(record(CHUNK)), freeBytes: natural }],
-  'version-adopted': [SERVER_REPORT, { ...REPORT, ...CHUNK, digest: integer }],
+  'version-adopted': [SERVER_REPORT, { ...REPORT, ...REPLICA }],
   'lease-held': [SERVER_REPORT, { ...CHUNK, session: integer }],
-  'chunk-cloned': [SERVER_REPORT, { ...REPORT, ...CHUNK }],
+  'chunk-cloned': [SERVER_REPORT, { ...REPORT, ...REPLICA }],
   'replica-deleted': [SERVER_REPORT, { ...REPORT, handle: natural }],
   registered: [SERVER_ORDER, ORDER],
   'unknown-session': [SERVER_ORDER, ORDER],
@@ -169,8 +172,8 @@ const BARKFS_RULES: Readonly<Record<BarkfsMessage['type'], Rule>> = {
     },
   ],
   'grant-lease': [SERVER_ORDER, { ...ORDER, ...CHUNK, secondaries: listOf(node) }],
-  'clone-chunk': [SERVER_ORDER, { ...ORDER, ...CHUNK, source: node }],
-  'delete-replica': [SERVER_ORDER, { ...ORDER, handle: natural, version: integer, corrupt: flag }],
+  'clone-chunk': [SERVER_ORDER, { ...ORDER, ...CHUNK, sources: listOf(node) }],
+  'delete-replica': [SERVER_ORDER, { ...ORDER, handle: natural, version: integer, corruptAt: optional(integer) }],
 };
 
 const TERM = { term: natural };

@@ -1,7 +1,15 @@
 /** The reports of nodes for the status page. */
 import fs from 'node:fs';
 import type { Micros, NodeId } from 'barksim';
-import type { ChunkServerState, GatewayState, LeadingState, MasterMetadata, MasterState } from 'barkfs/nodes';
+import {
+  describeReplicas,
+  type ChunkServerState,
+  type GatewayState,
+  type LeadingState,
+  type MasterMetadata,
+  type MasterState,
+  type ReplicaSummary,
+} from 'barkfs/nodes';
 import type { NodeEvent, NodeOptions, RealNode } from 'barksim/host';
 import { revisionOf, type BarkfsCluster, type BarkfsNode, type Role } from './cluster-folder.ts';
 
@@ -10,7 +18,7 @@ const MAX_LISTED_EVENTS = 12;
 const REPLY_MILLIS = 700;
 
 const FAILED_READS = {
-  'barkfs/checksum-failure-caught': 'a replica is corrupt: its checksum does not match. Check this disk',
+  'barkfs/checksum-failure-caught': 'a replica is corrupt: the checksum of a block does not match. Check this disk',
   'barkfs/corrupt-cell-dropped': 'the record of a replica is corrupt, and the replica was dropped. Check this disk',
   'barkfs/unreadable-data': 'a replica is unreadable. Check this disk',
 };
@@ -31,14 +39,13 @@ export const NOTICES = {
   'barkfs/re-replicated': 'a replica was copied to another server',
 };
 
-export interface ChunkStatus {
+export interface ChunkStatus extends ReplicaSummary {
   readonly handle: number;
   readonly path: string;
   readonly version: number;
-  readonly replicas: readonly NodeId[];
   readonly missing: number;
   readonly lease: { readonly primary: NodeId; readonly leftMicros: Micros } | null;
-  readonly repair: { readonly source: NodeId; readonly target: NodeId } | null;
+  readonly repair: { readonly sources: readonly NodeId[]; readonly target: NodeId } | null;
 }
 
 export interface LeaderStatus {
@@ -47,7 +54,6 @@ export interface LeaderStatus {
   readonly draining: readonly NodeId[];
   /** After a restore: the number of kept chunks that belong to no file. Otherwise null. */
   readonly orphans: number | null;
-  /** `unavailable` chunks have no replica on a registered server. */
   readonly counts: Readonly<
     Record<'files' | 'chunks' | 'underReplicated' | 'unavailable' | 'repairs' | 'leases', number>
   >;
@@ -123,7 +129,7 @@ function chunkServerStatus(state: ChunkServerState, now: Micros, freeBytes: numb
   return {
     replicas: replicas.length,
     bytes: replicas.reduce((sum, { length }) => sum + length, 0),
-    corrupt: replicas.filter(({ corrupt }) => corrupt).length,
+    corrupt: replicas.filter(({ corruptBlocks }) => corruptBlocks.length > 0).length,
     isFull: state.fullUntil > now || freeBytes < state.options.chunkBytes,
   };
 }
@@ -134,7 +140,7 @@ function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micr
     if (entry.kind === 'file') for (const handle of metadata.files.get(entry.fileId)!.chunks) paths.set(handle, path);
   }
   const chunks: ChunkStatus[] = [];
-  for (const { handle, replicas, missing, lease, clone } of leading.coordination.values()) {
+  for (const { handle, missing, lease, clone } of leading.coordination.values()) {
     const version = metadata.chunks.get(handle)?.version ?? 0;
     if (version === 0) continue;
     const isLeased = lease !== null && lease.confirmed && lease.version === version && lease.expiresAt > now;
@@ -142,16 +148,14 @@ function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micr
       handle,
       path: paths.get(handle) ?? '',
       version,
-      replicas: replicas
-        .filter((replica) => replica.version >= version && !replica.corrupt)
-        .map(({ server }) => server),
+      ...describeReplicas(leading, metadata, handle),
       missing,
       lease: isLeased ? { primary: lease.primary, leftMicros: lease.expiresAt - now } : null,
-      repair: clone && { source: clone.source, target: clone.target },
+      repair: clone && { sources: clone.sources, target: clone.target },
     });
   }
-  const urgency = ({ repair, replicas, missing, lease }: ChunkStatus): number =>
-    [true, lease !== null, missing > 0, repair !== null, replicas.length === 0].lastIndexOf(true);
+  const urgency = ({ repair, isUnavailable, missing, lease }: ChunkStatus): number =>
+    [true, lease !== null, missing > 0, repair !== null, isUnavailable].lastIndexOf(true);
   chunks.sort((left, right) => urgency(right) - urgency(left) || right.handle - left.handle);
   return {
     registered: [...leading.servers.keys()],
@@ -163,7 +167,7 @@ function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micr
       files: metadata.files.size - metadata.deletedFiles.size,
       chunks: chunks.length,
       underReplicated: chunks.filter(({ missing }) => missing > 0).length,
-      unavailable: chunks.filter(({ replicas }) => replicas.length === 0).length,
+      unavailable: chunks.filter(({ isUnavailable }) => isUnavailable).length,
       repairs: chunks.filter(({ repair }) => repair !== null).length,
       leases: chunks.filter(({ lease }) => lease !== null).length,
     },
@@ -201,7 +205,7 @@ export function problemsOf({ nodes, leader }: Pick<ClusterStatus, 'nodes' | 'lea
   const { unavailable = 0, underReplicated = 0 } = leader?.counts ?? {};
   const outdated = outdatedNodes({ nodes });
   add(leader === null, 'bad', 'No master leads. A majority of the masters must run, and have their disks.');
-  add(unavailable > 0, 'bad', 'Some chunks have no good replica on a reachable server.');
+  add(unavailable > 0, 'bad', 'Some chunks have blocks that no reachable server has intact.');
   for (const [id, node] of nodes.entries()) {
     const { name, role, isRemoved, isUp, isRetired, isFull, corrupt = 0, failedReads = 0 } = node;
     if (isRemoved === true) continue;

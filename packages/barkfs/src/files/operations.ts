@@ -21,7 +21,7 @@ const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> 
     'the server may have chunks that a newer backup needs. Restore that backup, or run `barkfs purge --orphans` first',
   ],
   ENOSPC: [507, 'the disks of the chunk servers are full'],
-  EIO: [500, 'all reachable replicas are corrupt'],
+  EIO: [500, 'a part of it is corrupt or missing on all reachable replicas. `barkfs fsck` lists the lost files'],
 };
 
 interface Waiting {

@@ -94,8 +94,7 @@ export async function removeServer(folder: string, client: BarkfsClient, name: s
     if (isUp && !(await isDrained(client, status, id)))
       throw new SetupError(`${name} is not drained. Run \`barkfs drain ${name}\` first`);
     await awaitStatus(client, ({ leader: { registered, counts } }) => {
-      if (counts.unavailable > 0)
-        return `some chunks have no good replica, and ${name} may have one. Run \`barkfs fsck\``;
+      if (counts.unavailable > 0) return `some chunks lack blocks, and ${name} may have them. Run \`barkfs fsck\``;
       const isRepaired = isUp || (!registered.includes(id) && counts.underReplicated === 0);
       return isRepaired ? undefined : `the replicas of ${name} are not replaced yet. Try again later`;
     });

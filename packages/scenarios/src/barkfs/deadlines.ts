@@ -1,10 +1,11 @@
 /** Properties that must hold within a time limit after the last fault. */
-import type { BarkfsOptions, ChunkMetadata, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
+import { isCorrupt, type BarkfsOptions, type ChunkMetadata, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
 import { mayBeUnavailable } from './properties/excuses.ts';
+import { hasAllBlocks } from './properties/lost-blocks.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
-import { findReplica, readIntactReplica } from './properties/replica-view.ts';
+import { findReplica } from './properties/replica-view.ts';
 import { findFailedOperation } from './last-operations.ts';
 import { findLeadingMaster, newestMetadata, type LeadingMaster } from './masters.ts';
 import {
@@ -36,7 +37,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
       quietFromMicros + replicationBoundMicros,
       {
         name: REPLICATION_RESTORED,
-        expected: `every chunk with an intact current replica has the intended number of replicas within ${formatMicros(replicationBoundMicros)} after the last fault, or after corruption was detected`,
+        expected: `every chunk that has lost no block has the intended number of replicas within ${formatMicros(replicationBoundMicros)} after the last fault, or after corruption was detected`,
       },
       (_nodes, { view }) => findUnderReplicated(view, options, replicationBoundMicros),
     ),
@@ -149,8 +150,7 @@ function findUnderReplicated(view: WorldView, options: BarkfsOptions, boundMicro
     const wanted = Math.min(chunk.replicationGoal, up.length);
     const holders = up.filter((server) => holdsCurrentReplica(view, server, chunk, boundMicros));
     if (holders.length >= wanted) continue;
-    const canBeCopied = (holders.length > 0 ? holders : up).some((server) => isUsable(view, server, chunk, options));
-    if (chunk.version > 0 && canBeCopied) {
+    if (chunk.version > 0 && hasAllBlocks(view, options, chunk)) {
       const names = holders.map((server) => view.nameOf(server)).join(', ');
       return `chunk ${chunk.handle} at version ${chunk.version} has ${holders.length} of ${wanted} replicas, on ${names}`;
     }
@@ -176,7 +176,7 @@ function findMisplaced(
   return undefined;
 }
 
-/** Names a chunk without a usable replica on any running server, if there is one. Operations on it cannot succeed. */
+/** Names a chunk with a block that no running server has intact, if there is one. Operations on it may fail. */
 export function findUnavailableChunk(view: WorldView, options: BarkfsOptions): string | undefined {
   const [lost] = unavailableChunks(view, options);
   return lost && `chunk ${lost.handle} has no usable replica`;
@@ -189,22 +189,9 @@ export function lacksChunkByFaults(view: WorldView, options: BarkfsOptions): boo
 }
 
 function unavailableChunks(view: WorldView, options: BarkfsOptions): ChunkMetadata[] {
-  const up = options.chunkServers.filter((server) => view.isUp(server));
   return Array.from(newestMetadata(view, options).chunks.values()).filter(
-    (chunk) => chunk.version > 0 && !up.some((server) => isUsable(view, server, chunk, options)),
+    (chunk) => chunk.version > 0 && !hasAllBlocks(view, options, chunk),
   );
-}
-
-/** Whether the server has an intact replica with all acknowledged writes. */
-function isUsable(
-  view: WorldView,
-  server: NodeId,
-  { handle, settledVersion }: ChunkMetadata,
-  options: BarkfsOptions,
-): boolean {
-  // A server does not use a replica again that it has found corrupt.
-  const isUsed = (view.stateOf(server) as ChunkServerState).replicas.get(handle)?.corrupt === false;
-  return isUsed && (readIntactReplica(view, server, handle, options)?.version ?? 0) >= settledVersion;
 }
 
 /**
@@ -214,7 +201,7 @@ function isUsable(
 function holdsCurrentReplica(view: WorldView, server: NodeId, chunk: ChunkMetadata, boundMicros: Micros): boolean {
   const replica = (view.stateOf(server) as ChunkServerState).replicas.get(chunk.handle);
   if (replica === undefined) return false;
-  return replica.corrupt
+  return isCorrupt(replica)
     ? view.monotonicClockOf(server) - replica.corruptSince < boundMicros
     : (findReplica(view, server, chunk.handle)?.version ?? -1) >= chunk.version;
 }

@@ -23,6 +23,8 @@ export interface BarkfsSettings {
    * When the last fault ends, except for servers that are lost permanently. Null: nothing is checked after the faults.
    */
   readonly quietFromMicros: Micros | null;
+  /** Whether the swarm lets faults damage the last good replica of a chunk. Default: false. */
+  readonly mayDamageAllReplicas?: boolean;
   /** Time limit for `barkfs/servers-registered`, after the last fault. */
   readonly registrationBoundMicros: Micros;
   /** Time limit for `barkfs/replication-restored`, after the last fault. */

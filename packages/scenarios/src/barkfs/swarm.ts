@@ -12,6 +12,7 @@ import { SWARM_RUN_MICROS, drawSettings } from './swarm/draw-settings.ts';
 import { EXPIRY_PRESSURE_PPM, withExpiryPressure } from './swarm/expiry-pressure.ts';
 import { CHAIN_PPM, withFaultChains } from './swarm/fault-chains.ts';
 import { LEASE_PRESSURE_PPM, withLeasePressure } from './swarm/lease-pressure.ts';
+import { SCATTERED_ROT_COVERAGE, SCATTERED_ROT_PPM, withScatteredRot } from './swarm/scattered-rot.ts';
 import { barkfsZoo } from './zoo/index.ts';
 
 export const barkfsSwarm: Scenario = defineScenario({
@@ -20,7 +21,8 @@ export const barkfsSwarm: Scenario = defineScenario({
   description:
     'one to three masters and three to six chunk servers, with random faults, settings and workloads\n' +
     'The seed determines the cluster, network, disks, clocks, workloads and faults. Disks lose data, but every chunk keeps ' +
-    'a good replica. The last fault ends after 8.5 s. Then every server must be registered within 3 s, and every chunk ' +
+    'a good replica, except in runs that flip bits in all replicas of a chunk. ' +
+    'The last fault ends after 8.5 s. Then every server must be registered within 3 s, and every chunk ' +
     'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
     'a core of nodes is healed, and must work while the others stay faulty. In some, an operator replaces masters, drains ' +
     'and verifies chunk servers, purges files and takes backups. Some runs put leases or the expiry of files under ' +
@@ -31,6 +33,7 @@ export const barkfsSwarm: Scenario = defineScenario({
     expectedCoverage: [
       ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),
       ...OPERATOR_COVERAGE,
+      ...SCATTERED_ROT_COVERAGE,
       'liveness/phase',
       'raft/snapshot-in-pieces',
       'barkfs/lease-granted',
@@ -85,12 +88,14 @@ export const barkfsSwarm: Scenario = defineScenario({
       const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
       const faults = drawFaults(streams, clusterOptions(settings), nodeCount);
       const plan = { settings, faults: withOperatorFaults(operator, settings, faults) };
+      const rot = streams.stream('plan/rot');
+      if (rot.chance(SCATTERED_ROT_PPM)) return withScatteredRot(rot, plan);
       const random = streams.stream('plan/focus');
       if (random.chance(LEASE_PRESSURE_PPM)) return withLeasePressure(random, plan);
       if (random.chance(EXPIRY_PRESSURE_PPM)) return withExpiryPressure(random, plan);
       return random.chance(CHAIN_PPM) ? withFaultChains(random, plan) : plan;
     },
-    budget: (settings) => barkfsBudget(clusterOptions(settings)),
+    budget: (settings) => barkfsBudget(clusterOptions(settings), settings.mayDamageAllReplicas),
     simplifications: barkfsSimplifications,
   },
   checks: (settings) => [

@@ -96,7 +96,8 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
     'a secondary that ignores serial numbers',
     {
       chunkServerRules: {
-        acceptsMutation: (replica, mutation) => !replica.corrupt && mutation.version === replica.version,
+        acceptsMutation: (replica, mutation) =>
+          replica.corruptBlocks.length === 0 && mutation.version === replica.version,
       },
     },
     REPLICA_ORDER,
@@ -105,19 +106,19 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
     'a secondary that ignores versions',
     {
       chunkServerRules: {
-        acceptsMutation: (replica, mutation) => !replica.corrupt && mutation.serial > replica.serial,
+        acceptsMutation: (replica, mutation) => replica.corruptBlocks.length === 0 && mutation.serial > replica.serial,
       },
     },
     REPLICA_ORDER,
   ],
   [
     'a master that uses stale replicas',
-    { masterRules: { replicaIsCurrent: (replica) => !replica.corrupt } },
+    { masterRules: { replicaIsCurrent: (replica) => replica.corruptBlocks.length === 0 } },
     NO_STALE_PARTICIPATION,
   ],
   [
     'a chunk server that adopts lower versions (HDFS-7065)',
-    { chunkServerRules: { mayAdopt: (replica) => !replica.corrupt } },
+    { chunkServerRules: { mayAdopt: () => true } },
     VERSION_MONOTONIC,
   ],
   ['cached locations that never expire', { fileClientRules: { cacheIsFresh: () => true } }, READ_FRESHNESS],

@@ -5,6 +5,7 @@
 import type { Micros } from '@barksim/authoring';
 import type { Payload } from '@barksim/authoring/protocols';
 import { blocksAreIntact } from '../checksum.ts';
+import { isCorrupt } from '../corrupt-blocks.ts';
 import type { OrderedMutation } from '../messages.ts';
 import { NO_SESSION } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
@@ -24,7 +25,7 @@ export interface ChunkServerRules {
   holdsLease(replica: Replica, version: number, now: Micros): boolean;
   /** Whether to extend a lease in use (GFS §3.1). */
   wantsExtension(lease: HeldLease, now: Micros): boolean;
-  /** Whether to adopt a version. Versions never decrease. */
+  /** Whether to adopt a version. Versions never decrease. A corrupt replica adopts them too, to stay usable. */
   mayAdopt(replica: Replica, version: number): boolean;
   /** Whether to create an empty replica. If the replica was deleted before, the request is late. */
   mayCreate(state: ChunkServerState, handle: ChunkHandle): boolean;
@@ -45,13 +46,15 @@ export interface ChunkServerRules {
    * Verifies data before a client or another server gets it (GFS §5.2). The data starts at the beginning of a block.
    */
   blocksAreIntact(data: Payload, checksums: readonly number[], blockBytes: number): boolean;
+  /** Returns the blocks that the server stops using, now that it has found `block` corrupt. */
+  corruptBlocksWith(replica: Replica, block: number): readonly number[];
   /**
    * Whether to verify the first and last block before a write changes parts of them. The new checksums would hide old
    * corruption (GFS §5.2).
    */
   mustVerifyBeforeWrite(): boolean;
-  /** Whether to delete a replica. The order may be late, and the replica may have become good in the meantime. */
-  mayDelete(replica: Replica, version: number, corrupt: boolean): boolean;
+  /** Whether to delete a replica. The order may be late, and a copy may have replaced the replica meanwhile. */
+  mayDelete(replica: Replica, version: number, corruptAt: Micros | undefined): boolean;
 }
 
 export const correctChunkServerRules: ChunkServerRules = {
@@ -73,7 +76,7 @@ export const correctChunkServerRules: ChunkServerRules = {
   },
 
   mayAdopt(replica, version) {
-    return version >= replica.version && !replica.corrupt;
+    return version >= replica.version;
   },
 
   mayCreate(state, handle) {
@@ -81,7 +84,7 @@ export const correctChunkServerRules: ChunkServerRules = {
   },
 
   acceptsMutation(replica, mutation) {
-    return mutation.version === replica.version && mutation.serial > replica.serial && !replica.corrupt;
+    return mutation.version === replica.version && mutation.serial > replica.serial && !isCorrupt(replica);
   },
 
   secondaryOffset(_replica, mutation) {
@@ -102,11 +105,16 @@ export const correctChunkServerRules: ChunkServerRules = {
 
   blocksAreIntact,
 
+  corruptBlocksWith(replica, block) {
+    return [...replica.corruptBlocks, block].sort((left, right) => left - right);
+  },
+
   mustVerifyBeforeWrite() {
     return true;
   },
 
-  mayDelete(replica, version, corrupt) {
-    return corrupt ? replica.corrupt && replica.version <= version : replica.version <= version;
+  mayDelete(replica, version, corruptAt) {
+    if (replica.version > version) return false;
+    return corruptAt === undefined || (isCorrupt(replica) && replica.corruptSince <= corruptAt);
   },
 };

@@ -95,8 +95,9 @@ export interface Replica {
   checksums: readonly number[];
   /** Index of the last log record about this replica. */
   changedIndex: number;
-  corrupt: boolean;
-  /** When the corruption was detected, or 0. */
+  /** Ascending. A replica with a corrupt block takes no mutations and no lease. Its other blocks can be read. */
+  corruptBlocks: readonly number[];
+  /** When the first corrupt block was found, or 0. */
   corruptSince: Micros;
   /** When the replica adopted this version. Its lease counts from here (docs/reference/barkfs.md, Clocks). */
   adoptedAt: Micros;
@@ -151,8 +152,12 @@ export interface CloneInProgress {
   isComplete: boolean;
   readonly handle: ChunkHandle;
   version: number;
-  /** This server, if it copies one of its own replicas. */
-  readonly source: NodeId;
+  /** The servers to copy from. Empty if the server copies its own replica of a shared chunk. */
+  readonly sources: readonly NodeId[];
+  /** Position of the source that is asked for the next piece. */
+  sourceCursor: number;
+  /** Number of replies since the last piece whose source did not have the next block intact. */
+  misses: number;
   readonly file: string;
   /** Number of bytes that are in the file. */
   length: number;

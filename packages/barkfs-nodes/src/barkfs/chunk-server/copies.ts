@@ -1,11 +1,12 @@
 /**
- * Copies replicas: from another server for re-replication, or on this server before a shared chunk is written. The pieces
- * go to a new file. The copy becomes a replica once this file is durable.
+ * Copies replicas: from other servers for re-replication, or on this server before a shared chunk is written. The
+ * pieces go to a new file. The copy becomes a replica once this file is durable.
  */
 import type { NodeId } from '@barksim/authoring';
 import { payloadBytes, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes } from '../bytes.ts';
 import { blockChecksums } from '../checksum.ts';
+import { isCorrupt } from '../corrupt-blocks.ts';
 import { failsWith } from '../disk-failures.ts';
 import type { PeerMessage, ServerOrder } from '../messages.ts';
 import { cloneMicros } from '../options.ts';
@@ -18,22 +19,31 @@ import type {
   PullRequest,
   Replica,
 } from './chunk-server-state.ts';
-import { confirmVersion, endClone, installReplica, newFileName, noteFullDisk, readVerified } from './replica-store.ts';
+import {
+  confirmVersion,
+  endClone,
+  installReplica,
+  newFileName,
+  noteFullDisk,
+  readIntactPart,
+  readVerified,
+  reportOf,
+} from './replica-store.ts';
 
-/** Starts to copy a chunk from the server that the master names. Continues if the order is repeated. */
+/** Starts to copy a chunk from the servers that the master names. Continues if the order is repeated. */
 export function onCloneChunk(
   state: ChunkServerState,
-  { handle, version, source }: Extract<ServerOrder, { type: 'clone-chunk' }>,
+  { handle, version, sources }: Extract<ServerOrder, { type: 'clone-chunk' }>,
   host: ChunkServerHost,
 ): void {
   const clone = state.clones.find((other) => other.handle === handle);
-  if (clone?.version === version && clone.source === source) clone.progressAt = host.clock.monotonic();
-  else askForPiece(startCopy(state, { handle, version, source }, host), host);
+  if (clone?.version === version && clone.sources.join() === sources.join()) clone.progressAt = host.clock.monotonic();
+  else askForPiece(startCopy(state, { handle, version, sources }, host), host);
 }
 
 function startCopy(
   state: ChunkServerState,
-  { handle, version, source }: Pick<CloneInProgress, 'handle' | 'version' | 'source'>,
+  { handle, version, sources }: Pick<CloneInProgress, 'handle' | 'version' | 'sources'>,
   host: ChunkServerHost,
 ): CloneInProgress {
   endClone(state, handle, host);
@@ -43,7 +53,9 @@ function startCopy(
   const clone = {
     handle,
     version,
-    source,
+    sources: sources.slice(),
+    sourceCursor: 0,
+    misses: 0,
     number: state.cloneCount,
     isComplete: false,
     file,
@@ -68,14 +80,14 @@ export function copyLocally(
   const earlier = state.clones.find((other) => other.handle === handle);
   if (earlier !== undefined) {
     // A copy can take longer than a round. It then serves the next one.
-    if (earlier.source === host.id) earlier.version = Math.max(earlier.version, version);
+    if (earlier.sources.length === 0) earlier.version = Math.max(earlier.version, version);
     return;
   }
   const source = state.replicas.get(origin.source);
-  if (origin.source !== 0 && (source === undefined || source.corrupt || source.version < origin.version)) return;
+  if (origin.source !== 0 && (source === undefined || isCorrupt(source) || source.version < origin.version)) return;
   const copiedBytes = Math.min(source?.length ?? 0, origin.copiedBytes);
   const length = Math.max(copiedBytes, origin.minLength);
-  const clone = startCopy(state, { handle, version, source: host.id }, host);
+  const clone = startCopy(state, { handle, version, sources: [] }, host);
   while (!clone.isComplete) {
     const [from, to] = [clone.length, Math.min(clone.length + state.options.copyBytes, length)];
     const data = from < copiedBytes ? readVerified(rules, state, source!, from, Math.min(to, copiedBytes), host) : '';
@@ -92,18 +104,23 @@ export function onPieceDue(state: ChunkServerState, number: number, host: ChunkS
 
 function askForPiece(clone: CloneInProgress, host: ChunkServerHost): void {
   if (clone.isComplete) return;
-  const { handle, version, source, length } = clone;
+  const { handle, version, sources, sourceCursor, length } = clone;
   clone.askedAt = host.clock.monotonic();
-  host.send(source, { type: 'pull-chunk', handle, version, offset: length });
+  host.send(sources[sourceCursor % sources.length]!, { type: 'pull-chunk', handle, version, offset: length });
 }
 
-/** Asks again for pieces that do not arrive. Gives up if the source does not reply for long. */
+function askNextSource(clone: CloneInProgress, host: ChunkServerHost): void {
+  clone.sourceCursor += 1;
+  askForPiece(clone, host);
+}
+
+/** Asks again for pieces that do not arrive. Gives up if no source sends one for long. */
 export function continueClones(state: ChunkServerState, host: ChunkServerHost): void {
   const now = host.clock.monotonic();
   const { cloneTimeoutMicros, mutationTimeoutMicros } = state.options;
   for (const clone of state.clones.slice()) {
     if (now - clone.progressAt > cloneTimeoutMicros) endClone(state, clone.handle, host);
-    else if (now - clone.askedAt > mutationTimeoutMicros) askForPiece(clone, host);
+    else if (now - clone.askedAt > mutationTimeoutMicros) askNextSource(clone, host);
   }
 }
 
@@ -130,13 +147,15 @@ export function sendPiece(
   host: ChunkServerHost,
 ): void {
   const replica = state.replicas.get(handle);
-  if (replica === undefined || replica.corrupt || replica.version !== version) return;
-  const data = readVerified(rules, state, replica, offset, offset + state.options.copyBytes, host);
-  if (data === undefined) return;
+  if (replica === undefined || replica.version !== version) return;
+  const data = readIntactPart(rules, state, replica, offset, offset + state.options.copyBytes, host);
   host.send(target, { type: 'chunk-copy', handle, version, offset, data, length: replica.length });
 }
 
-/** Stores a piece, and asks for the next one when the bandwidth allows it. */
+/**
+ * Stores a piece, and asks for the next one when the bandwidth allows it. Sources may differ in failed writes, and so
+ * in their length. Each has all acknowledged writes, so the copy may take any block from any source, and end with any.
+ */
 export function onChunkCopy(
   state: ChunkServerState,
   { handle, version, offset, data, length }: Extract<PeerMessage, { type: 'chunk-copy' }>,
@@ -144,8 +163,17 @@ export function onChunkCopy(
   host: ChunkServerHost,
 ): void {
   const clone = state.clones.find((other) => other.handle === handle);
-  if (clone?.version !== version || clone.source !== source || clone.length !== offset) return;
-  if (clone.isComplete || !storePiece(state, clone, data, length, host) || clone.length === length) return;
+  if (clone?.version !== version || !clone.sources.includes(source) || clone.length !== offset) return;
+  if (clone.isComplete) return;
+  clone.sourceCursor = clone.sources.indexOf(source);
+  if (data.length === 0 && offset < length) {
+    clone.misses += 1;
+    // Once all sources have missed the block, only `continueClones` asks again.
+    if (clone.misses < clone.sources.length) askNextSource(clone, host);
+    return;
+  }
+  clone.misses = 0;
+  if (!storePiece(state, clone, data, length, host) || clone.length >= length) return;
   const now = host.clock.monotonic();
   clone.askedAt = Math.max(now, clone.askedAt + cloneMicros(state.options, data.length));
   if (clone.askedAt > now) host.after(clone.askedAt - now, { type: 'piece-due', clone: clone.number });
@@ -184,17 +212,16 @@ export function finishClone(state: ChunkServerState, number: number, host: Chunk
     host.disk.file(file).remove();
     return;
   }
-  if (clone.source === host.id) return confirmVersion(state, handle, host);
+  if (clone.sources.length === 0) return confirmVersion(state, handle, host);
   host.sendWhenDurable(state.master.node, {
     type: 'chunk-cloned',
     session: state.session,
     sentAt: host.clock.monotonic(),
-    handle,
-    version,
+    ...reportOf(state.replicas.get(handle)!),
   });
 }
 
 /** A copy may replace a stale or corrupt replica, but not one with a higher version. */
 function isReplaceable(replica: Replica | undefined, version: number): boolean {
-  return replica === undefined || replica.version < version || (replica.corrupt && replica.version === version);
+  return replica === undefined || replica.version < version || (isCorrupt(replica) && replica.version === version);
 }

@@ -1,6 +1,7 @@
 /** Registration, heartbeats and orders of the master. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { followOther } from '@barksim/authoring/protocols';
+import { isCorrupt } from '../corrupt-blocks.ts';
 import type {
   BarkfsMessage,
   ChunkVersion,
@@ -12,9 +13,9 @@ import type {
 import { NO_SESSION } from '../messages.ts';
 import { rackOf } from '../options.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type { ChunkServerHost, ChunkServerState, Replica } from './chunk-server-state.ts';
+import type { ChunkServerHost, ChunkServerState } from './chunk-server-state.ts';
 import { copyLocally, onCloneChunk } from './copies.ts';
-import { confirmVersion, deleteReplica, installReplica, newFileName, raiseVersion } from './replica-store.ts';
+import { confirmVersion, deleteReplica, installReplica, newFileName, raiseVersion, reportOf } from './replica-store.ts';
 
 type OrderOf<Type extends ServerOrder['type']> = Extract<ServerOrder, { type: Type }>;
 
@@ -102,7 +103,7 @@ export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, 
   const changed: ReplicaReport[] = [];
   for (const handle of state.unreported.keys()) {
     const replica = state.replicas.get(handle)!;
-    if (replica.versionIsDurable || replica.corrupt) changed.push(reportOf(replica));
+    if (replica.versionIsDurable) changed.push(reportOf(replica));
   }
   const extend: ChunkVersion[] = [];
   const now = host.clock.monotonic();
@@ -122,10 +123,6 @@ export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, 
     freeBytes,
     diskIsFull,
   });
-}
-
-function reportOf(replica: Replica): ReplicaReport {
-  return { handle: replica.handle, version: replica.version, corrupt: replica.corrupt };
 }
 
 /** Handles messages of the master. Ignores orders of earlier sessions and terms. */
@@ -188,7 +185,7 @@ function adoptVersion(
   const { handle, version, create, origin } = message;
   const replica = state.replicas.get(handle);
   // A replica of an abandoned first round has no writes, so it can be created again.
-  if (replica === undefined || (create && replica.corrupt && replica.version < version)) {
+  if (replica === undefined || (create && isCorrupt(replica) && replica.version < version)) {
     if (!create || !rules.mayCreate(state, handle)) return;
     if (origin !== undefined) return copyLocally(rules, state, message, host);
     const file = newFileName(handle, host);
@@ -211,7 +208,7 @@ function acceptLease(
   host: ChunkServerHost,
 ): void {
   const replica = state.replicas.get(message.handle);
-  const isUsable = replica !== undefined && !replica.corrupt && replica.version === message.version;
+  const isUsable = replica !== undefined && !isCorrupt(replica) && replica.version === message.version;
   const expiresAt = replica === undefined ? 0 : rules.leaseExpiry(replica.adoptedAt, state.options);
   if (replica === undefined || !isUsable || expiresAt <= host.clock.monotonic()) return;
   if (replica.lease === null) {
@@ -244,7 +241,7 @@ function onDeleteReplica(
 ): void {
   const replica = state.replicas.get(message.handle);
   if (replica !== undefined) {
-    if (!rules.mayDelete(replica, message.version, message.corrupt)) return;
+    if (!rules.mayDelete(replica, message.version, message.corruptAt)) return;
     deleteReplica(state, replica, host);
     // The disk is full. The master asks again.
     if (state.replicas.has(message.handle)) return;

@@ -11,7 +11,7 @@ import type {
   HeldLease,
   ReadReply,
 } from './chunk-server-state.ts';
-import { readVerified } from './replica-store.ts';
+import { readIntactPart } from './replica-store.ts';
 
 /** Loads the data, and then calls `serveRead`. */
 export function onRead(
@@ -39,12 +39,15 @@ export function serveRead(
   const refuse = (reason: ReadRefusal): void => host.send(client, { type: 'read-refused', request, reason });
   const replica = state.replicas.get(handle);
   if (replica === undefined) return refuse('missing');
-  if (!replica.corrupt && !rules.mayServe(replica, version, state.options)) {
+  if (!rules.mayServe(replica, version, state.options)) {
     host.probe.sometimes('barkfs/stale-read-refused');
     return refuse('stale');
   }
-  const data = replica.corrupt ? undefined : readVerified(rules, state, replica, offset, offset + length, host);
-  if (data === undefined) return refuse('corrupt');
+  const data = readIntactPart(rules, state, replica, offset, offset + length, host);
+  const isPartial = offset + data.length < Math.min(offset + length, replica.length);
+  // The client reads the rest from another replica. Under a lease, a write could come between the parts of a strict
+  // read.
+  if (isPartial && (data.length === 0 || isLeased)) return refuse('corrupt');
   const { version: served, length: chunkLength } = replica;
   const reply: ReadReply = { type: 'read-reply', request, handle, version: served, offset, chunkLength, data };
   if (!isLeased) return host.send(client, reply);

@@ -5,7 +5,9 @@
 import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
 import { blockChecksums, extendedChecksums } from '../checksum.ts';
+import { isCorrupt } from '../corrupt-blocks.ts';
 import { failsWith } from '../disk-failures.ts';
+import type { ReplicaReport } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';
 import type { ChunkServerHost, ChunkServerState, FileChange, Replica } from './chunk-server-state.ts';
@@ -63,7 +65,7 @@ export function newReplica({ handle, version, serial, file, length, checksums }:
     checksums,
     versionIsDurable: true,
     changedIndex: 0,
-    corrupt: false,
+    corruptBlocks: [],
     corruptSince: 0,
     adoptedAt: 0,
     lease: null,
@@ -139,15 +141,16 @@ function finishVersionChange(state: ChunkServerState, handle: ChunkHandle, host:
 
 /** Tells the master that the replica has adopted its version, once this is durable. */
 export function confirmVersion(state: ChunkServerState, handle: ChunkHandle, host: ChunkServerHost): void {
-  const { version, length, checksums } = state.replicas.get(handle)!;
   host.sendWhenDurable(state.master.node, {
     type: 'version-adopted',
     session: state.session,
     sentAt: host.clock.monotonic(),
-    handle,
-    version,
-    digest: digest([length, checksums]),
+    ...reportOf(state.replicas.get(handle)!),
   });
+}
+
+export function reportOf({ handle, version, length, checksums, corruptBlocks }: Replica): ReplicaReport {
+  return { handle, version, digest: digest([length, checksums]), corruptBlocks: corruptBlocks.slice() };
 }
 
 export function onVersionDurable(
@@ -181,17 +184,24 @@ export function endClone(state: ChunkServerState, handle: ChunkHandle, host: Chu
   state.clones = state.clones.filter((clone) => clone.handle !== handle);
 }
 
-/** Stops using the replica. The next heartbeat reports it. */
-export function markCorrupt(state: ChunkServerState, replica: Replica, host: ChunkServerHost): void {
-  replica.corrupt = true;
-  replica.corruptSince = host.clock.monotonic();
+/** Stops using a block, and stops writing to its replica. The next heartbeat reports it. */
+export function markCorrupt(
+  rules: ChunkServerRules,
+  state: ChunkServerState,
+  replica: Replica,
+  block: number,
+  host: ChunkServerHost,
+): void {
+  const now = host.clock.monotonic();
+  if (!isCorrupt(replica)) replica.corruptSince = now;
+  replica.corruptBlocks = rules.corruptBlocksWith(replica, block);
   replica.lease = null;
-  state.unreported.set(replica.handle, replica.corruptSince);
+  state.unreported.set(replica.handle, now);
   state.changeCount += 1;
   host.probe.sometimes('barkfs/checksum-failure-caught');
   if (state.options.narrate) {
     host.probe.note(
-      `found its replica of chunk ${replica.handle} corrupt, by a checksum, and does not use it any more`,
+      `found block ${block} of chunk ${replica.handle} corrupt, by a checksum, and does not use it any more`,
     );
   }
 }
@@ -210,8 +220,43 @@ function readData(state: ChunkServerState, replica: Replica, from: number, to: n
 }
 
 /**
- * Returns the bytes `from..to`, or less if the replica is shorter. Returns undefined if they are unreadable or corrupt.
- * Marks a corrupt replica. An unreadable one may be readable later.
+ * Returns the bytes `from..to`, or less: the result ends with the replica, or before the first block that is corrupt or
+ * unreadable. Marks a corrupt block. An unreadable one may be readable later.
+ */
+export function readIntactPart(
+  rules: ChunkServerRules,
+  state: ChunkServerState,
+  replica: Replica,
+  from: number,
+  to: number,
+  host: ChunkServerHost,
+): Payload {
+  const blockBytes = state.options.checksumBlockBytes;
+  const first = Math.floor(from / blockBytes);
+  const knownCorrupt = replica.corruptBlocks.find((block) => block >= first) ?? Infinity;
+  const end = Math.min(Math.ceil(to / blockBytes), replica.checksums.length, knownCorrupt);
+  const parts: Payload[] = [];
+  // Reads all blocks at once. Only after a failure does it read them one by one, to find the cause.
+  for (let block = first, count = end - first; block < end;) {
+    const [start, stop] = [block * blockBytes, Math.min((block + count) * blockBytes, replica.length)];
+    let data: Payload = '';
+    const isReadable = !failsWith('EIO', () => (data = readData(state, replica, start, stop, host.disk)));
+    if (isReadable && rules.blocksAreIntact(data, replica.checksums.slice(block, block + count), blockBytes)) {
+      parts.push(data);
+      block += count;
+    } else if (count > 1) {
+      count = 1;
+    } else {
+      if (isReadable) markCorrupt(rules, state, replica, block, host);
+      else host.probe.sometimes('barkfs/unreadable-data');
+      break;
+    }
+  }
+  return joinPayloads(parts).slice(from - first * blockBytes, to - first * blockBytes);
+}
+
+/**
+ * Returns the bytes `from..to`, or less if the replica is shorter. Returns undefined if any is unreadable or corrupt.
  */
 export function readVerified(
   rules: ChunkServerRules,
@@ -221,20 +266,8 @@ export function readVerified(
   to: number,
   host: ChunkServerHost,
 ): Payload | undefined {
-  const { checksumBlockBytes } = state.options;
-  const firstBlock = Math.floor(from / checksumBlockBytes);
-  const start = firstBlock * checksumBlockBytes;
-  const end = Math.min(Math.ceil(to / checksumBlockBytes) * checksumBlockBytes, replica.length);
-  if (start >= end) return '';
-  let data: Payload = '';
-  if (failsWith('EIO', () => (data = readData(state, replica, start, end, host.disk)))) {
-    host.probe.sometimes('barkfs/unreadable-data');
-    return undefined;
-  }
-  const checksums = replica.checksums.slice(firstBlock, Math.ceil(end / checksumBlockBytes));
-  if (rules.blocksAreIntact(data, checksums, checksumBlockBytes)) return data.slice(from - start, to - start);
-  markCorrupt(state, replica, host);
-  return undefined;
+  const data = readIntactPart(rules, state, replica, from, to, host);
+  return from + data.length < Math.min(to, replica.length) ? undefined : data;
 }
 
 /** The checksums of the blocks that a write changes, from `firstBlock` on. */
@@ -295,5 +328,7 @@ export function writeData(
 ): boolean {
   const { handle, file } = replica;
   const length = Math.max(replica.length, offset + data.length);
+  // The master needs the digest if the replica becomes stale (docs/reference/barkfs.md, Corrupt blocks).
+  state.unreported.set(handle, host.clock.monotonic());
   return change(state, { type: 'mutated', handle, serial, file, offset, data, length, ...checksums }, host);
 }

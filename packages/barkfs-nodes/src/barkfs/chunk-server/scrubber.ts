@@ -7,7 +7,7 @@ import type {
   Replica,
   ScrubPosition,
 } from './chunk-server-state.ts';
-import { markCorrupt, readVerified } from './replica-store.ts';
+import { markCorrupt, readIntactPart } from './replica-store.ts';
 
 /** Loads the next blocks if it is time, and then calls `scrub`. */
 export function startScrub(state: ChunkServerState, host: ChunkServerHost): void {
@@ -16,7 +16,7 @@ export function startScrub(state: ChunkServerState, host: ChunkServerHost): void
   state.nextScrubAt = now + state.options.scrubMicros;
   const { handle, offset } = state.scrub;
   const replica = state.replicas.get(handle);
-  if (replica === undefined || replica.corrupt || offset >= replica.length) scrubNextReplica(state, host);
+  if (replica === undefined || offset >= replica.length) scrubNextReplica(state, host);
   const next = state.replicas.get(state.scrub.handle);
   if (next === undefined) return;
   const loaded: ChunkServerTimer = { type: 'scrub-loaded' };
@@ -34,7 +34,7 @@ function scrubNextReplica(state: ChunkServerState, { random }: ChunkServerHost):
 
 export function scrub(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
   const replica = state.replicas.get(state.scrub.handle);
-  if (replica?.corrupt === false) state.scrub = verifyBlocks(rules, state, replica, state.scrub, host);
+  if (replica !== undefined) state.scrub = verifyBlocks(rules, state, replica, state.scrub, host);
 }
 
 /** Verifies `scrubBytes` of a replica, and returns where to continue. */
@@ -45,10 +45,15 @@ export function verifyBlocks(
   { handle, offset, hasFailed }: ScrubPosition,
   host: ChunkServerHost,
 ): ScrubPosition {
-  const end = offset + state.options.scrubBytes;
-  const isReadable = readVerified(rules, state, replica, offset, end, host) !== undefined;
-  if (isReadable) return { handle, offset: end, hasFailed: false };
-  // A read error may be temporary, so the replica is only given up after the second one.
-  if (!replica.corrupt && hasFailed) markCorrupt(state, replica, host);
-  return { handle, offset, hasFailed: true };
+  const { scrubBytes, checksumBlockBytes } = state.options;
+  const end = offset + scrubBytes;
+  for (let from = offset; ; from += checksumBlockBytes) {
+    from += readIntactPart(rules, state, replica, from, end, host).length;
+    if (from >= Math.min(end, replica.length)) return { handle, offset: end, hasFailed: false };
+    const block = Math.floor(from / checksumBlockBytes);
+    if (replica.corruptBlocks.includes(block)) continue;
+    // A read error may be temporary, so the block is only given up after the second one.
+    if (!hasFailed || from > offset) return { handle, offset: from, hasFailed: true };
+    markCorrupt(rules, state, replica, block, host);
+  }
 }

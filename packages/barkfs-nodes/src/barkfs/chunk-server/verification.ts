@@ -1,5 +1,6 @@
 /** Verifies all replicas of a server without pauses, when an operator asks for it. */
 import type { NodeId } from '@barksim/authoring';
+import { isCorrupt } from '../corrupt-blocks.ts';
 import type { ChunkRequest } from '../messages.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';
 import type { ChunkServerHost, ChunkServerState, ChunkServerTimer, Verification } from './chunk-server-state.ts';
@@ -17,7 +18,7 @@ export function onVerify(
   if (isStart || state.verification === null) start(state, host);
   const { position, waiting, corruptReplicas } = state.verification!;
   // A corrupt replica is only done once the master knows about it.
-  const unreported = Array.from(state.unreported.keys()).filter((handle) => state.replicas.get(handle)!.corrupt);
+  const unreported = Array.from(state.unreported.keys()).filter((handle) => isCorrupt(state.replicas.get(handle)!));
   const replicasLeft = waiting.length + (position.handle === 0 ? 0 : 1) + unreported.length;
   host.send(client, { type: 'verify-result', request, replicasLeft, corruptReplicas });
 }
@@ -46,13 +47,13 @@ function scheduleNextBlocks({ verification, replicas, options }: ChunkServerStat
 export function continueVerification(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
   const verification = state.verification!;
   const replica = state.replicas.get(verification.position.handle);
-  if (replica?.corrupt === false)
-    verification.position = verifyBlocks(rules, state, replica, verification.position, host);
-  if (replica?.corrupt === true) {
-    verification.corruptReplicas += 1;
-    host.probe.sometimes('barkfs/verification-found-corruption');
-  }
-  if (replica === undefined || replica.corrupt || verification.position.offset >= replica.length)
+  if (replica !== undefined) verification.position = verifyBlocks(rules, state, replica, verification.position, host);
+  if (replica === undefined || verification.position.offset >= replica.length) {
     verification.position = nextReplica(verification.waiting);
+    if (replica !== undefined && isCorrupt(replica)) {
+      verification.corruptReplicas += 1;
+      host.probe.sometimes('barkfs/verification-found-corruption');
+    }
+  }
   scheduleNextBlocks(state, host);
 }

@@ -65,11 +65,12 @@ export interface ReadPiece {
   readonly offset: number;
   /** Number of bytes received, without padding. */
   readonly length: number;
+  /** The last one, if several replicas have sent parts. */
   readonly server: NodeId;
   /** Version and age of the cached location. */
   readonly cachedVersion: number;
   readonly cacheAgeMicros: Micros;
-  /** Version of the replica that served the read. */
+  /** Version of the replica that served the read, or the lowest of several. */
   readonly servedVersion: number;
 }
 

@@ -60,11 +60,22 @@ export interface ActiveOperation {
   /** For `stat`: the file as the master knows it, or null, and its size. */
   file: FileStatus | null;
   size: number;
+  /** The start of the current piece, if a replica has sent only that. */
+  partialRead: PartialRead | null;
   readData: Payload;
   readPieces: ReadPiece[];
   mutationPieces: MutationPiece[];
   /** For `report`: the pieces that have arrived. */
   report: { readonly id: string; readonly text: string } | null;
+}
+
+export interface PartialRead {
+  /** The chunk and the version of the location. The rest must be read at the same ones. */
+  readonly handle: ChunkHandle;
+  readonly version: number;
+  /** The lowest version of the replicas that have sent the data. */
+  readonly servedVersion: number;
+  readonly data: Payload;
 }
 
 export type FileStatus = Extract<NamespaceResult, { kind: 'file' }>;

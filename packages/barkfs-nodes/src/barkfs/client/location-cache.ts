@@ -49,6 +49,7 @@ function store(cache: FileClientState['cache'], key: string, location: ChunkLoca
     version,
     primary,
     replicas,
+    lostBlocks: location.lostBlocks.slice(),
     chunkCount,
     call: call.number,
     askedAt: call.startedAtMicros,

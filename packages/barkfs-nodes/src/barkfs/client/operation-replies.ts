@@ -1,6 +1,6 @@
 /** Handles the replies of the masters and of chunk servers, and calls that got none. */
 import type { NodeId } from '@barksim/authoring';
-import { endCall, onOtherLeader, postponeCall, type Call } from '@barksim/authoring/protocols';
+import { endCall, joinPayloads, onOtherLeader, postponeCall, type Call } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, ChunkReply, MasterReply } from '../messages.ts';
 import { serverTitle } from '../options.ts';
 import { changesNamespace } from './client-operations.ts';
@@ -201,21 +201,32 @@ function onReadReply(
   const { location } = active;
   const piece = active.pieces[active.position];
   if (location === null || piece === undefined) return;
+  const { partialRead } = active;
+  const data = partialRead === null ? message.data : joinPayloads([partialRead.data, message.data]);
+  const servedVersion = Math.min(message.version, partialRead?.servedVersion ?? Infinity);
+  if (data.length < Math.min(piece.length, message.chunkLength - piece.offset)) {
+    // The next block of this replica is corrupt or unreadable. Another replica may have it.
+    active.partialRead = { handle: location.handle, version: location.version, servedVersion, data };
+    active.replicaCursor += 1;
+    active.failures = 0;
+    return;
+  }
+  if (partialRead !== null) host.probe.sometimes('barkfs/read-assembled');
   active.readPieces.push({
     handle: message.handle,
     index: piece.index,
     offset: piece.offset,
-    length: message.data.length,
+    length: data.length,
     server,
     cachedVersion: location.version,
     cacheAgeMicros: call.startedAtMicros - location.askedAt,
-    servedVersion: message.version,
+    servedVersion,
   });
   if (state.options.narrate) {
-    host.probe.note(`read ${message.data.length} bytes of ${active.path} from ${serverTitle(state.options, server)}`);
+    host.probe.note(`read ${data.length} bytes of ${active.path} from ${serverTitle(state.options, server)}`);
   }
   active.size = piece.index * state.options.chunkBytes + message.chunkLength;
-  addReadData(active, message.data, piece.index >= location.chunkCount - 1);
+  addReadData(active, data, piece.index >= location.chunkCount - 1);
 }
 
 function onMutationReply(

@@ -54,6 +54,7 @@ export function startOperation(
     fileId: 0,
     file: null,
     size: 0,
+    partialRead: null,
     readData: '',
     readPieces: [],
     mutationPieces: [],
@@ -143,6 +144,10 @@ function advancePiece(
     state.cache.delete(cacheKey(active.path, piece.index));
     addReadData(active, '', false);
     advance(rules, state, active, host);
+  } else if (reads && needsLostBlock(piece, cached, state.options)) {
+    state.cache.delete(cacheKey(active.path, piece.index));
+    host.probe.sometimes('barkfs/lost-read-refused');
+    endFailed(state, active, 'EIO');
   } else if (reads && cached.replicas.length === 0) {
     state.cache.delete(cacheKey(active.path, piece.index));
     retry(state, active, host);
@@ -153,6 +158,17 @@ function advancePiece(
     if (piece.data.length > state.options.pushBytes) pushData(state, active, piece.data, host);
     else sendMutation(state, active, { data: piece.data }, host);
   }
+}
+
+/** `stat` reads no block, but needs a replica. */
+function needsLostBlock(
+  { offset, length }: PlannedPiece,
+  { lostBlocks, replicas }: CachedChunk,
+  { checksumBlockBytes }: BarkfsOptions,
+): boolean {
+  const isRead = (block: number): boolean =>
+    Math.max(offset, block * checksumBlockBytes) < Math.min(offset + length, (block + 1) * checksumBlockBytes);
+  return replicas.length === 0 ? lostBlocks.length > 0 : lostBlocks.some(isRead);
 }
 
 /** Restarts a read or write from its first chunk, because the path names another file now. */
@@ -183,13 +199,16 @@ function locateChunk(state: FileClientState, active: ActiveOperation, piece: Pla
 function sendRead(
   state: FileClientState,
   active: ActiveOperation,
-  { offset, length }: PlannedPiece,
+  piece: PlannedPiece,
   location: CachedChunk,
   host: FileClientHost,
 ): void {
   const { primary, replicas, handle, version } = location;
   const isLeased = readsFromPrimary(state, location);
   active.location = location;
+  if (active.partialRead?.handle !== handle || active.partialRead.version !== version) active.partialRead = null;
+  const doneBytes = active.partialRead?.data.length ?? 0;
+  const [offset, length] = [piece.offset + doneBytes, piece.length - doneBytes];
   const call = {
     owner: active.id,
     callee: isLeased ? primary : replicas[active.replicaCursor % replicas.length]!,

@@ -9,6 +9,7 @@ export function nextPiece(active: ActiveOperation): void {
   active.failures = 0;
   active.failedVersion = 0;
   active.location = null;
+  active.partialRead = null;
 }
 
 /**
@@ -32,6 +33,7 @@ export function isOtherFile(active: ActiveOperation, fileId: FileId): boolean {
 export function discardPieces(active: ActiveOperation): void {
   active.position = 0;
   active.file = null;
+  active.partialRead = null;
   active.readData = '';
   active.readPieces = [];
   active.mutationPieces = [];

@@ -11,9 +11,10 @@ import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplicaReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import { coordinationOf, currentReplicas, findReplica, reserveServers } from './master-context.ts';
+import { assemblySources, usableReplicas } from './damaged-chunks.ts';
+import { coordinationOf, currentReplicas, findReplica } from './master-context.ts';
 import { isOneRack, type MasterRules } from './master-rules.ts';
-import { newCoordination, type KnownReplica, type MasterNode } from './master-state.ts';
+import { newCoordination, type ChunkCoordination, type KnownReplica, type MasterNode } from './master-state.ts';
 
 /**
  * Records a report that was true at `sentAt`, on the server's clock. Returns false if the master knows something newer.
@@ -23,19 +24,20 @@ export function recordReplica(
   rules: MasterRules,
   master: MasterNode,
   server: NodeId,
-  { handle, version, corrupt }: ReplicaReport,
+  { handle, version, digest, corruptBlocks }: ReplicaReport,
   sentAt: Micros,
 ): boolean {
   const coordination = coordinationOf(master, handle);
   const known = findReplica(coordination, server);
   if (known === undefined) {
-    coordination.replicas.push({ server, version, corrupt, knownAt: sentAt });
+    coordination.replicas.push({ server, version, digest, corruptBlocks: corruptBlocks.slice(), knownAt: sentAt });
     master.leading.servers.get(server)!.chunks.add(handle);
   } else {
     if (sentAt < known.knownAt) return false;
     known.knownAt = sentAt;
     known.version = version;
-    known.corrupt = corrupt;
+    known.digest = digest;
+    known.corruptBlocks = corruptBlocks.slice();
   }
   updateNeed(rules, master, handle);
   return true;
@@ -87,7 +89,7 @@ export function updateNeed(rules: MasterRules, master: MasterNode, handle: Chunk
   if (coordination === undefined) return;
   const chunk = master.machine.chunks.get(handle);
   const current = chunk === undefined ? [] : currentReplicas(rules, coordination, chunk);
-  const hasSource = chunk !== undefined && (current.length > 0 || reserveServers(coordination, chunk).length > 0);
+  const hasSource = chunk !== undefined && (current.length > 0 || hasOtherSource(coordination, chunk));
   const missing = hasSource ? rules.missingReplicas(current.length, chunk) : 0;
   if (missing !== coordination.missing) {
     while (leading.underReplicated.length <= missing) leading.underReplicated.push(new Set());
@@ -101,6 +103,12 @@ export function updateNeed(rules: MasterRules, master: MasterNode, handle: Chunk
     leading.inOneRack.add(handle);
   else leading.inOneRack.delete(handle);
   if (coordination.replicas.length === 0 && chunk === undefined) leading.coordination.delete(handle);
+}
+
+/** Whether a chunk without good current replicas can be assembled, or has others that a fence makes current. */
+function hasOtherSource(coordination: ChunkCoordination, chunk: ChunkMetadata): boolean {
+  const hasReserve = usableReplicas(coordination.replicas, chunk).some(({ version }) => version < chunk.version);
+  return hasReserve || assemblySources(coordination, chunk).length > 0;
 }
 
 /** Whether there are more current replicas than intended, or others that are not needed any more. */

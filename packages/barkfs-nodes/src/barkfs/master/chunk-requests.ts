@@ -4,9 +4,10 @@ import { LAST_CHUNK, NO_SERVER, type ChunkLocation, type ChunkVersion, type Requ
 import { countWrittenChunks, isFenced, isSettled, isUnwritten, readableChunk } from '../metadata/chunks.ts';
 import type { ChunkMetadata, FileMetadata } from '../metadata/master-metadata.ts';
 import { resolveFile } from '../metadata/namespace.ts';
-import type { OperationOf, OperationResult } from '../metadata/operations.ts';
+import type { Errno, OperationOf, OperationResult } from '../metadata/operations.ts';
 import { isInside } from '../metadata/path.ts';
 import { policyOf } from '../options.ts';
+import { corruptCurrentReplicas, findLostBlocks, usableReplicas } from './damaged-chunks.ts';
 import { currentLease } from './leases.ts';
 import { coordinationOf, currentServers } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
@@ -95,18 +96,24 @@ function findLocation(
   const { handle, version } = chunk;
   const coordination = coordinationOf(master, handle);
   const chunkCount = countWrittenChunks(master.machine, file);
-  const at = (primary: NodeId, replicas: NodeId[]): ChunkLocation => ({
+  const at = (primary: NodeId, replicas: NodeId[], lostBlocks: number[] = []): ChunkLocation => ({
     index,
     fileId,
     handle,
     version,
     primary,
     replicas,
+    lostBlocks,
     chunkCount,
   });
   const isFinal = isFenced(chunk) && isSettled(chunk);
   const mayReadAny = master.options.barkfs.consistency === 'paper' || isFinal || isUnwritten(chunk);
-  if (reads && mayReadAny && chunk.origin === null) return at(NO_SERVER, currentServers(rules, coordination, chunk));
+  if (reads && mayReadAny && chunk.origin === null) {
+    const good = currentServers(rules, coordination, chunk);
+    if (good.length > 0) return at(NO_SERVER, good);
+    const corrupt = corruptCurrentReplicas(coordination, chunk).map(({ server }) => server);
+    return at(NO_SERVER, corrupt, findLostBlocks(master, chunk, host.clock.monotonic()));
+  }
   const lease = currentLease(coordination, chunk);
   if (lease === null || !lease.confirmed || version <= failedVersion) return undefined;
   // The primary has the latest data of its version, even after its lease has expired.
@@ -140,6 +147,7 @@ export function serveWaitingClients(
   host: MasterHost,
 ): void {
   replyToWaitingClients(rules, master, coordination, host);
+  refuseIfLost(master, coordination, host);
   const { handle, waiting, round, clone } = coordination;
   if (waiting.length === 0) return;
   master.leading.busy.add(handle);
@@ -151,6 +159,30 @@ export function serveWaitingClients(
   if (isConfirming) return;
   if (waiting.some(({ reads }) => !reads)) requestLease(rules, master, coordination, chunk, host);
   if (waiting.some(({ reads }) => reads)) startFence(rules, master, chunk, 'clients', host);
+}
+
+/**
+ * A chunk with a lost block cannot be repaired, so it can neither be written nor copied. What is left of it can be
+ * read.
+ */
+function refuseIfLost(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
+  if (coordination.waiting.length === 0) return;
+  const chunk = master.machine.chunks.get(coordination.handle)!;
+  const stored = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
+  if (findLostBlocks(master, stored, host.clock.monotonic()).length === 0) return;
+  const hasRemains = usableReplicas(coordination.replicas, chunk).length > 0;
+  refuseWaitingClients(coordination, 'EIO', ({ reads }) => !reads || !hasRemains, host);
+}
+
+function refuseWaitingClients(
+  coordination: ChunkCoordination,
+  errno: Errno,
+  isRefused: (waiting: WaitingClient) => boolean,
+  host: MasterHost,
+): void {
+  for (const { client, request } of coordination.waiting.filter(isRefused))
+    host.send(client, { type: 'chunk-not-found', request, errno });
+  coordination.waiting = coordination.waiting.filter((waiting) => !isRefused(waiting));
 }
 
 export function replyToWaitingClients(
@@ -194,10 +226,7 @@ function requestLease(
     if (hasFullHolder) host.probe.sometimes('barkfs/full-server-left-out');
     startRound(rules, master, chunk, { purpose: 'lease', servers }, host);
   } else if (lacksSpace(rules, master, chunk, servers) || (hasFullHolder && servers.length === 0)) {
-    for (const { client, request, reads } of coordination.waiting) {
-      if (!reads) host.send(client, { type: 'chunk-not-found', request, errno: 'ENOSPC' });
-    }
-    coordination.waiting = coordination.waiting.filter(({ reads }) => reads);
+    refuseWaitingClients(coordination, 'ENOSPC', ({ reads }) => !reads, host);
   } else if (hasFullHolder) {
     // After this fence, the chunk misses replicas, and is cloned to servers with space.
     startRound(rules, master, chunk, { purpose: 'fence', servers }, host);

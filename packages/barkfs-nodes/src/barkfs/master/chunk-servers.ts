@@ -1,5 +1,6 @@
 /** Registration, heartbeats and removal of chunk servers (docs/reference/barkfs.md, Sessions, Garbage collection). */
 import type { Micros, NodeId } from '@barksim/authoring';
+import { corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
 import type { ReplicaReport, ServerReport } from '../messages.ts';
 import { serverTitle } from '../options.ts';
 import { recordReplica, removeReplica, removeServer } from './chunk-directory.ts';
@@ -22,6 +23,7 @@ export function onRegister(
   if (known !== undefined && message.sentAt < known.newestSentAt) return;
   if (known === undefined || known.session !== message.sentAt) {
     removeServer(rules, master, server);
+    master.leading.absentReplicas.delete(server);
     const now = host.clock.monotonic();
     master.leading.servers.set(server, {
       rack: message.rack,
@@ -74,16 +76,18 @@ function applyReport(
   report: ReplicaReport,
   host: MasterHost,
 ): void {
-  const { handle, corrupt } = report;
+  const { handle } = report;
   const coordination = master.leading.coordination.get(handle);
   const known = coordination === undefined ? undefined : findReplica(coordination, server);
   // An ack that was sent later has arrived first.
   if (known !== undefined && sentAt <= known.knownAt) return;
-  const wasCorrupt = known?.corrupt === true;
+  const wasCorrupt = known !== undefined && isCorrupt(known);
   recordReplica(rules, master, server, report, sentAt);
-  if (!corrupt || wasCorrupt || coordination === undefined) return;
-  // The source cannot send the copy. The master chooses another one.
-  if (coordination.clone?.source === server) coordination.clone = null;
+  if (!isCorrupt(report) || coordination === undefined) return;
+  const sources = coordination.replicas.filter((replica) => coordination.clone?.sources.includes(replica.server));
+  // The sources cannot send the whole copy. The master chooses others.
+  if (corruptOnAll(sources).length > 0) coordination.clone = null;
+  if (wasCorrupt) return;
   host.probe.sometimes('barkfs/corrupt-replica-reported');
   const title = serverTitle(master.options.barkfs, server);
   narrate(master, host, () => `${title} reported a corrupt replica of chunk ${handle}`);
@@ -100,8 +104,9 @@ export function deleteBadReplicas(rules: MasterRules, master: MasterNode, host: 
     if (chunk === undefined && master.machine.keepsOrphans) continue;
     for (const replica of coordination.get(handle)!.replicas) {
       if (chunk !== undefined && rules.replicaIsCurrent(replica, chunk)) continue;
-      const { server, version, corrupt } = replica;
-      sendOrder(master, server, { type: 'delete-replica', handle, version, corrupt }, host);
+      const { server, version, knownAt } = replica;
+      const condition = isCorrupt(replica) && { corruptAt: knownAt };
+      sendOrder(master, server, { type: 'delete-replica', handle, version, ...condition }, host);
     }
   }
 }
@@ -116,7 +121,7 @@ export function onReplicaDeleted(
   const deleted = removeReplica(rules, master, server, handle, sentAt);
   if (deleted === undefined) return;
   if (!master.machine.chunks.has(handle)) host.probe.sometimes('barkfs/orphan-dropped');
-  else host.probe.sometimes(deleted.corrupt ? 'barkfs/corrupt-replica-dropped' : 'barkfs/stale-replica-dropped');
+  else host.probe.sometimes(isCorrupt(deleted) ? 'barkfs/corrupt-replica-dropped' : 'barkfs/stale-replica-dropped');
 }
 
 /** Removes chunk servers that have stopped sending heartbeats, and their replicas. */
@@ -127,6 +132,12 @@ export function removeDeadServers(rules: MasterRules, master: MasterNode, host: 
     if (rules.serverIsSilent(live, now, master.options.barkfs)) dead.push(server);
   }
   for (const server of dead) {
+    const { servers, coordination, absentReplicas } = master.leading;
+    const handles = Array.from(servers.get(server)!.chunks);
+    absentReplicas.set(
+      server,
+      new Map(handles.map((handle) => [handle, findReplica(coordination.get(handle)!, server)!])),
+    );
     const lost = removeServer(rules, master, server);
     host.probe.sometimes('barkfs/server-declared-dead');
     const chunks = lost.length === 1 ? '1 chunk has' : `${lost.length} chunks have`;

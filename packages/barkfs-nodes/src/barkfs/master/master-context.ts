@@ -1,5 +1,6 @@
 /** Queries and orders that all parts of the master use. */
 import type { NodeId } from '@barksim/authoring';
+import { isCorrupt } from '../corrupt-blocks.ts';
 import type { OrderBody } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
@@ -37,7 +38,7 @@ export function currentServers(rules: MasterRules, coordination: ChunkCoordinati
  */
 export function reserveServers({ replicas }: ChunkCoordination, { settledVersion, version }: ChunkMetadata): NodeId[] {
   return replicas
-    .filter((replica) => !replica.corrupt && replica.version >= settledVersion && replica.version < version)
+    .filter((replica) => !isCorrupt(replica) && replica.version >= settledVersion && replica.version < version)
     .map((replica) => replica.server);
 }
 

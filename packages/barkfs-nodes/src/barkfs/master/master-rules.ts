@@ -2,6 +2,7 @@
  * The decisions of the master. A known bug replaces one of these functions. Times are on the master's monotonic clock.
  */
 import type { Micros, NodeId, RandomStream } from '@barksim/authoring';
+import { isCorrupt } from '../corrupt-blocks.ts';
 import { NO_SERVER, type BarkfsMessage } from '../messages.ts';
 import { isFenced } from '../metadata/chunks.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
@@ -97,7 +98,7 @@ export const correctMasterRules: MasterRules = {
   },
 
   replicaIsCurrent(replica, chunk) {
-    return !replica.corrupt && chunk.version > 0 && replica.version >= chunk.version;
+    return !isCorrupt(replica) && chunk.version > 0 && replica.version >= chunk.version;
   },
 
   nextVersion(chunk) {

@@ -28,6 +28,8 @@ export type MasterHost = LeaderHost<MasterOperation, BarkfsMessage, MasterTimer>
 export interface LeadingState {
   /** Live chunk servers, in order of registration. */
   servers: Map<NodeId, LiveServer>;
+  /** The replicas that each dead server had, until it registers again. They may have blocks that all others lack. */
+  absentReplicas: Map<NodeId, Map<ChunkHandle, KnownReplica>>;
   /** Created when a chunk is first needed or reported. Kept for removed chunks until their replicas are deleted. */
   coordination: Map<ChunkHandle, ChunkCoordination>;
   /** Chunks that miss replicas, by how many they miss. `chunk-directory.ts` updates this and the next two. */
@@ -105,7 +107,8 @@ export interface ChunkCoordination {
 export interface KnownReplica {
   readonly server: NodeId;
   version: number;
-  corrupt: boolean;
+  digest: number;
+  corruptBlocks: readonly number[];
   /** Time of the newest report, on the server's clock. Older reports are ignored. */
   knownAt: Micros;
 }
@@ -128,6 +131,8 @@ export interface VersionRound {
   /** See docs/reference/barkfs.md, Versions. */
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
+  /** Whether the fence settles without good replicas, because the chunk has a lost block and cannot get any. */
+  readonly settlesRemains: boolean;
   adopted: NodeId[];
   /** The checksum of each of these replicas. */
   digests: number[];
@@ -141,7 +146,7 @@ export interface VersionRound {
 
 export interface ActiveClone {
   readonly version: number;
-  readonly source: NodeId;
+  readonly sources: readonly NodeId[];
   readonly target: NodeId;
   readonly startedAt: Micros;
 }
@@ -167,6 +172,7 @@ export interface ChunkAddition {
 export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions, now: Micros): LeadingState {
   return {
     servers: new Map(),
+    absentReplicas: new Map(),
     coordination: new Map(Array.from(metadata.chunks.keys(), (handle) => [handle, newCoordination(handle)])),
     underReplicated: [],
     surplus: new Set(),

@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '@barksim/authoring';
 import type { ChunkHandle } from '../metadata/operations.ts';
+import { usableReplicas } from './damaged-chunks.ts';
 import { coordinationOf, currentServers } from './master-context.ts';
 import { isOneRack, type MasterRules, type ServerLoad } from './master-rules.ts';
 import type { MasterHost, MasterNode } from './master-state.ts';
@@ -67,7 +68,10 @@ export function moveTargets(
   return others.filter((to) => holders.some((from) => isBetter(from, to)));
 }
 
-/** Returns the number of replicas on a server that are current or about to be, or null if it is not registered. */
+/**
+ * Returns the number of replicas on a server that are current or about to be, or that a repair may need. Returns null
+ * if the server is not registered.
+ */
 export function countReplicasLeft(rules: MasterRules, master: MasterNode, server: NodeId): number | null {
   const live = master.leading.servers.get(server);
   if (live === undefined) return null;
@@ -77,7 +81,9 @@ export function countReplicasLeft(rules: MasterRules, master: MasterNode, server
     if (chunk === undefined) continue;
     const coordination = coordinationOf(master, handle);
     const isExpected = coordination.clone?.target === server || coordination.round?.servers.includes(server);
-    if (isExpected || currentServers(rules, coordination, chunk).includes(server)) count += 1;
+    const sources = coordination.missing > 0 ? usableReplicas(coordination.replicas, chunk) : [];
+    const isNeeded = sources.some((replica) => replica.server === server);
+    if (isExpected || isNeeded || currentServers(rules, coordination, chunk).includes(server)) count += 1;
   }
   return count;
 }

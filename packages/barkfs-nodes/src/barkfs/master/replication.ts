@@ -4,6 +4,7 @@ import type { ServerReport } from '../messages.ts';
 import { serverTitle } from '../options.ts';
 import { recordReplica } from './chunk-directory.ts';
 import { serveWaitingClients } from './chunk-requests.ts';
+import { assemblySources } from './damaged-chunks.ts';
 import { currentServers, endChecksIfIdle, narrate, sendOrder } from './master-context.ts';
 import type { MasterRules, ServerLoad } from './master-rules.ts';
 import type { ChunkCoordination, MasterHost, MasterNode } from './master-state.ts';
@@ -79,7 +80,7 @@ function saturatedServers({ leading, options }: MasterNode): Set<NodeId> {
   const saturated = new Set<NodeId>();
   for (const handle of leading.busy) {
     const clone = leading.coordination.get(handle)?.clone ?? null;
-    for (const server of clone === null ? [] : [clone.source, clone.target]) {
+    for (const server of clone === null ? [] : new Set([...clone.sources, clone.target])) {
       const count = (counts.get(server) ?? 0) + 1;
       counts.set(server, count);
       if (count >= options.barkfs.maxClonesPerServer) saturated.add(server);
@@ -117,13 +118,14 @@ function replicateChunk(
   if (coordination.round !== null || coordination.clone !== null || now < coordination.nextCloneAt) return false;
   const chunk = machine.chunks.get(handle)!;
   const current = currentServers(rules, coordination, chunk);
-  if (current.length === 0 && coordination.missing > 0) {
+  const parts = current.length === 0 ? assemblySources(coordination, chunk) : [];
+  if (current.length + parts.length === 0 && coordination.missing > 0) {
     // The fence makes the reserve current.
     startFence(rules, master, chunk, 'replication', host);
     return true;
   }
-  const sources = current.filter((server) => !saturated.has(server));
-  if (sources.length === 0) return false;
+  const idle = current.filter((server) => !saturated.has(server));
+  if (parts.length > 0 ? parts.some((server) => saturated.has(server)) : idle.length === 0) return false;
   const wanted = cloneTargets(rules, master, coordination, current);
   if (wanted.length === 0) leading.moves.delete(handle);
   const targets = wanted.filter(({ server }) => !saturated.has(server));
@@ -133,16 +135,18 @@ function replicateChunk(
     return true;
   }
   const target = emptiestServer(targets, host.random).server;
-  const source = host.random.pick(sources);
-  coordination.clone = { version: chunk.version, source, target, startedAt: now };
+  const sources = parts.length > 0 ? parts : [host.random.pick(idle)];
+  coordination.clone = { version: chunk.version, sources, target, startedAt: now };
   leading.busy.add(handle);
   leading.moves.delete(handle);
-  sendOrder(master, target, { type: 'clone-chunk', handle, version: chunk.version, source }, host);
+  sendOrder(master, target, { type: 'clone-chunk', handle, version: chunk.version, sources: sources.slice() }, host);
   if (coordination.missing === 0) host.probe.sometimes('barkfs/replica-moved');
   narrate(master, host, () => {
     const reason =
       coordination.missing > 0 ? `has ${current.length} of ${chunk.replicationGoal} replicas` : 'has a replica to move';
-    return `chunk ${handle} ${reason}: ${serverTitle(options.barkfs, target)} pulls a copy from ${serverTitle(options.barkfs, source)}`;
+    const from = sources.map((server) => serverTitle(options.barkfs, server)).join(' and ');
+    const what = parts.length > 0 ? 'the intact blocks' : 'a copy';
+    return `chunk ${handle} ${reason}: ${serverTitle(options.barkfs, target)} pulls ${what} from ${from}`;
   });
   return true;
 }
@@ -175,8 +179,9 @@ export function onChunkCloned(
   const clone = coordination === undefined ? null : coordination.clone;
   if (coordination === undefined || clone === null || clone.target !== server || clone.version !== version) return;
   coordination.clone = null;
-  recordReplica(rules, master, server, { handle, version, corrupt: false }, sentAt);
+  recordReplica(rules, master, server, message, sentAt);
   host.probe.sometimes('barkfs/re-replicated');
+  if (clone.sources.length > 1) host.probe.sometimes('barkfs/replica-assembled');
   narrate(master, host, () => `chunk ${handle} has a new replica on ${serverTitle(master.options.barkfs, server)}`);
   serveWaitingClients(rules, master, coordination, host);
   endChecksIfIdle(master, coordination, host);

@@ -4,13 +4,14 @@ import type { ReportSubject, RequestOf } from '../messages.ts';
 import { takeCheckpoint, type MetadataCheckpoint } from '../metadata/checkpoint.ts';
 import type { ChunkHandle, FileId } from '../metadata/operations.ts';
 import { isHiddenPath } from '../metadata/path.ts';
-import { coordinationOf, currentServers, reserveServers } from './master-context.ts';
+import { lacksBlock } from './damaged-chunks.ts';
+import { coordinationOf, currentServers } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import type { MasterHost, MasterNode } from './master-state.ts';
 
 export interface DamagedFile {
   readonly path: string;
-  /** `lost`: a chunk has no good replica on a registered server. `degraded`: a chunk has too few. */
+  /** `lost`: a block is intact on no registered server. `degraded`: a chunk has too few good replicas. */
   readonly damage: 'lost' | 'degraded';
 }
 
@@ -86,6 +87,6 @@ function damageOf(rules: MasterRules, master: MasterNode, handle: ChunkHandle): 
   if (chunk === undefined || chunk.version === 0) return undefined;
   const coordination = coordinationOf(master, chunk.handle);
   const { length } = currentServers(rules, coordination, chunk);
-  if (length + reserveServers(coordination, chunk).length === 0) return 'lost';
+  if (lacksBlock(coordination, chunk)) return 'lost';
   return length < chunk.replicationGoal ? 'degraded' : undefined;
 }

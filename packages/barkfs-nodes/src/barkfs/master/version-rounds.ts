@@ -5,15 +5,17 @@
  * nobody could write at that version.
  */
 import type { NodeId } from '@barksim/authoring';
+import { corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
 import type { ServerReport } from '../messages.ts';
 import { NO_SERVER, type OrderBody } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle, OperationOf } from '../metadata/operations.ts';
 import { recordReplica, updateNeed } from './chunk-directory.ts';
+import { findLostBlocks, usableReplicas } from './damaged-chunks.ts';
 import { grantLease } from './leases.ts';
 import { coordinationOf, currentServers, findReplica, reserveServers, sendOrder } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
-import type { ChunkCoordination, MasterHost, MasterNode, VersionRound } from './master-state.ts';
+import type { ChunkCoordination, KnownReplica, MasterHost, MasterNode, VersionRound } from './master-state.ts';
 import { chooseServers, loadOf, serverLoads } from './placement.ts';
 
 /**
@@ -44,6 +46,9 @@ export function roundCandidates(
  * Raises the version without granting a lease, so that nobody can write to the chunk. This needs no reply of the primary:
  * each write needs all secondaries. Does nothing if the chunk is busy, or has no replica. A fence for `clients` also needs
  * enough replicas to settle. They wait for re-replication otherwise.
+ *
+ * Corrupt replicas take part while the chunk has too few good ones. They would become stale otherwise, although the
+ * others may turn out to lack one of their blocks.
  */
 export function startFence(
   rules: MasterRules,
@@ -52,18 +57,24 @@ export function startFence(
   reason: 'clients' | 'replication',
   host: MasterHost,
 ): void {
-  const { round, clone } = coordinationOf(master, chunk.handle);
+  const { round, clone, replicas } = coordinationOf(master, chunk.handle);
   if (round !== null || clone !== null) return;
-  const servers = roundCandidates(rules, master, chunk, host);
-  if (reason === 'clients' && !rules.fenceSettles(servers.length, chunk, master.options.barkfs)) return;
-  if (servers.length > 0) startRound(rules, master, chunk, { purpose: 'fence', servers }, host);
+  const good = roundCandidates(rules, master, chunk, host);
+  const settlesRemains = reason === 'clients' && findLostBlocks(master, chunk, host.clock.monotonic()).length > 0;
+  if (reason === 'clients' && !settlesRemains && !rules.fenceSettles(good.length, chunk, master.options.barkfs)) return;
+  const usable = good.length < chunk.replicationGoal ? usableReplicas(replicas, chunk) : [];
+  const others = good.length === 0 ? usable : usable.filter(isCorrupt);
+  const servers = [...new Set([...good, ...others.map(({ server }) => server)])];
+  if (servers.length > 0) startRound(rules, master, chunk, { purpose: 'fence', servers, settlesRemains }, host);
 }
+
+type RoundPlan = Pick<VersionRound, 'purpose' | 'servers'> & Partial<Pick<VersionRound, 'settlesRemains'>>;
 
 export function startRound(
   rules: MasterRules,
   master: MasterNode,
   chunk: ChunkMetadata,
-  { purpose, servers }: Pick<VersionRound, 'purpose' | 'servers'>,
+  { purpose, servers, settlesRemains = false }: RoundPlan,
   host: MasterHost,
 ): void {
   const version = rules.nextVersion(chunk);
@@ -77,6 +88,7 @@ export function startRound(
     version,
     purpose,
     servers: servers.slice(),
+    settlesRemains,
     adopted: [],
     digests: [],
     phase: 'logging',
@@ -152,7 +164,7 @@ export function onVersionAdopted(
   message: Extract<ServerReport, { type: 'version-adopted' }>,
   host: MasterHost,
 ): void {
-  const { handle, version, sentAt, digest } = message;
+  const { handle, version, sentAt } = message;
   const coordination = master.leading.coordination.get(handle);
   if (coordination === undefined) return;
   const round = coordination.round;
@@ -162,32 +174,63 @@ export function onVersionAdopted(
     // The round is over. The next report of the server contains its version.
     return;
   }
-  const isNews = recordReplica(rules, master, server, { handle, version, corrupt: false }, sentAt);
-  // The replica became corrupt after it sent the ack.
-  if (!isNews && findReplica(coordination, server)?.corrupt === true) return;
-  if (round.adopted.includes(server)) return;
+  recordReplica(rules, master, server, message, sentAt);
+  if (round.adopted.includes(server) || !mayStillAdopt(master, coordination, server)) return;
   round.adopted.push(server);
-  round.digests.push(digest);
-  if (!rules.roundIsComplete(round)) return;
-  if (rules.needsEqualReplicas(master.options.barkfs) && round.digests.some((other) => other !== digest)) {
+  round.digests.push(message.digest);
+  if (rules.roundIsComplete(round)) completeRound(rules, master, coordination, round, host);
+}
+
+/** Logs that the version is granted, or continues with the replicas that are equal. */
+function completeRound(
+  rules: MasterRules,
+  master: MasterNode,
+  coordination: ChunkCoordination,
+  round: VersionRound,
+  host: MasterHost,
+): void {
+  const { handle } = coordination;
+  const now = host.clock.monotonic();
+  const chunk = master.machine.chunks.get(handle)!;
+  const goodCount = countGood(coordination, round.servers);
+  // A server may have registered with the lost block during the round.
+  const settlesRemains = round.settlesRemains && findLostBlocks(master, chunk, now).length > 0;
+  // The sources of an assembled copy may differ, because no strict read uses them.
+  const mustBeEqual = rules.needsEqualReplicas(master.options.barkfs) && (goodCount > 0 || settlesRemains);
+  if (mustBeEqual && new Set(round.digests).size > 1) {
     host.probe.sometimes('barkfs/unequal-replicas');
     // The primary may be left out. It has given up its lease, so writers need not wait until that expires.
-    if (rules.leaseIsOver(coordination.lease, round.adopted, host.clock.monotonic())) coordination.lease = null;
-    shrinkRound(rules, master, coordination, largestEqualGroup(round), host);
+    if (rules.leaseIsOver(coordination.lease, round.adopted, now)) coordination.lease = null;
+    shrinkRound(rules, master, coordination, { servers: bestEqualGroup(coordination, round), settlesRemains }, host);
     return;
   }
   const isLeased = round.purpose === 'lease';
-  const chunk = master.machine.chunks.get(handle)!;
-  const isSettled = isLeased || rules.fenceSettles(round.servers.length, chunk, master.options.barkfs);
+  const isSettled = isLeased || settlesRemains || rules.fenceSettles(goodCount, chunk, master.options.barkfs);
   if (!isSettled) host.probe.sometimes('barkfs/unsettled-fence');
-  master.leading.versions.granted.push({ handle, version, isLeased, isSettled });
+  if (settlesRemains) host.probe.sometimes('barkfs/remains-settled');
+  master.leading.versions.granted.push({ handle, version: round.version, isLeased, isSettled });
   round.phase = 'committing';
 }
 
-/** Any group would be safe: replicas only differ by writes that no client has seen succeed. */
-function largestEqualGroup({ adopted, digests }: VersionRound): NodeId[] {
+function replicasOn({ replicas }: ChunkCoordination, servers: readonly NodeId[]): KnownReplica[] {
+  return replicas.filter(({ server }) => servers.includes(server));
+}
+
+function countGood(coordination: ChunkCoordination, servers: readonly NodeId[]): number {
+  return servers.length - replicasOn(coordination, servers).filter(isCorrupt).length;
+}
+
+/**
+ * Returns the group with the most good replicas, and then with the most intact blocks. Any group would be safe:
+ * replicas only differ by writes that no client has seen succeed.
+ */
+function bestEqualGroup(coordination: ChunkCoordination, { adopted, digests }: VersionRound): NodeId[] {
   const groups = digests.map((digest) => adopted.filter((_, position) => digests[position] === digest));
-  return groups.reduce((largest, group) => (group.length > largest.length ? group : largest));
+  const countLacking = (group: NodeId[]): number => corruptOnAll(replicasOn(coordination, group)).length;
+  return groups.reduce((best, group) => {
+    const moreGood = countGood(coordination, group) - countGood(coordination, best);
+    return (moreGood || countLacking(best) - countLacking(group)) > 0 ? group : best;
+  });
 }
 
 /** Grants the lease, once the version is current. */
@@ -216,7 +259,7 @@ function onVersionGranted(
   host.probe.sometimes(round.purpose === 'lease' ? 'barkfs/version-raised' : 'barkfs/fenced');
 }
 
-/** Resends requests that may be lost. Continues without replicas that are corrupt or do not reply in time. */
+/** Resends requests that may be lost. Continues without replicas that cannot take part, or do not reply in time. */
 export function checkRound(
   rules: MasterRules,
   master: MasterNode,
@@ -232,8 +275,8 @@ export function checkRound(
     sendAdoptVersion(master, coordination, round, host);
     return;
   }
-  // A corrupt replica must not count, even if its ack is still in flight.
-  shrinkRound(rules, master, coordination, areAllUsable ? round.adopted : usable, host);
+  // A corrupt replica must not get the lease, even if its ack is still in flight.
+  shrinkRound(rules, master, coordination, { servers: areAllUsable ? round.adopted : usable }, host);
 }
 
 /** Abandons the round, and starts another one with some of its servers. */
@@ -241,9 +284,10 @@ function shrinkRound(
   rules: MasterRules,
   master: MasterNode,
   coordination: ChunkCoordination,
-  servers: readonly NodeId[],
+  plan: Omit<RoundPlan, 'purpose'>,
   host: MasterHost,
 ): void {
+  const { servers } = plan;
   const chunk = master.machine.chunks.get(coordination.handle)!;
   const { purpose } = coordination.round!;
   coordination.round = null;
@@ -252,13 +296,16 @@ function shrinkRound(
   if (servers.length === 0 || (!isEnough && chunk.version === 0)) return;
   host.probe.sometimes('barkfs/round-shrunk');
   // With too few replicas for a lease, a fence allows to clone them.
-  startRound(rules, master, chunk, { purpose: isEnough ? purpose : 'fence', servers }, host);
+  startRound(rules, master, chunk, { ...plan, purpose: isEnough ? purpose : 'fence' }, host);
 }
 
 /**
- * Whether the server can still adopt the version. False if its replica is corrupt, or if it has no space for a new one.
+ * Whether the server can still take part in the round. It needs space for a new replica. A corrupt replica only takes
+ * part in the fence of an existing chunk.
  */
-function mayStillAdopt(master: MasterNode, coordination: ChunkCoordination, server: NodeId): boolean {
+function mayStillAdopt({ leading, machine }: MasterNode, coordination: ChunkCoordination, server: NodeId): boolean {
   const replica = findReplica(coordination, server);
-  return replica === undefined ? master.leading.servers.get(server)?.diskIsFull !== true : !replica.corrupt;
+  if (replica === undefined) return leading.servers.get(server)?.diskIsFull !== true;
+  if (!isCorrupt(replica)) return true;
+  return coordination.round!.purpose === 'fence' && machine.chunks.get(coordination.handle)!.version > 0;
 }

@@ -1,5 +1,11 @@
 /** Describes the events of chunk servers, for the story of a failure. */
-import { NO_SESSION, type BarkfsMessage, type ChunkServerState, type Replica } from '@barksim/barkfs-nodes/barkfs';
+import {
+  isCorrupt,
+  NO_SESSION,
+  type BarkfsMessage,
+  type ChunkServerState,
+  type Replica,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import type { NarratedEvent, Narrator } from '@barksim/authoring/protocols';
 import { listChunks, messageNames, namesOf } from './words.ts';
@@ -32,8 +38,8 @@ export const chunkServerNarrator: Narrator<ChunkServerState, BarkfsMessage> = {
   },
   node({ session, replicas }) {
     const held = [...replicas.values()].map(
-      ({ handle, version, serial, length, corrupt }) =>
-        `chunk ${handle} at version ${version}, mutation ${serial} (${length} bytes${corrupt ? ', corrupt' : ''})`,
+      ({ handle, version, serial, length, corruptBlocks }) =>
+        `chunk ${handle} at version ${version}, mutation ${serial} (${length} bytes${isCorrupt({ corruptBlocks }) ? ', corrupt' : ''})`,
     );
     return `${session === NO_SESSION ? 'not registered' : 'registered'}; ${listChunks(held)}`;
   },
@@ -41,17 +47,18 @@ export const chunkServerNarrator: Narrator<ChunkServerState, BarkfsMessage> = {
 
 function describeReplica(before: Replica | undefined, after: Replica | undefined, event: ServerEvent): string[] {
   if (after === undefined) return [`deletes its replica of chunk ${before!.handle} at version ${before!.version}`];
-  const { handle, version, lease, corrupt } = after;
+  const { handle, version, lease, corruptBlocks } = after;
   const chunk = `chunk ${handle} at version ${version}`;
   const clone = event.before.clones.find(({ file }) => file === after.file);
-  if (clone !== undefined && event.nodeNames[clone.source] === event.node)
-    return [`creates ${chunk} as a copy of a shared chunk`];
-  if (clone !== undefined && after.file !== before?.file) return [describeCopy(after, clone.source, event)];
+  if (clone?.sources.length === 0) return [`creates ${chunk} as a copy of a shared chunk`];
+  if (clone !== undefined && after.file !== before?.file) return [describeCopy(after, clone.sources, event)];
   if (before === undefined) return [`creates a replica of ${chunk}`];
   const facts: string[] = [];
   if (version !== before.version)
     facts.push(`raises its replica of chunk ${handle} from version ${before.version} to ${version}`);
-  if (corrupt && !before.corrupt) facts.push(`finds its replica of ${chunk} corrupt`);
+  const found = corruptBlocks.filter((block) => !before.corruptBlocks.includes(block));
+  if (found.length > 0)
+    facts.push(`finds ${found.length === 1 ? 'block' : 'blocks'} ${found.join(', ')} of ${chunk} corrupt`);
   if (lease !== null && before.lease?.version !== lease.version)
     facts.push(`becomes primary of ${chunk}, with ${namesOf(lease.secondaries, event.nodeNames) || 'no secondaries'}`);
   if (lease === null && before.lease !== null) facts.push(`is no longer primary of ${chunk}`);
@@ -61,10 +68,12 @@ function describeReplica(before: Replica | undefined, after: Replica | undefined
 /** Compares the lengths, because a copy can be incomplete, and the source can change meanwhile. */
 function describeCopy(
   { handle, version, length }: Replica,
-  server: NodeId,
+  sources: readonly NodeId[],
   { nodeNames, stateOf }: ServerEvent,
 ): string {
-  const name = nodeNames[server]!;
+  if (sources.length > 1)
+    return `assembles chunk ${handle} at version ${version} from ${namesOf(sources, nodeNames)}: ${length} bytes`;
+  const name = nodeNames[sources[0]!]!;
   const source = (stateOf(name) as ChunkServerState).replicas.get(handle);
   const size = source === undefined || source.length === length ? `${length}` : `${length} of ${source.length}`;
   return `copies chunk ${handle} at version ${version} from ${name}: ${size} bytes`;

@@ -92,7 +92,7 @@ function describeMessage(
       return [`makes ${receiver} the primary of chunk ${message.handle} at version ${message.version}`];
     case 'clone-chunk':
       return [
-        `tells ${receiver} to copy chunk ${message.handle} at version ${message.version} from ${nodeNames[message.source]}`,
+        `tells ${receiver} to copy chunk ${message.handle} at version ${message.version} from ${namesOf(message.sources, nodeNames)}`,
       ];
     case 'delete-replica':
       return [

@@ -7,6 +7,7 @@
 import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, Micros, NodeId } from '@barksim/authoring';
 import type { Observer, Reporter, WorldView } from '@barksim/authoring/protocols';
+import { checkUnsuccessfulRead } from './corrupt-read-checks.ts';
 import { checkReplicasAgree, checkDurability } from './durability-checks.ts';
 import { checkGarbage } from './garbage-checks.ts';
 import { checkHistory } from './history-checks.ts';
@@ -73,6 +74,9 @@ export function barkfsObserver(
       for (const handle of context.state.ledgers.keys()) {
         checkDurability(context, handle);
         checkReplicasAgree(context, handle);
+      }
+      for (const record of view.history.operations) {
+        if (record.operation.f === 'read' && record.outcome === 'open') checkUnsuccessfulRead(context, record);
       }
       checkFinalMetadata(context);
       checkGarbage(context);

@@ -9,6 +9,7 @@ import {
   overlayBytes,
   zeroBytes,
   type AppliedMutation,
+  type BarkfsOptions,
   type Bytes,
   type ChunkHandle,
   type ChunkOrigin,
@@ -131,6 +132,22 @@ export function addMutation(
     acknowledged: false,
     acknowledgedAtMicros: 0,
   });
+}
+
+/** Adds the part of a mutation in the block of `position`, right after the mutation, and returns it. */
+export function addBlockOf(
+  ledger: ChunkLedger,
+  mutation: LedgerMutation,
+  position: number,
+  { checksumBlockBytes }: BarkfsOptions,
+): LedgerMutation {
+  const blockStart = position - (position % checksumBlockBytes);
+  const offset = Math.max(mutation.offset, blockStart);
+  const data = mutation.data.slice(offset - mutation.offset, blockStart + checksumBlockBytes - mutation.offset);
+  // No serial number has this order, so `findMutation` still finds the whole mutation.
+  const part = { ...mutation, order: mutation.order + 0.5, offset, data };
+  ledger.mutations.splice(ledger.mutations.indexOf(mutation) + 1, 0, part);
+  return part;
 }
 
 export function acknowledge(ledger: ChunkLedger, mutation: LedgerMutation, nowMicros: Micros): void {

@@ -12,6 +12,7 @@ import { APPEND, DURABILITY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';
 import { evidenceOf, findMissingByte, mayShow } from './chunk-ledger.ts';
 import { promisedCopies, requiredCopies } from './excuses.ts';
+import { hasAllBlocks } from './lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, serverStateOf } from './observer-context.ts';
 import { findDurableReplica, isIntact, readDurableReplica, readReplica, type ReplicaWithData } from './replica-view.ts';
@@ -56,6 +57,9 @@ export function checkFenceKeepsReplicas(
 ): void {
   const least = promisedCopies(context.options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
+  // Faults have hit all promised copies and destroyed a block, so the chunk cannot get good replicas any more.
+  if (requiredCopies(context.view, context.options, chunk) <= 0 && !hasAllBlocks(context.view, context.options, chunk))
+    return;
   context.report.violation(
     DURABILITY,
     `a fence leaves chunk ${chunk.handle} on at least ${least} disks`,
@@ -123,7 +127,7 @@ export function checkReplicasAgree(context: ObserverContext, handle: ChunkHandle
   }
 }
 
-/** Checks that a version starts with identical replicas, which strict reads rely on. */
+/** Checks that a settled version starts with identical replicas, which strict reads rely on. */
 export function checkIdenticalReplicas(
   { view, report }: ObserverContext,
   { handle, members }: ChunkLedger,

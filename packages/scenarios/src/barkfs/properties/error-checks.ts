@@ -79,7 +79,7 @@ function firstPieceOf({ options: { chunkBytes } }: ObserverContext, operation: F
   return dataOf(operation).slice(0, chunkBytes - (operation.f === 'write' ? operation.offset % chunkBytes : 0));
 }
 
-function hasTimedOut(
+export function hasTimedOut(
   { options, cancelsOperations, hasBoundedDrift }: ObserverContext,
   record: OperationRecord,
 ): boolean {

@@ -10,6 +10,7 @@ import type {
 import type { OperationRecord } from '@barksim/authoring/protocols';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { findMutation, mutationOrder } from './chunk-ledger.ts';
+import { checkUnsuccessfulRead } from './corrupt-read-checks.ts';
 import { checkError, dataOf } from './error-checks.ts';
 import { possibleFiles, dropExpiredNames } from './file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
@@ -27,6 +28,7 @@ export function checkHistory(context: ObserverContext): void {
     addNamespaceOperation(state.namespace, record);
     if (record.outcome !== 'ok') {
       checkError(context, record);
+      if (record.operation.f === 'read' && record.outcome === 'failed') checkUnsuccessfulRead(context, record);
       continue;
     }
     const operation = record.operation as FileOperation;

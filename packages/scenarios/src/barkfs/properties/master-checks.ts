@@ -222,5 +222,6 @@ function onVersionGranted(
   checkFenceKeepsReplicas(context, chunk, servers);
   checkDurability(context, handle);
   checkReplicasAgree(context, handle);
-  if (options.consistency === 'strict') checkIdenticalReplicas(context, ledger, version);
+  if (options.consistency === 'strict' && chunk.settledVersion === version)
+    checkIdenticalReplicas(context, ledger, version);
 }

@@ -54,7 +54,7 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       recordGrant(context, from, to, message);
       break;
     case 'clone-chunk':
-      checkParticipants(context, message.handle, [message.source], 'cloned');
+      checkParticipants(context, message.handle, message.sources, 'cloned');
       checkCloneOrder(context, from, to, message);
       break;
     case 'read-reply':

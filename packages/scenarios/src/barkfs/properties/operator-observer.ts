@@ -1,11 +1,15 @@
 /** Checks what an operator is told: that a master is replaced, that a server is verified, and the contents of reports. */
 import {
+  corruptOnAll,
+  isCorrupt,
   takeCheckpoint,
   isHiddenPath,
   type BarkfsMessage,
   type BarkfsOptions,
+  type ChunkMetadata,
   type ChunkServerState,
   type ClientOperation,
+  type KnownReplica,
   type MasterState,
   type ReportSubject,
   type VerifyResult,
@@ -105,18 +109,25 @@ function trueReport(leader: MasterState, subject: ReportSubject): unknown {
 
 /** Goes by the replicas that the leader knows of, because its knowledge lags behind the disks. */
 function damagedFiles({ machine, leading }: MasterState): unknown[] {
-  const copiesOf = (handle: number, version: number): number =>
-    leading!.coordination.get(handle)?.replicas.filter((known) => !known.corrupt && known.version >= version).length ??
-    0;
+  const replicasOf = (handle: number, version: number): KnownReplica[] =>
+    leading!.coordination.get(handle)?.replicas.filter((known) => known.version >= version) ?? [];
+  const isLost = ({ handle, version, settledVersion, isLeased }: ChunkMetadata): boolean => {
+    const fenced = isLeased ? [] : replicasOf(handle, version);
+    const replicas = replicasOf(handle, 0).filter(
+      (known) => known.version >= settledVersion || fenced.some((other) => other.digest === known.digest),
+    );
+    return replicas.length === 0 || corruptOnAll(replicas).length > 0;
+  };
+  const isDegraded = ({ handle, version, replicationGoal }: ChunkMetadata): boolean =>
+    replicasOf(handle, version).filter((known) => !isCorrupt(known)).length < replicationGoal;
   return Array.from(machine.namespace).flatMap(([path, entry]) => {
     if (entry.kind !== 'file' || isHiddenPath(path)) return [];
     const stored = machine.files.get(entry.fileId)!.chunks.flatMap((handle) => {
       const chunk = machine.chunks.get(machine.chunks.get(handle)!.origin?.source ?? handle);
       return chunk !== undefined && chunk.version > 0 ? [chunk] : [];
     });
-    if (stored.some((chunk) => copiesOf(chunk.handle, chunk.settledVersion) === 0)) return [{ path, damage: 'lost' }];
-    const isDegraded = stored.some((chunk) => copiesOf(chunk.handle, chunk.version) < chunk.replicationGoal);
-    return isDegraded ? [{ path, damage: 'degraded' }] : [];
+    if (stored.some(isLost)) return [{ path, damage: 'lost' }];
+    return stored.some(isDegraded) ? [{ path, damage: 'degraded' }] : [];
   });
 }
 
@@ -183,8 +194,8 @@ function mayBeDelayed(view: WorldView, server: NodeId): boolean {
 
 function unnoticedCorruption({ view, options }: Context, server: NodeId): number[] {
   const { replicas }: ChunkServerState = view.stateOf(server);
-  return Array.from(replicas.values()).flatMap(({ handle, corrupt }) => {
-    const stored = corrupt ? undefined : readReplica(view, server, handle);
+  return Array.from(replicas.values()).flatMap((replica) => {
+    const stored = isCorrupt(replica) ? undefined : readReplica(view, server, replica.handle);
     return stored === undefined || isIntact(stored, options) ? [] : [digest([stored.file, stored.data])];
   });
 }

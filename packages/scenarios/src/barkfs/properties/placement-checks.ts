@@ -10,6 +10,7 @@ import {
 } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
+import { mayHaveCorruptReplicas } from './excuses.ts';
 import { chunkOf, serverStateOf, type ObserverContext } from './observer-context.ts';
 import { CLONE_LIMITS, PLACEMENT } from './property-names.ts';
 
@@ -37,7 +38,9 @@ export function checkRoundServers(context: ObserverContext, { handle, version, s
       `it is placed on ${servers.map((server) => view.nameOf(server)).join(', ')}`,
       servers,
     );
-  if (new Set(servers).size < servers.length || servers.length > chunk.replicationGoal) {
+  // Corrupt replicas take part in fences in addition.
+  const good = chunk.version === 0 ? servers : servers.filter((server) => !mayHaveCorruptReplicas(view, server));
+  if (new Set(servers).size < servers.length || good.length > chunk.replicationGoal) {
     violation(`chunk ${handle} is on at most ${chunk.replicationGoal} distinct servers`);
   }
   const isSettled =
@@ -58,7 +61,7 @@ export function checkCloneOrder(
   if (!state.cloneOrders.has(key)) state.cloneOrders.set(key, view.nowMicros);
   const { leading }: MasterState = view.stateOf(master);
   const clones = Array.from(leading?.coordination.values() ?? []).flatMap(({ clone }) => clone ?? []);
-  const servers = clones.flatMap((clone) => [clone.source, clone.target]);
+  const servers = clones.flatMap((clone) => [...new Set([...clone.sources, clone.target])]);
   const busiest = Math.max(...servers.map((server) => servers.filter((other) => other === server).length));
   if (clones.length <= options.maxClones && busiest <= options.maxClonesPerServer) return;
   report.violation(

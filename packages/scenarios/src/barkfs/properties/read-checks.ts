@@ -11,12 +11,21 @@ import type { Bytes, FileId, FileOperation, ReadPiece, ReadResult, StatResult } 
 import type { Micros } from '@barksim/authoring';
 import { payloadText, type OperationRecord, type Reporter } from '@barksim/authoring/protocols';
 import { checkAcknowledgedMutation } from './durability-checks.ts';
+import { requiredCopies } from './excuses.ts';
 import { READ_CONTENTS } from './property-names.ts';
 import type { LedgerMutation } from './chunk-ledger.ts';
-import { acknowledge, byteOf, evidenceOf, findStaleByte, mutationOrder, type ChunkLedger } from './chunk-ledger.ts';
+import {
+  acknowledge,
+  addBlockOf,
+  byteOf,
+  evidenceOf,
+  findStaleByte,
+  mutationOrder,
+  type ChunkLedger,
+} from './chunk-ledger.ts';
 import { oldestLocationMicros, possibleFiles } from './file-names.ts';
 import { isHidden } from './namespace-model.ts';
-import { ledgerOf, type ObserverContext } from './observer-context.ts';
+import { chunkOf, ledgerOf, type ObserverContext } from './observer-context.ts';
 
 type ReadOperation = Extract<FileOperation, { f: 'read' }>;
 
@@ -71,9 +80,16 @@ function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, 
     const [first, ...others] = ledger.mutations.filter((mutation) => byteOf(mutation, offset + i) === data[i]);
     if (first === undefined || first.acknowledged) continue;
     if (others.some((other) => other.offset !== first.offset || other.data !== first.data)) continue;
-    acknowledge(ledger, first, context.view.nowMicros);
-    checkAcknowledgedMutation(context, ledger, first);
+    const seen = mayBeAssembled(context, ledger) ? addBlockOf(ledger, first, offset + i, context.options) : first;
+    acknowledge(ledger, seen, context.view.nowMicros);
+    checkAcknowledgedMutation(context, ledger, seen);
   }
+}
+
+/** Whether faults have hit all promised copies. A repair may then keep only some blocks of a failed write. */
+function mayBeAssembled(context: ObserverContext, { handle }: ChunkLedger): boolean {
+  const chunk = chunkOf(context, handle);
+  return chunk === undefined || requiredCopies(context.view, context.options, chunk) <= 0;
 }
 
 /** Checks that the status is of a file that had the path, and its time and size. */

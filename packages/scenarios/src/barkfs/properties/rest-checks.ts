@@ -1,5 +1,5 @@
 /** Checks a cluster that has had nothing to do for a while: it is silent, balanced, verified, and has cleaned up. */
-import { isReplicaCell, rackOf, REPLICA_LOG, type ChunkHandle } from '@barksim/barkfs-nodes/barkfs';
+import { isCorrupt, isReplicaCell, rackOf, REPLICA_LOG, type ChunkHandle } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { lacksChunkByFaults } from '../deadlines.ts';
 import { findLeadingMaster } from '../masters.ts';
@@ -61,7 +61,8 @@ function checkScrubbed(context: ObserverContext, server: NodeId, restMicros: Mic
   const { scrubbedAt } = watchedServer(context, server);
   const isSkipped = (handle: ChunkHandle): boolean => (scrubbedAt.get(handle) ?? 0) < view.nowMicros - restMicros;
   const missed = replicas.find(
-    ({ handle, corrupt }) => !corrupt && (isSkipped(handle) || !readIntactReplica(view, server, handle, options)),
+    (replica) =>
+      isSkipped(replica.handle) || (!isCorrupt(replica) && !readIntactReplica(view, server, replica.handle, options)),
   );
   if (missed === undefined) return;
   const seen = isSkipped(missed.handle)

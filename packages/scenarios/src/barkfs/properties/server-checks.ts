@@ -2,7 +2,7 @@
  * Checks chunk servers: one primary per chunk, the order of mutations, versions, and deletions. Adds mutations to the
  * ledger.
  */
-import type { AppliedMutation, ChunkHandle, ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
+import { isCorrupt, type AppliedMutation, type ChunkHandle, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import {
   APPEND,
@@ -233,7 +233,7 @@ function checkReplicas(
 ): void {
   for (const replica of state.replicas.values()) {
     const before = watched.versions.get(replica.handle);
-    if (replica.corrupt) {
+    if (isCorrupt(replica)) {
       if (!watched.corrupt.has(replica.handle)) checkCorruption(context, server, replica.handle);
       watched.corrupt.add(replica.handle);
       recordCorruption(context, server, replica.handle);

@@ -60,8 +60,7 @@ function checkOrder(context: ObserverContext, step: Step<ServerOrder>): void {
   if (message.type === 'adopt-version') {
     const replica = replicas.get(message.handle);
     // The reply waits for the disk.
-    if (replica?.version === message.version && !replica.corrupt)
-      watchedServer(context, server).owedAcks.add(message.handle);
+    if (replica?.version === message.version) watchedServer(context, server).owedAcks.add(message.handle);
   }
   if (message.type === 'grant-lease') {
     const lease = replicas.get(message.handle)?.lease;

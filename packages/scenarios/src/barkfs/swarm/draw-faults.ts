@@ -5,7 +5,7 @@
  * - `rollback-disk`, `sync-lies`, `misdirected-write` and `misdirected-read` are excluded. They can restore an old
  *   replica with correct checksums and the current version.
  * - Only chunk servers lose durable data. A master without its disk stays out of the cluster. Every chunk keeps a good
- *   replica.
+ *   replica, except in the runs of `scattered-rot.ts`.
  * - A single master has no torn or reordered writes, because its log has no other copy.
  * - `slow-service`, `lost-workers` and `restart-as` are excluded. Nodes have no capacity limit, and there is one
  *   version of each program.
@@ -206,8 +206,9 @@ function drawClockDrift(random: RandomStream, nodeCount: number): Fault[] {
 /**
  * Limits data loss to chunk servers, to fewer servers than a chunk has replicas, and never to the last good replica.
  */
-export function barkfsBudget(options: BarkfsOptions): FaultBudget {
+export function barkfsBudget(options: BarkfsOptions, mayDamageAllReplicas = false): FaultBudget {
   const { masters, chunkServers, replicationGoal } = options;
+  if (mayDamageAllReplicas) return { limits: [{ nodes: masters, mostDamaged: 0 }] };
   return {
     limits: [
       { nodes: chunkServers, mostDamaged: replicationGoal - 1 },

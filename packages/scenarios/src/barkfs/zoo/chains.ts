@@ -10,7 +10,9 @@ export const chainBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of GFS §5.2',
     expectedProperties: [LIVE_CHUNKS_KEPT],
     needs: ['bit-rot', 'a replay after the repair'],
-    chunkServerRules: { mayDelete: (replica, version, corrupt) => corrupt || replica.version <= version },
+    chunkServerRules: {
+      mayDelete: (replica, version, corruptAt) => corruptAt !== undefined || replica.version <= version,
+    },
   }),
   barkfsBug({
     id: 'CH2',

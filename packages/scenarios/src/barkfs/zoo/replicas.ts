@@ -40,8 +40,8 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
           const [first] = replicas;
           const session = first === undefined ? undefined : state.leading?.servers.get(first.server)?.session;
           if (first === undefined || session === undefined || replicas.length <= goal) continue;
-          const { server, version, corrupt } = first;
-          host.send(server, { type: 'delete-replica', session, term: state.currentTerm, handle, version, corrupt });
+          const { server, version } = first;
+          host.send(server, { type: 'delete-replica', session, term: state.currentTerm, handle, version });
         }
       },
     }),

@@ -49,7 +49,9 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     needs: ['crash or loss'],
     wrapMaster: (master) =>
       assumeSuccess(master, (order, { newestSentAt }) =>
-        order.type === 'clone-chunk' ? { ...order, type: 'chunk-cloned', sentAt: newestSentAt } : undefined,
+        order.type === 'clone-chunk'
+          ? { ...order, type: 'chunk-cloned', digest: 0, corruptBlocks: [], sentAt: newestSentAt }
+          : undefined,
       ),
   }),
   barkfsBug({
@@ -66,7 +68,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
         const known = Array.from(state.leading?.coordination.values() ?? []).flatMap(({ handle, replicas }) =>
           replicas
             .filter(({ server }) => server === from)
-            .map(({ version, corrupt }) => ({ handle, version, corrupt })),
+            .map(({ version, digest, corruptBlocks }) => ({ handle, version, digest, corruptBlocks })),
         );
         const reported = new Set(message.replicas.map(({ handle }: ReplicaReport) => handle));
         const others = known.filter(({ handle }) => !reported.has(handle));

@@ -56,12 +56,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
         chunkServer.onMessage(state, message, from, host);
         if (message.type !== 'adopt-version' || message.origin === undefined) return;
         const { source: handle, version } = message.origin;
-        chunkServer.onMessage(
-          state,
-          { ...message, type: 'delete-replica', handle, version, corrupt: false },
-          from,
-          host,
-        );
+        chunkServer.onMessage(state, { ...message, type: 'delete-replica', handle, version }, from, host);
       },
     }),
   }),

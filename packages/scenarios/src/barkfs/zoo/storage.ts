@@ -1,12 +1,14 @@
 /** Known bugs in how chunk servers store replicas, and in how they recover them. */
-import { REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes/barkfs';
+import { isCorrupt, REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes/barkfs';
 import { withWrappedHost } from '@barksim/authoring/protocols';
 import type { ChunkServerProgram } from '../programs.ts';
 import {
   APPEND,
   COMES_TO_REST,
   DURABILITY,
+  INTACT_BLOCKS_READ,
   INTEGRITY,
+  LOST_READS_FAIL,
   NO_STALE_PARTICIPATION,
   READ_CONTENTS,
   REPLICA_ORDER,
@@ -70,7 +72,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     source: 'HDFS-7065',
     expectedProperties: [VERSION_MONOTONIC],
     needs: ['delay or duplication'],
-    chunkServerRules: { mayAdopt: (replica) => !replica.corrupt },
+    chunkServerRules: { mayAdopt: () => true },
   }),
   barkfsBug({
     id: 'S5',
@@ -87,7 +89,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [REPLICA_ORDER, DURABILITY, REPLICAS_EQUAL, APPEND, REPLICATION_RESTORED],
     needs: ['delay or duplication'],
     chunkServerRules: {
-      acceptsMutation: (replica, mutation) => mutation.version === replica.version && !replica.corrupt,
+      acceptsMutation: (replica, mutation) => mutation.version === replica.version && !isCorrupt(replica),
     },
   }),
   barkfsBug({
@@ -142,6 +144,27 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [SIZE_LIMITS],
     needs: [],
     chunkServerRules: { recordFits: (replica, _record, { chunkBytes }) => replica.length < chunkBytes },
+  }),
+  barkfsBug({
+    id: 'S8',
+    summary: 'one corrupt block makes a chunk server give up its whole replica',
+    source: 'an earlier version of BarkFS',
+    expectedProperties: [INTACT_BLOCKS_READ, REPLICATION_RESTORED],
+    needs: ['bit-rot in all replicas'],
+    chunkServerRules: { corruptBlocksWith: ({ checksums }) => Array.from(checksums.keys()) },
+  }),
+  barkfsBug({
+    id: 'S9',
+    summary: 'a client retries the read of a lost block until its time is over',
+    source: 'an earlier version of BarkFS',
+    expectedProperties: [LOST_READS_FAIL],
+    needs: ['bit-rot in all replicas'],
+    wrapFileClient: (client) => ({
+      ...client,
+      onMessage(state, message, from, host) {
+        client.onMessage(state, message.type === 'chunk-found' ? { ...message, lostBlocks: [] } : message, from, host);
+      },
+    }),
   }),
 ];
 

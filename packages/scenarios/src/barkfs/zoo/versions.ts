@@ -1,4 +1,5 @@
 /** Known bugs in how the master raises versions, and recognizes stale replicas. */
+import { isCorrupt } from '@barksim/barkfs-nodes/barkfs';
 import {
   APPEND,
   CORE_CONVERGES,
@@ -41,7 +42,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of GFS §4.5',
     expectedProperties: [NO_STALE_PARTICIPATION, REPLICAS_EQUAL, DURABILITY, REPLICATION_RESTORED, USABLE_AGAIN],
     needs: ['crash or partition'],
-    masterRules: { replicaIsCurrent: (replica, chunk) => !replica.corrupt && chunk.version > 0 },
+    masterRules: { replicaIsCurrent: (replica, chunk) => !isCorrupt(replica) && chunk.version > 0 },
   }),
   barkfsBug({
     id: 'V4',
@@ -51,7 +52,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
     needs: ['crash or partition'],
     masterRules: {
       replicaIsCurrent: (replica, chunk) =>
-        !replica.corrupt && chunk.version > 0 && replica.version >= chunk.version - 1,
+        !isCorrupt(replica) && chunk.version > 0 && replica.version >= chunk.version - 1,
     },
   }),
   barkfsBug({
@@ -68,7 +69,9 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of GFS §3.1: no fencing token',
     expectedProperties: [REPLICA_ORDER, REPLICAS_EQUAL, APPEND, INTEGRITY, DURABILITY],
     needs: ['partition or delay'],
-    chunkServerRules: { acceptsMutation: (replica, mutation) => mutation.serial > replica.serial && !replica.corrupt },
+    chunkServerRules: {
+      acceptsMutation: (replica, mutation) => mutation.serial > replica.serial && !isCorrupt(replica),
+    },
   }),
   barkfsBug({
     id: 'B49',

@@ -1,0 +1,72 @@
+/**
+ * Checks reads of chunks with corrupt replicas. A read succeeds if each of its blocks is intact on some replica, and
+ * fails without a long wait otherwise. The disks tell which blocks are intact, and not the servers.
+ */
+import { corruptOnAll, isCorrupt, readableChunk, type FileOperation } from '@barksim/barkfs-nodes/barkfs';
+import { formatMicros, SECOND } from '@barksim/authoring';
+import type { OperationRecord } from '@barksim/authoring/protocols';
+import { hasTimedOut } from './error-checks.ts';
+import { mayHaveCorruptReplicas, mayHideBlocks } from './excuses.ts';
+import { possibleFiles } from './file-names.ts';
+import { inspectReplicas } from './lost-blocks.ts';
+import type { ObserverContext } from './observer-context.ts';
+import { INTACT_BLOCKS_READ, LOST_READS_FAIL } from './property-names.ts';
+
+/** Enough time for an election, for the reports of the chunk servers, and for a clone that fails and is tried again. */
+const BOUND_MICROS = 4 * SECOND;
+
+/** `intact`: no replica is corrupt. `scattered`: some are, but each block of the read is intact on one. */
+type Condition = 'intact' | 'scattered' | 'lost' | 'unknown';
+
+/** Called for a read that has ended with an error, or is still in progress at the end of the run. */
+export function checkUnsuccessfulRead(context: ObserverContext, record: OperationRecord): void {
+  const { view, options, quietFromMicros, report } = context;
+  const { client, operation, outcome, result, invokedAtMicros } = record;
+  const isRefused = result === 'EIO' && !hasTimedOut(context, record);
+  const isLate =
+    view.nowMicros - Math.max(invokedAtMicros, quietFromMicros ?? Infinity) > BOUND_MICROS &&
+    options.chunkServers.every((server) => view.isUp(server));
+  if (!isRefused && !isLate) return;
+  const condition = conditionOf(context, record);
+  const read = `a read of ${operation.length} bytes at ${operation.offset} of ${operation.path}`;
+  const end = outcome === 'open' ? 'still waits' : `got ${result}`;
+  const seen = `${view.nameOf(client)} ${end} after ${formatMicros(view.nowMicros - invokedAtMicros)}`;
+  const isWrong = isLate ? condition === 'scattered' : condition !== 'lost' && !mayHaveHealed(context);
+  if (isWrong && condition !== 'unknown') {
+    const expected = `${read} succeeds, because each of its blocks is intact on some replica`;
+    report.violation(INTACT_BLOCKS_READ, expected, seen, [client]);
+  } else if (condition === 'lost' && isLate) {
+    const expected = `${read} fails within ${formatMicros(BOUND_MICROS)}, because one of its blocks is corrupt on all replicas`;
+    report.violation(LOST_READS_FAIL, expected, seen, [client]);
+  }
+}
+
+/** A restarted server writes the changes in its log again. This may restore a block that it has reported as corrupt. */
+function mayHaveHealed({ view, options }: ObserverContext): boolean {
+  return options.chunkServers.some((server) => view.bootCountOf(server) > 1 && mayHaveCorruptReplicas(view, server));
+}
+
+/** Includes the replicas on servers that are down, because these may return. */
+function conditionOf({ view, options, state }: ObserverContext, record: OperationRecord): Condition {
+  const { chunkBytes, checksumBlockBytes, chunkServers } = options;
+  const { offset, length }: Extract<FileOperation, { f: 'read' }> = record.operation;
+  const [name, ...otherNames] = possibleFiles(state.fileNames, record, options);
+  const file = name && state.metadata.files.get(name.fileId);
+  if (file === undefined || otherNames.length > 0) return 'unknown';
+  if (chunkServers.some((server) => mayHideBlocks(view, server))) return 'unknown';
+  let condition: Condition = 'intact';
+  for (const [index, handle] of file.chunks.entries()) {
+    const [from, to] = [Math.max(0, offset - index * chunkBytes), offset + length - index * chunkBytes];
+    if (from >= Math.min(to, chunkBytes)) continue;
+    const chunk = readableChunk(state.metadata, handle);
+    // A truncated chunk is read from a copy, which needs all blocks of its source.
+    if (chunk.origin !== null) return 'unknown';
+    if (chunk.version === 0) continue;
+    const replicas = inspectReplicas(view, options, chunk, chunkServers);
+    const isRead = (block: number): boolean =>
+      block * checksumBlockBytes < to && from < (block + 1) * checksumBlockBytes;
+    if (replicas.length === 0 || corruptOnAll(replicas).some(isRead)) return 'lost';
+    if (replicas.some(isCorrupt)) condition = 'scattered';
+  }
+  return condition;
+}

@@ -1,0 +1,50 @@
+/**
+ * Runs in which bits flip in all replicas of a chunk. Usually each block stays intact on some replica, and sometimes
+ * one is lost. The other runs always leave a good replica.
+ */
+import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
+import { findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
+import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
+import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
+import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
+import { QUIET_FROM_MICROS } from './draw-settings.ts';
+
+/** Probability of such a run, in parts per million. */
+export const SCATTERED_ROT_PPM = 120_000;
+
+export const SCATTERED_ROT_COVERAGE: readonly string[] = [
+  'barkfs/read-assembled',
+  'barkfs/replica-assembled',
+  'barkfs/remains-settled',
+  'barkfs/lost-read-refused',
+];
+
+/**
+ * The workload removes no chunks. Faults can so name the first ones, and a lost one still explains errors at the end.
+ */
+const LAST_HANDLE = 8;
+
+/** Changes a drawn plan. Drops its other faults of disks, which would destroy whole replicas. */
+export function withScatteredRot(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
+  const reading = changeWorkloads(plan.settings, {
+    weights: { ...DEFAULT_WEIGHTS, read: 16, delete: 0, rename: 0, truncate: 0, snapshot: random.pick([0, 0, 1]) },
+    pauseMaxMicros: 60 * MILLISECOND,
+  });
+  const { chunkServers } = clusterOptions(reading);
+  const faults = plan.faults.filter((fault) => {
+    const { family, damagesDurable } = findFaultDefinition(fault.kind)!;
+    return family !== 'disks' && damagesDurable?.(fault) !== true;
+  });
+  for (let count = random.int(2, 5); count > 0; count -= 1) {
+    const filePrefix = `${REPLICA_FILE_PREFIX}${random.int(1, LAST_HANDLE)}/`;
+    const from = random.int(2 * SECOND, QUIET_FROM_MICROS - SECOND);
+    // With the longer time, the repair of one replica is in progress when the next one is hit.
+    const until = from + random.pick([1, 300]) * MILLISECOND;
+    const nodes = random.pick([chunkServers, [...chunkServers, ...chunkServers]]);
+    faults.push(...nodes.map((node): Fault => ({ kind: 'bit-rot', node, filePrefix, at: random.int(from, until) })));
+  }
+  return {
+    settings: { ...reading, mayDamageAllReplicas: true },
+    faults: faults.sort((left, right) => left.at - right.at),
+  };
+}

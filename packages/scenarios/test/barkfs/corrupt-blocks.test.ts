@@ -1,0 +1,116 @@
+/** One chunk of four blocks on three chunk servers, with chosen blocks corrupt. */
+import type { BarkfsOptions, ClientOperation } from '@barksim/barkfs-nodes/barkfs';
+import { MILLISECOND, SECOND, type Fault, type OperationRecord } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
+import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
+import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
+import { perform, results, runScripts, wait } from './script-runs.ts';
+
+const BLOCK_BYTES = 64;
+const DATA = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(BLOCK_BYTES)).join('');
+const SERVERS = [1, 2, 3];
+const ROT_MICROS = 1_500 * MILLISECOND;
+
+const read = (offset = 0, length = DATA.length): ScriptStep => perform({ f: 'read', path: '/a', offset, length });
+const verify = (server: number): ScriptStep => perform({ f: 'verify', server, isStart: true });
+const report = perform({ f: 'report', subject: 'damaged-files' });
+const durationOf = (record: OperationRecord): number => record.returnedAtMicros - record.invokedAtMicros;
+
+describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads', (consistency) => {
+  /**
+   * Returns the operations of `steps`, which start once the blocks are corrupt. `blocks` has a list for each server.
+   */
+  function run(blocks: number[][], steps: ScriptStep[], faults: Fault[] = [], bugId = ''): readonly OperationRecord[] {
+    const bug = barkfsZoo.find(({ id }) => id === bugId);
+    const programs = makeBarkfsPrograms({
+      ...bug,
+      wrapChunkServer: (server) => ({
+        ...server,
+        onTimer(state, timer, host) {
+          const sinceMicros = host.clock.monotonic() - ROT_MICROS;
+          if (timer.type === 'tick' && sinceMicros >= 0 && sinceMicros < state.options.heartbeatMicros) {
+            for (const block of blocks[SERVERS.indexOf(host.id)] ?? [])
+              host.disk.file(state.replicas.get(1)!.file).write(block * BLOCK_BYTES, new Uint8Array(1));
+          }
+          server.onTimer(state, timer, host);
+        },
+      }),
+    });
+    // These faults hit no file. They tell the properties that the disks are faulty.
+    const rot = SERVERS.map((node): Fault => ({ kind: 'bit-rot', node, filePrefix: 'none', at: ROT_MICROS }));
+    const store: ClientOperation[] = [
+      { f: 'create', path: '/a' },
+      { f: 'write', path: '/a', offset: 0, data: DATA },
+    ];
+    const outcome = runScripts({
+      scripts: [[...store.map(perform), { do: 'wait-until', micros: 2 * SECOND }, ...steps]],
+      programs,
+      faults: [...rot, ...faults],
+      settings: { chunkServerCount: SERVERS.length, options: { consistency, scrubMicros: 60 * SECOND } },
+      durationMicros: 7 * SECOND,
+    });
+    expect(outcome.report.violations[0]?.property).toBe(bug?.expectedProperties[0]);
+    return outcome.operations[0]?.slice(store.length) ?? [];
+  }
+
+  const ONE_COPY_OF_EACH = [
+    [0, 1],
+    [1, 2],
+    [0, 2],
+  ];
+
+  it('a chunk is read and repaired if each block is intact on one replica', () => {
+    const operations = run(ONE_COPY_OF_EACH, [read(), ...SERVERS.map(verify), wait(2 * SECOND), report, read()]);
+    expect(operations[0]!.result).toMatchObject({ data: DATA });
+    expect(results(operations).slice(-2)).toMatchObject([{ report: [] }, { data: DATA }]);
+  });
+
+  it('barkfs/intact-blocks-read is violated if one block condemns its replica', () => {
+    const [operation] = run(ONE_COPY_OF_EACH, [read()], [], 'S8');
+    expect(operation?.outcome).not.toBe('ok');
+  });
+
+  it('the replica that is found corrupt first stays usable, although the others are fenced', () => {
+    const operations = run(ONE_COPY_OF_EACH, [verify(1), wait(2 * SECOND), report, read()]);
+    expect(results(operations).slice(1)).toMatchObject([{ report: [] }, { data: DATA }]);
+  });
+
+  it('only the reads of a lost block fail, and they fail at once', () => {
+    const write = perform({ f: 'write', path: '/a', offset: 0, data: 'woof' });
+    const stat = perform({ f: 'stat', path: '/a' });
+    const operations = run(
+      [[0, 3], [3], [1, 3]],
+      [read(), read(0, 3 * BLOCK_BYTES), stat, read(3 * BLOCK_BYTES, 1), write, report],
+    );
+    expect(results(operations)).toMatchObject([
+      'EIO',
+      { data: DATA.slice(0, 3 * BLOCK_BYTES) },
+      { size: DATA.length },
+      'EIO',
+      'EIO',
+      { report: [{ path: '/a', damage: 'lost' }] },
+    ]);
+    expect(Math.max(...operations.map(durationOf))).toBeLessThan(SECOND);
+  });
+
+  it('a read waits for a server that is down and has the block', () => {
+    const crash: Fault = { kind: 'crash', nodes: [3], at: 1_800 * MILLISECOND, until: 5 * SECOND };
+    const [operation] = run([[1], [1], [2]], [read()], [crash]);
+    expect(operation!.result).toMatchObject({ data: DATA });
+  });
+
+  it('a replica that has only missed a fence returns its block', () => {
+    const crash: Fault = { kind: 'crash', nodes: [3], at: 1_800 * MILLISECOND, until: 4 * SECOND };
+    const snapshot = perform({ f: 'snapshot', path: '/a', to: '/b' });
+    const operations = run([[1], [1], []], [snapshot, read()], [crash]);
+    expect(operations[1]!.result).toMatchObject({ data: DATA });
+  });
+
+  it('a read fails at once if all disks with the chunk were replaced', () => {
+    const wipe: Fault = { kind: 'crash-and-wipe', nodes: SERVERS, at: 1_700 * MILLISECOND, until: 1_800 * MILLISECOND };
+    const [operation] = run([], [read()], [wipe]);
+    expect(operation!.result).toBe('EIO');
+    expect(durationOf(operation!)).toBeLessThan(SECOND);
+  });
+});
