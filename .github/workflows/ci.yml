@@ -15,12 +15,14 @@ concurrency:
 jobs:
   checks:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      # For MongoDB and the editor.
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
 
   # The two commands of the README, with Node.js and npm alone. Tests skip the servers that a system lacks.

@@ -15,8 +15,6 @@
  *
  * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
  *
- * `.ci/run` follows only the README, and `npm run test:long -- guides` follows all.
- *
  * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
 import { spawn, spawnSync } from 'node:child_process';
