@@ -690,6 +690,9 @@ importers:
       mqtt:
         specifier: 5.17.0
         version: 5.17.0
+      ws:
+        specifier: 8.23.3
+        version: 8.23.3
 
   packages/sim-core:
     dependencies:

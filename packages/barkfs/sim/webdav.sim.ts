@@ -5,9 +5,9 @@ import { treeModel } from './tree-model.ts';
 
 /** Takes the bundle of barksim. `tsconfig.json` leads to its sources, which load more slowly at each boot. */
 const BUNDLES = Object.fromEntries(
-  ['barkfs', 'host', 'nodes', 'raft'].map((name) => [
-    `barksim/${name}`,
-    createRequire(import.meta.url).resolve(`barksim/${name}`),
+  ['barkfs/nodes', 'barksim', 'barksim/host', 'barksim/protocols', 'barksim/raft'].map((name) => [
+    name,
+    createRequire(import.meta.url).resolve(name),
   ]),
 );
 

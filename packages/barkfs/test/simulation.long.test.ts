@@ -1,16 +1,20 @@
 /** The real servers in simulated processes. */
 import { runSeed } from 'barksim';
 import { expect, test } from 'vitest';
+import { sized } from '../../../test-kit.ts';
 import webdav from '../sim/webdav.sim.ts';
 
-const seeds = (count: number): string[] => Array.from({ length: count }, (_, seed) => String(seed));
+const seeds = (count: number, first = 0): string[] => Array.from({ length: count }, (_, at) => String(first + at));
 
-test.each(seeds(20))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
+/** A seed takes seconds, so the search for a bug starts at one that has shown it. */
+const FIRST_SEEDS: Readonly<Record<string, number>> = { 'if-match-checks-first': 0, 'move-checks-first': 0 };
+
+test.each(seeds(sized(2, 20)))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
   expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
 });
 
 test.each(webdav.bugs.map(({ id }) => id))('the bug %s is found', async (bug) => {
-  for (const seed of seeds(100)) {
+  for (const seed of seeds(100, FIRST_SEEDS[bug])) {
     const { violations } = await runSeed(webdav, seed, { bug });
     if (violations.length > 0) return expect(violations).toMatchObject([{ property: 'linearizable' }]);
   }

@@ -21,7 +21,8 @@ test.for(scenarios.filter(({ name }) => NAMES.test(name)))('real nodes accept al
     const nodes = built.nodes.map((node, id) => {
       const refusalOf = messageFilterOf(cluster, roleOf(node.program), chunkBytes);
       const onMessage: AnyProgram['onMessage'] = (state, message, from, host) => {
-        if (from !== id) verdicts.add(refusalOf(message, from));
+        // In barkfs/restore, `backup` stands for a file that the operator copies.
+        if (from !== id && message.type !== 'backup') verdicts.add(refusalOf(message, from));
         node.program.onMessage(state, message, from, host);
       };
       return { ...node, program: { ...node.program, onMessage } };

@@ -7,6 +7,8 @@ import { findUnexercised, readOpenApi } from '../../src/recording/open-api.ts';
 import { readHar } from '../../src/recording/read-har.ts';
 import { entry, har } from '../support/har.ts';
 
+const UNMASKED = { mask: String, findVariable: () => undefined };
+
 const read = (text: string) => link(readHar(text, 'a.har', new URL('http://shop:4000')));
 const form = { 'content-type': 'application/x-www-form-urlencoded' };
 const made = (body: unknown) => entry('POST /orders', {}, { body });
@@ -105,7 +107,7 @@ describe('a HAR file', () => {
       ),
     );
     expect(exchanges.map(({ number }) => number)).toEqual([5]);
-    expect(explain(exchanges[0]!, { status: 401, headers: {}, body: '' }, new Map(), String)).toContain(
+    expect(explain(exchanges[0]!, { status: 401, headers: {}, body: '' }, new Map(), UNMASKED)).toContain(
       'Browsers remove',
     );
   });
@@ -134,5 +136,5 @@ it('a request exercises only the closest route of an OpenAPI document', () => {
 
 it('blames the rate limit for status 429, also if an earlier request has not replayed', () => {
   const [, second] = read(har([made({ id: 7 }), entry('GET /orders/7')]));
-  expect(explain(second!, { status: 429, headers: {}, body: '' }, new Map(), String)).toContain('raise the rate limit');
+  expect(explain(second!, { status: 429, headers: {}, body: '' }, new Map(), UNMASKED)).toContain('raise the rate limit');
 });
