@@ -21,4 +21,6 @@ const config: ViteUserConfig = defineConfig({
 export default config;
 
 /** For packages whose tests leave no global state behind. Their files share processes, and so loaded and compiled code. */
-export const inSharedProcesses: ViteUserConfig = mergeConfig(config, { test: { isolate: false } });
+export const inSharedProcesses: ViteUserConfig = mergeConfig(config, {
+  test: { isolate: false, restoreMocks: true, unstubEnvs: true },
+});

@@ -56,6 +56,7 @@ async function passesTests(node) {
   const { output, errorOutput, problem } = await runBounded(node, [VITEST, 'run', ...VERSION_TESTS], {
     timeout: RUN_TIMEOUT_MILLIS,
     cwd,
+    env: { ...process.env, BARKSIM_LONG_TESTS: '1' },
   });
   if (problem !== undefined) console.error(output + errorOutput);
   return problem === undefined;
@@ -88,7 +89,9 @@ for (const major of MAJORS) {
   }
   const lines = [...ran.output.trim().split('\n'), example.line];
   printed.push({ version: version.trim(), lines });
-  console.log(`Node.js ${version.trim()}: ${lines.length} runs${isCurrent ? '; `npm test` runs its tests' : ''}`);
+  console.log(
+    `Node.js ${version.trim()}: ${lines.length} runs${isCurrent ? '; `npm run test:long` runs its tests' : ''}`,
+  );
 }
 
 const differences = printed.length < 2 ? [] : compareLines(printed, MAX_SHOWN);

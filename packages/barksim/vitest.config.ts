@@ -1,7 +1,7 @@
 import { mergeConfig } from 'vitest/config';
-import shared from '../../vitest.shared.ts';
+import { inSharedProcesses } from '../../vitest.shared.ts';
 
 // `npm test` has just made the bundle.
 const globalSetup = process.env['BARKSIM_IS_BUILT'] === '1' ? [] : ['test/support/bundle.ts'];
 
-export default mergeConfig(shared, { test: { globalSetup } });
+export default mergeConfig(inSharedProcesses, { test: { globalSetup } });

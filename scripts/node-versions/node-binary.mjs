@@ -13,7 +13,7 @@ const VERSION_TIMEOUT_MILLIS = 20_000;
 /**
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ timeout: number, cwd?: string, shell?: boolean }} options
+ * @param {{ timeout: number, cwd?: string, env?: NodeJS.ProcessEnv, shell?: boolean }} options
  * @returns {Promise<{ output: string, errorOutput: string, problem: string | undefined }>} never rejects
  */
 export function runBounded(command, args, options) {

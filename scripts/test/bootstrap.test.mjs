@@ -268,7 +268,8 @@ describe('the test summary', () => {
 
 it('every package has tests that npm test runs', () => {
   for (const folder of packageFolders(WORKSPACE_ROOT)) {
-    expect(fs.existsSync(path.join(WORKSPACE_ROOT, folder, 'test')), `${folder}/test`).toBe(true);
+    const files = fs.readdirSync(path.join(WORKSPACE_ROOT, folder, 'test'), { recursive: true, encoding: 'utf8' });
+    expect(files.filter((file) => /(?<!\.long)\.test\.ts$/.test(file)).length, `${folder}/test`).toBeGreaterThan(0);
     expect(fs.readdirSync(path.join(WORKSPACE_ROOT, folder))).toContain('vitest.config.ts');
   }
 });

@@ -1,6 +1,7 @@
 /** Each kind of client asks one server, which is correct or has a bug. */
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../test-kit.ts';
 import type { TransactionStep } from '../src/clients/clients.ts';
 import type { ClientRequest } from '../src/clients/client-program.ts';
 import {
@@ -172,7 +173,7 @@ describe.each([
     checks: [uniqueResults(), uniqueResults('add')],
   },
 ])('$kind', ({ client, data, correct, wrong, checks }) => {
-  it.each(checks.map((check) => [check(() => undefined).propertyNames![0]!, check] as const))(
+  it.each(sampled(checks, 1).map((check) => [check(() => undefined).propertyNames![0]!, check] as const))(
     'accept a correct server, and find one that violates: %s',
     (name, property) => {
       expect(findViolation(client, data, correct, property)).toBeUndefined();

@@ -1,6 +1,7 @@
 import { ContractError, learnAndDraw, MILLISECOND, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import type { FaultChoice } from '../src/faults.ts';
 import { defineScenario, eventually, program, progress, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
@@ -16,7 +17,7 @@ function firstViolation(scenario: Scenario, bug?: string): RunReport | undefined
 }
 
 describe('a key-value store on one server', () => {
-  it('is linearizable, and serves its clients after all faults', () => {
+  it('is linearizable, and serves its clients after all faults', SLOW, () => {
     expect(firstViolation(storeScenario)?.violations).toBeUndefined();
   });
 

@@ -10,6 +10,7 @@ import {
   type Fault,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { drawSwarmFaults, type SwarmExceptions, type SwarmOptions } from '../src/swarm/draw-swarm-faults.ts';
 import { drawCalendar } from '../src/swarm/storm-calendar.ts';
 
@@ -41,7 +42,7 @@ const endOf = (fault: Fault): number =>
 const runs = Array.from({ length: SEEDS }, (_, seed) => draw(seed));
 
 describe("a swarm's faults", () => {
-  it('include valid faults of every kind, and all end in time', () => {
+  it('include valid faults of every kind, and all end in time', SLOW, () => {
     const drawn = new Set<string>();
     for (const fault of runs.flat()) {
       drawn.add(fault.kind);

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { problemsOf } from '../src/cluster/status.ts';
 import { runBarkfs, startCluster, until, type TestCluster } from './test-cluster.ts';
 
@@ -33,7 +34,7 @@ test('up continues without the damaged nodes, and names them', async () => {
   expect(logOf('m1')).toContain('this master has lost its disk');
 });
 
-test('a file without a good replica shows in the log and in the status, and can be moved', async () => {
+test('a file without a good replica shows in the log and in the status, and can be moved', SLOW, async () => {
   await cluster.client.put('/rotten', 'woof');
   const files = path.join(cluster.folder, 'cs2', 'disk', 'files');
   await until(() => {

@@ -24,6 +24,7 @@ import {
 } from '@barksim/sim-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 /* oxlint-disable no-restricted-imports -- test support has no entry */
+import { SLOW } from '../../../test-kit.ts';
 import { answerTo } from '../../debugger/test/support/debug-script.ts';
 import { Editor } from '../../debugger/test/support/editor.ts';
 import { EmulatedTerminal } from '../../debugger/test/support/emulated-terminal.ts';
@@ -363,7 +364,7 @@ it('draws requests in a diagram, and no handshakes', async () => {
 describe('the debugger', () => {
   const target = { scenario: scenarioOf(PROGRAMS), seed: '1' };
 
-  it('lists calls, steps between requests, and shows one with its body and its source', async () => {
+  it('lists calls, steps between requests, and shows one with its body and its source', SLOW, async () => {
     expect(await answerTo(target, 'calls pen')).toMatch(/^ {2}id .*\n {2}c3 .* customer -> shop +POST \/orders +201/);
     expect(await answerTo(target, 'next call')).toContain('c3  customer calls shop: POST /orders (');
     expect(await answerTo(target, 'goto end', 'previous call', 'call')).toMatch(/^c3 [^]*reply\n {2}\{\n {4}"id": 7,/);

@@ -14,7 +14,7 @@ import {
 } from '@barksim/course';
 import { transformSync } from 'oxc-transform';
 import { beforeEach, expect, it } from 'vitest';
-import { sampled, sized } from '../../../test-kit.ts';
+import { sampled, sized, SLOW } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, workingDirectory } from './support/spawn-barksim.ts';
 import { typeErrors } from './support/type-errors.ts';
@@ -59,7 +59,7 @@ const JUDGE = `
   console.log(JSON.stringify(judged));
 `;
 
-it('the files of all exercises have no type errors', () => {
+it('the files of all exercises have no type errors', SLOW, () => {
   for (const exercise of LADDER) {
     fs.mkdirSync(path.join(workingDirectory(), exercise.name));
     for (const file of exercisePrograms(exercise))
@@ -73,7 +73,7 @@ function compile(text: string): string {
   return transformSync('exercise.ts', text).code.replace(/(from ["']\.\/.*)\.ts(["'])/g, '$1.js$2');
 }
 
-it.each(sampled(LADDER, 3))('$name: the solution passes, and wrong solutions do not', (exercise) => {
+it.each(sampled(LADDER, 1))('$name: the solution passes, and wrong solutions do not', (exercise) => {
   const attempts = attemptsOf(exercise);
   for (const { name, text } of attempts) {
     const directory = path.join(workingDirectory(), 'attempts', name);

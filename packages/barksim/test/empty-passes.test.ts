@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { sampled, SLOW } from '../../../test-kit.ts';
 import type { SimulationOptions } from '../src/assert-holds.ts';
 import { keyValue } from '../src/entries/protocols.ts';
 import {
@@ -225,7 +226,7 @@ const EMPTY_PASSES: readonly Case[] = [
 ];
 
 describe('a scenario that tests too little', () => {
-  it.each(EMPTY_PASSES)('does not pass with %s', async (_what, scenario, rule, message) => {
+  it.each(sampled(EMPTY_PASSES, 5))('does not pass with %s', async (_what, scenario, rule, message) => {
     const verdict = await verdictOf(scenario);
     expect(verdict).toContain(rule.split(':')[0]);
     expect(verdict).toContain(message);
@@ -237,7 +238,7 @@ describe('a scenario that tests too little', () => {
     expect(await verdictOf(withServer('await new Promise(() => {});'))).toContain('its top-level await can never end');
   });
 
-  it('still reports other requests to a host if the rule is off for those to a missing agent', async () => {
+  it('still reports other requests to a host if the rule is off for those to a missing agent', SLOW, async () => {
     const disable = ['requests/succeed:server to server:8126'];
     const verdictWith = (text: string): Promise<string> =>
       verdictOf({ ...withServer(text + ask('http://localhost:8126/')), rules: { disable } });
@@ -377,7 +378,7 @@ describe('a check', () => {
     ['assert', () => assert(Number('1') === 2)],
     ['assert.deepEqual', () => assert.deepEqual({ paid: 1 }, { paid: 2 })],
     ['expect', () => expect({ paid: 1 }).toEqual({ paid: 2 })],
-  ])('is violated if %s throws', async (_name, rule) => {
+  ])('is violated if %s throws', SLOW, async (_name, rule) => {
     const report = /Violation rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
     expect(await verdictOf({ duration: '10s', checks: [eventually('rule', rule)] })).toMatch(report);
     expect(await verdictOf({ nodes: { ticks }, checks: [eventually('rule', rule)] })).toContain('seen AssertionError');

@@ -54,13 +54,17 @@ const SEARCHES = [
   ['lamport-mutex', 'ignores-ties', 13],
 ] as const;
 
-it.each(sampled(SEARCHES, 1))('an exhaustive search of %s finds %s after %i events', async (name, bug, events) => {
-  copyExample('protocols');
-  const result = parsed(await barksim(['explore', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
-  expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
-});
+it.each(sampled(SEARCHES, 1))(
+  'an exhaustive search of %s finds %s after %i events',
+  SLOW,
+  async (name, bug, events) => {
+    copyExample('protocols');
+    const result = parsed(await barksim(['explore', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
+    expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
+  },
+);
 
-it('an exhaustive search of two-phase commit ends', async () => {
+it('an exhaustive search of two-phase commit ends', SLOW, async () => {
   copyExample('protocols');
   expect(await barksim(['explore', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
 });

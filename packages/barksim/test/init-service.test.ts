@@ -29,7 +29,7 @@ async function init(expectedStatus: number): Promise<string> {
   return stdout.replaceAll(/\s+/g, ' ');
 }
 
-it('shows the error of a service that does not start, and writes only its scenario', async () => {
+it('shows the error of a service that does not start, and writes only its scenario', SLOW, async () => {
   writeService("console.error('no license'); try { process.exit(1); } catch (error) { console.error(error); }");
   const output = await init(4);
   expect(output).toContain('no license');
@@ -44,7 +44,7 @@ it('writes no example into a project that has code, but no service', async () =>
   expect(filesIn('.')).not.toContain('sim');
 });
 
-it('supplies the variables and the hosts that a service asks for, without its secrets', async () => {
+it('supplies the variables and the hosts that a service asks for, without its secrets', SLOW, async () => {
   writeService(`process.loadEnvFile();
     if (process.env.NODE_ENV === 'production') process.exit(1);
     if (!{ ...process.env }.BANK_KEY) throw new Error('BANK_KEY is required');
@@ -55,7 +55,7 @@ it('supplies the variables and the hosts that a service asks for, without its se
   expect(filesIn('sim/stubs')).toEqual(['api.bank.example.mjs']);
 });
 
-it('does not pass an edited scenario that does not start, even beside another one', async () => {
+it('does not pass an edited scenario that does not start, even beside another one', SLOW, async () => {
   writeService("throw new Error('no license');");
   await init(4);
   const text = read(SCENARIO).replace(/.*\n/, '');
@@ -74,7 +74,7 @@ it('passes a workload that only reads once the scenario declares that', SLOW, as
   await init(0);
 });
 
-it('makes up keys, folders and values that a service accepts', async () => {
+it('makes up keys, folders and values that a service accepts', SLOW, async () => {
   writeService(`const { env } = process;
     require('./config');
     require('node:fs').writeFileSync('logs/today.log', '');
@@ -100,12 +100,12 @@ it('migrates SQLite only on the simulated disk, even beside a client of PostgreS
   expect(filesIn('.')).not.toContain('data.db');
 });
 
-it('names a server that barksim lacks', async () => {
+it('names a server that barksim lacks', SLOW, async () => {
   writeService("require('node:net').connect(5672).on('error', () => {});");
   expect(await init(4)).toContain('needs RabbitMQ, which barksim cannot run');
 });
 
-it('finds the service of a workspace, and the source of a sibling that is not built', async () => {
+it('finds the service of a workspace, and the source of a sibling that is not built', SLOW, async () => {
   writeProject({
     'package.json': { workspaces: ['apps/*', 'packages/*'], scripts: { start: 'npm start -w apps/api' } },
     'apps/api/package.json': { dependencies: { shared: '*' }, scripts: { start: 'node server.js' } },
@@ -199,7 +199,7 @@ it('tests a service on MongoDB without a schema, and installs the server in its 
   expect(read('.github/workflows/barksim.yml')).toContain('-p ~/.barksim/mongodb mongodb');
 });
 
-it('makes up the secrets of Docker, and tells the service the port of its mail server', async () => {
+it('makes up the secrets of Docker, and tells the service the port of its mail server', SLOW, async () => {
   writeProject({
     'package.json': { dependencies: { nodemailer: '*' } },
     'server.js': `try { require('node:fs').readFileSync('/run/secrets/key'); } catch { process.exit(1); }
@@ -209,13 +209,13 @@ it('makes up the secrets of Docker, and tells the service the port of its mail s
   expect(read(SCENARIO)).toContain("SMTP_PORT: '1025'");
 });
 
-it('tries the build of a source that does not start', async () => {
+it('tries the build of a source that does not start', SLOW, async () => {
   writeService("require('made-by-the-build');");
   writeProject({ '.git/HEAD': '', 'build/package.json': {}, 'build/server.js': LISTEN });
   expect(await init(4)).toMatch(/listens on port 4000.*The scenario runs build\/server.js/);
 });
 
-it('tries the mode for tests if the reply of a stub stops the service', async () => {
+it('tries the mode for tests if the reply of a stub stops the service', SLOW, async () => {
   writeService(`if (process.env.NODE_ENV === 'test') { ${LISTEN} } else require('nodemailer');`);
   writeProject({ 'node_modules/nodemailer/index.js': "require('node:net').connect(80, 'accounts.example').end();" });
   expect(await init(4)).toContain('listens on port 4000');

@@ -46,7 +46,7 @@ describe('init', () => {
     expect(stdout).toMatch(/ node --test sim\/counter\.test\.js .*\n +pnpm exec barksim fuzz counter --bug /);
   });
 
-  it('writes JavaScript into a JavaScript project, with the same runs as in TypeScript', async () => {
+  it('writes JavaScript into a JavaScript project, with the same runs as in TypeScript', SLOW, async () => {
     const fingerprint = async (): Promise<string> => {
       await barksim(['init', '--example']);
       return parsed(await barksim(['run', 'counter', '--seed', '1', '--strict', '--json'])).fingerprint;
@@ -60,7 +60,7 @@ describe('init', () => {
     expect(filesIn('sim')).toEqual(['counter.sim.mjs', 'counter.test.js']);
   });
 
-  it('puts the test where the configuration of the test runner matches it', async () => {
+  it('puts the test where the configuration of the test runner matches it', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     fs.writeFileSync(at('vitest.config.mjs'), "export default { test: { include: ['src/*.spec.ts'] } };");
     installPackages();
@@ -85,7 +85,7 @@ describe('init', () => {
     expect(read('sim/counter.test.js')).toBe('mine');
   });
 
-  it('writes only a workflow in a project that has scenarios, and it is for those', async () => {
+  it('writes only a workflow in a project that has scenarios, and it is for those', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"}}');
     fs.mkdirSync(at('sim'));
     for (const name of ['raft', 'store'])
@@ -144,7 +144,7 @@ describe('the first test', () => {
     expect((await barksim(['init'])).stdout).toContain('src/barksim-counter.spec.js');
   });
 
-  it('is not said to run if the runner fails to list its files', async () => {
+  it('is not said to run if the runner fails to list its files', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"scripts":{"test":"vitest --config missing.js"}}');
     fs.mkdirSync(at('tests'));
     for (const name of ['setup.js', 'orders.test.js']) fs.writeFileSync(at(`tests/${name}`), '');

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { barksim, filesIn, workingDirectory, type Ended } from './support/spawn-barksim.ts';
 
 const BARKSIM = new URL('../bundle/index.js', import.meta.url).href;
@@ -25,7 +26,7 @@ const runScript = (text: string): Promise<Ended> => barksim([], { main: write('s
 const fuzz = (...options: string[]): Promise<Ended> => barksim(['fuzz', 'case', '--workers', '1', ...options]);
 
 describe('fuzz and assertHolds', () => {
-  it('both report state that leaks between runs, instead of the violation that it causes', async () => {
+  it('both report state that leaks between runs, instead of the violation that it causes', SLOW, async () => {
     writeScenario(`if (boots > 1) throw new Error('booted before'); node.after(boots, 'tick')`);
     const [campaign, test] = [await fuzz('--seeds', '1'), await runScript("await barksim.assertHolds('case');")];
     expect(campaign).toMatchObject({ status: 3, stderr: expect.stringMatching(/^Nondeterminism: /m) });
@@ -34,7 +35,7 @@ describe('fuzz and assertHolds', () => {
     expect(filesIn('.').filter((name) => name.endsWith('.small.json'))).toEqual([]);
   });
 
-  it('both refuse a call that only strict runs notice, and the printed command shows it again', async () => {
+  it('both refuse a call that only strict runs notice, and the printed command shows it again', SLOW, async () => {
     writeScenario('process.env.HOME');
     const [campaign, test] = [await fuzz('--seeds', '3'), await runScript("await barksim.assertHolds('case');")];
     expect(campaign.status).toBe(3);
@@ -44,7 +45,7 @@ describe('fuzz and assertHolds', () => {
   });
 });
 
-it('a strict run can use node:http2, although traps wrap the functions of Node.js', async () => {
+it('a strict run can use node:http2, although traps wrap the functions of Node.js', SLOW, async () => {
   fs.writeFileSync(path.join(workingDirectory(), 'server.mjs'), "import 'node:http2'; setTimeout(() => {}, 1);");
   const ended = await barksim(['run', 'server=server.mjs', '--strict', '--disable', 'process/takes-part']);
   expect(ended).toMatchObject({ status: 0, stderr: '' });
@@ -55,7 +56,7 @@ describe('barksim/jest', () => {
   const check = (argument: string): Promise<Ended> =>
     runScript(`import { assertHolds } from '${JEST}'; await assertHolds(${argument}, { seeds: 1, shrink: false });`);
 
-  it('runs a scenario file in a child process, and rejects with its report', async () => {
+  it('runs a scenario file in a child process, and rejects with its report', SLOW, async () => {
     writeScenario('');
     expect(await check("'case.sim.mjs'")).toMatchObject({ status: 0, stderr: '' });
     writeScenario("throw new Error('no boot')");
@@ -77,7 +78,7 @@ describe('a script', () => {
     expect(stderr).toMatch(/Error: the result of assertHolds was not awaited[^]*script\.mjs:2:/);
   });
 
-  it('can run a process after an await', async () => {
+  it('can run a process after an await', SLOW, async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'main.mjs'), 'await new Promise((end) => setTimeout(end, 5));');
     const { stdout } = await runScript(`
       const scenario = barksim.defineScenario({ name: 'one', faults: [], nodes: { main: barksim.nodeProcess('./main.mjs') } });

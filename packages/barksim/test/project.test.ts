@@ -88,7 +88,7 @@ describe("the user's scenarios", () => {
     expect(verify).toMatchObject({ seedsRun: 2, nondeterministic: [], error: null, verifiedSeeds: 2 });
   });
 
-  it('have TypeScript lines in their stack traces', async () => {
+  it('have TypeScript lines in their stack traces', SLOW, async () => {
     writeProject(withProperty('check'));
     const { status, stdout } = await barksim(['run', 'pair']);
     expect(status).toBe(1);
@@ -107,7 +107,7 @@ describe("the user's scenarios", () => {
     expect(parsed(await barksim(['list', '--json'])).scenarios[0]).toMatchObject({ name: 'renamed' });
   });
 
-  it('are listed before the built-in ones', async () => {
+  it('are listed before the built-in ones', SLOW, async () => {
     writeProject({ ...PAIR_PROJECT, 'src/other.sim.js': `exports.other = ${scenarioText('other')};` });
     const { stdout } = await barksim(['list']);
     expect(stdout).toMatch(
@@ -124,7 +124,7 @@ import { defineConfig } from 'barksim';
 export default defineConfig({ scenarios: 'simulations/*.ts', failures: 'found' });
 `;
 
-  it('applies in all directories below it', async () => {
+  it('applies in all directories below it', SLOW, async () => {
     const { 'sim/pair.sim.ts': scenario, ...files } = withProperty("() => 'never'");
     writeProject({ ...files, 'barksim.config.ts': CONFIG, 'simulations/pair.ts': scenario.replace('./g', '../sim/g') });
     fs.mkdirSync(path.join(workingDirectory(), 'lib/deep'));
@@ -133,7 +133,7 @@ export default defineConfig({ scenarios: 'simulations/*.ts', failures: 'found' }
     expect(await barksim(['replay', 'found/pair.seed-0.json'])).toMatchObject({ status: 1, stderr: '' });
   });
 
-  it('is not loaded for --help', async () => {
+  it('is not loaded for --help', SLOW, async () => {
     writeProject({ 'barksim.config.ts': 'throw new Error("loaded")' });
     expect((await barksim(['run', '--help'])).status).toBe(0);
     expect((await barksim(['list'])).status).toBe(2);
@@ -181,13 +181,13 @@ describe('a scenario file is refused', () => {
     expect(stderr.slice('barksim: '.length, -1)).toMatch(expected);
   });
 
-  it('but not if another file has the scenario', async () => {
+  it('but not if another file has the scenario', SLOW, async () => {
     writeProject({ 'sim/a.sim.ts': "import './missing';", ...PAIR_PROJECT });
     expect(await barksim(['run', 'pair'])).toMatchObject({ status: 0 });
     expect(await barksim(['list'])).toMatchObject({ status: 2, stderr: expect.stringContaining('sim/a.sim.ts') });
   });
 
-  it('if a path does not name one scenario', async () => {
+  it('if a path does not name one scenario', SLOW, async () => {
     writeProject({ 'sim/a.sim.ts': `export const a = ${scenarioText('a')}, b = ${scenarioText('b')};` });
     expect((await barksim(['run', 'sim/b.sim.ts'])).stderr).toBe('barksim: cannot load sim/b.sim.ts: no such file\n');
     expect((await barksim(['run', 'sim/a.sim.ts'])).stderr).toBe(

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { checkReplaceable, replaceFile } from '../src/record/saved-files.ts';
@@ -22,7 +23,7 @@ function sign(key: string): string {
 }
 
 describe('barksim record', () => {
-  it("saves decoded bodies, with the scenario's settings, and without the requests to a mock", async () => {
+  it("saves decoded bodies, with the scenario's settings, and without the requests to a mock", SLOW, async () => {
     const { status, stdout } = await record(`
       import http from 'node:http';
       const bank = http.createServer((request, response) => response.end('paid')).listen(0).unref();
@@ -47,7 +48,7 @@ describe('barksim record', () => {
     expect(status).toBe(0);
   });
 
-  it('says how to test a service whose writes only redirect', async () => {
+  it('says how to test a service whose writes only redirect', SLOW, async () => {
     const { stdout } = await record(`
       import { app } from './shop.mjs';
       app.post('/form', (request, response) => response.redirect('/logo'));
@@ -67,54 +68,62 @@ describe('barksim record', () => {
     expect(describeMail({ from: '', to: [], subject: '', text: '', html: '&#27;[2J' })).toContain('\\u001b[2J');
   });
 
-  it('masks private values and credentials that no reply has supplied, and keeps those of the scenario', async () => {
-    write('.env', 'BANK_API_KEY=key-of-the-developer');
-    const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
-    await record(
-      `await post('/echo', [process.env.BANK_API_KEY, process.env.CI_TOKEN, '${real}'], { 'x-api-key': 'made-by-the-test' });
+  it(
+    'masks private values and credentials that no reply has supplied, and keeps those of the scenario',
+    SLOW,
+    async () => {
+      write('.env', 'BANK_API_KEY=key-of-the-developer');
+      const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
+      await record(
+        `await post('/echo', [process.env.BANK_API_KEY, process.env.CI_TOKEN, '${real}'], { 'x-api-key': 'made-by-the-test' });
       await post('/login');
       const browser = { 'user-agent': 'Mozilla/5.0', cookie: 'other=of-another-site; session=issued-by-the-shop' };
       for (const token of ['${foreign}', '${own}']) await post('/echo', ['${posted}'], { ...browser, authorization: 'Bearer ' + token });`,
-      { env: { CI_TOKEN: 'token-of-the-shell' } },
-    );
-    const har = read('sim/service.har');
-    for (const secret of [
-      'key-of-the-developer',
-      'token-of-the-shell',
-      'made-by-the-test',
-      'of-another-site',
-      real,
-      foreign,
-      posted,
-    ])
-      expect(har).not.toContain(secret);
-    for (const kept of ['; session=issued-by-the-shop', own]) expect(har).toContain(kept);
-    const [{ request, response }] = readEntries();
-    expect(response.content.text).toBe(request.postData.text);
-  });
+        { env: { CI_TOKEN: 'token-of-the-shell' } },
+      );
+      const har = read('sim/service.har');
+      for (const secret of [
+        'key-of-the-developer',
+        'token-of-the-shell',
+        'made-by-the-test',
+        'of-another-site',
+        real,
+        foreign,
+        posted,
+      ])
+        expect(har).not.toContain(secret);
+      for (const kept of ['; session=issued-by-the-shop', own]) expect(har).toContain(kept);
+      const [{ request, response }] = readEntries();
+      expect(response.content.text).toBe(request.postData.text);
+    },
+  );
 
-  it("reaches no server of the user, even without barksim's variables, and then keeps the earlier recording", async () => {
-    const onConnection = vi.fn<(socket: net.Socket) => void>((socket) => socket.destroy());
-    const tcp = net.createServer(onConnection).listen(0);
-    const unix = net.createServer(onConnection).listen(path.join(workingDirectory(), 'docker.sock'));
-    await once(unix, 'listening');
-    const { port } = tcp.address() as net.AddressInfo;
-    replaceFile(path.join(workingDirectory(), 'sim/service.har'), '{\n  "log": 1\n}\n');
-    const earlier = read('sim/service.har');
-    write(
-      'reset.cjs',
-      `for (const to of [[${port}, '127.0.0.1'], ['docker.sock']]) require('net').connect(...to).on('error', () => console.log('no way'));`,
-    );
-    const { status, stdout } = await record(`
+  it(
+    "reaches no server of the user, even without barksim's variables, and then keeps the earlier recording",
+    SLOW,
+    async () => {
+      const onConnection = vi.fn<(socket: net.Socket) => void>((socket) => socket.destroy());
+      const tcp = net.createServer(onConnection).listen(0);
+      const unix = net.createServer(onConnection).listen(path.join(workingDirectory(), 'docker.sock'));
+      await once(unix, 'listening');
+      const { port } = tcp.address() as net.AddressInfo;
+      replaceFile(path.join(workingDirectory(), 'sim/service.har'), '{\n  "log": 1\n}\n');
+      const earlier = read('sim/service.har');
+      write(
+        'reset.cjs',
+        `for (const to of [[${port}, '127.0.0.1'], ['docker.sock']]) require('net').connect(...to).on('error', () => console.log('no way'));`,
+      );
+      const { status, stdout } = await record(`
       import { spawnSync } from 'node:child_process';
       for (const env of [process.env, {}, { LD_PRELOAD: process.env.LD_PRELOAD }])
         spawnSync(process.execPath, ['reset.cjs'], { env, stdio: 'inherit' });`);
-    for (const server of [tcp, unix]) server.close();
-    expect(stdout.match(/no way/g)).toHaveLength(6);
-    expect(onConnection).not.toHaveBeenCalled();
-    expect(stdout).toContain(`refused connections to port ${port}.`);
-    expect([status, read('sim/service.har')]).toEqual([4, earlier]);
-  });
+      for (const server of [tcp, unix]) server.close();
+      expect(stdout.match(/no way/g)).toHaveLength(6);
+      expect(onConnection).not.toHaveBeenCalled();
+      expect(stdout).toContain(`refused connections to port ${port}.`);
+      expect([status, read('sim/service.har')]).toEqual([4, earlier]);
+    },
+  );
 
   it.each([
     ['service.har', '{\n  "log": 1\n}\n'],

@@ -66,7 +66,7 @@ const firstRun = (scenario: Scenario) =>
   });
 
 describe('a recording', () => {
-  it('replays in its order, counts for the cache, and lists the routes that it lacks', async () => {
+  it('replays in its order, counts for the cache, and lists the routes that it lacks', SLOW, async () => {
     const { verdict, gaps, warnings, tested, inputs } = await firstRun(scenarios.healthy);
     expect([verdict, gaps, warnings]).toEqual(['pass', [], []]);
     const refused = Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused']);
@@ -76,7 +76,7 @@ describe('a recording', () => {
     expect(tested.unexercised).toEqual({ 'PATCH /orders/{id}': 1 });
   });
 
-  it('writes behind the login in runs with faults, although it logs out', async () => {
+  it('writes behind the login in runs with faults, although it logs out', SLOW, async () => {
     let outcomes = { ok: 0, refused: 0 };
     for (let seed = 0; seed < sized(3, 40); seed += 1) {
       const { verdict, tested } = await run(scenarios.healthy, seed);
@@ -86,7 +86,7 @@ describe('a recording', () => {
     expect(outcomes.ok).toBeGreaterThan(3 * outcomes.refused);
   });
 
-  it('names each request that does not replay, and still passes', async () => {
+  it('names each request that does not replay, and still passes', SLOW, async () => {
     const { verdict, gaps, warnings } = await firstRun(scenarios.flawed);
     expect([verdict, gaps]).toEqual(['pass', []]);
     expect(warnings).toMatchInlineSnapshot(`
@@ -105,7 +105,7 @@ describe('a recording', () => {
     expect([gaps, warnings]).toEqual([[], [expect.stringMatching(/^Request 2 gets status 401/)]]);
   });
 
-  it('warns of a server error for one of two simultaneous writes', async () => {
+  it('warns of a server error for one of two simultaneous writes', SLOW, async () => {
     const { plan } = await run(scenarios.exclusive, 0);
     const steps = plan.workload!.steps.map((step) => ({ ...step, client: 1 }));
     const calm = { ...plan, faults: [], workload: { ...plan.workload!, steps } };

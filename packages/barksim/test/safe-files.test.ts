@@ -4,6 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { RECORDING_FORMAT } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { inThisProcess } from './support/in-this-process.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, filesIn, inShell, parsed, workingDirectory } from './support/spawn-barksim.ts';
@@ -16,7 +17,7 @@ describe.each([
   ['a script', (script: string) => script, /unknown scenario .*--scenario/],
   ['programs', (script: string) => `programs/${script}`, /name them with --programs/],
 ])('a received file that names %s', (_what, nameOf, refusal) => {
-  it('runs nothing, with any command', async () => {
+  it('runs nothing, with any command', SLOW, async () => {
     const script = inDirectory('marker.cjs');
     write('marker.cjs', `require('node:fs').writeFileSync(${JSON.stringify(inDirectory('marker.txt'))}, '');`);
     const scenario = nameOf(script);
@@ -70,7 +71,7 @@ function contentOfPage(page: string): string {
 }
 
 describe('credentials', () => {
-  it('of processes are masked in every file and report, and the failure still replays', async () => {
+  it('of processes are masked in every file and report, and the failure still replays', SLOW, async () => {
     write(
       'server.mjs',
       `import fs from 'node:fs';
@@ -134,7 +135,7 @@ describe('credentials', () => {
     }
   });
 
-  it('in a cookie are masked also before it is set, and so are JSON Web Tokens', async () => {
+  it('in a cookie are masked also before it is set, and so are JSON Web Tokens', SLOW, async () => {
     write(
       'server.mjs',
       `import { createServer } from 'node:http';
@@ -163,7 +164,7 @@ describe('credentials', () => {
       expect(text.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0]).toBeUndefined();
   });
 
-  it('in the code of a scenario keep that code out of the page', async () => {
+  it('in the code of a scenario keep that code out of the page', SLOW, async () => {
     installPackages();
     write(
       'call.sim.mjs',

@@ -8,6 +8,7 @@ import { redisServer } from '@barksim/servers';
 import { callFromEventLoop, failureOf, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { Timeline, WorldSource } from '@barksim/sim-core/internal';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { defineScenario, nodeProcess, type ProcessOptions } from '../src/index.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
@@ -55,7 +56,7 @@ const STAY = 'setInterval(() => {}, 60_000);';
 const failsAfter = (millis: number): string => `setTimeout(() => { throw new Error('job7 is lost') }, ${millis});`;
 
 describe('an exit', () => {
-  it('is told with its line and the request that it cuts off, however many calls follow', async () => {
+  it('is told with its line and the request that it cuts off, however many calls follow', SLOW, async () => {
     const app = `import http from 'node:http';
       http.createServer(() => process.exit(0)).listen(80);`;
     const client = `for (let n = 0; n < 30; n += 1) await fetch('http://app/' + n).catch(() => {}); ${failsAfter(1)}`;
@@ -113,7 +114,7 @@ describe('an unhandled rejection', () => {
     expect(story).not.toContain('goes back to');
   });
 
-  it('names its request, and tells that call among many others', async () => {
+  it('names its request, and tells that call among many others', SLOW, async () => {
     const app = `import http from 'node:http'; ${query}
       http.createServer(async ({ url }, response) => { response.end(); if (url === '/audit') await query(); }).listen(80);`;
     const client = `import http from 'node:http';
@@ -135,7 +136,7 @@ describe('a lost connection', () => {
       line.includes('lost connection'),
     );
 
-  it('is told with its last call and its end, unless the process replaces it', async () => {
+  it('is told with its last call and its end, unless the process replaces it', SLOW, async () => {
     expect(await lossIn(subscriber('() => {}'), kill)).toMatch(
       /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. Until 8\.\d+s, app does not try to connect to redis again$/,
     );
@@ -164,7 +165,7 @@ describe('a lost connection', () => {
     expect(await lossIn(app, kill, { replica })).toBeUndefined();
   });
 
-  it('has the line of its last call in a large program', async () => {
+  it('has the line of its last call in a large program', SLOW, async () => {
     const app = `${USE_CLIENT} ${STAY} process.on('uncaughtException', () => {});
       const sleep = () => new Promise((resolve) => setTimeout(resolve, 1));
       await sleep();
@@ -216,7 +217,7 @@ describe('a file', () => {
     return (await storyOf({ app, client: client + failsAfter(1) })).join('\n');
   };
 
-  it('is told with the call that erases an identifier of the violation', async () => {
+  it('is told with the call that erases an identifier of the violation', SLOW, async () => {
     expect(await storyAfter('save/job7', 'save/job8')).toMatch(/write new \/save\/job7.*rename new to jobs/s);
   });
 

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { withStory } from '@barksim/debugger';
 import { failureOf, runSeed } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import { always, defineScenario, firstSeeds, program, runCampaign } from '../src/index.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
@@ -41,7 +42,7 @@ it('the story of a plain run in which nodes share an object points to --strict',
   expect(story!.lines).toMatchObject([{ text: expect.stringContaining('share an object: run with --strict') }]);
 });
 
-it('view says in one line why it cannot repeat a run in which nodes share an object', async () => {
+it('view says in one line why it cannot repeat a run in which nodes share an object', SLOW, async () => {
   installPackages();
   fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
   fs.writeFileSync(

@@ -14,6 +14,7 @@ import {
   type Plan,
   type Scenario,
 } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import * as scenarios from './workload/store.sim.ts';
 
 const [STORE, TEST] = [0, 1];
@@ -63,44 +64,48 @@ async function shrink(scenario: Scenario, faults: readonly Fault[], options?: Sh
 }
 
 describe('the shrinker of services', () => {
-  it('shows a bug that needs no fault with none, and with the verdict of the whole patience', async () => {
+  it('shows a bug that needs no fault with none, and with the verdict of the whole patience', SLOW, async () => {
     const { plan, violation } = await shrink(scenarios.stuck, [pause(6), onAdd('fail', 2), pause(8)]);
     expect([plan.faults, plan.interventions, plan.workload!.steps.length]).toEqual([[], undefined, 1]);
     expect(violation.seen).toContain('still so after 6m');
   });
 
-  it('removes the steps before the call that a fault hits', async () => {
+  it('removes the steps before the call that a fault hits', SLOW, async () => {
     const { plan } = await shrink(scenarios.unconfirmed, [pause(6), onAdd('lose-reply', 5), onAdd('fail', 50)]);
     expect(plan.faults).toMatchObject([{ action: 'lose-reply', occurrence: 1 }]);
     expect(plan.workload!.steps).toHaveLength(1);
   });
 
-  it('keeps a fault without which the system is only slow', async () => {
+  it('keeps a fault without which the system is only slow', SLOW, async () => {
     const { plan } = await shrink(scenarios.slowAndUnconfirmed, [onAdd('lose-reply', 1)]);
     expect(plan.faults).toMatchObject([{ action: 'lose-reply' }]);
   });
 
-  it('shows a race without faults after a few runs, although only a fault has made the steps overlap', async () => {
-    const overlap: Fault = { kind: 'pause', nodes: [STORE], at: 8_500_000, until: 10_500_000 };
-    const failure = await failWith(scenarios.racy, [pause(5), pause(6), pause(7), overlap], 'count', 2);
-    const stop = new AbortController();
-    const onProgress = ({ runs }: ShrinkProgress): void => void (runs === 4 && stop.abort());
-    const shrunk = await shrinkFailure(scenarios.racy, failure, { onProgress, signal: stop.signal });
-    expect(shrunk!.plan.faults).toEqual([]);
-  });
+  it(
+    'shows a race without faults after a few runs, although only a fault has made the steps overlap',
+    SLOW,
+    async () => {
+      const overlap: Fault = { kind: 'pause', nodes: [STORE], at: 8_500_000, until: 10_500_000 };
+      const failure = await failWith(scenarios.racy, [pause(5), pause(6), pause(7), overlap], 'count', 2);
+      const stop = new AbortController();
+      const onProgress = ({ runs }: ShrinkProgress): void => void (runs === 4 && stop.abort());
+      const shrunk = await shrinkFailure(scenarios.racy, failure, { onProgress, signal: stop.signal });
+      expect(shrunk!.plan.faults).toEqual([]);
+    },
+  );
 
-  it('replaces faults that fail only together by one that the scenario draws', async () => {
+  it('replaces faults that fail only together by one that the scenario draws', SLOW, async () => {
     const { plan } = await shrink(scenarios.impatientUnderAims, DELAY_AND_PAUSE);
     expect(plan.faults).toMatchObject([{ kind: 'call-fault', call: 'POST store/add' }]);
   });
 
-  it('invents no fault that the scenario does not draw', async () => {
+  it('invents no fault that the scenario does not draw', SLOW, async () => {
     const { plan, foundIn } = await shrink(scenarios.impatient, DELAY_AND_PAUSE);
     expect(plan.faults).toMatchObject([{ action: 'delay' }, { kind: 'pause' }]);
     expect(foundIn).not.toHaveProperty('maxEvents');
   });
 
-  it('counts loaded modules in its budget', async () => {
+  it('counts loaded modules in its budget', SLOW, async () => {
     const scenario = scenarios.unconfirmed;
     const failure = await failWith(scenario, [onAdd('lose-reply', 1)]);
     const [found, withoutFaults] = await callFromEventLoop(() =>

@@ -17,6 +17,7 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { runScript } from '../../debugger/test/support/debug-script.ts';
 import * as scenarios from './workload/store.sim.ts';
@@ -35,7 +36,7 @@ async function gapsOf(scenario: Scenario): Promise<string[]> {
 const nodes = { store: nodeProcess('test/workload/store.mjs') };
 
 describe('a workload', () => {
-  it('starts after the setup, which waits for the servers and meets no fault', async () => {
+  it('starts after the setup, which waits for the servers and meets no fault', SLOW, async () => {
     for (const seed of ['1', '2', '3', '4']) {
       const { verdict, tested, plan } = await run(scenarios.healthy, seed);
       expect([verdict, tested.checks['setup'], tested.checks['finalCheck']]).toEqual(['pass', 1, 1]);
@@ -43,14 +44,14 @@ describe('a workload', () => {
     }
   });
 
-  it('delays listed faults that would start before it', async () => {
+  it('delays listed faults that would start before it', SLOW, async () => {
     const { plan, faultsFired } = await run(scenarios.earlyFaults);
     const { at } = plan.faults[0]!;
     expect(faultsFired).toHaveLength(2);
     expect(plan.faults).toMatchObject([{ until: at + SECOND }, { at: at + 2 * SECOND }]);
   });
 
-  it('runs in a process that no fault stops', async () => {
+  it('runs in a process that no fault stops', SLOW, async () => {
     const { plan } = await run(scenarios.healthy, NO_FAULTS);
     const faults = [{ kind: 'crash', nodes: [1], at: 4 * SECOND, until: 5 * SECOND }] as const;
     expect(await run(scenarios.healthy, '1', { plan: { ...plan, faults } })).toMatchObject({
@@ -59,7 +60,7 @@ describe('a workload', () => {
     });
   });
 
-  it('finds a race, and shrinks it to two steps', async () => {
+  it('finds a race, and shrinks it to two steps', SLOW, async () => {
     let report = await run(scenarios.racy, '0');
     for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, `${seed}`);
     expect(report.violations[0]!.seen).toMatch(/^AssertionError: \d+ is given twice \(.*store\.sim\.ts:\d+\)$/);
@@ -67,19 +68,19 @@ describe('a workload', () => {
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['count', 'count']);
   });
 
-  it('goes on without a step that hangs, and reports it in the end', async () => {
+  it('goes on without a step that hangs, and reports it in the end', SLOW, async () => {
     const { violations, tested } = await run(scenarios.hanging);
     expect(violations).toMatchObject([{ property: 'the workload ends', seen: expect.stringContaining('maybeHang') }]);
     expect(tested.steps!['maybeHang']!.outcomes!['ok']).toBeGreaterThan(0);
   });
 
-  it('tells the line at which a hanging step waits', async () => {
+  it('tells the line at which a hanging step waits', SLOW, async () => {
     const failure = failureOf(scenarios.hanging, await run(scenarios.hanging))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.hanging, failure));
     expect(story!.lines.at(-1)!.text).toMatch(/the step maybeHang \(id\d+\) still waits at .*store\.sim\.ts:\d+$/);
   });
 
-  it('is no pass if a step never succeeds without faults', async () => {
+  it('is no pass if a step never succeeds without faults', SLOW, async () => {
     expect(await gapsOf(scenarios.unavailable)).toEqual(
       expect.arrayContaining([
         expect.stringMatching(/^The step 'wrongPort' fails without any fault \(TypeError: fetch failed/),
@@ -89,24 +90,24 @@ describe('a workload', () => {
     );
   });
 
-  it('waits until a node says that it is ready', async () => {
+  it('waits until a node says that it is ready', SLOW, async () => {
     expect((await run(scenarios.warming)).verdict).toBe('pass');
     await expect(violationOf(scenarios.notReady, NO_FAULTS)).resolves.toMatchObject({
       seen: expect.stringContaining('which has status 503'),
     });
   });
 
-  it('sees only the environment that the scenario gives it', async () => {
+  it('sees only the environment that the scenario gives it', SLOW, async () => {
     expect((await run(scenarios.withEnvironment)).verdict).toBe('pass');
   });
 
-  it('is no pass if a server exits without faults, even after most of the steps', async () => {
+  it('is no pass if a server exits without faults, even after most of the steps', SLOW, async () => {
     expect(await gapsOf(scenarios.quitting)).toEqual([
       expect.stringMatching(/^store stops serving during the run \(2xx: 14, .*store has exited\.$/),
     ]);
   });
 
-  it('repeats a step that has failed, to show that the service does not recover', async () => {
+  it('repeats a step that has failed, to show that the service does not recover', SLOW, async () => {
     const { plan } = await run(scenarios.fragile);
     const faults = [{ kind: 'kill', nodes: [0], at: 3.2 * SECOND, until: 3.3 * SECOND }] as const;
     expect((await run(scenarios.fragile, '1', { plan: { ...plan, faults } })).violations[0]).toMatchObject({
@@ -128,7 +129,7 @@ describe('a workload', () => {
     ['false among the results of a final check', scenarios.listOfResults, 'finalCheck', /list that contains false/],
     ['a final check that does not await fetch', scenarios.unawaited, 'finalCheck', /Add `await`/],
     ['an error in the setup', scenarios.badSetup, 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
-  ] as const)('reports %s', async (_what, scenario, property, seen) => {
+  ] as const)('reports %s', SLOW, async (_what, scenario, property, seen) => {
     expect(await violationOf(scenario)).toMatchObject({ property, seen: expect.stringMatching(seen) });
   });
 });
@@ -143,7 +144,7 @@ describe('a step', () => {
     return run(scenario, '1', { plan: { ...plan, workload, faults, faultsEndMicros: 8 * SECOND }, trace() {} });
   }
 
-  it('that returns is ok, whatever its result', async () => {
+  it('that returns is ok, whatever its result', SLOW, async () => {
     const { verdict, tested } = await run(scenarios.falseStep);
     expect([verdict, Object.keys(tested.steps!['add']!.outcomes!)]).toEqual(['pass', ['ok']]);
   });
@@ -151,17 +152,17 @@ describe('a step', () => {
   it.each([
     ['a network error of fetch', scenarios.fetching, 'TypeError: fetch failed, from Error: connect ECONNREFUSED *'],
     ['a rejection inside attempt', scenarios.wrapped, 'Error: connect ECONNREFUSED *'],
-  ])('that ends with %s is unknown, and the run lists the error', async (_what, scenario, error) => {
+  ])('that ends with %s is unknown, and the run lists the error', SLOW, async (_what, scenario, error) => {
     const { verdict, tested } = await runInOutage(scenario);
     expect([verdict, tested.steps!['add']]).toEqual(['pass', { outcomes: { unknown: 1 }, errors: { [error]: 1 } }]);
   });
 
-  it('gets a warning if attempt excuses a status 4xx', async () => {
+  it('gets a warning if attempt excuses a status 4xx', SLOW, async () => {
     const { remarks } = await runInOutage(scenarios.excusing, 'pause');
     expect(remarks).toMatchObject([{ kind: 'warning', title: expect.stringContaining('unknown after status 404') }]);
   });
 
-  it('that ends with the timeout of its signal is unknown', async () => {
+  it('that ends with the timeout of its signal is unknown', SLOW, async () => {
     const { verdict, tested } = await runInOutage(scenarios.impatientFetch, 'pause');
     expect([verdict, tested.steps!['add']!.outcomes]).toEqual(['pass', { unknown: 1 }]);
   });
@@ -169,7 +170,7 @@ describe('a step', () => {
   it.each([
     ['a forgotten attempt', scenarios.unwrapped],
     ['an error that wraps a network error', scenarios.rewrapped],
-  ])('fails with %s, and the violation names the fix', async (_what, scenario) => {
+  ])('fails with %s, and the violation names the fix', SLOW, async (_what, scenario) => {
     expect((await runInOutage(scenario)).violations).toMatchObject([
       { property: 'step add', expected: expect.stringContaining('attempt(() =>') },
     ]);
@@ -177,12 +178,12 @@ describe('a step', () => {
 });
 
 describe('a final check', () => {
-  it('may return an object, but no number', async () => {
+  it('may return an object, but no number', SLOW, async () => {
     expect((await run(scenarios.lastResponse)).verdict).toBe('pass');
     await expect(run(scenarios.counting)).rejects.toThrow("the check 'finalCheck' gives 0");
   });
 
-  it('passes if the system is only slow, and the run says how slow', async () => {
+  it('passes if the system is only slow, and the run says how slow', SLOW, async () => {
     const { verdict, coverage, simulatedMicros, fingerprint } = await run(scenarios.slow);
     expect(verdict).toBe('pass');
     expect(Object.keys(coverage)).toContainEqual(expect.stringMatching(/^recovered\/[345]\ds\/finalCheck$/));
@@ -190,13 +191,13 @@ describe('a final check', () => {
     expect([timeline.endMicros, timeline.fingerprint]).toEqual([simulatedMicros, fingerprint]);
   });
 
-  it('fails if the system is slower than `recoversWithin`', async () => {
+  it('fails if the system is slower than `recoversWithin`', SLOW, async () => {
     expect((await violationOf(scenarios.tooSlow))!.seen).toMatch(
       /is not ready .*too slow or stuck: still so after 20s/,
     );
   });
 
-  it('fails if the system is stuck, at its first miss, and again in a replay', async () => {
+  it('fails if the system is stuck, at its first miss, and again in a replay', SLOW, async () => {
     const report = await run(scenarios.stuck);
     expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*store\.sim\.ts:\d+\) \(still so after 6m/);
     expect(report.simulatedMicros - report.violations[0]!.atMicros).toBeGreaterThan(5 * MINUTE);
@@ -204,7 +205,7 @@ describe('a final check', () => {
     expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);
   });
 
-  it('has a story that tells the step which the assertion names', async () => {
+  it('has a story that tells the step which the assertion names', SLOW, async () => {
     const failure = failureOf(scenarios.tooSlow, await run(scenarios.tooSlow))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.tooSlow, failure));
     expect(story!.lines.map(({ text }) => text).join('\n')).toMatch(
@@ -212,7 +213,7 @@ describe('a final check', () => {
     );
   });
 
-  it('is explained in the debugger, which leaves out the later tries', async () => {
+  it('is explained in the debugger, which leaves out the later tries', SLOW, async () => {
     const { transcript } = await runScript({ scenario: scenarios.stuck, seed: '1' }, ['violation', 'why', 'calls']);
     expect(transcript).toMatch(
       /deadline finalCheck\nthe events that led to it\n.* test <- store [^]*\nWhat happened\n/,
@@ -220,11 +221,11 @@ describe('a final check', () => {
     expect(transcript).toMatch(/\n> c\d+ .*\n {2}and \d\d+ after the violation/);
   });
 
-  it('must return', async () => {
+  it('must return', SLOW, async () => {
     expect((await violationOf(scenarios.endless))!.seen).toMatch(/^it has not returned \(still/);
   });
 
-  it('is skipped by a run that is told to end before it passes', async () => {
+  it('is skipped by a run that is told to end before it passes', SLOW, async () => {
     const { verdict, simulatedMicros, tested } = await run(scenarios.slow, '1', { untilMicros: 20 * SECOND });
     expect([verdict, simulatedMicros, tested.skipped]).toEqual(['inconclusive', 20 * SECOND, { finalCheck: 1 }]);
   });
@@ -236,7 +237,7 @@ describe('the file of a test', () => {
     await expect(inline()).rejects.toThrow('needs a module of its own');
   });
 
-  it('must define the same scenario again', async () => {
+  it('must define the same scenario again', SLOW, async () => {
     await expect(run(scenarios.renamed)).rejects.toThrow(/runs again inside the simulation.*does not define 'renamed/);
   });
 });

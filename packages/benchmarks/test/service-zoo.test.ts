@@ -35,7 +35,7 @@ describe('the service zoo', () => {
 
   const passing = names.filter((name) => bugs.find((bug) => bug.name === name)?.needsNoFault !== true);
 
-  it.for(sampled(passing, 6))('passes %s without faults', async (wanted, context) => {
+  it.for(sampled(passing, 2))('passes %s without faults', async (wanted, context) => {
     if (bugs.some(({ name, twin, needsPostgres }) => needsPostgres && [name, twin].includes(wanted)))
       needPostgres(context);
     const scenario = scenarios.find(({ name }) => name === wanted)!;
@@ -44,15 +44,12 @@ describe('the service zoo', () => {
   });
 
   // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
-  it.for(sampled(bugs, 12))(
-    'shows $name in its recorded seed',
-    async ({ name, properties, needsPostgres }, context) => {
-      if (needsPostgres) needPostgres(context);
-      const { violations } = await runSeed(
-        scenarios.find((scenario) => scenario.name === name)!,
-        recordedSeedOf(name)!,
-      );
-      expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
-    },
-  );
+  it.for(sampled(bugs, 1))('shows $name in its recorded seed', async ({ name, properties, needsPostgres }, context) => {
+    if (needsPostgres) needPostgres(context);
+    const { violations } = await runSeed(
+      scenarios.find((scenario) => scenario.name === name)!,
+      recordedSeedOf(name)!,
+    );
+    expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
+  });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sampled, sized } from '../../../test-kit.ts';
 import {
   casRegister,
   checkLinearizability,
@@ -170,7 +170,7 @@ const CASES = [
 ];
 
 describe(`${RUNS} random histories get the verdict of brute force, and witnesses that it confirms`, () => {
-  it.each(CASES)(
+  it.each(sampled(CASES, 5))(
     '%s, by %s',
     (_name, _checker, check, specification, operations) => {
       let linearizable = 0;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sampled, sized } from '../../../test-kit.ts';
 import { checkReadWriteRegister } from '../src/transactions/check-anomalies.ts';
 import type { ConsistencyModel } from '../src/transactions/consistency-models.ts';
 import type { IsolationLevel } from '../src/transactions/isolation-levels.ts';
@@ -26,7 +26,7 @@ function inOwnSessions(transactions: readonly Transaction[]): Transaction[] {
 }
 
 describe('rw-register', () => {
-  it.each(MODELS)(
+  it.each(sampled(MODELS, 1))(
     `gets the verdict of brute force for %s, on ${RUNS} random histories`,
     (model, level, sessions) => {
       const counts = { ok: 0, violation: 0, unknown: 0 };

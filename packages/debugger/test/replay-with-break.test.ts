@@ -5,6 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { runSeed } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { replayWithBreak } from '../src/index.ts';
 import { buildFolder, compile } from './support/compile.ts';
 import { relayScenario } from './support/relay-scenario.ts';
@@ -40,7 +41,7 @@ describe('replayWithBreak', () => {
     return JSON.parse(stdout) as Observation;
   }
 
-  it('waits for a debugger, and stops in the TypeScript source of the handler', async () => {
+  it('waits for a debugger, and stops in the TypeScript source of the handler', SLOW, async () => {
     const { stopped, status, output } = await breakAt(12);
     expect(stopped).toMatchObject({ name: 'onMessage', source: expect.stringMatching(/support\/relay-scenario\.ts$/) });
     expect(output).toMatch(/^Stopping in event 12, on n3, at [\d.]+s\.$/m);
@@ -50,17 +51,17 @@ describe('replayWithBreak', () => {
     expect(status).toBe(0);
   });
 
-  it('stops in the handler if no code is that of the user', async () => {
+  it('stops in the handler if no code is that of the user', SLOW, async () => {
     expect((await breakAt(12, 'other.js')).stopped.name).toBe('onMessage');
   });
 
-  it('goes on to the next event that runs code, and says so', async () => {
+  it('goes on to the next event that runs code, and says so', SLOW, async () => {
     const { stopped, output } = await breakAt(10);
     expect(stopped.source).toMatch(/relay-scenario\.ts$/);
     expect(output).toMatch(/^Event 10 runs none of your code\.\nStopping in event 1[12], /m);
   });
 
-  it('has the same result as a run without a break', async () => {
+  it('has the same result as a run without a break', SLOW, async () => {
     const { stopped, output } = await breakAt(102);
     const { events, fingerprint } = runSeed(scenario, '7');
     expect(stopped.name).toBe('start');

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { SeededStreams } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import { gistOfText } from '../src/model/gist.ts';
 import type { NodeSentence } from '../src/model/run-event.ts';
 import { chooseSentences } from '../src/story/choose-sentences.ts';
@@ -32,7 +33,7 @@ it('merges the sentences of several nodes only if they are neighbors', () => {
   ]);
 });
 
-it('tells any sentences in their true order', () => {
+it('tells any sentences in their true order', SLOW, () => {
   for (let seed = 0; seed < 300; seed += 1) {
     const random = new SeededStreams(String(seed)).stream('sentences');
     const draw = (): string => `${random.pick(NODES)} ${random.pick(['leases', 'completes'])} job${random.int(1, 3)}`;

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
 import { nodeKindsOf, SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
 import {
@@ -102,7 +102,7 @@ describe('a campaign', () => {
     expect(alone.failures[0]).toEqual(first);
   });
 
-  it('gives the same result without workers, with one and with two', async () => {
+  it('gives the same result without workers, with one and with two', SLOW, async () => {
     const options = { scenario: tokenRing, seeds: firstSeeds(300), run: { bug: 'D1' } };
     const inline = withoutTime(await runCampaign(options));
     expect(inline.failures.length).toBeGreaterThan(50);
@@ -110,7 +110,7 @@ describe('a campaign', () => {
     expect(withoutTime(await runCampaign({ ...options, workers: workers(2)! }))).toEqual(inline);
   });
 
-  it('with `bail`, ends at the first failing seed, regardless of the number of workers', async () => {
+  it('with `bail`, ends at the first failing seed, regardless of the number of workers', SLOW, async () => {
     const options = { scenario: tokenRing, seeds: { first: 1n, count: 500 }, run: { bug: 'D1' }, bail: true };
     const inline = withoutTime(await runCampaign(options));
     expect(inline).toMatchObject({ endedBy: 'bail', failures: [{ seed: '2' }], seedsRun: 2 });
@@ -179,7 +179,7 @@ describe('a campaign', () => {
     );
   });
 
-  it('reports progress and failures in seed order', async () => {
+  it('reports progress and failures in seed order', SLOW, async () => {
     const seen: number[] = [];
     const failing: string[] = [];
     const result = await runCampaign({

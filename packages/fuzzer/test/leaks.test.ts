@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { runSeed, setTraps, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 import { describeError } from '../src/index.ts';
 import { diagnose } from '../src/verify/diagnose.ts';
 
@@ -128,10 +128,7 @@ const DEPENDENCES: Record<string, [dependsOn: string, summary: RegExp, path: str
 };
 
 describe('`diagnose` finds the cause of', () => {
-  const all = Object.entries(DEPENDENCES);
-  const oneOfEachKind = all.filter(([, [kind]], at) => all.findIndex(([, [other]]) => other === kind) === at);
-
-  it.each(IS_LONG_RUN ? all : oneOfEachKind)('%s', (leak, [dependsOn, summary, path]) => {
+  it.each(Object.entries(DEPENDENCES))('%s', SLOW, (leak, [dependsOn, summary, path]) => {
     const mismatch = { seed: '1', isInChildProcess: false };
     const { dependence, divergence } = diagnose(findScenario(`leak/${leak}`), CATALOG, mismatch, {}, ['2', '1']);
     expect(dependence).toBe(dependsOn);

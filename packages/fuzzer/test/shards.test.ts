@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { toPlainJson } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { keyOfFailure } from '../src/campaign/campaign-result.ts';
 import { mergeShards } from '../src/campaign/merge-shards.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
@@ -54,7 +55,7 @@ it('the seeds of all shards are the seeds of the campaign', () => {
 });
 
 describe('merged shards', () => {
-  it('equal the campaign in one piece', async () => {
+  it('equal the campaign in one piece', SLOW, async () => {
     const seeds = firstSeeds(150);
     for (const number of [3, 1, 4, 2]) await runShard({ number, count: 4, seeds, into: `job-${number}` });
     const merged = merge('job-1', 'job-2', 'job-3', 'job-4');

@@ -9,6 +9,7 @@ import {
   type Scenario,
   type WorldView,
 } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { shrinkFailure, type ShrinkProgress } from '../src/shrink/shrink-failure.ts';
 
@@ -96,7 +97,7 @@ const TWENTY_CRASHES: readonly Fault[] = Array.from({ length: 20 }, (_, position
 const isDown = (view: WorldView, ...nodes: number[]): boolean => nodes.every((node) => !view.isUp(node));
 
 describe('the shrinker', () => {
-  it('keeps the two of twenty faults that the failure needs', async () => {
+  it('keeps the two of twenty faults that the failure needs', SLOW, async () => {
     const faults = TWENTY_CRASHES.with(12, crash(1, 60_000, 68_000));
     const scenario = scenarioOf({ settings: { size: 5 }, faults }, { 'two-down': (view) => isDown(view, 1, 4) });
     const shrunk = (await shrinkFailure(scenario, find(scenario), LIMIT))!;

@@ -1,7 +1,7 @@
 /** Ordinary scenarios find the mistakes of stores that keep their data in files. */
 import { runSeed, type Scenario } from 'barksim';
 import { expect, it } from 'vitest';
-import { sampled, sized } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../test-kit.ts';
 import { published as fastWriteAtomic } from '../entries/fast-write-atomic/entry.sim.ts';
 import * as stores from './stores/stores.sim.ts';
 
@@ -28,7 +28,7 @@ async function search(scenario: Scenario, seeds: number, wanted?: RegExp): Promi
   return seen;
 }
 
-it.each(sampled(BUGS, 3))('%s', { timeout: 0 }, async (_claim, scenario, wanted) => {
+it.each(BUGS)('%s', { ...SLOW, timeout: 0 }, async (_claim, scenario, wanted) => {
   expect(await search(scenario, 300, wanted)).toContainEqual(expect.stringMatching(wanted));
 });
 

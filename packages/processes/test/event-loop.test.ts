@@ -1,6 +1,7 @@
 /** Orders that vary with the seed. `like-node/event-loop` has the orders that must not vary. */
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import { runPrograms } from './support/run-programs.ts';
 
 /** Returns the lines that `main` prints in any of 16 seeds. */
@@ -18,7 +19,7 @@ describe('the seed decides', () => {
     ['setImmediate(done)', 'setTimeout(done, 0)'],
     ['setImmediate(done)', `fs.stat('.', done)`],
     [`crypto.pbkdf2('a', 'b', 1, 8, 'sha1', done)`, `zlib.gzip('a', done)`],
-  ])('whether %s or %s calls back first', async (first, second) => {
+  ])('whether %s or %s calls back first', SLOW, async (first, second) => {
     const main = `
       import crypto from 'node:crypto'; import fs from 'node:fs'; import zlib from 'node:zlib';
       for (let count = 0; count < 100; count += 1) {

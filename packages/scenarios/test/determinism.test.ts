@@ -26,7 +26,7 @@ function seedCount(name: string): number {
   return name.startsWith('barkfs/') ? sized(1, 3) : sized(1, 22);
 }
 
-const COMPARED = [...new Set([...sampled(scenarios, 10), ...scenarios.filter(({ name }) => name.endsWith('/swarm'))])];
+const COMPARED = [...new Set([...sampled(scenarios, 3), ...scenarios.filter(({ name }) => name.endsWith('/swarm'))])];
 
 /** Every tenth run is long enough for faults to start and end. */
 const RUNS: readonly Run[] = COMPARED.flatMap(({ name }): Run[] =>

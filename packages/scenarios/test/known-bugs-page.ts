@@ -14,8 +14,8 @@ program. The source is in \`packages/scenarios/src/*/zoo\`.
 Each bug has a seed that shows it, in a swarm that has no settings for a particular bug. To see it, run
 \`barksim run raft/swarm --bug ID --seed SEED\`. The swarms were tuned with these bugs, so expect others to take more seeds.
 
-\`npm test -- known-bugs\` runs these seeds, and compares this page. \`npx vitest run known-bugs -u\` in
-\`packages/scenarios\` searches for the seeds again, and writes it. \`npm run zoo\` measures the search itself.
+\`npm run test:long -- known-bugs\` runs these seeds, and compares this page. With \`-u\`, it searches for the seeds again,
+and writes the page. \`npm run zoo\` measures the search itself.
 
 | column | meaning |
 |---|---|

@@ -1,7 +1,7 @@
 /**
  * Every known bug is found with one fixed seed. `npm run zoo` measures how many seeds it takes.
  *
- * Run with `-u` to search for the seeds again after a change of behavior. This takes minutes.
+ * After a change of behavior, `npm run test:long -- known-bugs -u` searches for the seeds again. This takes minutes.
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -34,13 +34,12 @@ function findSeed(swarm: Scenario, bug: PlantedBug): KnownSeed {
 }
 
 describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
-  it.for(swarm.bugs.map((bug) => [bug.id, bug] as const))('finds %s', ([id, bug], context) => {
+  it.for(sampled(swarm.bugs, 8).map((bug) => [bug.id, bug] as const))('finds %s', ([id, bug], context) => {
     if (isUpdatingSnapshots(context)) seeds[id] = findSeed(swarm, bug);
     const known = seeds[id];
     if (known === undefined) throw new Error(`${id} has no seed: run this test with -u`);
     const report = runSeed(findScenario(known.scenario)!, `${known.seed}`, { bug: id });
     expect(bug.expectedProperties).toContain(report.violations[0]?.property);
-    if (!sampled(swarm.bugs, 10).includes(bug)) return;
     // The report's plan reproduces the violation.
     const again = runSeed(findScenario(known.scenario)!, `${known.seed}`, {
       bug: id,

@@ -1,7 +1,7 @@
 /** The shrinker must not turn a correct run into a failing one. */
 import { runSeed, SeededStreams, targetsOf, type Plan, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled, sized } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../test-kit.ts';
 import { scenarios } from '../src/catalog.ts';
 
 const SEED = '1';
@@ -22,9 +22,9 @@ function verdictOf(scenario: Scenario, plan: Plan, seed = SEED): string | undefi
 describe.each(scenarios.filter(({ name }) => name.endsWith('/swarm')).map((swarm) => [swarm.name, swarm] as const))(
   'a simplified run of %s',
   (_name, swarm) => {
-    it('has no violation, with each simplification alone and with all of them', () => {
+    it('has no violation, with each simplification alone and with all of them', SLOW, () => {
       const { plan } = runSeed(swarm, SEED, { maxEvents: 1 });
-      const alone = sampled(swarm.simplifications!, 3).map((simplify) => simplify(plan, swarm.durationMicros) ?? plan);
+      const alone = swarm.simplifications!.map((simplify) => simplify(plan, swarm.durationMicros) ?? plan);
       const all = swarm.simplifications!.reduce(
         (simpler, next) => next(simpler, swarm.durationMicros) ?? simpler,
         plan,

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../../../test-kit.ts';
+import { SLOW, temporaryFolder } from '../../../test-kit.ts';
 import { captureImage, restoreImage, type Image } from '../src/real/image.ts';
 
 const IMAGE: Image = new Map<string, Uint8Array | Image>([
@@ -26,7 +26,7 @@ it('follows no link that the server has put in the place of a folder', () => {
   expect([captureImage(data), fs.readdirSync(outside)]).toEqual([IMAGE, ['kept']]);
 });
 
-it.runIf(process.platform === 'linux')('copes with sockets and read-only folders, as an ordinary user', () => {
+it.runIf(process.platform === 'linux')('copes with sockets and read-only folders, as an ordinary user', SLOW, () => {
   const program = `
     import fs from 'node:fs';
     import net from 'node:net';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { always, defineScenario, eventually, group } from '@barksim/authoring';
 import { SECOND, type Fault } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import { runsWith, violatedIn } from './support/campaign.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
 
@@ -97,7 +98,7 @@ describe('default faults', () => {
       checks: [eventually('metrics arrive', ({ collector }) => (collector.state.exposed['silence'] as number) < 2_000)],
     });
 
-  it('find a program that keeps an address forever, and pass one that looks it up', async () => {
+  it('find a program that keeps an address forever, and pass one that looks it up', SLOW, async () => {
     const keeping = sendingTo(`(await dns.lookup('collector')).address`);
     expect(violatedIn(await runsWith('deploy', keeping, 8))).toEqual(['metrics arrive']);
     expect(violatedIn(await runsWith('deploy', sendingTo(`'collector'`), 8))).toEqual([]);

@@ -1,6 +1,7 @@
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, DAY, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { processOf, runPrograms } from './support/run-programs.ts';
 
 describe('a run of 30 days', () => {
@@ -20,7 +21,7 @@ describe('a run of 30 days', () => {
     expect(output['program']).toEqual([`708${' 29.500012'.repeat(5)}`]);
   });
 
-  it('reaches its last day with all faults', async () => {
+  it('reaches its last day with all faults', SLOW, async () => {
     const server = `
       import fs from 'node:fs';
       import net from 'node:net';

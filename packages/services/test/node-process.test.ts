@@ -6,6 +6,7 @@ import vm from 'node:vm';
 import { defineScenario, program } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { afterAll, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { nodeProcess, type NodeProcess } from '../src/index.ts';
 
 const project = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-project-'));
@@ -58,7 +59,7 @@ it.each([
   expect(() => nodeProcess('src/index.ts', options as object)).toThrow(message);
 });
 
-it('refuses a version of Node.js that lacks a private part', () => {
+it('refuses a version of Node.js that lacks a private part', SLOW, () => {
   const script = `
     import { nodeProcess } from './dist/index.js';
     import { assumeMembers } from '../processes/dist/node-internals/private-parts.js';

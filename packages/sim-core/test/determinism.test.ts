@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../test-kit.ts';
 import { runSeed, type Fault } from '../src/index.ts';
 import { ringScenario } from './support/ring.ts';
 
@@ -37,7 +37,7 @@ describe('a seed', () => {
     expect(fingerprints.size).toBe(50);
   });
 
-  it('gives the same strict fingerprint directly and through Immer', () => {
+  it('gives the same strict fingerprint directly and through Immer', SLOW, () => {
     for (let seed = 0; seed < sized(4, 20); seed += 1) {
       const direct = runSeed(scenario, String(seed), { strict: true });
       const immer = runSeed(scenario, String(seed), { strict: true, handlers: 'immer' });

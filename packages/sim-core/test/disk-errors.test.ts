@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import {
   DiskError,
   loadWorld,
@@ -292,7 +293,7 @@ describe('a program on a disk with all faults', () => {
     expect([...effects].toSorted()).toEqual([...new Set([...kinds, ...moments].map(({ kind }) => kind))].toSorted());
   });
 
-  it('can be loaded from any checkpoint, and then continues in the same way', () => {
+  it('can be loaded from any checkpoint, and then continues in the same way', SLOW, () => {
     const source = new WorldSource(scenario, '4', {});
     const whole = source.create({ strict: true });
     whole.bootAll();

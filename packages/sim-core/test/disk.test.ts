@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import type { Disk } from '../src/index.ts';
 import type { SimDisk } from '../src/disk/sim-disk.ts';
 import { diskOfItsOwn } from './support/disk-of-its-own.ts';
@@ -60,7 +61,7 @@ const action = fc.oneof(
 );
 
 describe('a disk', () => {
-  it('behaves like a list of writes, of which the syncs made a prefix durable', () => {
+  it('behaves like a list of writes, of which the syncs made a prefix durable', SLOW, () => {
     fc.assert(
       fc.property(fc.array(action, { maxLength: 60, size: 'max' }), (actions) => {
         let { disk } = diskOfItsOwn();

@@ -1,5 +1,6 @@
 /** Runs with every process, clock and load fault are deterministic, with Immer and from checkpoints. */
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import {
   loadWorld,
   runSeed,
@@ -75,7 +76,7 @@ describe('a run with every process, clock and load fault', () => {
       expect(coverage).toHaveProperty(name);
   });
 
-  it('is the same with and without Immer', () => {
+  it('is the same with and without Immer', SLOW, () => {
     for (let seed = 0; seed < 25; seed += 1) {
       const options = { strict: true, untilMicros: UNTIL } as const;
       const direct = runSeed(scenario, String(seed), options);

@@ -1,6 +1,6 @@
 /** A reader runs inside the simulator. An exception there would end a campaign, whatever the program does. */
 import { expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sampled } from '../../../test-kit.ts';
 import { CLOSED } from '../src/call.ts';
 import { encodeMessage as encodeMongo } from '../src/mongo/messages.ts';
 import { encodeLogin, encodeMessage } from '../src/postgres/messages.ts';
@@ -66,23 +66,26 @@ function damage(bytes: string): string[] {
   ]).flat();
 }
 
-it.each(Object.entries(CONVERSATIONS))('no damage to the bytes of %s makes its reader throw', (_, turns) => {
-  const stepsOf = (sent: readonly string[]): Step[] => [
-    ...sent.map((bytes, turn): Step => [turn % 2 === 0 ? 'client' : 'server', bytes]),
-    ['end', CLOSED],
-  ];
-  expect(linesOf(stepsOf(turns))).toContainEqual(expect.stringMatching(/^reply/));
-  const errors = turns.flatMap((bytes, turn) =>
-    damage(bytes).flatMap((damaged) => {
-      try {
-        for (const pieceBytes of [3, Infinity]) linesOf(stepsOf(turns.with(turn, damaged)), { pieceBytes });
-        summarizePacket(damaged, turn % 2 === 0 ? 'server' : 'client');
-        namePacket(damaged);
-        return [];
-      } catch (error) {
-        return `${JSON.stringify(damaged)}: ${String(error)}`;
-      }
-    }),
-  );
-  expect(errors.slice(0, 5)).toEqual([]);
-});
+it.each(sampled(Object.entries(CONVERSATIONS), 1))(
+  'no damage to the bytes of %s makes its reader throw',
+  (_, turns) => {
+    const stepsOf = (sent: readonly string[]): Step[] => [
+      ...sent.map((bytes, turn): Step => [turn % 2 === 0 ? 'client' : 'server', bytes]),
+      ['end', CLOSED],
+    ];
+    expect(linesOf(stepsOf(turns))).toContainEqual(expect.stringMatching(/^reply/));
+    const errors = turns.flatMap((bytes, turn) =>
+      damage(bytes).flatMap((damaged) => {
+        try {
+          for (const pieceBytes of [3, Infinity]) linesOf(stepsOf(turns.with(turn, damaged)), { pieceBytes });
+          summarizePacket(damaged, turn % 2 === 0 ? 'server' : 'client');
+          namePacket(damaged);
+          return [];
+        } catch (error) {
+          return `${JSON.stringify(damaged)}: ${String(error)}`;
+        }
+      }),
+    );
+    expect(errors.slice(0, 5)).toEqual([]);
+  },
+);

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach } from 'vitest';
+import { onTestFinished } from 'vitest';
 
 export const MAIN = fileURLToPath(new URL('../../bundle/main.js', import.meta.url));
 export const ODD_MAIN = fileURLToPath(new URL('./odd-main.mjs', import.meta.url));
@@ -16,17 +16,18 @@ export interface Ended {
   readonly stderr: string;
 }
 
-let directory: string;
-
-beforeEach(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'bark sim '));
-});
-
-afterEach(() => fs.rmSync(directory, { recursive: true, force: true }));
+let directory: string | undefined;
 
 /** The directory in which the program runs. It is new for each test. */
 export function workingDirectory(): string {
-  return directory;
+  if (directory !== undefined) return directory;
+  const created = fs.mkdtempSync(path.join(os.tmpdir(), 'bark sim '));
+  onTestFinished(() => {
+    directory = undefined;
+    fs.rmSync(created, { recursive: true, force: true });
+  });
+  directory = created;
+  return created;
 }
 
 export interface SpawnOptions {
@@ -45,7 +46,7 @@ export function barksim(args: readonly string[], options: SpawnOptions = {}): Pr
   const { NO_COLOR: _noColor, FORCE_COLOR: _forceColor, CI: _ci, npm_lifecycle_event: _script, ...env } = process.env;
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [options.main ?? MAIN, ...args], {
-      cwd: path.join(directory, options.directory ?? ''),
+      cwd: path.join(workingDirectory(), options.directory ?? ''),
       env: { ...env, ...options.env },
     });
     const output = { stdout: '', stderr: '' };
@@ -66,7 +67,7 @@ export function barksim(args: readonly string[], options: SpawnOptions = {}): Pr
 export function inShell(script: string): { status: number | null; stdout: string; stderr: string } {
   const program = `"${process.execPath}" "${MAIN}"`;
   return spawnSync('bash', ['--norc', '-c', script.replaceAll('$BARKSIM', program)], {
-    cwd: directory,
+    cwd: workingDirectory(),
     env: { PATH: process.env['PATH'] },
     encoding: 'utf8',
   });
@@ -80,15 +81,16 @@ export function parsed(ended: Ended): any {
 
 /** Calls `then` when the program has written this file to its directory. */
 export function whenExists(file: string, then: () => void): void {
+  const expected = path.join(workingDirectory(), file);
   const poll = setInterval(() => {
-    if (!fs.existsSync(path.join(directory, file))) return;
+    if (!fs.existsSync(expected)) return;
     clearInterval(poll);
     then();
   }, 20);
 }
 
 export function filesIn(folder: string): string[] {
-  const where = path.join(directory, folder);
+  const where = path.join(workingDirectory(), folder);
   return fs.existsSync(where) ? fs.readdirSync(where).sort() : [];
 }
 

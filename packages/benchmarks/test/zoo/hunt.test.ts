@@ -1,5 +1,6 @@
 import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
 import { runHunts, type Hunt } from '../../src/zoo/hunt.ts';
 
 const catalogUrl = new URL('../../../fuzzer/test/support/token-ring.mjs', import.meta.url).href;
@@ -16,7 +17,7 @@ async function resultsOf(hunts: readonly Hunt[], count: number, signal = new Abo
   return results.map(({ wallMillis: _wallMillis, ...rest }) => rest);
 }
 
-it('a hunt ends at the first violation, with the same result for any number of workers', async () => {
+it('a hunt ends at the first violation, with the same result for any number of workers', SLOW, async () => {
   let passing = 0n;
   while (runSeed(tokenRing, String(passing), { bug: D1.id }).verdict === 'violation') passing += 1n;
   const hunts = [

@@ -224,7 +224,7 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
 ];
 
 describe('properties of BarkFS', () => {
-  it.each(sampled(MUTATIONS, 2))('%s', (_what, changes, property) => {
+  it.each(sampled(MUTATIONS, 1))('%s', (_what, changes, property) => {
     const programs = makeBarkfsPrograms(changes);
     const scenario = swarmWith(programs);
     const seen: string[] = [];

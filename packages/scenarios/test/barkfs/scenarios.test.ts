@@ -1,6 +1,6 @@
 import { SECOND, WorldSource, loadWorld, runSeed, saveWorld } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
-import { IS_NIGHTLY, sampled, sized } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, sampled, sized, SLOW } from '../../../../test-kit.ts';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import { REPLICATION_RESTORED } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
@@ -47,7 +47,7 @@ describe('barkfs/tour', () => {
 
 const named = barkfsScenarios.filter((scenario) => scenario !== barkfsSwarm && scenario !== barkfsTour);
 
-describe.each(named)('$name', (scenario) => {
+describe.each(sampled(named, 3))('$name', (scenario) => {
   it('reaches its expected coverage without a violation', () => {
     const missing = new Set(scenario.expectedCoverage);
     for (let seed = 0; seed < sized(1, 6) || (seed < 6 && missing.size > 0); seed += 1) {
@@ -60,7 +60,7 @@ describe.each(named)('$name', (scenario) => {
 });
 
 describe('barkfs/swarm', () => {
-  it('finds no violation in the correct BarkFS, and in the long run reaches its expected coverage', () => {
+  it('finds no violation in the correct BarkFS, and at night reaches its expected coverage', () => {
     const covered = new Set<string>();
     for (let seed = 0; seed < sized(4, 300); seed += 1) {
       const report = runSeed(barkfsSwarm, String(seed));
@@ -86,8 +86,9 @@ describe('barkfs/swarm', () => {
 });
 
 describe('every BarkFS scenario', () => {
-  it.each(sampled(barkfsScenarios, 1).map((scenario) => [scenario.name, scenario] as const))(
+  it.each(barkfsScenarios.map((scenario) => [scenario.name, scenario] as const))(
     '%s gives the same strict fingerprint again, and through Immer',
+    SLOW,
     (_name, scenario) => {
       const seeds = scenario === barkfsSwarm ? sized(1, 30) : 1;
       for (let seed = 0; seed < seeds; seed += 1) {
@@ -104,7 +105,7 @@ describe('every BarkFS scenario', () => {
   it.each([
     ['a correct BarkFS', undefined],
     ['one with B47', 'B47'],
-  ])('continues from a checkpoint in a new world with the same result: %s', (_what, bug) => {
+  ])('continues from a checkpoint in a new world with the same result: %s', SLOW, (_what, bug) => {
     for (let seed = 2; seed < sized(3, 5); seed += 1) {
       const source = new WorldSource(barkfsSwarm, String(seed), bug === undefined ? {} : { bug });
       const first = source.create({ strict: true });

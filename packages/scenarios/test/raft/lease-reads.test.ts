@@ -1,6 +1,6 @@
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../test-kit.ts';
 import { driftBoundPpm } from '../../src/raft/drift-bound.ts';
 import { makeRaftLeaseReads } from '../../src/raft/lease-reads.ts';
 
@@ -30,7 +30,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(['raft/C3-lease-exclusive', 'raft/C3-reads-confirmed']).toEqual(expect.arrayContaining([...new Set(found)]));
   });
 
-  it(`are correct on accurate clocks even with this bug, over ${SEEDS} seeds`, () => {
+  it(`are correct on accurate clocks even with this bug, over ${SEEDS} seeds`, SLOW, () => {
     expect(findViolations(withoutSkew, SEEDS, 'Q7')).toEqual([]);
   });
 

@@ -1,7 +1,7 @@
 import { correctRaftRules, makeRaftProgram, type RaftRules, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { type Fault, runSeed, type RunReport, type Scenario, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled, SLOW } from '../../../../test-kit.ts';
 import { findScenario } from '../../src/index.ts';
 import { raftSteady } from '../../src/raft/steady.ts';
 import type { RaftSettings } from '../../src/raft/settings.ts';
@@ -25,7 +25,7 @@ function runs(scenario: Scenario): RunReport[] {
 }
 
 describe('the liveness phase of Raft', () => {
-  it('passes with the correct rules', () => {
+  it('passes with the correct rules', SLOW, () => {
     expect(runs(findScenario('raft/swarm') as Scenario).filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   });
 

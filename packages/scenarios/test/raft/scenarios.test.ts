@@ -1,6 +1,6 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../test-kit.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
@@ -28,7 +28,7 @@ describe.each(raftScenarios.map((scenario) => [scenario.name, scenario] as const
 });
 
 describe('raft/swarm', () => {
-  it('reaches its expected coverage within 300 seeds', () => {
+  it('reaches its expected coverage within 300 seeds', SLOW, () => {
     const missing = new Set(raftSwarm.expectedCoverage);
     for (let seed = 0; seed < 300 && missing.size > 0; seed += 1) {
       for (const name of Object.keys(runSeed(raftSwarm, `coverage ${seed}`).coverage)) missing.delete(name);

@@ -1,6 +1,6 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled, SLOW } from '../../../../test-kit.ts';
 import * as propertyNames from '../../src/raft/properties/property-names.ts';
 import { serverKit } from '../../src/raft/cluster.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
@@ -35,7 +35,7 @@ describe('the Raft zoo', () => {
     expect(found.length).toBeGreaterThan(0);
   });
 
-  it('contains every bug that a scenario lists', () => {
+  it('contains every bug that a scenario lists', SLOW, () => {
     for (const scenario of raftScenarios) {
       for (const { id } of sampled(scenario.bugs, 10)) {
         expect(() => runSeed(scenario, '1', { bug: id, untilMicros: 1_000 })).not.toThrow();

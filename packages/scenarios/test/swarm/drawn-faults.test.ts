@@ -9,7 +9,7 @@ import {
   type Plan,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../test-kit.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
@@ -40,7 +40,7 @@ describe.each([raftSwarm, barkfsSwarm].map((scenario) => [scenario.name, scenari
       }
     });
 
-    it("damage no more disks than the scenario's budget allows", () => {
+    it("damage no more disks than the scenario's budget allows", SLOW, () => {
       for (let seed = 0; seed < sized(3, 12); seed += 1) {
         const report = runSeed(scenario, `budget ${seed}`);
         const { budget } = scenario.build(report.plan);

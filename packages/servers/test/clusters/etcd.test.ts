@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
+import { SLOW } from '../../../../test-kit.ts';
 import { etcdServer } from '../../src/index.ts';
 import { needEtcd } from '../installed-servers.ts';
 import { runCluster } from './run-cluster.ts';
@@ -24,7 +25,7 @@ it('serves at once with one member, at its port and with its settings', async (c
   expect(await runCluster(program, { members: [1, server], seconds: 1 })).toEqual(['200', '400']);
 });
 
-it('goes on with two of three members, while the third has only stale reads', async (context) => {
+it('goes on with two of three members, while the third has only stale reads', SLOW, async (context) => {
   needEtcd(context);
   const program = `${CLIENT}
     await at(5);
@@ -42,7 +43,7 @@ it('goes on with two of three members, while the third has only stale reads', as
   expect(printed).toEqual(['200', '200', 'new', 'old', 'TimeoutError']);
 });
 
-it('names a flag that etcd does not know', async (context) => {
+it('names a flag that etcd does not know', SLOW, async (context) => {
   needEtcd(context);
   const run = runCluster('', { members: [1, etcdServer({ settings: { snapshots: 1 } })], seconds: 1 });
   await expect(run).rejects.toThrow(/does not start.*not defined: -snapshots/s);

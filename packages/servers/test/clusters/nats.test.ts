@@ -1,5 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
+import { SLOW } from '../../../../test-kit.ts';
 import { natsServer } from '../../src/index.ts';
 import { needNats } from '../installed-servers.ts';
 import { runCluster } from './run-cluster.ts';
@@ -19,7 +20,7 @@ it('serves at once with one node, at its port, with its settings, and for any lo
   expect(await runCluster(program, { members: [1, server], seconds: 1 })).toEqual(['42 4096 shop']);
 });
 
-it('keeps a replicated stream when the only node that a client was given crashes', async () => {
+it('keeps a replicated stream when the only node that a client was given crashes', SLOW, async () => {
   const program = `${CLIENT}
     const open = (servers) => connect({ servers, waitOnFirstConnect: true, pingInterval: 1000, timeout: 1000 });
     const [nats] = await Promise.all(['member1', 'member2', 'member3'].map(open));

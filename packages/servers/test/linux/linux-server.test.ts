@@ -14,6 +14,7 @@ import {
   type Fault,
   type Scenario,
 } from '@barksim/sim-core';
+import { SLOW } from '../../../../test-kit.ts';
 import { linuxServer, type LinuxServerOptions } from '../../src/index.ts';
 import { ServerLink } from '../../src/real/server-link.ts';
 import { StandaloneServer } from '../../src/real/standalone-server.ts';
@@ -75,7 +76,7 @@ it.each<Faults>([
 describe('a Linux program', () => {
   beforeEach(compile);
 
-  it('is closed when many other scenarios have run since, and starts again if needed', async () => {
+  it('is closed when many other scenarios have run since, and starts again if needed', SLOW, async () => {
     const close = vi.spyOn(SupervisedServer.prototype, 'close');
     onTestFinished(() => close.mockRestore());
     for (const NUMBER of '012345670') await printedBy('', { env: { NUMBER } });

@@ -3,6 +3,7 @@ import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { currentGuest } from '@barksim/processes';
 import { prepareSnapshots, readSnapshot } from '@barksim/services/internal';
 import { SECOND } from '@barksim/sim-core';
+import { SLOW } from '../../../../test-kit.ts';
 import { needMysql } from '../installed-servers.ts';
 import { bank, printedBy, run, scenarioOf } from './run-mysql.ts';
 
@@ -11,7 +12,7 @@ beforeEach(needMysql);
 const withdraw = (id: number): string => `update account set balance = balance - 60 where id = ${id}`;
 const TWO_SESSIONS = 'const [a, b] = [await connect(), await connect()];';
 
-it('accepts any password of a user that exists, with the rights of that user', async () => {
+it('accepts any password of a user that exists, with the rights of that user', SLOW, async () => {
   const printed = await printedBy(`const a = await connect({ user: 'reader' });
     print(await ask(a, 'select sum(balance) from account'), await ask(a, 'delete from account'));
     await a.changeUser({ user: 'root', password: 'another' });
@@ -21,7 +22,7 @@ it('accepts any password of a user that exists, with the rights of that user', a
   expect(printed).toEqual(['200 ER_TABLEACCESS_DENIED_ERROR', '1 5', '7', 'refused']);
 });
 
-it('tells once which option a wrong login misses', async () => {
+it('tells once which option a wrong login misses', SLOW, async () => {
   const code = `for (const login of [{ user: 'bob' }, { user: 'bob' }, { database: 'shpo' }])
     await connect(login).catch(() => {})`;
   expect((await run(scenarioOf(code))).told.filter((line) => line.includes('app'))).toEqual([
@@ -30,7 +31,7 @@ it('tells once which option a wrong login misses', async () => {
   ]);
 });
 
-it('tells who waits for whom, names both in a violation, and replays from its tape', async () => {
+it('tells who waits for whom, names both in a violation, and replays from its tape', SLOW, async () => {
   const code = `${TWO_SESSIONS} await ask(b, 'begin; ${withdraw(1)}');
     await Promise.all([ask(a, 'begin; ${withdraw(1)}; commit'), sleep(50).then(() => ask(b, 'commit'))]);`;
   const db = bank({ always: { 'no debt': 'select balance from `account` where balance < 0' } });

@@ -1,6 +1,7 @@
 /** Checks in SQL, and the built-in rules of databases. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
+import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { bank, client, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';
@@ -21,13 +22,13 @@ async function violationOf(...args: Parameters<typeof scenarioOf>): Promise<Repo
 describe('a query in `always`', () => {
   const nodes = { db: bank({ always: NO_DEBT }) };
 
-  it('sees each commit, and names it', async () => {
+  it('sees each commit, and names it', SLOW, async () => {
     const violation = await violationOf(inOrder(setBalance(-5), setBalance(5)), { nodes });
     expect(violation).toMatchObject({ property: 'no debt', nodes: ['db'] });
     expect(violation!.seen).toContain(`db returns (id 1, balance -5) after app: ${setBalance(-5)} -> 1 row`);
   });
 
-  it('sees each commit of one query', async () => {
+  it('sees each commit of one query', SLOW, async () => {
     const code = inOrder(`begin; ${setBalance(-5)}; commit; begin; ${setBalance(5)}; commit`);
     expect((await violationOf(code, { nodes }))?.property).toBe('no debt');
   });
@@ -35,12 +36,12 @@ describe('a query in `always`', () => {
   it.each([
     [{ always: NO_DEBT }, 'fails with error 42P01: relation "account" does not exist'],
     [{ database: 'shop', always: { none: 'select 1 where false' } }, '"shop", but its clients use "postgres"'],
-  ])('is an error of the scenario if it cannot see what the clients do', async (options, problem) => {
+  ])('is an error of the scenario if it cannot see what the clients do', SLOW, async (options, problem) => {
     const scenario = scenarioOf(inOrder('select 1'), { nodes: { db: postgresServer(options) } });
     await expect(run(scenario, 'no-faults')).rejects.toThrow(problem);
   });
 
-  it('sees nothing that is not committed, and waits for a locked table', async () => {
+  it('sees nothing that is not committed, and waits for a locked table', SLOW, async () => {
     const code = inOrder('begin', 'lock account', setBalance(-5), 'select pg_sleep(3)', setBalance(5), 'commit');
     expect((await run(scenarioOf(code, { nodes }))).report.verdict).toBe('pass');
   });
@@ -70,7 +71,7 @@ describe('a query in `always`', () => {
     expect(violation?.property).toBe('no debt');
   });
 
-  it('waits for a table that the program creates, and has not run if the table never comes', async () => {
+  it('waits for a table that the program creates, and has not run if the table never comes', SLOW, async () => {
     const empty = { nodes: { db: postgresServer({ always: NO_DEBT }) } };
     const code = inOrder('create table account (balance int)', 'insert into account values (-1)');
     expect((await violationOf(code, empty))?.property).toBe('no debt');
@@ -140,7 +141,7 @@ describe('the built-in rules', () => {
     expect(report.remarks![0]!.seen).toContain('app has held the advisory lock 42 for');
   });
 
-  it('miss an advisory lock that only a function takes, but a query of pg_locks finds it', async () => {
+  it('miss an advisory lock that only a function takes, but a query of pg_locks finds it', SLOW, async () => {
     const folder = writeFiles({ 'take.sql': 'create function take() returns void return pg_advisory_lock(42)' });
     const [sql, code] = [`${folder}/take.sql`, inOrder('select take()') + STAY];
     const eventually = { 'no lock': "select * from pg_locks where locktype = 'advisory'" };

@@ -2,6 +2,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, SECOND, WorldSource, type Fault } from '@barksim/sim-core/internal';
+import { SLOW } from '../../../../test-kit.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { bank, client, printedBy, run, scenarioOf } from './run-sql.ts';
 
@@ -102,7 +103,7 @@ it.each([
   expect(report.coverage['effect/slow-commits']).toBe(count);
 });
 
-it('refuses new sessions with the error of a server that is really full, and serves the old ones', async () => {
+it('refuses new sessions with the error of a server that is really full, and serves the old ones', SLOW, async () => {
   const tryToConnect = `print(await connect().then(() => 'ok', (e) => [e.severity, e.code, e.message].join(' ')));`;
   const imitated = await printedBy(
     `const a = await connect();

@@ -5,6 +5,7 @@ import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { nodeProcess } from '@barksim/services';
+import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
 import { describeOutput, describeWait } from '../../src/database/command-output.ts';
 import { describeMissingText } from '../../src/database/migration.ts';
@@ -24,19 +25,19 @@ function migrateSilently(url: string, statement: string): void {
   scenarioOf('', { nodes: { db } }).prepare!();
 }
 
-it('serves a command that uses localhost:5432, and shows the error that the command hides', () => {
+it('serves a command that uses localhost:5432, and shows the error that the command hides', SLOW, () => {
   expect(() => migrateSilently('postgres://postgres@localhost:5432', 'drop table item')).toThrow(
     'exit status 1. The last statement that has failed: drop table item -> error 42P01: table "item" does not exist',
   );
 });
 
-it('names the option that creates a missing user', () => {
+it('names the option that creates a missing user', SLOW, () => {
   expect(() => migrateSilently('postgres://shop@localhost:5432/postgres', 'select 1')).toThrow(
     'The user "shop" is refused. If it does not exist, name it in the option `user`',
   );
 });
 
-it('stops a service once it says that it has migrated, and keeps its tables', () => {
+it('stops a service once it says that it has migrated, and keeps its tables', SLOW, () => {
   const folder = writeFiles({
     'service.cjs': `const client = new (require('pg').Client)(process.env.DATABASE_URL);
       client.connect().then(() => client.query('create table item ()')).then(() => console.log('listening'));`,
@@ -57,7 +58,7 @@ it('shows what a service prints in place of the text of `stopAfter`', () => {
   expect(describeWait('ready', '')).toContain('has printed nothing');
 });
 
-it('says that a command cannot download a part of itself', () => {
+it('says that a command cannot download a part of itself', SLOW, () => {
   const command = 'echo request to https://tool.example/engine.gz failed: getaddrinfo EAI_AGAIN; exit 1';
   const db = postgresServer({ migrate: { command, inputs: ['test/postgres/schema.sql'] } });
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(
@@ -65,7 +66,7 @@ it('says that a command cannot download a part of itself', () => {
   );
 });
 
-it('runs numbered files in their order, without the parts that undo them', () => {
+it('runs numbered files in their order, without the parts that undo them', SLOW, () => {
   const sql = writeFiles({
     'V2.sql': '-- migrate:up\ncreate table item ();\n-- migrate:down\ndrop table item;',
     'V10.sql': 'alter table item add name text',
@@ -142,10 +143,13 @@ async function listenAt(options: net.ListenOptions): Promise<net.Server> {
   return server;
 }
 
-it('gives a command and the service the same hosts, port and login, although a real server has that port', async () => {
-  const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
-  const folder = writeFiles({
-    'visit.mjs': `import pg from 'pg';
+it(
+  'gives a command and the service the same hosts, port and login, although a real server has that port',
+  SLOW,
+  async () => {
+    const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
+    const folder = writeFiles({
+      'visit.mjs': `import pg from 'pg';
       for (const host of ['shop_db-1', 'localhost', '127.0.0.1']) {
         const client = new pg.Client(process.env.SHOP_URL.replace('HOST', host));
         await client.connect();
@@ -153,37 +157,42 @@ it('gives a command and the service the same hosts, port and login, although a r
         console.log('>', (await client.query('insert into visit default values returning id')).rows[0].id);
         await client.end();
       }`,
-    'after.sql': 'insert into visit default values;',
-  });
-  const env = { SHOP_URL: `postgres://Shop-user:secret@HOST:${port}/shop-dev` };
-  const command = NODES.map((node) => `${node} visit.mjs`).join(' && ');
-  const migrate = { command, inputs: [folder], cwd: folder, env };
-  const nodes = {
-    'shop_db-1': postgresServer({ port, user: 'Shop-user', database: 'shop-dev', migrate, sql: folder }),
-    app: nodeProcess(`${folder}/visit.mjs`, { env, waitFor: [`localhost:${port}`] }),
-  };
-  expect(await printedBy('', { nodes, localhost: { [port]: 'shop_db-1' } })).toEqual(['11', '12', '13']);
-});
+      'after.sql': 'insert into visit default values;',
+    });
+    const env = { SHOP_URL: `postgres://Shop-user:secret@HOST:${port}/shop-dev` };
+    const command = NODES.map((node) => `${node} visit.mjs`).join(' && ');
+    const migrate = { command, inputs: [folder], cwd: folder, env };
+    const nodes = {
+      'shop_db-1': postgresServer({ port, user: 'Shop-user', database: 'shop-dev', migrate, sql: folder }),
+      app: nodeProcess(`${folder}/visit.mjs`, { env, waitFor: [`localhost:${port}`] }),
+    };
+    expect(await printedBy('', { nodes, localhost: { [port]: 'shop_db-1' } })).toEqual(['11', '12', '13']);
+  },
+);
 
-it('keeps a command away from the ports and Unix sockets of this machine, but not from its own socket', async () => {
-  const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
-  await listenAt({ path: `\0real-${port}` });
-  const cwd = writeFiles({
-    'escape.mjs': `import { once } from 'node:events';
+it(
+  'keeps a command away from the ports and Unix sockets of this machine, but not from its own socket',
+  SLOW,
+  async () => {
+    const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
+    await listenAt({ path: `\0real-${port}` });
+    const cwd = writeFiles({
+      'escape.mjs': `import { once } from 'node:events';
       import net from 'node:net';
       net.createServer().listen('\\0own-${port}');
       const attempt = (target) => once(net.connect(target), 'connect').then(() => 'open', ({ code }) => code);
       console.log(...(await Promise.all([${port}, '\\0real-${port}', '\\0own-${port}'].map(attempt))));
       process.exit();`,
-  });
-  const command = NODES.map((node) => `${node} escape.mjs`).join('; ');
-  const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });
-  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(
-    /EACCES EACCES open(?:\n.* EACCES EACCES EACCES){2}/,
-  );
-});
+    });
+    const command = NODES.map((node) => `${node} escape.mjs`).join('; ');
+    const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });
+    expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(
+      /EACCES EACCES open(?:\n.* EACCES EACCES EACCES){2}/,
+    );
+  },
+);
 
-it('lets a command change only a copy of its folder', () => {
+it('lets a command change only a copy of its folder', SLOW, () => {
   const cwd = writeFiles({ data: 'rows' });
   const command = `echo reset > data; cat data; echo reset > "${cwd}/data"; touch new`;
   const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });

@@ -9,6 +9,7 @@ import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { SECOND, withoutGuards } from '@barksim/sim-core/internal';
 import { declareOrigins } from '@barksim/wire';
+import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
 import { copyLibrary } from '../../src/real/native.ts';
 import { needPostgres } from '../installed-servers.ts';
@@ -49,7 +50,7 @@ it('has only Unix sockets, in a directory that others cannot enter', async () =>
   expect(sockets).not.toEqual([]);
 });
 
-it('lets neither a query nor a migration reach a server of this machine', async () => {
+it('lets neither a query nor a migration reach a server of this machine', SLOW, async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-existing-'));
   fs.chmodSync(folder, 0o777);
   let connectionCount = 0;
@@ -115,7 +116,7 @@ it('gives a name to a user id that has none', () => {
 it.each([
   ['a child of the server', isChildOfServer],
   ['the supervisor', ({ parent }: ServerProcess) => parent === process.pid],
-])('is an error if %s is killed from outside, and the next run has a new server', async (_name, isVictim) => {
+])('is an error if %s is killed from outside, and the next run has a new server', SLOW, async (_name, isVictim) => {
   const checks = afterOneSecond((processes) => processes.filter(isVictim).forEach(killAndWait));
   const code = "await ask(await connect(), 'begin; lock account'); await sleep(60_000)";
   await expect(run(scenarioOf(code, { checks, duration: '3s', nodes: { db: bank() } }))).rejects.toMatchObject({
@@ -125,7 +126,7 @@ it.each([
   expect(await printedBy("print(await ask(await connect(), 'select 1'))")).toEqual(['1']);
 });
 
-it('replaces a server that was killed between two runs', async () => {
+it('replaces a server that was killed between two runs', SLOW, async () => {
   const code = "print(await ask(await connect(), 'select 1'))";
   await printedBy(code);
   for (const each of listServerProcesses(process.pid)) if (each.parent === process.pid) killAndWait(each);

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer, type PostgresOptions } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { bank, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';
@@ -12,7 +13,7 @@ const lock = (id: number): string => `select id from account where id = ${id} fo
 describe('the server', () => {
   beforeEach(needPostgres);
 
-  it('has the virtual clock, also in sleeps and timeouts', async () => {
+  it('has the virtual clock, also in sleeps and timeouts', SLOW, async () => {
     const printed = await printedBy(
       `${TWO_SESSIONS}
       print(await ask(a, "select to_char(now(), 'YYYY-MM-DD HH24:MI')"));
@@ -34,7 +35,7 @@ describe('the server', () => {
     ]);
   });
 
-  it('draws all random values from the seed, and starts each run with the same data', async () => {
+  it('draws all random values from the seed, and starts each run with the same data', SLOW, async () => {
     const scenario = scenarioOf(`
       const a = await connect();
       print(await ask(a, 'create extension pgcrypto; create extension "uuid-ossp"; insert into payment default values returning id'));
@@ -87,7 +88,7 @@ describe('the server', () => {
     expect(printed).toEqual(['57014 after 100 ms', 'committed', '57P01']);
   });
 
-  it('passes values and COPY data that are larger than a socket', async () => {
+  it('passes values and COPY data that are larger than a socket', SLOW, async () => {
     const { printed, told } = await run(
       scenarioOf(`
       const a = await connect();
@@ -138,7 +139,7 @@ describe('the server', () => {
 describe('the setup', () => {
   beforeEach(needPostgres);
 
-  it('runs the migration and then the SQL files, and again only if an input changes', async (context) => {
+  it('runs the migration and then the SQL files, and again only if an input changes', SLOW, async (context) => {
     const folder = writeFiles({
       'migration.txt': 'create table item (name text);',
       '1.sql': "insert into item values ('tea');",
@@ -162,14 +163,14 @@ describe('the setup', () => {
     expect(fs.readFileSync(log, 'utf8')).toBe('xx');
   });
 
-  it('shows the error of a failing SQL file', async () => {
+  it('shows the error of a failing SQL file', SLOW, async () => {
     const sql = path.join(writeFiles({ 'broken.sql': 'select 1;\ncreate table item (name txet);' }), 'broken.sql');
     await expect(printedBy('', { nodes: { db: postgresServer({ sql }) } })).rejects.toThrow(
       /broken\.sql has failed with exit status 3\. Its output:\n.*broken\.sql:2: ERROR: {2}type "txet" does not exist/,
     );
   });
 
-  it('refuses a migration that has not used the database', async () => {
+  it('refuses a migration that has not used the database', SLOW, async () => {
     const db = postgresServer({ migrate: { command: 'echo nothing to do', inputs: ['test/postgres/schema.sql'] } });
     await expect(printedBy('', { nodes: { db } })).rejects.toThrow(
       /without connecting to the database[^]*nothing to do/,

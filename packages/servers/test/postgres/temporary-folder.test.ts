@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';
@@ -30,23 +31,23 @@ it('is an error of the harness if it fills during the run from which a scenario 
   await expect(run(scenario)).rejects.toMatchObject(FULL);
 });
 
-it('is an error of the harness if it fills during a migration', async () => {
+it('is an error of the harness if it fills during a migration', SLOW, async () => {
   const db = migratedBy("copy (select 1) to '/dev/full'");
   await expect(printedBy('', { nodes: { db } })).rejects.toMatchObject(FULL);
 });
 
-it('is not full only because a function raises the error of a full disk', async () => {
+it('is not full only because a function raises the error of a full disk', SLOW, async () => {
   const code = "print(await ask(await connect(), 'do $$ begin raise disk_full; end $$'))";
   expect(await printedBy(code)).toEqual(['53100']);
 });
 
-it('is named if it does not exist', async () => {
+it('is named if it does not exist', SLOW, async () => {
   const scenario = scenarioOf('', { nodes: { db: migratedBy('select 1') } });
   vi.stubEnv('TMPDIR', '/none');
   expect(() => scenario.prepare!()).toThrow(/^cannot use the temporary folder \/none \(.*\): set TMPDIR/);
 });
 
-it('may have a longer path than a socket can have', () => {
+it('may have a longer path than a socket can have', SLOW, () => {
   const scenario = scenarioOf('', { nodes: { db: migratedBy('select 1') } });
   const folder = fs.mkdtempSync(`${os.tmpdir()}/${'long'.repeat(40)}`);
   onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { defineScenario, uniqueResults } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
 import { nodeProcess, type NodeProcess } from '@barksim/services';
+import { SLOW } from '../../../../test-kit.ts';
 import { kafkaServer, redisServer } from '../../src/index.ts';
 
 const client = (name: string, port: number): NodeProcess =>
@@ -24,7 +25,7 @@ it('serves a client of Kafka', async () => {
   expect(report.coverage).toMatchObject({ done: 1 });
 });
 
-it('loses writes of Redis at a crash only if Redis does not sync them', async () => {
+it('loses writes of Redis at a crash only if Redis does not sync them', SLOW, async () => {
   const counter = defineScenario({
     name: 'test/redis',
     nodes: { server: redisServer(), client: client('redis', 6379) },

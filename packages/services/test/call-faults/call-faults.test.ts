@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type CallFault } from '@barksim/sim-core';
+import { SLOW } from '../../../../test-kit.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 
 const server = `
@@ -110,7 +111,7 @@ describe('a fault that aims at a file operation', () => {
   });
 });
 
-it('delays many calls in a run of their own, each within its timeout', async () => {
+it('delays many calls in a run of their own, each within its timeout', SLOW, async () => {
   const worker = `
     import { always } from 'barksim/inside';
     setInterval(() => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, runSeed, SECOND, type Fault } from '@barksim/sim-core';
+import { SLOW } from '../../../../test-kit.ts';
 import { processOf } from '../support/run-programs.ts';
 
 const WINDOW = { at: 0, until: 2 * SECOND };
@@ -79,7 +80,7 @@ describe('an HTTP server', () => {
   });
 });
 
-it('a slow reader holds up a large write, and loses nothing', async () => {
+it('a slow reader holds up a large write, and loses nothing', SLOW, async () => {
   const client = `const [socket, start] = [net.connect(80, 'server'), performance.now()];
     socket.end(Buffer.alloc(500_000), () => show(performance.now() - start > 400));
     show((await socket.toArray()).reduce((sum, { length }) => sum + length, 0));`;

@@ -2,9 +2,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { sampled } from '../../../../test-kit.ts';
 import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 
-it.each([
+const LOOPS = [
   ['while', 'while (true);'],
   ['do', 'do {} while (true);'],
   ['for', 'for (;;) {}'],
@@ -13,7 +14,9 @@ it.each([
   ['a generator', 'for (const each of (function* () { while (true) yield; })());'],
   ['a loop that catches errors', 'for (;;) try { while (true); } catch {}'],
   ['a loop that would await', 'while (true) if (Number.isNaN(0)) await null;'],
-])('reports %s, with its line', async (_what, loop) => {
+];
+
+it.each(sampled(LOOPS, 2))('reports %s, with its line', async (_what, loop) => {
   const { report } = await runPrograms({ server: `setTimeout(async () => {\n  ${loop}\n}, 1_000);` });
   expect(report.violations[0]).toMatchObject({
     property: 'process/no-busy-loop',

@@ -5,12 +5,13 @@ import { sampled, SLOW } from '../../../../test-kit.ts';
 import { verdictOf } from '../support/check-programs.ts';
 
 const crashOf = (node: number): Fault[] => [{ kind: 'crash', nodes: [node], at: SECOND, until: 2 * SECOND }];
-const SLOW = `serve((_, response) => setTimeout(() => response.end(), 1500));`;
+const SLOW_SERVER = `serve((_, response) => setTimeout(() => response.end(), 1500));`;
 const redis = (command: string): string =>
   `net.connect(6379, 'server').on('error', () => {}).resume().write('*2\\r\\n$${command.length}\\r\\n${command}\\r\\n$1\\r\\nk\\r\\n');`;
 
 describe('process/calls-end', () => {
-  const verdictWith = (client: string): Promise<string> => verdictOf({ server: SLOW, client }, { faults: crashOf(0) });
+  const verdictWith = (client: string): Promise<string> =>
+    verdictOf({ server: SLOW_SERVER, client }, { faults: crashOf(0) });
 
   it('reports a call without a timeout to a server that has lost power', async () => {
     expect(await verdictWith(`http.get('http://server/price', { agent: false });`)).toMatch(

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type RunReport } from '@barksim/sim-core';
+import { sized } from '../../../test-kit.ts';
 import { aedes } from './aedes/scenario.ts';
 
 const MAX_SEEDS = 100;

@@ -4,7 +4,6 @@ import { defineScenario } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -35,7 +34,7 @@ async function measureHeap(kind: 'http' | 'ws', runs: readonly number[]): Promis
 describe('runs with Node.js processes', () => {
   // A connection that is open at the end of a run once kept 0.5 MiB, which makes 20 MiB here. Without a leak, the heap
   // varies by about 1 MiB, because V8 compiles and discards code in the background.
-  it.each(sampled(['http', 'ws'] as const, 1))('free their memory: %s', async (kind) => {
+  it.each(['http', 'ws'] as const)('free their memory: %s', async (kind) => {
     const heapMiB = await measureHeap(kind, [20, 60]);
     expect(heapMiB[1]! - heapMiB[0]!).toBeLessThan(6);
   });

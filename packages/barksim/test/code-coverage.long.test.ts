@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
 import { installPackages } from './support/install-packages.ts';
 import { barksim, parsed, workingDirectory } from './support/spawn-barksim.ts';
 
@@ -56,7 +55,7 @@ describe('code coverage', () => {
     expect(status).toBe(0);
   });
 
-  it('is the same for workers, shards and tests, and does not change the runs', SLOW, async () => {
+  it('is the same for workers, shards and tests, and does not change the runs', async () => {
     const fuzz = async (...args: string[]): Promise<any> =>
       parsed(await barksim(['fuzz', 'starts', '--seeds', '6', '--json', ...args]));
     const { fingerprint, tested, codeCoverage } = await fuzz('--coverage', '--workers', '1');
