@@ -74,6 +74,9 @@ function hasOutput(root, folder) {
 export async function build(root, scope) {
   // Before the build, so that a change during the build causes another one.
   const inputs = buildInputs(root);
+  // turbo restores its cache on top of what is there. A C file of another commit would then be compiled, and packed.
+  for (const folder of foldersIn(root, scope))
+    fs.rmSync(path.join(root, folder, 'bundle'), { recursive: true, force: true });
   const filter = scope === 'all' ? '' : ' --filter=barksim';
   const { status, output: printed } = await runTurbo(root, `run build${filter} --output-logs=errors-only`, 'keep');
   if (status !== 0) {
