@@ -7,7 +7,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
-import { openPage, readContent } from './support/open-page.ts';
+import { closeBrowser, openPage, readContent } from './support/open-page.ts';
 import { inShell } from './support/spawn-barksim.ts';
 
 /** The program computes them, so that only its calls could bring them into the page. */
@@ -65,6 +65,7 @@ const WITHOUT_SERVER = 'BARKSIM_POSTGRES=/none CC=/none BARKSIM_CACHE=/dev/null/
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-view-servers-'));
 const file = path.join(directory, 'page.html');
+afterAll(closeBrowser);
 afterAll(() => fs.rmSync(directory, { recursive: true }));
 
 let progress: string | undefined;

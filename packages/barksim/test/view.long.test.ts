@@ -6,7 +6,7 @@ import { readFailureFile } from '@barksim/fuzzer';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
 import type { Failure } from '@barksim/sim-core';
 import { readTemplate } from '../src/templates.ts';
-import { openPage, readContent } from './support/open-page.ts';
+import { closeBrowser, openPage, readContent } from './support/open-page.ts';
 import { inShell } from './support/spawn-barksim.ts';
 
 /** Mail servers accept a page of this size. */
@@ -19,6 +19,7 @@ let directory: string;
 beforeAll(() => {
   directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim page '));
 });
+afterAll(closeBrowser);
 afterAll(() => fs.rmSync(directory, { recursive: true }));
 
 /** Runs a campaign that finds a failure. Returns the paths of its page and its file. */

@@ -2,10 +2,18 @@
 import fs from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import { chromium, type BrowserContextOptions, type Page } from 'playwright-core';
+import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import type { TestContext } from 'vitest';
 import { skipForMissing } from '../../../../test-kit.ts';
 import { findBrowser } from './find-browser.mjs';
+
+let browser: Browser | undefined;
+
+/** A file that opens pages calls `afterAll(closeBrowser)`. */
+export async function closeBrowser(): Promise<void> {
+  await browser?.close();
+  browser = undefined;
+}
 
 /** Returns the data of a page as JSON. In the file, it is compressed. */
 export function readContent(file: string): string {
@@ -18,8 +26,7 @@ export async function openPage(context: TestContext, file: string, options: Brow
   const executablePath = findBrowser();
   if (executablePath === undefined)
     skipForMissing(context, 'Chromium', 'run `npm run install-test-tools`, or set CHROMIUM to the path of Chrome');
-  const browser = await chromium.launch({ executablePath });
-  context.onTestFinished(() => browser.close());
+  browser ??= await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   const session = await browser.newContext({ offline: true, ...options });
   const page = await session.newPage();
   await page.goto(pathToFileURL(file).href);
