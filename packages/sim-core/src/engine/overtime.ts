@@ -124,8 +124,10 @@ export class Overtime {
       open.push(deadline);
     }
     this.state.nextCheckMicros = 0;
-    if (times.length > 0) return this.#isOutOfWork(open) ? this.#giveUp(open) : this.#schedule(Math.min(...times));
-    for (const [, { property }] of due) if (tally.checks.get(property) === 0) tally.countCheck(property);
+    if (times.length > 0 && !this.#isOutOfWork(open)) return this.#schedule(Math.min(...times));
+    const undecided = times.length > 0 ? this.#giveUp(open) : [];
+    for (const [, { property }] of due)
+      if (tally.checks.get(property) === 0 && !undecided.includes(property)) tally.countCheck(property);
   }
 
   #isOutOfWork(open: readonly Deadline[]): boolean {
@@ -143,14 +145,22 @@ export class Overtime {
     return waitingWorkOf(this.#world.eventCount, this.#world.tally.extraWork);
   }
 
-  /** Ends the wait. More time might have helped, so this is no violation. */
-  #giveUp(open: readonly Deadline[]): void {
+  /**
+   * Ends the wait, and returns the properties that stay undecided. More time might have helped, so these are no
+   * violations. What could not fail the run anyway is not among them.
+   */
+  #giveUp(open: readonly Deadline[]): string[] {
     const world = this.#world;
-    const giveUp = (property: string, seen: string): void =>
-      world.giveUp(property, `${seen} (${describeCut(world.nowMicros)})`);
-    for (const { property, check } of open) giveUp(property, check(world.view) ?? 'it does not hold yet');
-    for (const { suspicion } of this.#suspected.values())
-      if (world.findings.wouldFail(suspicion)) giveUp(suspicion.rule, suspicion.subject);
+    const cut = describeCut(world.nowMicros);
+    const ofChecks = open
+      .map(({ property, check }) => ({ property, seen: `${check(world.view) ?? 'it does not hold yet'} (${cut})` }))
+      .filter(({ property, seen }) => !world.findings.accepts(property, seen));
+    const ofRules = [...this.#suspected.values()]
+      .filter(({ suspicion }) => world.findings.wouldFail(suspicion))
+      .map(({ suspicion }) => ({ property: suspicion.rule, seen: `${suspicion.subject} (${cut})` }));
+    const undecided = [...ofChecks, ...ofRules];
+    for (const { property, seen } of undecided) world.giveUp(property, seen);
+    return undecided.map(({ property }) => property);
   }
 
   /** Reports the suspicions that are due. Returns the time for the next check of each other one. */

@@ -1,11 +1,15 @@
-/** The limit on the work of a wait. Fast intervals stand for a server that polls. */
+/** The limit on the work of a wait, at a hundredth of its size. Intervals stand for a server that polls. */
 import { defineScenario, eventually, type ScenarioOptions } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
-import { expect, it } from 'vitest';
+import { MAX_WAITING_WORK } from '@barksim/sim-core/internal';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { processOf } from './support/run-programs.ts';
 
 const SERVER = "import http from 'node:http'; http.createServer(() => {}).listen(80);";
-const BUSY = 'setInterval(() => {}, 1);';
+const BUSY = 'setInterval(() => {}, 100);';
+
+beforeEach(() => void vi.spyOn(MAX_WAITING_WORK, 'inRealms', 'get').mockReturnValue(3_000));
+afterEach(() => void vi.restoreAllMocks());
 
 /** The server never replies, and the client gives its call up after this time. */
 function runWith(timeoutMillis: number, options: Partial<ScenarioOptions<any, any>> = {}): Promise<RunReport> {
@@ -22,13 +26,22 @@ function runWith(timeoutMillis: number, options: Partial<ScenarioOptions<any, an
 }
 
 it('leaves a check and a rule undecided that more time might still satisfy', async () => {
-  const { verdict, inconclusive } = await runWith(3_000_000, { checks: [eventually('never', () => false)] });
+  const checks = [
+    eventually('never', () => false),
+    eventually('accepted', () => false),
+    eventually('late', (_nodes, { view }) => view.nowMicros > 20 * SECOND),
+  ];
+  const { verdict, inconclusive, tested } = await runWith(3_000_000, {
+    checks,
+    rules: { accept: { accepted: 'It is known.' } },
+  });
   expect(verdict).toBe('inconclusive');
   expect(inconclusive).toEqual([expect.stringMatching(/^never: /), expect.stringMatching(/^process\/calls-end: /)]);
+  expect(tested.checks).toMatchObject({ never: 0, accepted: 1, late: 1 });
 });
 
 it('gives a rule all the time that the scenario has set', async () => {
   const { verdict, events } = await runWith(100_000, { recoversWithin: '3m' });
   expect(verdict).toBe('pass');
-  expect(events).toBeGreaterThan(350_000);
+  expect(events).toBeGreaterThan(3_500);
 });
