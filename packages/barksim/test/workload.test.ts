@@ -1,5 +1,5 @@
 /** The options `setup`, `workload` and `finalCheck`, and runs that end by themselves. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { always, defineScenario, eventually, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { findRunGaps, replayFailure, shrinkFailure } from '@barksim/fuzzer';
@@ -17,6 +17,7 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
+import { MAX_WAITING_WORK } from '@barksim/sim-core/internal';
 import { SLOW } from '../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { runScript } from '../../debugger/test/support/debug-script.ts';
@@ -272,4 +273,11 @@ describe('defineScenario', () => {
     isDefined = true;
     expect(() => learnAndDraw(scenario, '1')).toThrow('always() in `checks` runs outside of the simulation');
   });
+});
+
+it('the profile has the end of a setup that needs much work, if `recoversWithin` allows for it', async () => {
+  vi.spyOn(MAX_WAITING_WORK, 'inRealms', 'get').mockReturnValue(100);
+  expect((await run(scenarios.busySetup)).verdict).toBe('pass');
+  const { pace } = scenarios.busySetup.learning!.profile as { pace?: { readyMicros: number } };
+  expect(pace!.readyMicros).toBeGreaterThanOrEqual(MINUTE);
 });

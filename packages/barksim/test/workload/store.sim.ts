@@ -41,6 +41,12 @@ export const healthy = store('healthy', {
 export const slow = store('slow', { finalCheck: allAreReady }, { DELAY_MILLIS: '40000' });
 export const tooSlow = store('too-slow', { finalCheck: allAreReady, recoversWithin: '20s' }, { DELAY_MILLIS: '40000' });
 export const stuck = store('stuck', { finalCheck: allAreReady }, { DELAY_MILLIS: 'Infinity' });
+export const busySetup = store('busy-setup', {
+  recoversWithin: '3m',
+  async setup() {
+    for (let tick = 0; tick < 600; tick += 1) await new Promise((resolve) => setTimeout(resolve, 100));
+  },
+});
 export const endless = store('endless', { finalCheck: () => new Promise(() => {}) });
 
 /** A lost reply leaves an item that the client does not know. */

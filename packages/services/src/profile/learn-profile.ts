@@ -123,14 +123,17 @@ interface FinishedTest {
 function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'], lateMicros: Micros): FinishedTest {
   const isChecking = (): boolean => progressOf(run.view)?.checkingSinceMicros !== undefined;
   const isReady = (): boolean => progressOf(run.view)?.readyMicros !== undefined;
-  const { patienceMicros } = setup.scenario.build(setup.plan).nodes.at(-1)!.options as TesterOptions;
+  const { nodes, deadlines = [] } = setup.scenario.build(setup.plan);
+  const { patienceMicros } = nodes.at(-1)!.options as TesterOptions;
+  // As in other runs, a time that the scenario has set is never cut short.
+  const assuredMicros = deadlines.some(({ patience }) => patience?.isBound === true) ? patienceMicros : 0;
   // If the test hangs, the run without faults gives the verdict.
   const waitFor = (isDone: () => boolean, fromMicros: Micros, untilMicros: Micros): void => {
     let maxWork = Infinity;
     run.runUntil(untilMicros, () => {
       const work = waitingWorkOf(run.events, run.extraWork);
       if (run.nowMicros >= fromMicros) maxWork = Math.min(maxWork, work + MAX_WAITING_WORK.inRealms);
-      return isDone() || work >= maxWork;
+      return isDone() || (work >= maxWork && run.nowMicros >= fromMicros + assuredMicros);
     });
   };
   if (!isReady()) waitFor(isReady, setup.untilMicros, setup.untilMicros + patienceMicros);
