@@ -1,7 +1,8 @@
 // @ts-check
 /**
  * `npm run nightly`: runs the jobs of `nightly/jobs.mjs` for a given time. CONTRIBUTING.md explains its verdicts.
- * The exit status is 1 if a job fails, 2 for bad input, 3 if a job lacks something, and 130 after a signal.
+ * The exit status is 1 if a job fails, 2 for bad input, 3 if a job lacks something, 4 if no step has ended in time, and 130
+ * after a signal.
  */
 import { randomInt } from 'node:crypto';
 import fs from 'node:fs';
@@ -11,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { scratchFile, WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 import { jobsOf, SEEDS_PER_NIGHT } from './nightly/jobs.mjs';
 import { GRACE_MILLIS, runTree } from './nightly/process-tree.mjs';
-import { MINUTE_MILLIS, rotated, runJobs } from './nightly/schedule.mjs';
+import { MINUTE_MILLIS, rotated, runJobs, statusOf } from './nightly/schedule.mjs';
 
 /** @import { JobRun, Machine } from './nightly/schedule.mjs' */
 
@@ -125,9 +126,9 @@ async function runNight({ jobs, seed, minutes }) {
   console.log(`\n${summary}`);
   for (const file of [path.join(folder, 'summary.md'), process.env['GITHUB_STEP_SUMMARY']])
     if (file) fs.appendFileSync(file, summary);
-  if (runs.some(({ failed }) => failed.length > 0)) return 1;
-  if (interruption.signal.aborted) return 130;
-  return runs.some(({ missing }) => missing.size > 0) ? 3 : 0;
+  const status = statusOf(runs, interruption.signal.aborted);
+  if (status === 4) console.error('Nothing was tested, because no step has ended in time. Raise --minutes.');
+  return status;
 }
 
 let options;

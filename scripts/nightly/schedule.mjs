@@ -151,3 +151,16 @@ export async function runJobs(jobs, endMillis, machine) {
   }
   return runs;
 }
+
+/**
+ * Returns the exit status of a night.
+ *
+ * @param {readonly JobRun[]} runs
+ * @param {boolean} [isInterrupted]
+ */
+export function statusOf(runs, isInterrupted = false) {
+  if (runs.some(({ failed }) => failed.length > 0)) return 1;
+  if (isInterrupted) return 130;
+  if (runs.some(({ missing }) => missing.size > 0)) return 3;
+  return runs.some(({ passed }) => passed > 0) ? 0 : 4;
+}

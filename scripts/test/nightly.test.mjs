@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 import { jobsOf } from '../nightly/jobs.mjs';
 import { runTree } from '../nightly/process-tree.mjs';
-import { MINUTE_MILLIS, runJobs } from '../nightly/schedule.mjs';
+import { MINUTE_MILLIS, runJobs, statusOf } from '../nightly/schedule.mjs';
 
 /** @import { Job, Step } from '../nightly/schedule.mjs' */
 
@@ -59,6 +59,15 @@ describe('a night', () => {
 
   it('does not pass a job that it has not started', async () => {
     expect((await night(0, search())).results).toEqual(['cut short in 0']);
+  });
+
+  it.each([
+    [0, 'some steps have passed', [step(), step(20)]],
+    [1, 'a step has failed', [step(), step(1, 'failed')]],
+    [3, 'something is missing', [step(), { ...step(), needs: [step(1, 'failed')] }]],
+    [4, 'no step has ended in time', [step(20)]],
+  ])('has the exit status %i if %s', async (status, _, steps) => {
+    expect(statusOf((await night(10, job('a', steps))).runs)).toBe(status);
   });
 
   it('gives one step at most a quarter of its time', async () => {
