@@ -118,9 +118,9 @@ describe('the shrinker of services', () => {
     expect(progress[0]!.events).toBeGreaterThan(found!.events + withoutFaults!.events + 2 * found!.extraWork);
   });
 
-  it('says in the report that its wall-clock limit has ended the search', async () => {
+  it('says in the report that its time limit has ended the search', async () => {
     const shrunk = await shrink(scenarios.unconfirmed, [onAdd('lose-reply', 1)], { limitMillis: 0 });
     expect(shrunk.plan.workload!.steps).toHaveLength(6);
-    expect(describeFailure(shrunk, undefined).replaceAll(/\s+/g, ' ')).toContain('stopped at its wall-clock limit');
+    expect(describeFailure(shrunk, undefined).replaceAll(/\s+/g, ' ')).toContain('stopped at its time limit');
   });
 });

@@ -73,7 +73,7 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
 function describeSize({ events, plan }: Failure, found: NonNullable<Failure['foundIn']>): string {
   const faults = countFaults(plan);
   const size = `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking`;
-  if (found.isTimedOut === true) return `${size}, which stopped at its wall-clock limit`;
+  if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
   return found.maxEvents === undefined ? size : `${size}, which used up its budget`;
 }
 

@@ -84,7 +84,8 @@ export class TimeMeter {
 let thread: number | undefined;
 let last = { atMillis: -Infinity, readMillis: 0 };
 
-function readOwnTime(): number {
+/** Returns the processor time of this thread and of its running servers, in milliseconds. */
+export function readOwnTime(): number {
   const atMillis = wallMillis();
   if (atMillis - last.atMillis >= FRESH_MILLIS)
     last = { atMillis, readMillis: withoutGuards(() => processorMillisOf((thread ??= findSystemThread()))) };

@@ -1,13 +1,13 @@
 /**
  * Shrinks a failure: looks for a run that violates the same property with fewer faults, less work, fewer events and
  * simpler settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget,
- * unless the wall-clock limit ends the search.
+ * unless the time limit ends the search.
  *
  * Two rules hold for all stages. The result has no more events than the failure. If the failure has no fault, the result
  * has none.
  */
 import { callFromEventLoop, countFaults, type Failure, type Scenario } from '@barksim/sim-core';
-import { SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
+import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
 import { CandidateRunner } from './candidate-runner.ts';
 import type { Candidate, FailingRun, Stage } from './failing-run.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
@@ -19,7 +19,7 @@ export interface ShrinkOptions {
    */
   readonly maxEvents?: number;
   /**
-   * Ends the search after this wall-clock time, and says so in the report. Default: 2 minutes with processes, otherwise
+   * Ends the search after this processor time, and says so in the report. Default: 2 minutes with processes, otherwise
    * 10. It grows with `maxEvents`.
    */
   readonly limitMillis?: number;
@@ -62,7 +62,7 @@ export async function shrinkFailure(
 function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOptions): Steps<Failure | undefined> {
   const strategy = chooseStrategy(scenario, failure.plan);
   const { limitMillis = strategy.limitMillis * Math.max(1, (options.maxEvents ?? 0) / strategy.maxEvents) } = options;
-  const stopAtMillis = performance.now() + limitMillis;
+  const stopAtMillis = readOwnTime() + limitMillis;
   const runner = new CandidateRunner(scenario, failure, strategy, options.seedLimitMillis ?? SEED_LIMIT_MILLIS);
   const found = runner.runOriginal();
   const { events: foundEvents } = failure.foundIn ?? failure;
@@ -95,7 +95,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
       smallest = failing ?? smallest;
       const { runs, events } = runner;
       const isStopped = yield { smallestEvents: smallest.events, runs, events, maxEvents };
-      isTimedOut = performance.now() >= stopAtMillis;
+      isTimedOut = readOwnTime() >= stopAtMillis;
       isOver = isStopped === true || isTimedOut || events >= maxEvents;
       if (isOver) return;
       step = stage.next(failing);

@@ -36,7 +36,7 @@ export interface Strategy {
   readonly leastRuns: number;
   /** So that a rare failure leaves enough for the other stages. */
   readonly maxShareOfStage: number;
-  /** The wall-clock limit for the default budget. */
+  /** The limit of processor time for the default budget. */
   readonly limitMillis: number;
   /** Whether a candidate that has not counted is skipped the next time. */
   readonly skipsRepeats: boolean;

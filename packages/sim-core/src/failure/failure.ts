@@ -32,7 +32,7 @@ export interface Failure {
   readonly events: number;
   /**
    * The run before shrinking. If a limit has ended the search, `maxEvents` is its budget. `isTimedOut` is true for the
-   * wall-clock limit.
+   * time limit.
    */
   readonly foundIn?: { readonly events: number; readonly maxEvents?: number; readonly isTimedOut?: boolean };
   readonly simulatedMicros: Micros;
