@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import v8 from 'node:v8';
+import { declareEnvFiles } from '@barksim/processes/env-files';
 import { digestOf } from '@barksim/services/internal';
 import { announcePreparation, ScenarioError } from '@barksim/sim-core/internal';
 import { cached } from '../real/cache.ts';
@@ -46,6 +47,8 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
     file,
     fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
   ]);
+  const envDirectories = listEnvDirectories(base, migrate);
+  for (const directory of envDirectories) declareEnvFiles(directory);
   const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd];
   const digest = digestOf(product.name, version, binary, port, user, database, command, settings, contents, data);
   return {
@@ -61,11 +64,20 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
         announcePreparation(`building the image of ${installation.name}, once for these options`);
         const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
         const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate)]);
-        return runMigration(recipe.builder, { launch, emptyImage, directory: base, port, variables, data, steps });
+        const job = { launch, emptyImage, directory: base, envDirectories, port, variables, data, steps };
+        return runMigration(recipe.builder, job);
       });
       return { launch, image: unpackImage(packed), imageDigest: createHash('sha256').update(packed).digest('hex') };
     },
   };
+}
+
+/** A tool of migrations reads `.env` in its working directory, or beside its files, as in `prisma/.env`. */
+function listEnvDirectories(base: string, migrate: Migration | undefined): string[] {
+  const isDirectory = (name: string): boolean => fs.statSync(path.resolve(base, name)).isDirectory();
+  const ofInputs = (migrate?.inputs ?? []).map((input) => (isDirectory(input) ? input : path.dirname(input)));
+  const names = ['.', migrate?.cwd ?? '.', ...ofInputs];
+  return [...new Set(names.map((name) => path.resolve(base, name)))];
 }
 
 function stepOf({ command, cwd, env, stopAfter }: Migration): MigrationStep {

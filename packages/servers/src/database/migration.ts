@@ -9,6 +9,8 @@ import net from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import v8 from 'node:v8';
+import { declareEnvFiles } from '@barksim/processes/env-files';
+import { maskText } from '@barksim/wire';
 import { confineCommand } from '../confinement/confine-command.ts';
 import { ProjectCopy } from '../confinement/project-copy.ts';
 import { packImage, unpackImage } from '../real/image.ts';
@@ -26,6 +28,8 @@ export interface MigrationJob<Data = unknown> {
   readonly emptyImage: Buffer;
   /** The working directory of the commands. */
   readonly directory: string;
+  /** The commands may read files such as `.env` in these directories, and print their values. */
+  readonly envDirectories: readonly string[];
   /** The port of the server in the scenario. */
   readonly port: number;
   /** They tell the commands where the server is. */
@@ -76,9 +80,14 @@ export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promi
   // A signal may end barksim alone. The server ends with this process.
   const parent = process.ppid;
   setInterval(() => process.ppid === parent || process.exit(1), PARENT_CHECK_MILLIS).unref();
-  const result = await migrate(v8.deserialize(await buffer(process.stdin)) as MigrationJob<Data>, protocol).then(
+  const job = v8.deserialize(await buffer(process.stdin)) as MigrationJob<Data>;
+  for (const directory of job.envDirectories) declareEnvFiles(directory);
+  const result = await migrate(job, protocol).then(
     (image): MigrationResult => ({ image }),
-    (error: Error): MigrationResult => ({ problem: error.message, isServerError: error instanceof ServerError }),
+    (error: Error): MigrationResult => ({
+      problem: maskText(error.message),
+      isServerError: error instanceof ServerError,
+    }),
   );
   fs.writeFileSync(RESULT_FD, v8.serialize(result));
 }
@@ -151,7 +160,7 @@ async function runStep(
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
   if (isOfUser === true)
-    console.error(`Running ${name}${until}. barksim caches the database until its options or input files change.`);
+    tell(`Running ${name}${until}. barksim caches the database until its options or input files change.`);
   const child = spawn(program!, args, options);
   // A command that fails does not read all of it.
   child.stdin.on('error', () => {}).end(input);
@@ -167,7 +176,7 @@ async function runStep(
     seconds += 1;
     stall ??= stopAfter === undefined ? describeStall(relay, silentSeconds) : describeMissingText(stopAfter, seconds);
     if (stall !== undefined) stop();
-    else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) console.error(describeWait(stopAfter, output));
+    else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) tell(describeWait(stopAfter, output));
   }, 1_000);
   const isDone = (): boolean => stopAfter !== undefined && output.includes(stopAfter);
   for (const stream of [child.stdout, child.stderr])
@@ -192,6 +201,10 @@ async function runStep(
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
   const limit = /EACCES: |Permission denied/.test(output) ? ONLY_COPY : '';
   throw new Error(`${name} ${outcome}${advice}.${limit}${details}`);
+}
+
+function tell(text: string): void {
+  console.error(maskText(text));
 }
 
 /** Returns what may help a command that has not connected. */

@@ -5,6 +5,7 @@ import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { nodeProcess } from '@barksim/services';
+import { maskText } from '@barksim/wire';
 import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
 import { describeOutput, describeWait } from '../../src/database/command-output.ts';
@@ -46,6 +47,18 @@ it('stops a service once it says that it has migrated, and keeps its tables', SL
   const migrate = { command: `node ${folder}/service.cjs`, inputs: [folder], stopAfter: 'listening' };
   const db = postgresServer({ migrate, sql: `${folder}/after.sql` });
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).not.toThrow();
+});
+
+it('masks the values of a file .env that only the migration reads, in its error and afterwards', SLOW, () => {
+  const [cwd, beside] = [
+    writeFiles({ '.env': 'COLOR=mauve-of-cwd' }),
+    writeFiles({ '.env': 'HUE=ochre-of-input', schema: '' }),
+  ];
+  const migrate = { command: `cat .env ${beside}/.env; exit 1`, cwd, inputs: [`${beside}/schema`] };
+  expect(() => scenarioOf('', { nodes: { db: postgresServer({ migrate }) } }).prepare!()).toThrow(
+    /COLOR=\*{12}HUE=\*{14}/,
+  );
+  expect(maskText('mauve-of-cwd ochre-of-input')).toBe('************ **************');
 });
 
 it('gives up on the text of `stopAfter` after five minutes', () => {
