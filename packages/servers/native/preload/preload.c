@@ -1,17 +1,21 @@
 /* Starts the library in the mode that barksim has chosen. */
 #include "preload.h"
 
+#include <errno.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-/* The mode is `migrate` or `record` for a command, `probe` to test the library, `landlock` to test Linux. */
+/*
+ * The mode is `migrate` or `record` for a command, and `probe` to test the library. `landlock` prints 0 if Linux has
+ * Landlock, or else the number of its error.
+ */
 __attribute__((constructor)) static void start(void) {
   const char *mode = getenv("BARKSIM_PRELOAD_MODE");
   if (mode == NULL) return;
   if (strcmp(mode, "probe") == 0) dprintf(STDOUT_FILENO, "loaded\n");
-  if (strcmp(mode, "landlock") == 0 && landlock_version() >= 1) dprintf(STDOUT_FILENO, "available\n");
+  if (strcmp(mode, "landlock") == 0) dprintf(STDOUT_FILENO, "%d\n", landlock_version() >= 1 ? 0 : errno);
   if (strcmp(mode, "migrate") == 0) confine_migration(getenv("BARKSIM_PRELOAD_SOCKET"));
   if (strcmp(mode, "record") == 0) confine_recording(getenv("BARKSIM_PRELOAD_SOCKET"));
 }

@@ -53,14 +53,21 @@ function preloading(directory: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEn
   return { LD_PRELOAD: LIBRARY, LD_LIBRARY_PATH: [directory, env['LD_LIBRARY_PATH']].filter(Boolean).join(':') };
 }
 
-/** Linux only warns if it cannot preload a library. */
 function checkMachine(env: NodeJS.ProcessEnv): void {
-  const ask = (mode: string): string =>
-    spawnSync('/bin/sh', ['-c', ':'], { env: { ...env, BARKSIM_PRELOAD_MODE: mode }, encoding: 'utf8' }).stdout;
-  if (ask('landlock') === 'available\n') return;
-  const reason =
-    ask('probe') === 'loaded\n'
-      ? 'this kernel has no Landlock. Use Linux 5.13 or later with Landlock enabled. In place of `migrate`, the option `sql` works without it'
-      : `its library does not load from ${os.tmpdir()}. Set TMPDIR to a folder that allows programs`;
+  const probe = { ...env, BARKSIM_PRELOAD_MODE: 'landlock' };
+  const { stdout } = spawnSync('/bin/sh', ['-c', ':'], { env: probe, encoding: 'utf8' });
+  if (stdout === '0\n') return;
+  // Linux only warns if it cannot preload a library.
+  const reason = stdout
+    ? `${explainLandlock(Number(stdout))}. \`barksim record\` and the option \`migrate\` need Landlock, but the option \`sql\` does not`
+    : `its library does not load from ${os.tmpdir()}. Set TMPDIR to a folder that allows programs`;
   throw new ScenarioError(`barksim cannot keep a command away from your files, because ${reason}`, undefined);
+}
+
+function explainLandlock(errno: number): string {
+  const { ENOSYS, EOPNOTSUPP } = os.constants.errno;
+  if (errno === EOPNOTSUPP) return 'this kernel has Landlock turned off: add `landlock` to its boot parameter `lsm`';
+  if (errno === ENOSYS)
+    return 'this kernel has no Landlock: use Linux 5.13 or later. For a container, update the program that runs it, such as Docker Desktop, or use a full virtual machine';
+  return 'this process may not use Landlock: allow the calls `landlock_*` in the seccomp profile of its container, or update the program that runs it';
 }
