@@ -6,7 +6,7 @@ import { beforeEach, expect, it, onTestFinished } from 'vitest';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { linkPackages } from './support/install-packages.ts';
-import { barksim, MAIN, workingDirectory, type Ended, type SpawnOptions } from './support/spawn-barksim.ts';
+import { barksim, inShell, MAIN, workingDirectory, type Ended, type SpawnOptions } from './support/spawn-barksim.ts';
 import { writeProject } from './support/write-project.ts';
 
 const SCENARIO = 'repo/api/sim/service.sim.mjs';
@@ -170,6 +170,48 @@ it('records in a copy that has the databases, also those behind links, without t
   const { stdout, status } = await expectNoChange(['record', '--', 'sh', '-c', script]);
   expect(stdout).toMatch(/ rows and more\n.*linked rows and more\n and more\nmine and more\ndamage is done/);
   expect([status, fs.readdirSync(at('repo/api/sim'))]).toEqual([0, ['service.har', 'service.sim.mjs']]);
+});
+
+it('records without the rows of an earlier recording, but not without another file of SQL', async () => {
+  const recordWith = (sql: string): Promise<Ended> => {
+    writeProject({
+      [SCENARIO]: `import { defineScenario, nodeProcess } from 'barksim';
+        import { postgresServer } from 'barksim/servers';
+        export default defineScenario({ name: 'service', nodes: { db: postgresServer({ sql: '${sql}' }), service: nodeProcess('server.js') } });`,
+    });
+    return expectNoChange(['record', '--', 'echo', 'it runs']);
+  };
+  expect((await recordWith('sim/service.sql')).stdout).toContain('it runs');
+  expect((await recordWith('db/service.sql')).stderr).toContain('unknown SQL file db/service.sql');
+});
+
+it.for([
+  ['ENOSYS', 'this kernel has no Landlock'],
+  ['EOPNOTSUPP', 'add `landlock` to its boot parameter'],
+  ['EPERM', 'seccomp profile'],
+])('runs no command, and says what helps, if Landlock answers %s', ([error, remedy]) => {
+  writeScenario();
+  writeProject({
+    'refuse.c': `#include <errno.h>
+      #include <linux/filter.h>
+      #include <linux/seccomp.h>
+      #include <sys/prctl.h>
+      #include <unistd.h>
+      int main(int count, char **words) {
+        enum { LANDLOCK_CREATE_RULESET = 444 };
+        struct sock_filter steps[] = {
+          BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, LANDLOCK_CREATE_RULESET, 0, 1),
+          BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ${error}), BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
+        prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
+        prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){4, steps});
+        return execv(words[1], words + 1);
+      }`,
+  });
+  const { status, stdout, stderr } = inShell(
+    'cc refuse.c && cd repo/api && ../../a.out $BARKSIM record -- echo it runs',
+  );
+  expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
+  expect(stderr.replaceAll(/\s+/g, ' ')).toContain(remedy);
 });
 
 it('has moved and added nothing if `record` is killed while its command runs', async () => {

@@ -139,4 +139,10 @@ describe('barksim record', () => {
       expect(() => checkReplaceable([file])).toThrow('rename or delete it');
     }
   });
+
+  it('keeps an earlier recording that the user has renamed to the number of the process', () => {
+    write(`service.sql.${process.pid}`, 'mine');
+    replaceFile(path.join(workingDirectory(), 'service.sql'), '');
+    expect(read(`service.sql.${process.pid}`)).toBe('mine');
+  });
 });

@@ -4,7 +4,7 @@ export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from '
 export type { DeviceHost, ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { confirmsWrite } from './recording/exchange.ts';
-export { allowingMissingRecordings } from './recording/recorded-requests.ts';
+export { allowingMissingRecordings, isAwaitedRowsFile } from './recording/recorded-requests.ts';
 export { numberedStandIn, signatureOf, standInForSignature, standInForValue } from './recording/stand-ins.ts';
 export { isWrite, isWriteRoute } from './recording/routes.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';

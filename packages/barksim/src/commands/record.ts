@@ -5,7 +5,7 @@ import { allowingMissingRecordings, confirmsWrite, isWrite } from '@barksim/serv
 import type { Scenario } from '@barksim/sim-core';
 import { graphQlOperation } from '@barksim/wire';
 import { findProject } from '../config/project.ts';
-import { loadScenarioFiles } from '../config/scenario-files.ts';
+import { findScenarioFiles, loadScenarioFiles } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { InterruptedError } from '../harness-error.ts';
 import { counted } from '../output/numbers.ts';
@@ -65,7 +65,7 @@ export const recordCommand: Command = defineCommand({
         {
           ...surroundings,
           command,
-          rowsFiles: [files.sql, files.documents],
+          rowsFiles: rowsFilesOf(files),
           onMail: (mail) => printError(terminal, describeMail(mail)),
         },
         interruption,
@@ -76,15 +76,24 @@ export const recordCommand: Command = defineCommand({
 });
 
 async function findTarget(directory: string, name: string): Promise<{ scenario: Scenario; files: Files }> {
-  const loaded = await allowingMissingRecordings(async () => loadScenarioFiles(await findProject(directory), name));
+  const project = await findProject(directory);
+  const rowsFiles = (await findScenarioFiles(project)).flatMap((file) => rowsFilesOf(filesBeside(file, name)));
+  const loaded = await allowingMissingRecordings(rowsFiles, () => loadScenarioFiles(project, name));
   for (const { file, scenarios } of loaded) {
     const scenario = scenarios.find((each) => each.name === name);
-    const stem = path.join(path.dirname(file), path.basename(name));
-    if (scenario !== undefined)
-      return { scenario, files: { har: `${stem}.har`, sql: `${stem}.sql`, documents: `${stem}.documents.json` } };
+    if (scenario !== undefined) return { scenario, files: filesBeside(file, name) };
   }
   const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
   throw unknownName('scenario', name, names, 'run `barksim init` first, or name another one with --scenario');
+}
+
+function filesBeside(scenarioFile: string, name: string): Files {
+  const stem = path.join(path.dirname(scenarioFile), path.basename(name));
+  return { har: `${stem}.har`, sql: `${stem}.sql`, documents: `${stem}.documents.json` };
+}
+
+function rowsFilesOf({ sql, documents }: Files): string[] {
+  return [sql, documents];
 }
 
 /** Unlike `untilInterrupted`, this outlasts any number of signals. Ctrl-C is a normal end here, and npx repeats it. */

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { writeAtomically } from '@barksim/fuzzer';
 import { UsageError } from '../usage-error.ts';
 
 const MARK = '`barksim record` replaces this file until you edit it.';
@@ -18,15 +19,9 @@ export function checkReplaceable(files: readonly string[]): void {
 
 /** `text` is SQL, or an indented object of JSON. Keeps the earlier content if the disk is full. */
 export function replaceFile(file: string, text: string): void {
-  const unfinished = `${file}.${process.pid}`;
   // `git clean` may have removed the folder during the recording.
   fs.mkdirSync(path.dirname(file), { recursive: true });
-  try {
-    fs.writeFileSync(unfinished, signed(file, text === '{}\n' ? '{\n}\n' : text));
-    fs.renameSync(unfinished, file);
-  } finally {
-    fs.rmSync(unfinished, { force: true });
-  }
+  writeAtomically(file, signed(file, text === '{}\n' ? '{\n}\n' : text));
 }
 
 function isReplaceable(file: string): boolean {

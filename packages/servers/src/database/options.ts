@@ -1,6 +1,8 @@
 /** The options that all databases have. */
+import path from 'node:path';
 import { checkOptionNames, ContractError, type OptionNames } from '@barksim/sim-core';
 import { findFile } from '@barksim/processes';
+import { isAwaitedRowsFile } from '@barksim/services/internal';
 import type { PortOptions } from '../listen.ts';
 import type { InstallationOptions } from '../real/installation.ts';
 
@@ -74,7 +76,7 @@ export const DATABASE_OPTIONS: OptionTypes<DatabaseOptions> = {
 export const SQL_OPTIONS: OptionTypes<SqlOptions> = {
   ...DATABASE_OPTIONS,
   sql: [
-    (value) => [value].flat().every((path) => isText(path) && !/[;\n(]/.test(path)),
+    (value) => [value].flat().every((name) => isText(name) && !/[;\n(]/.test(name)),
     "paths, such as 'db/schema.sql'",
   ],
   always: [isChecks, CHECKS],
@@ -109,7 +111,12 @@ function checkMigration(migration: Migration): void {
 
 /** Throws if a path of the options does not exist. */
 export function findDatabaseFiles({ sql = [], migrate }: Pick<SqlOptions, 'sql' | 'migrate'>, base: string): void {
-  for (const name of [sql].flat()) findFile('SQL file', name, base);
+  for (const name of [sql].flat()) findRowsFile('SQL file', name, base);
   for (const name of migrate?.inputs ?? []) findFile('input of the migration:', name, base);
   if (migrate?.cwd !== undefined) findFile('directory of the migration:', migrate.cwd, base);
+}
+
+/** Throws if a file of `sql` or `documents` does not exist, unless `barksim record` is about to write it. */
+export function findRowsFile(what: string, name: string, base: string): void {
+  if (!isAwaitedRowsFile(path.resolve(base, name))) findFile(what, name, base);
 }

@@ -1,7 +1,7 @@
-import { baseDirectoryOf, findFile } from '@barksim/processes';
+import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
-import { findDatabaseFiles } from '../database/options.ts';
+import { findDatabaseFiles, findRowsFile } from '../database/options.ts';
 import { checkInstallationOptions } from '../real/installation.ts';
 import { realServer } from '../real/real-server.ts';
 import { withDatabaseProperties } from '../sessions/properties.ts';
@@ -35,7 +35,7 @@ export function mongoServer(options: MongoOptions = {}): NodeProcess {
     checkMongoOptions(options);
     checkInstallationOptions(MONGO, options);
     findDatabaseFiles(options, base);
-    for (const name of [options.documents ?? []].flat()) findFile('file of documents', name, base);
+    for (const name of [options.documents ?? []].flat()) findRowsFile('file of documents', name, base);
     const { always, eventually } = options;
     return withoutGuards(() => ({ always: checkQueriesOf(always), eventually: checkQueriesOf(eventually) }));
   });

@@ -24,7 +24,8 @@ export interface ReplayContext extends StepContext {
 const recordedSteps = new WeakMap<Step, RecordedStep>();
 /** By the arguments of `recordedRequests`. */
 const loaded = new Map<string, Recording>();
-let mayBeMissing = false;
+/** The absolute paths of the rows that `barksim record` may write. Only set while it loads scenarios. */
+let awaitedRows: readonly string[] | undefined;
 
 /**
  * Returns a workload with a step for each route of a HAR file, such as one of `barksim record`. Tokens, cookies and ids flow
@@ -38,7 +39,7 @@ let mayBeMissing = false;
  */
 export function recordedRequests(file: string, options: RecordingOptions): Record<string, Step> {
   const base = baseDirectoryOf(recordedRequests);
-  if (mayBeMissing && !fs.existsSync(path.resolve(base, String(file)))) return { [file]: () => {} };
+  if (awaitedRows !== undefined && !fs.existsSync(path.resolve(base, String(file)))) return { [file]: () => {} };
   const recording = checkArguments(rememberCaller(recordedRequests), () =>
     withoutGuards(() => loadRecording(file, options, base)),
   );
@@ -46,14 +47,25 @@ export function recordedRequests(file: string, options: RecordingOptions): Recor
   return stepsOf(recording);
 }
 
-/** For `barksim record`, which runs no step. While `load` runs, a missing file stands for one step that does nothing. */
-export async function allowingMissingRecordings<Result>(load: () => Promise<Result>): Promise<Result> {
-  mayBeMissing = true;
+/**
+ * For `barksim record`, which runs no step. While `load` runs, a missing HAR file stands for one step that does nothing,
+ * and a database may name one of `rowsFiles` although it is missing.
+ */
+export async function allowingMissingRecordings<Result>(
+  rowsFiles: readonly string[],
+  load: () => Promise<Result>,
+): Promise<Result> {
+  awaitedRows = rowsFiles;
   try {
     return await load();
   } finally {
-    mayBeMissing = false;
+    awaitedRows = undefined;
   }
+}
+
+/** Whether `barksim record` is about to write the rows at this absolute path. */
+export function isAwaitedRowsFile(file: string): boolean {
+  return awaitedRows?.includes(file) === true;
 }
 
 /** Returns the steps that an earlier call of `recordedRequests` with these arguments has loaded, if there was one. */
