@@ -64,7 +64,7 @@ describe('init', () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     fs.writeFileSync(at('vitest.config.mjs'), "export default { test: { include: ['src/*.spec.ts'] } };");
     installPackages();
-    const { stdout } = await barksim(['init']);
+    const { stdout } = await barksim(['init', '--yes']);
     expect(stdout).toContain('npx vitest run src/barksim-counter.spec.ts');
     expect(filesIn('src')).toEqual(['barksim-counter.spec.ts']);
     expect(read('src/barksim-counter.spec.ts')).toContain("from '../sim/counter.sim.mjs'");
