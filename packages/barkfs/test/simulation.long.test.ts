@@ -7,7 +7,7 @@ import webdav from '../sim/webdav.sim.ts';
 const seeds = (count: number, first = 0): string[] => Array.from({ length: count }, (_, at) => String(first + at));
 
 /** A seed takes seconds, so the search for a bug starts at one that has shown it. */
-const FIRST_SEEDS: Readonly<Record<string, number>> = { 'if-match-checks-first': 0, 'move-checks-first': 0 };
+const FIRST_SEEDS: Readonly<Record<string, number>> = { 'if-match-checks-first': 6, 'move-checks-first': 21 };
 
 test.each(seeds(sized(2, 20)))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
   expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
