@@ -1,4 +1,4 @@
-/** What a cluster of real processes survives: corrupt blocks in all replicas, and a node whose files fail. */
+/** A cluster of real processes survives corrupt blocks in all replicas, and a node whose files fail. */
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -147,7 +147,7 @@ export class Overtime {
 
   /**
    * Ends the wait, and returns the properties that stay undecided. More time might have helped, so these are no
-   * violations. What could not fail the run anyway is not among them.
+   * violations. A check that cannot fail the run is not among them.
    */
   #giveUp(open: readonly Deadline[]): string[] {
     const world = this.#world;
