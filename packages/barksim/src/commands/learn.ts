@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { exercisePrograms, LADDER, readExerciseFile, skeletonOf, solutionOf, type Exercise } from '@barksim/course';
 import { wrapped } from '@barksim/debugger';
-import { makeDirectory } from '@barksim/fuzzer';
+import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asSeed } from '../input/option-values.ts';
@@ -164,9 +164,8 @@ function writeExercise(terminal: Terminal, exercise: Exercise): void {
   const files = [...new Set([...Object.keys(purposes), ...exercisePrograms(exercise)])];
   try {
     makeDirectory(directory);
-    fs.writeFileSync(path.join(DIRECTORY, 'tsconfig.json'), `${JSON.stringify(TYPESCRIPT_OPTIONS, null, 2)}\n`);
-    for (const file of files)
-      fs.writeFileSync(path.join(directory, file), skeletonOf(readExerciseFile(exercise, file)));
+    writeAtomically(path.join(DIRECTORY, 'tsconfig.json'), `${JSON.stringify(TYPESCRIPT_OPTIONS, null, 2)}\n`);
+    for (const file of files) writeAtomically(path.join(directory, file), skeletonOf(readExerciseFile(exercise, file)));
   } catch (error) {
     throw new UsageError(`cannot write ${directory}: ${describeFileError(error)}`);
   }
@@ -180,7 +179,7 @@ function writeExercise(terminal: Terminal, exercise: Exercise): void {
 function saveProgress(progress: Progress, name: string, change: Partial<NonNullable<Progress[string]>>): void {
   progress[name] = { hints: 0, isSolved: false, ...progress[name], ...change };
   makeDirectory(DIRECTORY);
-  fs.writeFileSync(PROGRESS_FILE, `${JSON.stringify(progress, null, 2)}\n`);
+  writeAtomically(PROGRESS_FILE, `${JSON.stringify(progress, null, 2)}\n`);
 }
 
 /** Each test runs in a new process, because Node.js loads a module only once. */

@@ -166,7 +166,7 @@ const save: Command = {
     if (fs.existsSync(file)) throw new CommandError(`${file} exists: expected the name of a new file`);
     try {
       fs.mkdirSync(path.dirname(file), { recursive: true });
-      fs.writeFileSync(file, formatFailure(failure));
+      fs.writeFileSync(file, formatFailure(failure), { flag: 'wx' });
     } catch (error) {
       throw new CommandError(`cannot write ${file}: ${(error as Error).message}`);
     }

@@ -1,0 +1,25 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryFolder } from '../../../test-kit.ts';
+import { writeAtomically } from '../src/failure/atomic-file.ts';
+
+const folder = temporaryFolder('atomic-');
+const at = (name: string): string => path.join(folder, name);
+
+it('replaces a link, and neither changes nor creates its target', () => {
+  fs.writeFileSync(at('notes'), 'mine');
+  for (const target of ['notes', 'missing']) {
+    fs.symlinkSync(target, at(`to-${target}`));
+    writeAtomically(at(`to-${target}`), 'report');
+    expect(fs.readFileSync(at(`to-${target}`), 'utf8')).toBe('report');
+  }
+  expect([fs.readFileSync(at('notes'), 'utf8'), fs.existsSync(at('missing'))]).toEqual(['mine', false]);
+});
+
+it.skipIf(process.platform === 'win32')('writes to a descriptor that is redirected to a file', () => {
+  const descriptor = fs.openSync(at('redirected'), 'w');
+  writeAtomically(`/dev/fd/${descriptor}`, 'report');
+  fs.closeSync(descriptor);
+  expect(fs.readFileSync(at('redirected'), 'utf8')).toBe('report');
+});
