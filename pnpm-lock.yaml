@@ -509,6 +509,9 @@ importers:
       acorn-walk:
         specifier: 8.3.5
         version: 8.3.5
+      dotenv:
+        specifier: 16.6.1
+        version: 16.6.1
       js-tokens:
         specifier: 10.0.3
         version: 10.0.3

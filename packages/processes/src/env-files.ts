@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { parseEnv } from 'node:util';
 import { declareOrigins } from '@barksim/wire';
+import { possibleVariables } from './env-syntax.ts';
 import { findProjectRoot } from './paths/project-boundary.ts';
 
 const FOLDERS = ['', 'config', 'configs', 'env', 'envs', 'environment', 'environments', 'src', 'src/config', 'docker'];
@@ -50,9 +50,10 @@ export function declareEnvFiles(directory: string, others: readonly string[] = [
   const files = [...directories.flatMap(listEnvFiles), ...others].filter(isNew);
   if (directories.length + files.length === 0) return;
   const shared = files.filter(isShared);
+  const templates = shared.map(readText);
   declareOrigins({
-    privateFiles: files.filter((file) => !shared.includes(file)).map(readVariables),
-    templates: shared.map(readVariables),
+    privateFiles: possibleVariables(files.filter((file) => !shared.includes(file)).map(readText), templates),
+    templates: possibleVariables(templates),
     names: directories,
   });
 }
@@ -68,8 +69,8 @@ function directoriesUpToRoot(directory: string): string[] {
 }
 
 /** No program of this user can leak a file that barksim cannot read. */
-function readVariables(file: string): NodeJS.Dict<string> {
-  return orElse({}, () => parseEnv(fs.readFileSync(file, 'utf8')) as NodeJS.Dict<string>);
+function readText(file: string): string {
+  return orElse('', () => fs.readFileSync(file, 'utf8'));
 }
 
 function isFile(file: string): boolean {

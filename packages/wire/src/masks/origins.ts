@@ -2,6 +2,7 @@
  * The origins of values on this machine. A long value of a file such as `.env` is private, whatever its name. A value of a
  * template such as `.env.example` is public. All masks of a thread share this, because a run cannot read real files.
  */
+import { decodeUtf8 } from '../bytes.ts';
 import { KnownValues, type Secret } from './known-values.ts';
 import { findInVariable, findLongSegments } from './places.ts';
 
@@ -28,6 +29,10 @@ const LOCAL =
   /^([\w+]+:\/\/([^/]*@)?)?(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(:\d+)?([/?]|$)|^\.{0,2}\/[a-z\d_./-]*$/;
 /** Between the lines of a key, the items of a list, and around a reference to another variable. */
 const SEPARATOR = /\r?\n|\\n|, ?|\$\{[^}]*\}/;
+/** A value in a connection string such as `Account=shop;AccountKey=…`. */
+const FIELD = /(?:^(?=.*;)|; ?)[\w ]+=([^;]+)/g;
+const JSON_START = /^\s*[[{]/;
+const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
 /** The first and the last line of every key in the format PEM. */
 const ARMOR = /^-----[A-Z ]+-----$/;
 
@@ -46,7 +51,8 @@ let current: { readonly secrets: readonly Secret[]; readonly known: KnownValues 
 export function declareOrigins({ privateFiles = [], templates = [], names = [] }: Origins): void {
   for (const [name, value = ''] of privateFiles.flatMap(Object.entries)) fileSecrets.push(...secretsOf(name, value));
   for (const [name, value = ''] of templates.flatMap(Object.entries))
-    for (const part of [value, ...credentialsIn(name, value)]) publicValues.add(part);
+    for (const part of [value, ...credentialsIn(name, value), ...secretsOf(name, value).map((each) => each.value)])
+      publicValues.add(part);
   for (const name of names) shownNames.add(name);
   current = undefined;
 }
@@ -81,9 +87,42 @@ export function credentialsIn(name: string, value: string): string[] {
 
 /** Returns a private value, and the parts of it that a program may use alone. */
 function secretsOf(variable: string, value: string): Secret[] {
+  const members = membersOf(variable, value);
+  if (members === undefined) return secretsOfText(variable, value);
+  const parts = members.flatMap(([name, text]) => secretsOf(name, text));
+  return [
+    { value, variable, isOnlyWhole: JSON_START.test(value) },
+    ...parts.map((part) => ({ ...part, variable: undefined })),
+  ];
+}
+
+/** Returns the strings and numbers of JSON, which may be in base64. Undefined for any other value. */
+function membersOf(variable: string, value: string): [name: string, text: string][] | undefined {
+  const members: [string, string][] = [];
+  try {
+    // An object starts like this in base64.
+    const text = /^e[wy]/.test(value) ? decodeUtf8(atob(value)) : value;
+    if (!JSON_START.test(text)) return undefined;
+    // A loader turns `\n` into a line break, also inside of a string.
+    JSON.parse(
+      text.replaceAll(JSON_STRING, (token) => token.replaceAll('\n', '\\n')),
+      (name, member: unknown) => {
+        if (typeof member === 'string' || typeof member === 'number')
+          members.push([/^\d+$/.test(name) ? variable : name, String(member)]);
+        return member;
+      },
+    );
+    return members;
+  } catch {
+    return undefined;
+  }
+}
+
+function secretsOfText(variable: string, value: string): Secret[] {
   const items = value.split(SEPARATOR).filter((item) => !SHORT_WORD.test(item));
   const credentials = credentialsIn(variable, value);
-  const parts = [...credentials, ...items.flatMap(partsOf)].filter((part) => !ARMOR.test(part));
+  const fields = Array.from(value.matchAll(FIELD), ([, field]) => field!).filter((field) => !SHORT_WORD.test(field));
+  const parts = [...credentials, ...[...items, ...fields].flatMap(partsOf)].filter((part) => !ARMOR.test(part));
   const isOrdinary = credentials.length === 0 && items.every((item) => LOCAL.test(item));
   const whole = isOrdinary ? [] : [{ value, variable, isOnlyWhole: !parts.includes(value) }];
   return [...whole, ...parts.filter((part) => part !== value).map((part) => ({ value: part }))];

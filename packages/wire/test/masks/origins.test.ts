@@ -17,6 +17,10 @@ declareOrigins({
       ACCOUNT: '4711471147',
       HOOK: 'https://hooks.example.com/services/path-of-a-hook',
       DATABASE: 'postgres://owner:word-of-owner@localhost:5432/shop',
+      CLOUD: JSON.stringify({ kind: 'robot', keys: [{ k: 'field/of"json' }], id: 8_150_815_081 }),
+      PACKED: btoa(JSON.stringify({ k: 'field-in-base64' })),
+      STORAGE: 'Account=shop;Shared=field-of-a-string==;Tls=true',
+      SAMPLE_JSON: '{"k":"field-of-a-sample","own":1}',
       ADMIN_PW: 'tangerine',
       MODE: 'transaction',
       SHORT: 'x1-y2-z',
@@ -26,7 +30,10 @@ declareOrigins({
       SAMPLE_SECRET: 'copied-from-sample',
     },
   ],
-  templates: [{ SAMPLE_SECRET: 'copied-from-sample', SAMPLE_URL: 'mysql://app:sample-word@db/shop' }],
+  templates: [
+    { SAMPLE_SECRET: 'copied-from-sample', SAMPLE_URL: 'mysql://app:sample-word@db/shop' },
+    { SAMPLE_JSON: '{"k":"field-of-a-sample"}' },
+  ],
   names: ['/home/ann/corner-shop'],
 });
 
@@ -43,6 +50,10 @@ describe('a private value', () => {
     'https://hooks.example.com/services/path-of-a-hook',
     'path-of-a-hook',
     'word-of-owner',
+    'field/of"json',
+    '8150815081',
+    'field-in-base64',
+    'field-of-a-string==',
     ODD,
     JSON.stringify(ODD).slice(1, -1),
     JSON.stringify(JSON.stringify(ODD)).slice(3, -3),
@@ -64,6 +75,7 @@ describe('a private value', () => {
     'postgres://other@db',
     '-----BEGIN KEY-----',
     'corner-shop/sim/failures',
+    'field-of-a-sample',
   ])('is no short word, local address or part of a name: %s', (text) => {
     expect(maskText(text)).toBe(text);
   });
