@@ -1,4 +1,5 @@
 import { generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
+import { declareOrigins } from '@barksim/wire';
 import { expect, it } from 'vitest';
 import { CredentialMask } from '../src/record/credentials.ts';
 import type { Exchange } from '../src/record/exchanges.ts';
@@ -31,4 +32,11 @@ it('a recording keeps what the scenario, a row or its own request vouches for', 
   });
   for (const { value } of kept) expect(mask.apply(value)).toBe(value);
   expect(mask.apply(foreign.value)).toBe('Bearer masked-credential-0001');
+});
+
+it('JSON and rows stay valid if they have a private number', () => {
+  declareOrigins({ privateFiles: [{ PIN: '8473629105', ACCOUNT: '5019283746' }] });
+  const mask = new CredentialMask({ settings: {}, exchanges: [], rows: 'values (5019283746)', mails: '' });
+  expect(mask.apply('[8473629105,"8473629105"]')).toBe('["json:masked-PIN-value","masked-PIN-value"]');
+  expect(mask.apply('values (5019283746)')).toBe('values (99990001)');
 });

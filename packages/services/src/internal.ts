@@ -5,7 +5,14 @@ export type { DeviceHost, ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { confirmsWrite } from './recording/exchange.ts';
 export { allowingMissingRecordings, isAwaitedRowsFile } from './recording/recorded-requests.ts';
-export { numberedStandIn, signatureOf, standInForSignature, standInForValue } from './recording/stand-ins.ts';
+export {
+  numberedStandIn,
+  numericStandIn,
+  quoteStandIns,
+  signatureOf,
+  standInForSignature,
+  standInForValue,
+} from './recording/stand-ins.ts';
 export { isWrite, isWriteRoute } from './recording/routes.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/databases.ts';

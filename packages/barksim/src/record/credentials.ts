@@ -1,6 +1,13 @@
 /** Tells the masker which credentials no reply has supplied, and chooses their stand-ins. */
 import { verify } from 'node:crypto';
-import { numberedStandIn, signatureOf, standInForSignature, standInForValue } from '@barksim/services/internal';
+import {
+  numberedStandIn,
+  numericStandIn,
+  quoteStandIns,
+  signatureOf,
+  standInForSignature,
+  standInForValue,
+} from '@barksim/services/internal';
 import { findTokens, findValues, Mask, privateValues, spellingsOf, type Secret } from '@barksim/wire';
 import type { Variables } from '../repository/settings.ts';
 import type { Exchange } from './exchanges.ts';
@@ -47,7 +54,10 @@ export class CredentialMask {
     // A replay finds stand-ins only in a login that it can decode.
     if (masked !== login) return `Basic ${Buffer.from(masked!).toString('base64')}`;
     const unsigned = text.replaceAll(JWT, (token) => this.#withoutSignature(token));
-    return this.#mask.withStandIns(unsigned, (secret) => this.#standInFor(secret));
+    return quoteStandIns(
+      text,
+      this.#mask.withStandIns(unsigned, (secret) => this.#standInFor(secret)),
+    );
   }
 
   /** Leaves a token as it is, unless its key is private. */
@@ -64,11 +74,13 @@ export class CredentialMask {
     const { value } = secret;
     if (!this.#standIns.has(value)) {
       // A row keeps its stand-in in a run, so a request that refers to the row must keep it too.
-      const variable = isIn([this.#sources.rows], value) ? undefined : this.#variableOf(secret);
+      const isInRow = isIn([this.#sources.rows], value);
+      const variable = isInRow ? undefined : this.#variableOf(secret);
       const isNamed = variable !== undefined && !this.#named.has(variable);
       if (isNamed) this.#named.add(variable);
       const number = this.#standIns.size - this.#named.size + 1;
-      this.#standIns.set(value, isNamed ? standInForValue(variable) : numberedStandIn(number));
+      const unnamed = isInRow && /^\d+$/.test(value) ? numericStandIn : numberedStandIn;
+      this.#standIns.set(value, isNamed ? standInForValue(variable) : unnamed(number));
     }
     return this.#standIns.get(value)!;
   }

@@ -1,6 +1,6 @@
 /** The texts that `barksim record` writes in place of credentials, and the way back from them. */
 import { createHmac } from 'node:crypto';
-import type { HttpRequest } from './exchange.ts';
+import { parseJson, type HttpRequest } from './exchange.ts';
 import { mapSlots } from './slots.ts';
 
 /** Returns the value that a variable has in the run, if it has one. */
@@ -10,10 +10,17 @@ export type FindVariable = (name: string) => string | undefined;
 export const STAND_IN = /masked-(?:credential-\d+|(\w+)-(?:value|signature))/;
 const VALUE = /masked-(\w+)-value/g;
 const SIGNED_TOKEN = /(eyJ[\w-]+)\.([\w-]+)\.masked-(\w+)-signature/g;
+const STRING_OR_STAND_IN = /"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+/g;
+const QUOTED = /"json:([\w.+-]+)"/g;
 
 /** A replay cannot restore such a credential. */
 export function numberedStandIn(number: number): string {
   return `masked-credential-${String(number).padStart(4, '0')}`;
+}
+
+/** For digits in a saved row, whose column may take only numbers. */
+export function numericStandIn(number: number): string {
+  return String(99_990_000 + number);
 }
 
 export function standInForValue(variable: string): string {
@@ -23,6 +30,14 @@ export function standInForValue(variable: string): string {
 /** It replaces the last part of a JSON Web Token that is signed with the value of the variable. */
 export function standInForSignature(variable: string): string {
   return `masked-${variable}-signature`;
+}
+
+/** Keeps JSON valid: a stand-in for a number or an object becomes a string such as `"json:masked-PIN-value"`. */
+export function quoteStandIns(original: string, masked: string): string {
+  if (masked === original || parseJson(original) === undefined) return masked;
+  return masked.replaceAll(STRING_OR_STAND_IN, (token) =>
+    !token.startsWith('"') && STAND_IN.test(token) ? `"json:${token}"` : token,
+  );
 }
 
 /** Returns the HMAC of a JSON Web Token. `header` and `payload` are in base64. */
@@ -45,7 +60,12 @@ export function restoreText(text: string, find: FindVariable): string {
 /** A value gets the escapes of its slot. Outside of slots, as in plain text, it gets none. */
 export function restoreRequest(request: HttpRequest, find: FindVariable): HttpRequest {
   const restore = (text: string): string => restoreText(text, find);
-  const { target, headers, body } = mapSlots(request, ({ value }) => restore(value));
+  const unquoted = request.body.replaceAll(QUOTED, (token, standIn: string) => {
+    if (!STAND_IN.test(standIn)) return token;
+    const value = restore(standIn);
+    return (parseJson(`[${value}]`) as unknown[] | undefined)?.length === 1 ? value : JSON.stringify(value);
+  });
+  const { target, headers, body } = mapSlots({ ...request, body: unquoted }, ({ value }) => restore(value));
   return {
     ...request,
     target: restore(target),
