@@ -14,6 +14,8 @@ const MAX_BYTES = 1 << 30;
 /** A larger file becomes a link, unless it belongs to a database of SQLite. */
 const MAX_FILE_BYTES = 16 << 20;
 const SQLITE_HEADER = 'SQLite format 3\0';
+/** SQLite keeps these files beside the target of a link. */
+const SQLITE_SUFFIXES = ['-wal', '-shm', '-journal'];
 /** Matches the history, installed packages, and the files of the kernel. */
 const LINKED = /\/\.git$|\/node_modules\/(?:@[^/]+\/[^/]+|(?!@|\.bin$)[^/]+)$|^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)/;
 /** Tools write to these folders, which start empty. */
@@ -80,7 +82,9 @@ export class ProjectCopy {
       if (link.includes(`${path.sep}node_modules`) || !fs.existsSync(link)) continue;
       const target = fs.realpathSync(link);
       const isShared = /[/\\](?:node_modules|\.git)(?:[/\\]|$)/.test(target);
-      if (!isShared && !folders.some((folder) => isInside(folder, target))) this.#copyTree(target);
+      if (isShared || folders.some((folder) => isInside(folder, target))) continue;
+      for (const file of [target, ...SQLITE_SUFFIXES.map((suffix) => target + suffix).filter(isPresent)])
+        this.#copyTree(file);
     }
     for (const link of this.#links) ignoringErrors(() => this.#copyLink(link));
     for (const folder of this.#folders.keys())
