@@ -214,10 +214,18 @@ it.for([
   expect(stderr.replaceAll(/\s+/g, ' ')).toContain(remedy);
 });
 
-it('has moved and added nothing if `record` is killed while its command runs', async () => {
+it('records with the write-ahead log of a database that is the target of a link', async () => {
   writeScenario();
-  // The command ends when barksim does. It is the parent of the command's first process.
-  const script = 'sh damage.sh; parent=$(cut -d" " -f4 /proc/$PPID/stat); while kill -0 $parent; do sleep 0.1; done';
+  writeProject({ 'elsewhere/app.db': '', 'elsewhere/app.db-wal': 'log', 'elsewhere/app.db-shm': 'index' });
+  fs.symlinkSync('../../elsewhere/app.db', at('repo/api/linked.db'));
+  const script = 'for end in wal shm; do file=$(realpath linked.db)-$end; echo " grows" >> "$file"; cat "$file"; done';
+  expect((await expectNoChange(['record', '--', 'sh', '-c', script])).stdout).toContain('log grows\nindex grows');
+});
+
+it('has moved and added nothing if `record` is killed, and its command ends too', async () => {
+  writeScenario();
+  // The test goes on only when no process has the output open.
+  const script = 'sh damage.sh; sleep 600; true';
   const { signal } = await expectNoChange(['record', '--', 'sh', '-c', script], killAt('damage is done'));
   expect(signal).toBe('SIGKILL');
 });

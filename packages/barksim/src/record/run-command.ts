@@ -10,19 +10,28 @@ import { EVENTS_VARIABLE } from './events.ts';
 const OWN_END_MILLIS = 1_000;
 const GRACE_MILLIS = 5_000;
 const POLL_MILLIS = 50;
+/** Waits for the end of its input, which comes even if barksim is killed. Then kills the processes with the variable `$0`. */
+const WATCHDOG = 'read line; kill -9 $(grep -lzxF -e "$0" /proc/[0-9]*/environ | cut -d/ -f3)';
 
 /** Returns the exit status or the signal of the command, or undefined if the user has ended it. */
 export async function runCommand(
   { words: [program, ...args], cwd, env }: ConfinedCommand,
   interruption: AbortSignal,
 ): Promise<number | string | undefined> {
+  const variable = `${EVENTS_VARIABLE}=${env[EVENTS_VARIABLE]}`;
+  const watchdog = spawn('/bin/sh', ['-c', WATCHDOG, variable], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: true,
+  });
+  watchdog.unref();
   const child = spawn(program!, args, { cwd, env, stdio: 'inherit' });
-  const mark = `${EVENTS_VARIABLE}=${env[EVENTS_VARIABLE]}\0`;
+  const mark = `${variable}\0`;
   await Promise.race([once(child, 'exit'), once(interruption, 'abort')]);
   if (interruption.aborted) await endProcesses(mark, 0, OWN_END_MILLIS);
   await endProcesses(mark, 'SIGTERM', GRACE_MILLIS);
   await endProcesses(mark, 'SIGKILL', GRACE_MILLIS);
   child.kill('SIGKILL');
+  watchdog.kill();
   return interruption.aborted ? undefined : (child.exitCode ?? child.signalCode!);
 }
 
