@@ -100,6 +100,13 @@ it('migrates SQLite only on the simulated disk, even beside a client of PostgreS
   expect(filesIn('.')).not.toContain('data.db');
 });
 
+it('migrates a service that has no dependency for SQLite', SLOW, async () => {
+  const code = `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`;
+  writeService(`const open = () => require('node:sqlite'); ${code}`, [], { migrate: 'node migrate.js' });
+  writeProject({ 'migrate.js': "require('node:fs').writeFileSync('data.db', '');" });
+  expect(await init(4)).toContain('The tables come from `migrate.js`');
+});
+
 it('names a server that barksim lacks', SLOW, async () => {
   writeService("require('node:net').connect(5672).on('error', () => {});");
   expect(await init(4)).toContain('needs RabbitMQ, which barksim cannot run');

@@ -203,7 +203,7 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     lacksSchema &&
       `The database starts empty. Unless the service creates its tables, set \`migrate\` or \`sql\` of ${database.create}. If it does, and your tests insert rows directly, make the service the \`command\` of \`migrate\`, with \`stopAfter\`, before you record.`,
     lacksSqliteTables &&
-      'SQLite has no tables. Create them in a module that you preload with `--import` in `nodeOptions`.',
+      'SQLite has no tables. `init` runs a script for them only if it just starts one Node.js program. Otherwise, create them in a module that you preload with `--import` in `nodeOptions`.',
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
     ),

@@ -1,6 +1,8 @@
 /** The servers that a service may need: how `init` recognizes them, and where the settings expect them. */
+import fs from 'node:fs';
+import path from 'node:path';
 import { unescape } from 'node:querystring';
-import { withSiblings, type Package } from '../repository/packages.ts';
+import { findFiles, withSiblings, type Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import {
   isDatabase,
@@ -87,6 +89,13 @@ export function mainDatabaseOf(servers: readonly Server[]): Server<DatabaseKind>
 
 export function hasSqliteClient(service: Package): boolean {
   return dependenciesOf(service).some((name) => /sqlite|libsql/.test(name));
+}
+
+/** No dependency shows this client. */
+export function importsNodeSqlite({ directory }: Package): boolean {
+  return findFiles(directory, '**/*.{js,cjs,mjs,ts,cts,mts}').some((file) =>
+    fs.readFileSync(path.join(directory, file), 'utf8').includes('node:sqlite'),
+  );
 }
 
 export function needsRealRedis(service: Package): boolean {

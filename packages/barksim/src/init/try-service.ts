@@ -7,7 +7,7 @@ import { readTemplate } from '../templates.ts';
 import type { Consent, ProjectCommand } from './consent.ts';
 import { amend, differs, withSamples, type Draft } from './draft.ts';
 import { variablesOf, type Schema } from './find-schema.ts';
-import { hasSqliteClient, mainDatabaseOf } from './find-servers.ts';
+import { hasSqliteClient, importsNodeSqlite, mainDatabaseOf } from './find-servers.ts';
 import type { DatabaseKind } from './server-kinds.ts';
 import { CREATE_TABLES, preloadsOf, scenarioText, stubFiles, type Workload } from './service-scenario.ts';
 import { isBuild, nodeArgumentsOf } from './start-command.ts';
@@ -71,7 +71,8 @@ function withSchemas({ draft, trial }: Attempt, findSchemas: FindSchemas): Draft
   const database = usedDatabaseOf(draft);
   if (database !== undefined)
     return findSchemas(database).map((schema) => ({ ...draft, schema, allowed: schema.commands }));
-  if (!hasSqliteClient(draft.service) || trial.tables.includes('sqlite') || lacksModule(trial)) return [];
+  const usesSqlite = hasSqliteClient(draft.service) || importsNodeSqlite(draft.service);
+  if (!usesSqlite || trial.tables.includes('sqlite') || lacksModule(trial)) return [];
   return findSchemas().flatMap(({ commands }) => {
     const sqliteCommands = commands?.map((command) => soleProgramOf(draft, command));
     return sqliteCommands?.every((each) => each !== undefined) ? [{ ...draft, sqliteCommands, allowed: commands }] : [];
