@@ -85,6 +85,15 @@ describe('init', () => {
     expect(read('sim/counter.test.js')).toBe('mine');
   });
 
+  it('leaves a dangling link alone, and writes the other files', async () => {
+    fs.writeFileSync(at('package.json'), '{"scripts":{"test":"node --test"}}');
+    fs.mkdirSync(at('.github/workflows'), { recursive: true });
+    fs.symlinkSync('../../missing', at('.github/workflows/barksim.yml'));
+    const { stdout } = await barksim(['init']);
+    expect(stdout).toMatch(/counter\.test\.js +written\n.*barksim\.yml +exists, not changed\n/);
+    expect(filesIn('.')).not.toContain('missing');
+  });
+
   it('writes only a workflow in a project that has scenarios, and it is for those', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"}}');
     fs.mkdirSync(at('sim'));
@@ -142,6 +151,15 @@ describe('the first test', () => {
     const scripts = { test: 'npm run unit', unit: 'node --test "src/*.spec.js"' };
     fs.writeFileSync(at('package.json'), JSON.stringify({ scripts }));
     expect((await barksim(['init'])).stdout).toContain('src/barksim-counter.spec.js');
+  });
+
+  it('stays in its file if the runner also matches a better place later', SLOW, async () => {
+    for (const pattern of ['src/*.spec.js', '**/*.js']) {
+      fs.writeFileSync(at('package.json'), JSON.stringify({ scripts: { test: `node --test "${pattern}"` } }));
+      await barksim(['init', '--example']);
+    }
+    expect(filesIn('src')).toEqual(['barksim-counter.spec.js']);
+    expect(filesIn('sim')).not.toContain('counter.test.js');
   });
 
   it('is not said to run if the runner fails to list its files', SLOW, async () => {

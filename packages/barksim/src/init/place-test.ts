@@ -4,7 +4,7 @@ import path from 'node:path';
 import { ProjectCopy, TemporaryNetwork, type ConfinedCommand } from '@barksim/servers/internal';
 import { ScenarioError } from '@barksim/sim-core';
 import { globSync } from 'tinyglobby';
-import { findFiles, readYaml, relativePath } from '../repository/packages.ts';
+import { findFiles, isFile, readYaml, relativePath } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
 import type { Consent } from './consent.ts';
 import { firstTestOf, type FirstTest, type TestedScenario } from './first-test.ts';
@@ -19,8 +19,8 @@ const MAX_PLACES = 30;
 const PURPOSE = 'find a place for the test, in a temporary copy of your project';
 
 /**
- * Tries the folder of the scenario, then the places of the project's own tests, and then the usual ones. `isMatched` is
- * undefined if the runner has not listed its files.
+ * Tries the file of an earlier `init`, the folder of the scenario, the places of the project's own tests, and then the
+ * usual ones. `isMatched` is undefined if the runner has not listed its files.
  */
 export async function placeTest(
   project: UserProject,
@@ -35,10 +35,12 @@ export async function placeTest(
   };
   const tests = TEST_FILES.flatMap((pattern) => findFiles(directory, [pattern, '!{dist,build}/**']));
   const own = [...new Set(tests.map(beside))].slice(0, MAX_PLACES);
-  const places = [usual.file, ...own, ...USUAL_TESTS.map(beside)];
+  const all = [usual.file, ...own, ...USUAL_TESTS.map(beside)];
+  const earlier = all.filter((place) => isFile(path.join(directory, place)));
+  const places = [...new Set([...earlier, ...all])];
   const listed = await listTests(project, usual, places, consent);
   if (listed === undefined && usual.listCommand !== undefined)
-    return { ...firstTestOf(project, scenario, own[0]), isMatched: undefined };
+    return { ...firstTestOf(project, scenario, earlier[0] ?? own[0]), isMatched: undefined };
   const file = listed === undefined ? usual.file : places.find((place) => listed.includes(place));
   if (file === undefined || file === usual.file) return { ...usual, isMatched: file !== undefined };
   const test = firstTestOf(project, scenario, file);

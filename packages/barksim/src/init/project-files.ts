@@ -2,10 +2,11 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { makeDirectory } from '@barksim/fuzzer';
+import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
 import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, type Terminal } from '../output/terminal.ts';
+import { isFile } from '../repository/packages.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** Texts by absolute path. */
@@ -20,26 +21,40 @@ export function signed(text: string): string {
 }
 
 export function stateOf(file: string): 'missing' | 'unedited' | 'edited' | 'foreign' {
-  if (!fs.existsSync(file)) return 'missing';
+  if (!isFile(file)) return isPresent(file) ? 'foreign' : 'missing';
   const text = fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
   if (!text.includes(MARK)) return 'foreign';
   return signed(text.slice(text.indexOf('\n') + 1)) === text ? 'unedited' : 'edited';
 }
 
-/** Prints what has happened to each file. */
+/** Unlike `existsSync`, this is true for a dangling link. */
+function isPresent(file: string): boolean {
+  try {
+    fs.lstatSync(file);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Prints what has happened to each file, also if a later one cannot be written. */
 export function writeFiles(terminal: Terminal, files: Files): void {
-  const rows = Object.entries(files).map(([file, text]) => {
-    const mayWrite = ['missing', 'unedited'].includes(stateOf(file));
-    if (mayWrite) write(file, text);
-    return [path.relative('', file), mayWrite ? 'written' : 'exists, not changed'];
-  });
-  print(terminal, alignedRows(rows));
+  const rows: string[][] = [];
+  try {
+    for (const [file, text] of Object.entries(files)) {
+      const mayWrite = ['missing', 'unedited'].includes(stateOf(file));
+      if (mayWrite) write(file, text);
+      rows.push([path.relative('', file), mayWrite ? 'written' : 'exists, not changed']);
+    }
+  } finally {
+    if (rows.length > 0) print(terminal, alignedRows(rows));
+  }
 }
 
 function write(file: string, text: string): void {
   try {
     makeDirectory(path.dirname(file));
-    fs.writeFileSync(file, text, { flag: fs.existsSync(file) ? 'w' : 'wx' });
+    writeAtomically(file, text);
   } catch (error) {
     throw new UsageError(`cannot write ${path.relative('', file)}: ${describeFileError(error)}`);
   }
