@@ -274,6 +274,14 @@ describe('a story', () => {
     expect(worlds).toHaveBeenCalledTimes(2);
     expect(stacks.mock.calls.length).toBeLessThan(2_000);
   });
+
+  it('takes a limited number of stack traces in an event with very many promises', SLOW, async () => {
+    const app = `setTimeout(async () => { for (let n = 0; n < 80_000; n += 1) await null; throw new Error('lost'); }, 1);`;
+    const stacks = vi.spyOn(Error, 'captureStackTrace');
+    onTestFinished(() => void vi.restoreAllMocks());
+    expect((await storyOf({ app })).join('\n')).toContain('lost');
+    expect(stacks.mock.calls.length).toBeLessThan(60_000);
+  });
 });
 
 describe('a command of Redis', () => {

@@ -67,11 +67,16 @@ export interface Context {
   readonly isCertain?: boolean;
 }
 
+/** Later promises and callbacks of an event get no origin. The stack traces of a busy loop would take minutes. */
+const MAX_TRACES_PER_EVENT = 50_000;
+
 const contexts = new WeakMap<object, Context>();
 /** The origins that count a promise as pending. */
 const creators = new WeakMap<object, Origin>();
 /** Number of events that have ended. */
 let eventCount = 0;
+/** Number of promises and callbacks of the running event. */
+let resourceCount = 0;
 /** The async resource of the timer that was set last. */
 let newestTimeout: object | undefined;
 /** The origins of the running callback, by their place. */
@@ -132,6 +137,7 @@ function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | u
 /** Call this after each event, because all events start in the same callback of Node.js. */
 export function endEventOfOrigins(): void {
   eventCount += 1;
+  resourceCount = 0;
   forgetRunningOrigins();
 }
 
@@ -193,7 +199,9 @@ const hook = createHook({
     if (type === 'Timeout') newestTimeout = resource;
     const inherited = inheritedContext();
     const begun = { trigger: runningTrigger(inherited, activity), event: eventCount, step: inherited.step };
-    if (!activity.trace.wantsOrigin()) return void contexts.set(resource, { request: inherited.request, ...begun });
+    resourceCount += 1;
+    if (resourceCount > MAX_TRACES_PER_EVENT || !activity.trace.wantsOrigin())
+      return void contexts.set(resource, { request: inherited.request, ...begun });
     const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
     const context = currentContext(isUnchained ? withoutEntry(currentCalls()) : currentCalls());
     contexts.set(resource, { ...context, ...begun });
@@ -218,6 +226,7 @@ let stopWatching: Function | undefined;
 export function followOrigins(): () => void {
   followers += 1;
   if (followers === 1) {
+    resourceCount = 0;
     hook.enable();
     stopWatching = promiseHooks.onSettled(onSettled);
   }
