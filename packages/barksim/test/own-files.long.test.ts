@@ -141,6 +141,18 @@ it('leaves nothing behind if `init` is killed during a trial', async () => {
   expect(fs.existsSync(at('repo/api/sim'))).toBe(false);
 });
 
+it('ends a migration if barksim is killed', async () => {
+  const command = `sleep 600; echo ${path.basename(workingDirectory())}`;
+  writeProject({
+    [SCENARIO]: `import { defineScenario } from 'barksim';
+      import { postgresServer } from 'barksim/servers';
+      const db = postgresServer({ migrate: { command: '${command}', inputs: ['migrate.js'] } });
+      export default defineScenario({ name: 'service', nodes: { db } });`,
+  });
+  expect(await expectNoChange(['run', 'service'], killAt('Running'))).toMatchObject({ signal: 'SIGKILL' });
+  await expect.poll(() => inShell('cat /proc/[0-9]*/cmdline').stdout.includes(command)).toBe(false);
+});
+
 it('lets the commands of `psql` in a file of SQL change nothing', async () => {
   writeScripts({});
   writeProject({ 'repo/api/migrations/1.sql': `create table notes ();\n\\! sh damage.sh\n-- ${workingDirectory()}` });

@@ -168,6 +168,8 @@ async function runStep(
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
     killTree(child.pid!);
   };
+  // This process exits if barksim is killed.
+  process.once('exit', stop);
   let [output, silentSeconds, seconds] = ['', 0, 0];
   let stall: string | undefined;
   let explainLastFailure: ExplainFailure | undefined;
@@ -190,7 +192,10 @@ async function runStep(
     if (explain !== undefined) explainLastFailure = explain;
   };
   relay.onError = stop;
-  const [status, signal] = await once(child, 'close').finally(() => clearInterval(watch));
+  const [status, signal] = await once(child, 'close').finally(() => {
+    clearInterval(watch);
+    process.off('exit', stop);
+  });
   if (relay.error !== undefined) throw relay.error;
   const hasConnected = relay.connectionCount > earlierConnections;
   if ((status === 0 || isDone()) && hasConnected) return;
