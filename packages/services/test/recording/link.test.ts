@@ -136,5 +136,7 @@ it('a request exercises only the closest route of an OpenAPI document', () => {
 
 it('blames the rate limit for status 429, also if an earlier request has not replayed', () => {
   const [, second] = read(har([made({ id: 7 }), entry('GET /orders/7')]));
-  expect(explain(second!, { status: 429, headers: {}, body: '' }, new Map(), UNMASKED)).toContain('raise the rate limit');
+  expect(explain(second!, { status: 429, headers: {}, body: '' }, new Map(), UNMASKED)).toContain(
+    'raise the rate limit',
+  );
 });
