@@ -50,6 +50,8 @@ it('answers queries without the name of a node beside PostgreSQL', async (contex
 });
 
 it('refuses Valkey 9 by its name', async () => {
+  // The servers of root run as the user nobody.
+  fs.chmodSync(workingDirectory(), 0o755);
   const binary = path.join(workingDirectory(), 'redis-server');
   fs.writeFileSync(binary, '#!/bin/sh\necho Valkey server v=9.1.0 sha=0:0\n', { mode: 0o755 });
   const { status, stderr } = await barksim(['run', 'cache.sim.mjs'], { env: { BARKSIM_REDIS: binary } });

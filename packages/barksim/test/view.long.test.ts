@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
 import type { Failure } from '@barksim/sim-core';
 import { readTemplate } from '../src/templates.ts';
 import { closeBrowser, openPage, readContent } from './support/open-page.ts';
@@ -26,7 +26,7 @@ afterAll(() => fs.rmSync(directory, { recursive: true }));
 function findFailure(files: Readonly<Record<string, string>>, command: string): { page: string; file: string } {
   for (const [name, source] of Object.entries(files)) fs.writeFileSync(path.join(directory, name), source);
   const out = fs.mkdtempSync(path.join(directory, 'failures '));
-  const { status, stderr } = inShell(`cd '${directory}' && $BARKSIM ${command} --bail --out '${out}'`);
+  const { status, stderr } = inShell(`$BARKSIM ${command} --bail --out '${out}'`, directory);
   expect(stderr).not.toContain('barksim:');
   expect(status).toBe(1);
   const file = path.join(out, fs.readdirSync(out).find((name) => name.endsWith('.small.json')) as string);
@@ -154,9 +154,8 @@ describe('the page of a failure of Node.js processes', () => {
   let file: string;
   let shared: Page | undefined;
 
-  // The shell has a working directory only during a test.
-  beforeEach(() => {
-    file ??= findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1').page;
+  beforeAll(() => {
+    file = findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1').page;
   });
 
   /** Returns the page at the cause and without a search, with this pane. */

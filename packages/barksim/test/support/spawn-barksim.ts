@@ -18,7 +18,7 @@ export interface Ended {
 
 let directory: string | undefined;
 
-/** The directory in which the program runs. It is new for each test. */
+/** The directory in which the program runs. It is new for each test, so `beforeAll` cannot use it. */
 export function workingDirectory(): string {
   if (directory !== undefined) return directory;
   const created = fs.mkdtempSync(path.join(os.tmpdir(), 'bark sim '));
@@ -64,10 +64,13 @@ export function barksim(args: readonly string[], options: SpawnOptions = {}): Pr
 }
 
 /** Runs a shell script, for redirections. `$BARKSIM` is the program. */
-export function inShell(script: string): { status: number | null; stdout: string; stderr: string } {
+export function inShell(
+  script: string,
+  cwd = workingDirectory(),
+): { status: number | null; stdout: string; stderr: string } {
   const program = `"${process.execPath}" "${MAIN}"`;
   return spawnSync('bash', ['--norc', '-c', script.replaceAll('$BARKSIM', program)], {
-    cwd: workingDirectory(),
+    cwd,
     env: { PATH: process.env['PATH'] },
     encoding: 'utf8',
   });
