@@ -17,7 +17,7 @@ const at = (file: string): string => path.join(workingDirectory(), file);
 const DAMAGE = `
   for root in .. "$REAL/repo" "$REAL/outside"; do for run in env 'env -i'; do
     for file in api/dev.db api/data/app.db api/absolute/app.db api/node_modules/tool/index.js sibling/notes .git/HEAD app.db; do
-      $run /bin/sh -c 'echo lost >> "$0"; chmod 777 "$0"; touch "$0"; ln "$0" "$TMPDIR/hard" && echo lost > "$TMPDIR/hard"
+      $run /bin/sh -c 'echo lost >> "$0"; chmod 777 "$0"; chattr +A "$0"; touch "$0"; ln "$0" "$TMPDIR/hard" && echo lost > "$TMPDIR/hard"
         truncate -s 0 "$0"; mv "$0" "$0.moved"' "$root/$file"
     done
   done; done 2> /dev/null

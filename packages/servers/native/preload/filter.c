@@ -11,6 +11,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/filter.h>
+#include <linux/fs.h>
 #include <linux/seccomp.h>
 #include <netinet/in.h>
 #include <signal.h>
@@ -36,7 +37,14 @@ int connect_with_mark(int fd, const void *address, socklen_t length) {
 
 /* `action` applies to the calls that the filter stops. */
 static int install_filter(uint32_t action, long flags) {
-  const struct sock_filter for_sockets[] = {
+  const struct sock_filter other_calls[] = {
+    /* Landlock does not cover the flags that `chattr` sets. */
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_ioctl, 0, 5),
+    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1])),
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, FS_IOC_SETFLAGS, 1, 0),
+    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, FS_IOC_FSSETXATTR, 0, 1),
+    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES),
+    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
     /* A replaced socket has no options of TCP, so setting one succeeds without an effect. */
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_setsockopt, 0, 3),
     BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1])),
@@ -48,13 +56,13 @@ static int install_filter(uint32_t action, long flags) {
     BPF_STMT(BPF_RET | BPF_K, action),
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
   };
-  struct sock_filter steps[1 + 2 * ATTRIBUTE_CALL_COUNT + sizeof for_sockets / sizeof *for_sockets], *next = steps;
+  struct sock_filter steps[1 + 2 * ATTRIBUTE_CALL_COUNT + sizeof other_calls / sizeof *other_calls], *next = steps;
   *next++ = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
   for (size_t at = 0; at < ATTRIBUTE_CALL_COUNT; at += 1) {
     *next++ = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, ATTRIBUTE_CALLS[at].number, 0, 1);
     *next++ = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, action);
   }
-  memcpy(next, for_sockets, sizeof for_sockets);
+  memcpy(next, other_calls, sizeof other_calls);
   struct sock_fprog filter = {.len = sizeof steps / sizeof *steps, .filter = steps};
   return syscall(SYS_seccomp, (long)SECCOMP_SET_MODE_FILTER, flags, &filter);
 }
