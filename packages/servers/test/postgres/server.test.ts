@@ -146,21 +146,24 @@ describe('the setup', () => {
       '2.sql': "update item set name = name || 'pot';",
       '2.down.sql': 'drop table item;',
     });
-    const [input, log] = [path.join(folder, 'migration.txt'), path.join(folder, 'log')];
+    const input = path.join(folder, 'migration.txt');
     const psql = path.join(path.dirname(fs.realpathSync(needPostgres(context).binary)), 'psql');
-    const migrate = { command: `printf x >> ${log}; ${psql} -f ${input} "$DATABASE_URL"`, inputs: [input] };
+    // Each run of the command leaves another id in the database.
+    const mark = `create table run as select '$(cat /proc/sys/kernel/random/uuid)' as id`;
+    const migrate = { command: `${psql} -f ${input} -c "${mark}" "$DATABASE_URL"`, inputs: [input] };
     // A node with another name gets a new server, whose image comes from the cache.
     const readIn = (host: string): Promise<readonly string[]> =>
       printedBy(
         `const a = await connect({ host: '${host}', user: 'clerk', password: 'any', database: 'shop' });
-        print(await ask(a, 'select current_user, current_database(), * from item'));`,
+        print(await ask(a, 'select current_user, current_database(), * from item'));
+        print(await ask(a, 'table run'));`,
         { nodes: { [host]: postgresServer({ user: 'clerk', database: 'shop', migrate, sql: folder }) } },
       );
-    expect([await readIn('db'), await readIn('other')]).toEqual([['clerk shop teapot'], ['clerk shop teapot']]);
-    expect(fs.readFileSync(log, 'utf8')).toBe('x');
+    const first = await readIn('db');
+    expect(first).toEqual(['clerk shop teapot', expect.stringMatching(/^[\w-]{36}$/)]);
+    expect(await readIn('other')).toEqual(first);
     fs.writeFileSync(input, 'create table item (name text, price int default 5);');
-    expect(await readIn('db')).toEqual(['clerk shop teapot 5']);
-    expect(fs.readFileSync(log, 'utf8')).toBe('xx');
+    expect(await readIn('db')).toEqual(['clerk shop teapot 5', expect.not.stringContaining(first[1]!)]);
   });
 
   it('shows the error of a failing SQL file', SLOW, async () => {
