@@ -41,29 +41,21 @@ function observe(args: readonly string[]): { readonly stdout: string; readonly e
   return { stdout, effects: calls.filter((call) => !isRead.test(call)) };
 }
 
-it(
-  'opens no socket, changes no file and starts no program during the attacks, as strace sees it',
-  SLOW,
-  (context) => {
-    if (spawnSync('strace', ['-o', os.devNull, 'true']).status !== 0)
-      skipForMissing(context, 'strace', 'run `npm run install-test-tools`, on Linux');
-    const control = observe([
-      '-e',
-      `fs.writeFileSync('control', ''); net.connect(9, '127.0.0.1').on('error', () => {})`,
-    ]);
-    expect(control.effects.join('\n')).toMatch(/"control", O_WRONLY[^]*socket\(AF_INET/);
+it('opens no socket, changes no file and starts no program during the attacks, as strace sees it', SLOW, (context) => {
+  if (spawnSync('strace', ['-o', os.devNull, 'true']).status !== 0)
+    skipForMissing(context, 'strace', 'run `npm run install-test-tools`, on Linux');
+  const control = observe(['-e', `fs.writeFileSync('control', ''); net.connect(9, '127.0.0.1').on('error', () => {})`]);
+  expect(control.effects.join('\n')).toMatch(/"control", O_WRONLY[^]*socket\(AF_INET/);
 
-    const files = ATTACKS.map(([, attack], at) => {
-      const file = path.join(folder, `attack-${at}.cjs`);
-      fs.writeFileSync(file, programOf(attack));
-      return file;
-    });
-    const { stdout, effects } = observe([path.join(import.meta.dirname, 'run-files.mjs'), ...files]);
-    expect(JSON.parse(stdout)).toEqual(ATTACKS.map(([, { outcome }]) => expect.stringMatching(outcome)));
-    expect(effects).toEqual([]);
-  },
-  120_000,
-);
+  const files = ATTACKS.map(([, attack], at) => {
+    const file = path.join(folder, `attack-${at}.cjs`);
+    fs.writeFileSync(file, programOf(attack));
+    return file;
+  });
+  const { stdout, effects } = observe([path.join(import.meta.dirname, 'run-files.mjs'), ...files]);
+  expect(JSON.parse(stdout)).toEqual(ATTACKS.map(([, { outcome }]) => expect.stringMatching(outcome)));
+  expect(effects).toEqual([]);
+});
 
 it('refuses a global that is not classified, and leaves it as it was', async () => {
   const reachOut = vi.fn<() => void>();

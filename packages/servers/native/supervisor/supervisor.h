@@ -1,7 +1,7 @@
 /* The declarations that every unit needs: the basics of libc, replies to barksim, and fatal errors. */
 #pragma once
 
-/* Since 2.38, glibc has new versions of `strtol` and `sscanf`. A supervisor that uses them would not load on older systems. */
+/* Since 2.38, glibc has new versions of `strtol` and `sscanf`, which older systems cannot load. */
 #include <features.h>
 #undef __GLIBC_USE_C2X_STRTOL
 #define __GLIBC_USE_C2X_STRTOL 0
