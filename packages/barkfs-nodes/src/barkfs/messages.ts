@@ -292,6 +292,8 @@ export type ServerReport =
   | {
       readonly type: 'heartbeat';
       readonly session: Micros;
+      /** From the reply to the registration. */
+      readonly acceptedAt: Micros;
       readonly sentAt: Micros;
       /** Replicas that have changed since the last heartbeat with a reply. */
       readonly changed: readonly ReplicaReport[];
@@ -316,10 +318,10 @@ export type ServerReport =
 export type ServerOrder = OrderBody & { readonly session: Micros; readonly term: number };
 
 export type OrderBody =
-  /** `session` is the `sentAt` of the registration. */
-  | { readonly type: 'registered' }
-  /** The master does not know the session. The server registers again. */
-  | { readonly type: 'unknown-session' }
+  /** `session` is the `sentAt` of the registration. `acceptedAt` is the time of its arrival, on the master's clock. */
+  | { readonly type: 'registered'; readonly acceptedAt: Micros }
+  /** The master does not know the session. The server registers again. `acceptedAt` is that of its heartbeat. */
+  | { readonly type: 'unknown-session'; readonly acceptedAt: Micros }
   | {
       readonly type: 'heartbeat-reply';
       /** `sentAt` of the heartbeat. Lease extensions count from here (docs/reference/barkfs.md, Clocks). */

@@ -25,7 +25,7 @@ describe('a chunk server', () => {
     session = host.monotonicMicros;
     settle(program, state, host);
     host.takeSent();
-    deliver({ type: 'registered', term: 1, session }, MASTER);
+    deliver({ type: 'registered', acceptedAt: 0, term: 1, session }, MASTER);
   }
 
   /** Returns what the server sends until all its reads and syncs have ended. */
@@ -301,15 +301,15 @@ describe('a chunk server', () => {
       adopt(1, true);
       host.monotonicMicros += 1_000;
       deliver({ type: 'heartbeat-reply', term: 1, session, sentAt: host.monotonicMicros, extended: [] }, MASTER);
-      deliver({ type: 'unknown-session', term: 2, session }, MASTER);
-      deliver({ type: 'registered', term: 2, session }, MASTER);
+      deliver({ type: 'unknown-session', term: 2, session, acceptedAt: 0 }, MASTER);
+      deliver({ type: 'registered', acceptedAt: 0, term: 2, session }, MASTER);
       program.onTimer(state, { type: 'tick' }, host);
       settle(program, state, host);
       expect(host.takeSent()).toMatchObject([{ message: { type: 'register', replicas: [{ handle: 7, version: 1 }] } }]);
     });
 
     it('ignores orders of a leader that was replaced', () => {
-      deliver({ type: 'registered', term: 2, session }, MASTER);
+      deliver({ type: 'registered', acceptedAt: 0, term: 2, session }, MASTER);
       expect(adopt(1, true)).toEqual([]);
     });
 
@@ -319,7 +319,7 @@ describe('a chunk server', () => {
       boot();
       deliver({ type: 'adopt-version', term: 1, session: earlier, handle: 7, version: 1, create: true }, MASTER);
       expect(stored()).toBeUndefined();
-      deliver({ type: 'registered', term: 1, session: earlier }, MASTER);
+      deliver({ type: 'registered', acceptedAt: 0, term: 1, session: earlier }, MASTER);
       expect(state.session).toBe(session);
     });
 

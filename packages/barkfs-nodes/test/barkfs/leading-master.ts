@@ -35,6 +35,7 @@ export function addServer({ leading }: MasterNode, id: number): void {
     rack: 0,
     recentCreations: 0,
     session: 0,
+    acceptedAt: 0,
     heardAt: 0,
     newestSentAt: 0,
     freeBytes: Number.MAX_SAFE_INTEGER,

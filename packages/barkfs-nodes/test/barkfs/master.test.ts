@@ -172,6 +172,7 @@ describe('a master', () => {
       {
         type: 'heartbeat',
         session,
+        acceptedAt: session,
         sentAt: host.monotonicMicros,
         changed: [report],
         extend: [],
@@ -207,6 +208,7 @@ describe('a master', () => {
       {
         type: 'heartbeat',
         session,
+        acceptedAt: session,
         sentAt: host.monotonicMicros,
         changed: [],
         extend: [],
@@ -216,6 +218,22 @@ describe('a master', () => {
       2,
     );
     expect(receivers(createChunk())).toEqual([1, 3]);
+  });
+
+  it('does not take a delayed registration for proof that a chunk is lost', () => {
+    const session = sessionOf(1);
+    createChunk();
+    for (const server of SERVERS) adopted(server, 1);
+    settle();
+    host.monotonicMicros += OPTIONS.serverTimeoutMicros + 2 * OPTIONS.leaseMicros;
+    tick();
+    for (const server of SERVERS) register(server, { sentAt: session });
+    expect(deliver(findPrimary(3), CLIENT)).toEqual([]);
+
+    const heartbeat = { session, acceptedAt: session, changed: [], extend: [], freeBytes: 1e9, diskIsFull: false };
+    expect(deliver({ type: 'heartbeat', sentAt: host.monotonicMicros, ...heartbeat }, 1)).toMatchObject([
+      { message: { type: 'unknown-session' } },
+    ]);
   });
 
   it('grants no lease after a restart until all earlier ones have expired', () => {

@@ -48,7 +48,7 @@ class Server {
   start(): void {
     this.host.monotonicMicros += 1_000_000;
     this.state = program.start(this.host, OPTIONS);
-    this.deliver({ type: 'registered', term: 1, session: this.host.monotonicMicros }, MASTER);
+    this.deliver({ type: 'registered', acceptedAt: 0, term: 1, session: this.host.monotonicMicros }, MASTER);
   }
 
   /** Does not wait for the disk. */

@@ -32,7 +32,7 @@ function boot(): SentMessage[] {
   state = program.start(host, OPTIONS);
   settle(program, state, host);
   const sent = host.takeSent();
-  deliver({ type: 'registered', term: 1, session: host.monotonicMicros }, MASTER);
+  deliver({ type: 'registered', acceptedAt: 0, term: 1, session: host.monotonicMicros }, MASTER);
   return sent;
 }
 

@@ -66,6 +66,7 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
     master: followFirst(options.masters),
     masterHeardAt: now,
     session: NO_SESSION,
+    acceptedAt: 0,
     term: 0,
     registrationsSent: 0,
     replicas: new Map(),

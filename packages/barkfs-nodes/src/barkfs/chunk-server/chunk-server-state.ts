@@ -29,6 +29,8 @@ export interface ChunkServerState {
   masterHeardAt: Micros;
   /** The current session, or `NO_SESSION` (docs/reference/barkfs.md, Sessions). */
   session: Micros;
+  /** When the master accepted the session, on its own clock. */
+  acceptedAt: Micros;
   /** The highest term of a master that has sent an order. */
   term: number;
   /** Number of registrations since the last reply. */

@@ -75,6 +75,7 @@ function onRegistered(state: ChunkServerState, message: OrderOf<'registered'>): 
   // A delayed registration lacks changes that no heartbeat would repeat.
   if (message.session < state.reportedAt || message.session <= state.session) return;
   state.session = message.session;
+  state.acceptedAt = message.acceptedAt;
   // Orders from the previous session are ignored from now on, so none of them can be late.
   state.dropped = new Set();
   state.registrationsSent = 0;
@@ -117,6 +118,7 @@ export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, 
   host.send(state.master.node, {
     type: 'heartbeat',
     session: state.session,
+    acceptedAt: state.acceptedAt,
     sentAt: now,
     changed,
     extend,

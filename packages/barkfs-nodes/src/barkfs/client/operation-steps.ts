@@ -1,5 +1,6 @@
 /** Sends the requests of an operation, one after the other. */
 import { backoffMicros, LEADER, onceHeader, startCall, type Payload } from '@barksim/authoring/protocols';
+import { allBlocks } from '../corrupt-blocks.ts';
 import type { BarkfsMessage } from '../messages.ts';
 import { NO_SERVER, type MutationData } from '../messages.ts';
 import { withAttributesOf } from '../metadata/attributes.ts';
@@ -160,15 +161,17 @@ function advancePiece(
   }
 }
 
-/** `stat` reads no block, but needs a replica. */
+/** `stat` reads no block. It only fails if nothing is left of the chunk. */
 function needsLostBlock(
   { offset, length }: PlannedPiece,
   { lostBlocks, replicas }: CachedChunk,
-  { checksumBlockBytes }: BarkfsOptions,
+  options: BarkfsOptions,
 ): boolean {
+  if (lostBlocks.length === 0) return false;
+  const blockBytes = options.checksumBlockBytes;
   const isRead = (block: number): boolean =>
-    Math.max(offset, block * checksumBlockBytes) < Math.min(offset + length, (block + 1) * checksumBlockBytes);
-  return replicas.length === 0 ? lostBlocks.length > 0 : lostBlocks.some(isRead);
+    Math.max(offset, block * blockBytes) < Math.min(offset + length, (block + 1) * blockBytes);
+  return lostBlocks.some(isRead) || (replicas.length === 0 && lostBlocks.length === allBlocks(options).length);
 }
 
 /** Restarts a read or write from its first chunk, because the path names another file now. */

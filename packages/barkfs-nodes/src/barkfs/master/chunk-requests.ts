@@ -1,5 +1,6 @@
 /** Tells clients where to read and write a chunk. A client waits while the chunk is created, leased or fenced for it. */
 import type { Micros, NodeId } from '@barksim/authoring';
+import { allBlocks } from '../corrupt-blocks.ts';
 import { LAST_CHUNK, NO_SERVER, type ChunkLocation, type ChunkVersion, type RequestOf } from '../messages.ts';
 import { countWrittenChunks, isFenced, isSettled, isUnwritten, readableChunk } from '../metadata/chunks.ts';
 import type { ChunkMetadata, FileMetadata } from '../metadata/master-metadata.ts';
@@ -169,8 +170,12 @@ function refuseIfLost(master: MasterNode, coordination: ChunkCoordination, host:
   if (coordination.waiting.length === 0) return;
   const chunk = master.machine.chunks.get(coordination.handle)!;
   const stored = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
-  if (findLostBlocks(master, stored, host.clock.monotonic()).length === 0) return;
-  const hasRemains = usableReplicas(coordination.replicas, chunk).length > 0;
+  const lostCount = findLostBlocks(master, stored, host.clock.monotonic()).length;
+  if (lostCount === 0) return;
+  // The remains may be on a server that is down. Those of a source are of no use to its copy.
+  const hasRemains =
+    usableReplicas(coordination.replicas, chunk).length > 0 ||
+    (stored === chunk && lostCount < allBlocks(master.options.barkfs).length);
   refuseWaitingClients(coordination, 'EIO', ({ reads }) => !reads || !hasRemains, host);
 }
 

@@ -24,11 +24,13 @@ export function onRegister(
   if (known === undefined || known.session !== message.sentAt) {
     removeServer(rules, master, server);
     master.leading.absentReplicas.delete(server);
+    master.leading.fullyReported.delete(server);
     const now = host.clock.monotonic();
     master.leading.servers.set(server, {
       rack: message.rack,
       recentCreations: 0,
       session: message.sentAt,
+      acceptedAt: now,
       heardAt: now,
       newestSentAt: message.sentAt,
       freeBytes: message.freeBytes,
@@ -41,7 +43,8 @@ export function onRegister(
   }
   for (const report of message.replicas) applyReport(rules, master, server, message.sentAt, report, host);
   for (const held of message.leases) acceptHeldLease(master, server, held, host);
-  sendOrder(master, server, { type: 'registered' }, host);
+  const { acceptedAt } = master.leading.servers.get(server)!;
+  sendOrder(master, server, { type: 'registered', acceptedAt }, host);
 }
 
 export function onHeartbeat(
@@ -52,11 +55,13 @@ export function onHeartbeat(
   host: MasterHost,
 ): void {
   const live = master.leading.servers.get(server);
-  if (live === undefined || live.session !== message.session) {
-    host.send(server, { type: 'unknown-session', session: message.session, term: master.currentTerm });
+  const { session, acceptedAt } = message;
+  if (live === undefined || live.session !== session || live.acceptedAt !== acceptedAt) {
+    host.send(server, { type: 'unknown-session', session, acceptedAt, term: master.currentTerm });
     return;
   }
   if (message.sentAt <= live.newestSentAt) return;
+  master.leading.fullyReported.add(server);
   live.newestSentAt = message.sentAt;
   live.heardAt = host.clock.monotonic();
   live.freeBytes = message.freeBytes;

@@ -1,6 +1,6 @@
 /** Tells what is left of a chunk that has no good replica (docs/reference/barkfs.md, Corrupt blocks). */
 import type { Micros, NodeId } from '@barksim/authoring';
-import { corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
+import { allBlocks, corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
 import type { ChunkMetadata, MasterMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import { coordinationOf } from './master-context.ts';
@@ -39,10 +39,10 @@ export function lacksBlock({ replicas }: ChunkCoordination, chunk: ChunkMetadata
  * Returns the blocks that no replica has intact. Returns none while an unreachable server may have a further replica.
  */
 export function findLostBlocks(master: MasterNode, chunk: ChunkMetadata, now: Micros): number[] {
-  const { servers, absentReplicas, settledAt } = master.leading;
+  const { servers, absentReplicas, fullyReported, settledAt } = master.leading;
   const coordination = coordinationOf(master, chunk.handle);
   if (chunk.version === 0 || now < settledAt || !lacksBlock(coordination, chunk)) return [];
-  const { chunkServers, chunkBytes, checksumBlockBytes, masterTimeoutMicros } = master.options.barkfs;
+  const { chunkServers, masterTimeoutMicros } = master.options.barkfs;
   // The replica of a dead or silent server counts even if it seems stale, because its last report may be outdated.
   const isSilent = ({ server }: KnownReplica): boolean => now - servers.get(server)!.heardAt > masterTimeoutMicros;
   const usable = usableReplicas(coordination.replicas, chunk);
@@ -50,11 +50,9 @@ export function findLostBlocks(master: MasterNode, chunk: ChunkMetadata, now: Mi
     ...coordination.replicas.filter((replica) => usable.includes(replica) || isSilent(replica)),
     ...Array.from(absentReplicas.values()).flatMap((replicas) => replicas.get(chunk.handle) ?? []),
   ];
-  // A server that was already down at the election has not told this leader about its replicas.
-  const hasHeardOfAll = chunkServers.every((server) => servers.has(server) || absentReplicas.has(server));
-  if (!hasHeardOfAll && candidates.length < chunk.replicationGoal) return [];
-  if (candidates.length > 0) return corruptOnAll(candidates);
-  return Array.from({ length: Math.ceil(chunkBytes / checksumBlockBytes) }, (_, block) => block);
+  const knowsAllReplicas = chunkServers.every((server) => fullyReported.has(server));
+  if (!knowsAllReplicas && candidates.length < chunk.replicationGoal) return [];
+  return candidates.length > 0 ? corruptOnAll(candidates) : allBlocks(master.options.barkfs);
 }
 
 /** The current replicas of a chunk on registered servers. */

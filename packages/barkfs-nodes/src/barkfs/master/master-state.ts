@@ -30,6 +30,11 @@ export interface LeadingState {
   servers: Map<NodeId, LiveServer>;
   /** The replicas that each dead server had, until it registers again. They may have blocks that all others lack. */
   absentReplicas: Map<NodeId, Map<ChunkHandle, KnownReplica>>;
+  /**
+   * The servers, live or dead, of which this leader knows every replica. A registration may be a delayed one, so it only
+   * counts once a heartbeat has confirmed it.
+   */
+  fullyReported: Set<NodeId>;
   /** Created when a chunk is first needed or reported. Kept for removed chunks until their replicas are deleted. */
   coordination: Map<ChunkHandle, ChunkCoordination>;
   /** Chunks that miss replicas, by how many they miss. `chunk-directory.ts` updates this and the next two. */
@@ -70,6 +75,8 @@ export interface LiveServer {
   recentCreations: number;
   /** See docs/reference/barkfs.md, Sessions. */
   session: Micros;
+  /** When the master accepted the registration, on its monotonic clock. */
+  readonly acceptedAt: Micros;
   /** Time of the last registration or heartbeat, on the master's monotonic clock. */
   heardAt: Micros;
   /** The highest `sentAt` received, on the server's clock. */
@@ -173,6 +180,7 @@ export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions
   return {
     servers: new Map(),
     absentReplicas: new Map(),
+    fullyReported: new Set(),
     coordination: new Map(Array.from(metadata.chunks.keys(), (handle) => [handle, newCoordination(handle)])),
     underReplicated: [],
     surplus: new Set(),

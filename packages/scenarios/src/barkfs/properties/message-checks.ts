@@ -89,14 +89,16 @@ function checkSession(
   { state, view, options, report }: ObserverContext,
   master: NodeId,
   server: NodeId,
-  { type, session, term }: ServerOrder,
+  order: ServerOrder,
 ): void {
+  const { type, session, term } = order;
   const now = view.monotonicClockOf(master);
   const known = state.sessions.get(server);
-  const isKnown = known?.session === session && known.term === term;
+  const acceptedAt = 'acceptedAt' in order ? order.acceptedAt : known?.acceptedAt;
+  const isKnown = known?.session === session && known.term === term && known.acceptedAt === acceptedAt;
   // A duplicate of the registration is no sign of life.
   if (type === 'heartbeat-reply' || (type === 'registered' && !isKnown))
-    state.sessions.set(server, { session, term, heardAt: now });
+    state.sessions.set(server, { session, term, acceptedAt, heardAt: now });
   if (type !== 'unknown-session' || !isKnown || now - known.heardAt >= options.serverTimeoutMicros) return;
   report.violation(
     NO_FALSE_DEATH,

@@ -73,7 +73,10 @@ export interface ObserverState {
   /** The primary and secondaries of each lease, by `handle@version`. */
   grants: Map<string, string>;
   /** The last session that a leader has confirmed to each chunk server, and when, on the leader's clock. */
-  sessions: Map<NodeId, { readonly session: Micros; readonly term: number; readonly heardAt: Micros }>;
+  sessions: Map<
+    NodeId,
+    { readonly session: Micros; readonly term: number; readonly acceptedAt: Micros | undefined; heardAt: Micros }
+  >;
   /** When each clone was first ordered, by `server:handle@version`. */
   cloneOrders: Map<string, Micros>;
   /** The deleted files that can be restored, oldest first. */
