@@ -36,8 +36,6 @@ export default defineScenario({
         matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
       }),
       followsFigure2: true,
-      // The next exercise is about this one.
-      except: ['raft/commits-own-term'],
     }),
     eventually('all nodes commit new commands', ({ node, client }) => {
       const isNew = ({ command }: Entry): boolean =>

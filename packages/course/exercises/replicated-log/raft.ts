@@ -47,11 +47,11 @@ function followTerm(state: State, term: number, node: Node<Message>): void {
   save(state, node);
 }
 
-/** An entry is committed when a majority has it. Almost always: the next exercise shows what is missing here. */
+/** An entry is committed when a majority has it. Almost always: the next exercise is about the exception. */
 function commit(state: State, node: Node<Message>): void {
   const lengths = [state.log.length, ...Object.values(state.followers).map(({ known }) => known)];
   const length = lengths.toSorted((a, b) => b - a)[node.majority - 1]!;
-  state.committed = Math.max(state.committed, length);
+  if (termAt(state.log, length) === state.term) state.committed = Math.max(state.committed, length);
 }
 
 export const server = program({
