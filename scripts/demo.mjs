@@ -62,9 +62,10 @@ barksim(`fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail --out ${
 
 chapter(
   '2. Find a bug in Raft',
-  'This Raft commits entries of earlier terms by counting replicas (figure 8 of the Raft paper).',
+  'This Raft commits entries of earlier terms by counting replicas (figure 8 of the Raft paper).\n' +
+    'barksim ignores the broken rule here, and searches until a committed entry is lost.',
 );
-barksim(`fuzz raft/swarm --bug R1 --bail --out ${OUT}`, VIOLATION);
+barksim(`fuzz raft/swarm --bug R1 --only-harm --bail --out ${OUT}`, VIOLATION);
 
 chapter('3. Replay the failure', 'The command prints the same report again, and then:');
 const name = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((each) => /^raft.*\.small\.json$/.test(each));

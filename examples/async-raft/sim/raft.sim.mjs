@@ -38,8 +38,6 @@ function scenario(name, TRANSPORT, message, ELECTION_MILLIS = '150') {
     // A node exits after an error of its disk. An uncaught error still fails the run.
     nodes: { n: [3, nodeProcess('./sim/server.mjs', { env, onError: 'report' })] },
     duration: '5s',
-    // Raft may lose any request, so a node need not finish its requests before it stops.
-    rules: { disable: ['process/stops-gracefully'] },
     checks: [raftKit({ group: 'n', view: (state) => state.exposed.raft, ids, disk, message })],
   });
 }

@@ -83,6 +83,7 @@ const balancer = program({
 });
 
 const client = storeClients<Message>({
+  keys: ['x', 'y'],
   request: (request, node, attempt) => [node.group('server')[attempt % 3]!, request],
   answers: { answer: (message) => message, 'not-owner': ({ id }) => ({ id, outcome: 'retry' }) },
 });

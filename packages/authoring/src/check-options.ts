@@ -73,7 +73,14 @@ const EXPLORE: OptionNames<ExploreOptions<string, unknown>> = {
   operations: true,
 };
 
-const DRAWN_RUN: OptionNames<DrawnRun<unknown>> = { settings: true, faults: true, inputs: true, requiresFaults: true };
+const DRAWN_RUN: OptionNames<DrawnRun<unknown>> = {
+  settings: true,
+  faults: true,
+  triggers: true,
+  inputs: true,
+  onlyHarm: true,
+  requiresFaults: true,
+};
 
 const LINK: OptionNames<LinkOptions> = {
   delay: true,
@@ -148,8 +155,10 @@ export function checkRuleNames({ rules: { disable = [] } = {} }: Options, extens
 export function readDrawnRun(drawn: readonly Fault[] | DrawnRun<unknown>, settings: unknown): DrawnRun<unknown> {
   if (Array.isArray(drawn)) return { settings, faults: drawn };
   const run = drawn as DrawnRun<unknown>;
-  if (run?.settings === undefined || !Array.isArray(run.faults))
-    throw new ContractError('invalid result of `faults.draw`: expected a list of faults, or { settings, faults }');
+  if (run?.settings === undefined || !Array.isArray(run.faults) || !Array.isArray(run.triggers ?? []))
+    throw new ContractError(
+      'invalid result of `faults.draw`: expected a list of faults, or { settings, faults }, which may also have a list of triggers',
+    );
   checkOptionNames(run, DRAWN_RUN, 'the result of `faults.draw`');
   return run;
 }

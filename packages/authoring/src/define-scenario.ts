@@ -10,16 +10,22 @@ import {
   SECOND,
   SeededStreams,
   type DiskOptions,
+  type DrawPurpose,
+  type FaultKind,
+  type Harms,
   type Learning,
   type Micros,
   type NetworkOptions,
+  type NodeId,
   type NodeSpec,
   type Observer,
   type Plan,
   type PlantedBug,
+  type RandomStream,
   type RandomStreams,
   type Reporter,
   type Scenario,
+  type Trigger,
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
@@ -36,10 +42,11 @@ import {
 import { CheckList, type CheckedRun, type Checker } from './checks/check.ts';
 import { combineEndRules } from './checks/end-rules.ts';
 import { ExposedValues } from './checks/exposed-values.ts';
-import { areProcesses, serversOf } from './checks/kit.ts';
+import { areProcesses, serversOf, type Kit, type KitCluster } from './checks/kit.ts';
 import { demandOf, drawsPhase, withPhase } from './checks/liveness.ts';
 import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
+import { drawClientMix, withClientOptions } from './clients/client-mix.ts';
 import { toMicros } from './duration.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import { checkSuitsExtension, extend, type ScenarioExtension, type ScenarioTest } from './extension.ts';
@@ -51,6 +58,10 @@ import { patienceOf, waitsForChecks } from './recovery.ts';
 import { REHEARSAL_SEED, rehearse, type RehearsalSetup } from './rehearsal.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, moveFaults, startPhaseEarlier } from './simplifications.ts';
+import { drawsTriggers, drawTriggers, findMoments, guessTimeout } from './swarm/draw-triggers.ts';
+import { isOfNetwork } from './swarm/draw-swarm-faults.ts';
+import { supportsFault } from './swarm/fault-support.ts';
+import type { FaultTargets } from './swarm/fault-targets.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
 import { checkSuitsTest, readTestDefinition, type TestDefinition } from './test-options.ts';
 
@@ -65,6 +76,11 @@ interface Sample {
   readonly waits: boolean;
 }
 
+interface GuidedCluster extends KitCluster {
+  readonly kit: Kit;
+}
+
+const ALL_CHECKS: DrawPurpose = { onlyHarm: false };
 const DEFAULT_DURATION: Micros = 10 * SECOND;
 const SHORT_REHEARSAL: Micros = 2 * SECOND;
 const LATE_CALLS: Micros = 4 * SECOND;
@@ -101,6 +117,21 @@ const outlines = new WeakMap<Scenario, () => ScenarioOutline>();
 /** Returns undefined unless `defineScenario` has made the scenario. */
 export function outlineOf(scenario: Scenario): ScenarioOutline | undefined {
   return outlines.get(scenario)?.();
+}
+
+/** A liveness phase stays, because it changes the faults. Throws ContractError if nothing would be checked. */
+function withoutRules({ endRules: _endRules, ...spec }: WorldSpec, clients: readonly NodeId[]): WorldSpec {
+  const { harms = {}, deadlines = [], liveness } = spec;
+  if (Object.keys(harms).length === 0)
+    throw new ContractError(
+      'the run has `onlyHarm`, but no check is marked as harm: expected one such as linearizable()',
+    );
+  return {
+    ...spec,
+    onlyHarm: { clients },
+    deadlines: deadlines.filter(({ property }) => Object.hasOwn(harms, property)),
+    ...(liveness && { liveness: { ...liveness, isDrawn: false, check: null } }),
+  };
 }
 
 function sampleStreams(): RandomStreams {
@@ -202,6 +233,7 @@ class Definition {
     const { draw, until, simplifications = [] } = this.#faultOptions;
     const faults = this.#faults;
     const sample = (): Sample => this.#sample();
+    const harmsOf = ({ checks, cluster }: Sample): Harms => this.#harmsOf(checks, cluster);
     const durationOf = (plan: Plan): Micros => this.#durationOf(plan);
     const withLiveness = (plan: Plan, streams: RandomStreams): Plan => this.#withPhase(plan, streams);
     const hasOvertime = (): boolean =>
@@ -234,10 +266,13 @@ class Definition {
       get bugs() {
         return (bugs ??= describeBugs());
       },
+      get harms() {
+        return harmsOf(sample());
+      },
       expectedCoverage: [...faults.expectedCoverage, ...(rules.expectedCoverage ?? [])],
       prepare: () => sample().cluster.prepare(),
       learning: this.#learning,
-      draw: (streams) => callOptions(this.#locate, () => this.#draw(streams)),
+      draw: (streams, purpose = ALL_CHECKS) => callOptions(this.#locate, () => this.#draw(streams, purpose)),
       drawSettings: (streams) => callOptions(this.#locate, () => this.#drawRun(streams)),
       drawWithoutFaults: (streams) => callOptions(this.#locate, () => this.#drawWithoutFaults(streams)),
       get withLiveness() {
@@ -268,10 +303,10 @@ class Definition {
     return this.#options.settings?.(streams.stream('settings')) ?? null;
   }
 
-  #drawRun(streams: RandomStreams): DrawnRun<any> {
+  #drawRun(streams: RandomStreams, purpose = ALL_CHECKS): DrawnRun<any> {
     const settings = this.#drawSettings(streams);
     const { draw } = this.#faultOptions;
-    return draw === undefined ? { settings, faults: [] } : readDrawnRun(draw(streams, settings), settings);
+    return draw === undefined ? { settings, faults: [] } : readDrawnRun(draw(streams, settings, purpose), settings);
   }
 
   #checksFor(settings: unknown): CheckList {
@@ -291,13 +326,24 @@ class Definition {
     throw new ContractError('a program brings a kit or liveness(): expected them in `checks` of the scenario');
   }
 
-  #draw(streams: RandomStreams): Plan {
+  #harmsOf(checks: CheckList, cluster: Cluster): Harms {
+    return { ...checks.harms, ...this.#builtInChecksOf(cluster).harms };
+  }
+
+  #draw(streams: RandomStreams, purpose: DrawPurpose): Plan {
     this.#sample();
-    const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams);
+    const { requiresFaults: _requiresFaults, ...drawn } = this.#drawRun(streams, purpose);
     if (drawn.faults.length > 0) this.#faults.checkSupport(this.#clusterFor(drawn), drawn.faults);
     const faults = [...this.#faults.fixed, ...drawn.faults];
     const run = this.#withWorkload({ ...drawn, faults }, streams, true);
-    const plan = { ...this.#withDrawn(run, this.#drawKinds(run, streams)), ...this.#usualBehavior() };
+    const { faults: ofKinds, triggers } = this.#drawKinds(run, streams, purpose);
+    const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
+    const plan = {
+      ...this.#withDrawn(run, ofKinds),
+      ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
+      ...(this.#clusterFor(run).readyMadeClients.length > 0 && drawClientMix(streams.stream('clients'), hasTriggers)),
+      ...this.#usualBehavior(),
+    };
     const { phase } = this.#checksFor(plan.settings);
     return phase !== undefined && drawsPhase(phase, streams) ? this.#withPhase(plan, streams) : plan;
   }
@@ -320,9 +366,9 @@ class Definition {
   }
 
   /** Draws the kinds of faults that the option `faults` names. */
-  #drawKinds(plan: Plan, streams: RandomStreams): Plan['faults'] {
+  #drawKinds(plan: Plan, streams: RandomStreams, purpose: DrawPurpose): Required<Pick<Plan, 'faults' | 'triggers'>> {
     const faults = this.#faults;
-    if (!faults.isDrawn) return [];
+    if (!faults.isDrawn) return { faults: [], triggers: [] };
     // Faults are drawn as if the run started with its workload.
     const startMicros = this.#test?.startMicros ?? 0;
     const targets = {
@@ -335,8 +381,43 @@ class Definition {
     if (targets.servers.length === 0)
       throw new ContractError('the groups in `faults.on` have no nodes for some settings: expected at least one');
     const profile = this.#profile;
-    const situations = this.#drawSituations(plan, streams, targets.endMicros, faults.decisiveMicros(targets, profile));
-    return moveFaults([...faults.draw(streams, targets, profile), ...situations], startMicros);
+    const ofKit = this.#kitClusterOf(plan, targets.endMicros, faults.decisiveMicros(targets, profile));
+    const random = streams.stream('faults/triggers');
+    const triggers = drawsTriggers(random, purpose) ? this.#drawTriggers(plan, random, targets, ofKit) : [];
+    // Other faults often spoil what triggers set up. Some bugs need both.
+    const isAlone = triggers.length > 0 && random.chance(500_000);
+    // Aimed faults go through all calls from seed to seed, so no turn may be left out.
+    const hasUsual = !isAlone || faults.hasAims(streams.seed, targets);
+    const timed = [
+      ...(hasUsual ? faults.draw(streams, targets, profile) : []),
+      ...(isAlone ? [] : this.#drawSituations(streams, ofKit)),
+    ];
+    return {
+      faults: moveFaults(timed, startMicros),
+      triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
+    };
+  }
+
+  /** Uses the moments of the kit, or else those that follow from the messages and states of state machines. */
+  #drawTriggers(plan: Plan, random: RandomStream, targets: FaultTargets, ofKit: GuidedCluster | undefined): Trigger[] {
+    const faults = this.#faults;
+    if (ofKit !== undefined) {
+      const nodes = ofKit.servers;
+      const isSpared = nodes.some((node) => !targets.servers.includes(node));
+      const allows = (kind: FaultKind): boolean =>
+        faults.allowsInKit(kind) &&
+        (!isSpared || isOfNetwork(kind)) &&
+        nodes.every((node) => supportsFault(targets, node, kind));
+      return ofKit.kit.drawTriggers(random, { nodes, allows }, ofKit);
+    }
+    if (this.#extension !== undefined) return [];
+    const timeoutMicros = guessTimeout(faults.timersOf(this.#profile), targets.endMicros);
+    return drawTriggers(random, {
+      nodes: targets.servers,
+      ...findMoments(this.#clusterFor(plan), targets.servers, this.#profile),
+      timeoutMicros,
+      allows: (kind) => faults.draws(kind),
+    });
   }
 
   #withWorkload(plan: Plan, streams: RandomStreams, hasFaults = false): Plan {
@@ -367,16 +448,20 @@ class Definition {
     return { scenario, plan, cluster: this.#clusterFor(plan), untilMicros };
   }
 
-  /** Draws the faults of the kit. */
-  #drawSituations(plan: Plan, streams: RandomStreams, endMicros: Micros, timeouts: readonly Micros[]): Plan['faults'] {
+  /** Returns undefined if the scenario has no kit. */
+  #kitClusterOf(plan: Plan, endMicros: Micros, timeouts: readonly Micros[]): GuidedCluster | undefined {
     const { kit, checkers } = this.#checksFor(plan.settings);
-    if (kit === undefined) return [];
+    if (kit === undefined) return undefined;
     const { roster, clients, nodeKinds } = this.#clusterFor(plan);
     const servers = serversOf(kit, roster);
     const hasProcesses = areProcesses(servers, nodeKinds);
     const mayLoseServers = checkers.length === 1 && this.#test === undefined && this.#faults.allowsInKit('crash');
-    const cluster = { servers, hasProcesses, mayLoseServers, clients, endMicros, timeouts };
-    const situations = kit.drawSituations(streams, cluster);
+    return { kit, servers, hasProcesses, mayLoseServers, clients, endMicros, timeouts };
+  }
+
+  /** Draws the faults of the kit. */
+  #drawSituations(streams: RandomStreams, cluster: GuidedCluster | undefined): Plan['faults'] {
+    const situations = cluster?.kit.drawSituations(streams, cluster) ?? [];
     return situations.filter((faults) => faults.every(({ kind }) => this.#faults.allowsInKit(kind))).flat();
   }
 
@@ -386,9 +471,9 @@ class Definition {
 
   #drawWithoutFaults(streams: RandomStreams): Plan {
     this.#sample();
-    const { requiresFaults = false, faults, ...run } = this.#drawRun(streams);
+    const { requiresFaults = false, faults, triggers, ...run } = this.#drawRun(streams);
     const plan = { ...run, faults: [...this.#faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
-    return this.#withWorkload(plan, streams);
+    return this.#withWorkload({ ...plan, ...(requiresFaults && triggers && { triggers }) }, streams);
   }
 
   #withPhase(plan: Plan, streams: RandomStreams): Plan {
@@ -449,7 +534,9 @@ class Definition {
     // Faults that every run has may end a process too.
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
-    const rules = { isOn, hasDrawnFaults, localhost, startDateMillis: drawnDate?.dateMillis ?? this.#startDateMillis };
+    const checks = this.#checksFor(settings);
+    const startDateMillis = drawnDate?.dateMillis ?? this.#startDateMillis;
+    const rules = { isOn, hasDrawnFaults, localhost, startDateMillis, kitGroup: checks.kit?.group };
     const quietFromMicros = this.#faultsEndOf(plan);
     const patience = patienceOf(this.#options, {
       faults: plan.faults,
@@ -463,12 +550,12 @@ class Definition {
       durationMicros: this.#durationOf(plan),
       patience: this.#sample().waits ? patience : undefined,
     };
-    const checks = this.#checksFor(settings);
     const hasExposed = checks.checkers.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
     const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, this.#locate) : undefined;
     const checkers: Checker[] = [
-      ...checks.checkers,
-      ...this.#builtInChecksOf(cluster).checkers,
+      ...[...checks.checkers, ...this.#builtInChecksOf(cluster).checkers].filter(
+        ({ harms = {} }) => plan.onlyHarm !== true || Object.keys(harms).length > 0,
+      ),
       ...(exposed ? [exposed] : []),
     ];
     const checked: CheckedRun = {
@@ -493,7 +580,12 @@ class Definition {
     // In a map that outlives the run, each world would survive minor collections (docs/internals/performance.md).
     const observed = new WeakMap<WorldView, readonly (Observer | undefined)[]>();
     const spec: WorldSpec = {
-      nodes: this.#nodesOf(cluster, bug, replaced, rules),
+      nodes: withClientOptions(
+        this.#nodesOf(cluster, bug, replaced, rules),
+        cluster.readyMadeClients,
+        plan,
+        quietFromMicros,
+      ),
       network: this.#networkFor(plan),
       disk: forRun(disk, settings),
       budget: forRun(this.#faultOptions.budget, settings) ?? this.#faults.budget(servers.flat()),
@@ -508,9 +600,12 @@ class Definition {
       deadlines: checkers.flatMap(({ deadline }, at) => deadline?.(checked, (view) => observed.get(view)?.[at]) ?? []),
       ...(endRules && { endRules }),
       ...(checks.phase && { liveness: demandOf(checks.phase, servers, this.#locate) }),
+      harms: this.#harmsOf(checks, cluster),
       quietFromMicros,
     };
-    return this.#test?.addTo(spec, cluster, ruleFacts) ?? spec;
+    const tester = this.#test === undefined ? [] : cluster.roster.groups[this.#test.group]!;
+    const checkedSpec = plan.onlyHarm === true ? withoutRules(spec, [...cluster.clients, ...tester]) : spec;
+    return this.#test?.addTo(checkedSpec, cluster, ruleFacts) ?? checkedSpec;
   }
 
   #observe(checkers: readonly Checker[], view: WorldView, report: Reporter, run: CheckedRun) {

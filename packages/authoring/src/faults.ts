@@ -8,6 +8,7 @@ import {
   faultProblem,
   findFaultDefinition,
   SECOND,
+  type DrawPurpose,
   type Extension,
   type Fault,
   type FaultBudget,
@@ -67,10 +68,14 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
   /** Finds nodes by what they do, such as the leader. Faults then often affect them. */
   readonly roles?: Readonly<Record<string, Role<Views, NoInfer<Settings>>>>;
   /**
-   * Draws faults of your own, in addition to `kinds`. It returns a list, or `{ settings, faults }` if the settings must suit
-   * the faults. barksim then never changes the number of nodes by itself: see `simplifications`.
+   * Draws faults of your own, in addition to `kinds`. It returns a list, or `{ settings, faults, triggers }`. barksim
+   * then never changes the number of nodes by itself: see `simplifications`.
    */
-  readonly draw?: (streams: RandomStreams, settings: NoInfer<Settings>) => readonly Fault[] | DrawnRun<Settings>;
+  readonly draw?: (
+    streams: RandomStreams,
+    settings: NoInfer<Settings>,
+    purpose: DrawPurpose,
+  ) => readonly Fault[] | DrawnRun<Settings>;
   /** More ways for the shrinker to simplify a run, boldest first. All checks must apply to the simpler plan. */
   readonly simplifications?: readonly Simplification<NoInfer<Settings>>[];
 }
@@ -282,6 +287,11 @@ export class FaultPlan {
     return mixOf(seed, replicated.length > 0 && this.#failoverKinds.length > 0);
   }
 
+  /** Whether a seed has a turn in the rounds of faults that aim at calls. */
+  hasAims(seed: string, targets: FaultTargets): boolean {
+    return this.draws('call-fault') && 'turn' in this.mixOf(seed, targets);
+  }
+
   get #failoverKinds() {
     return FAILOVER_KINDS.filter((kind) => this.draws(kind));
   }
@@ -325,6 +335,11 @@ export class FaultPlan {
   /** The timeouts that the scenario names, or else the learned ones. */
   timeoutsOf(profile: ActivityProfile): readonly Micros[] {
     return this.#timeouts ?? profile.timeouts;
+  }
+
+  /** The timeouts that the scenario names, or else all learned timers. */
+  timersOf(profile: ActivityProfile): readonly Micros[] {
+    return this.#timeouts ?? profile.timers;
   }
 
   /** The timeouts, about as long as which many faults last. */
@@ -408,7 +423,10 @@ function damagesDisks(kind: FaultKind): boolean {
 }
 
 /** The long form of the result of `faults.draw`. Its `settings` replace those of the option `settings`. */
-export interface DrawnRun<Settings> extends Pick<Plan<Settings>, 'settings' | 'faults' | 'inputs'> {
+export interface DrawnRun<Settings> extends Pick<
+  Plan<Settings>,
+  'settings' | 'faults' | 'triggers' | 'inputs' | 'onlyHarm'
+> {
   /** Whether the checks expect these faults, as in a script. The seed `no-faults` then has them too. Default: false. */
   readonly requiresFaults?: boolean;
 }

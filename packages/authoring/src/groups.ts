@@ -22,6 +22,7 @@ import type { Check } from './checks/check.ts';
 import type { EndRule } from './checks/end-rules.ts';
 import type { Kit } from './checks/kit.ts';
 import type { RunRules } from './checks/property.ts';
+import { isReadyMadeClient } from './clients/client-program.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
 import type { NodeView, Role } from './node-view.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
@@ -153,7 +154,7 @@ interface ClusterChanges {
   readonly counts?: NodeCounts | undefined;
   /** Whether the groups follow from the settings of a run. Some may then be empty. */
   readonly isDrawn?: boolean;
-  /** Gives its group an epoch and a narrator. */
+  /** Gives its group an epoch, a narrator and moments. */
   readonly kit?: Kit | undefined;
   /** Adds the test process as the last node. */
   readonly test?: Tester | undefined;
@@ -163,7 +164,7 @@ interface ClusterChanges {
 const MAX_COUNT = 10_000;
 
 /** A group in its detailed form. */
-interface PlacedGroup extends DetailedGroup {
+interface PlacedGroup extends DetailedGroup, Pick<NodeSpec, 'moments'> {
   readonly name: string;
   readonly ids: readonly NodeId[];
   readonly isSingle: boolean;
@@ -203,7 +204,14 @@ export class Cluster {
       const own = isPlaced(program) ? program.narrator : undefined;
       if (kit?.group !== name) return { name, program, details, ids, isSingle };
       const narrator = { replica: kit.replica, ...(details.narrator ?? kit.narrate(own)) };
-      return { name, program, details: { epoch: kit.epoch, ...details, narrator }, ids, isSingle };
+      return {
+        name,
+        program,
+        details: { epoch: kit.epoch, ...details, narrator },
+        ids,
+        isSingle,
+        moments: kit.moments,
+      };
     });
     if (names.length === 0)
       throw new ContractError('the scenario has no nodes: expected at least one group in `nodes`');
@@ -243,7 +251,7 @@ export class Cluster {
       if (isPlaced(program)) return { ...program.createProgram(group, this.roster, rules), nodeKind: program.nodeKind };
       return isOnContract(program) ? program : compileProgram(program, group, this.roster, messageTypes);
     };
-    const nodes = this.#groups.flatMap(({ name: group, ids, details }): NodeSpec[] => {
+    const nodes = this.#groups.flatMap(({ name: group, ids, details, moments }): NodeSpec[] => {
       const { count: _count, names: _names, versions = {}, options = null, clock, ...nodeDetails } = details;
       const given = programs[group] as GroupProgram;
       const program = compile(given, group);
@@ -258,6 +266,7 @@ export class Cluster {
         ...(clock && { clock: checkClock(forNode(clock, position, id), group) }),
         ...(isPlaced(given) && given.narrator !== undefined ? { narrator: given.narrator } : {}),
         ...nodeDetails,
+        ...(moments && { moments }),
         ...(compiled.length === 0 ? {} : { versions: Object.fromEntries(compiled) }),
       }));
     });
@@ -289,6 +298,17 @@ export class Cluster {
   /** The nodes whose programs record operations. */
   get clients(): NodeId[] {
     return this.#groups.filter(({ program }) => isClient(program)).flatMap(({ ids }) => ids);
+  }
+
+  /** The nodes of `createClient`. */
+  get readyMadeClients(): NodeId[] {
+    return this.#groups.filter(({ program }) => isReadyMadeClient(program)).flatMap(({ ids }) => ids);
+  }
+
+  /** The types of the messages that the programs of these nodes handle. */
+  messageTypesOf(nodes: readonly NodeId[]): string[] {
+    const groups = this.#groups.filter(({ ids }) => ids.some((id) => nodes.includes(id)));
+    return [...new Set(groups.flatMap(({ program }) => messageTypesOf(program)))];
   }
 
   /** Whether clients record operations. */

@@ -130,7 +130,8 @@ export function compileProgram(
     kind: group,
     messageTypes,
     timerTypes: Object.keys(timers),
-    start: (host: Host) => table.start(nodeOf(host)),
+    // Only the programs of `createClient` have options.
+    start: (host: Host, options) => (table.start as (node: Node, options: unknown) => unknown)(nodeOf(host), options),
     onMessage(state: unknown, message: Typed, from: NodeId, host: Host) {
       const handler = on[message.type];
       if (handler === undefined) {

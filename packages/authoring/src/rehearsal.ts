@@ -3,9 +3,11 @@
  * what they use. Faults aim at these. It depends only on the code, so all shards get the same profile.
  */
 import {
+  listStateMoments,
   MILLISECOND,
   nodeKindOf,
   OpenRun,
+  STATE_MACHINE,
   withWrappedHost,
   type Call,
   type Host,
@@ -51,6 +53,7 @@ export interface RehearsalSetup {
 /** A run that has none of the scenario's checks. */
 export class Rehearsal extends OpenRun {
   readonly #notes: Notes;
+  readonly #cluster: Cluster;
 
   /** `addToProbe` returns further methods for the probe of one node of a group. */
   constructor({ scenario, plan, cluster }: RehearsalSetup, addToProbe?: (group: string) => object) {
@@ -63,6 +66,7 @@ export class Rehearsal extends OpenRun {
     };
     super({ ...scenario, build }, REHEARSAL_SEED, plan);
     this.#notes = notes;
+    this.#cluster = cluster;
   }
 
   /** Returns what the run has shown so far. */
@@ -72,11 +76,22 @@ export class Rehearsal extends OpenRun {
       rehearsal: { events: this.events, fingerprint: this.fingerprint },
       work: this.events + this.extraWork,
       timeouts: notes.timeouts(),
+      timers: notes.timers(),
       calls: notes.calls(),
       diskUsers: [...notes.diskUsers],
+      stateMoments: this.#listStateMoments(),
       readsWallClock: notes.readsWallClock,
       usesNetwork: notes.usesNetwork,
     };
+  }
+
+  #listStateMoments(): ActivityProfile['stateMoments'] {
+    const { roster, nodeKinds } = this.#cluster;
+    const momentsOf = (id: NodeId): string[] =>
+      nodeKinds[id] === STATE_MACHINE ? listStateMoments(this.view.stateOf(id)) : [];
+    return Object.fromEntries(
+      Object.entries(roster.groups).map(([group, ids]) => [group, [...new Set(ids.flatMap(momentsOf))]]),
+    );
   }
 }
 
@@ -156,6 +171,10 @@ class Notes {
       sendWhenDurable: observed('sendWhenDurable'),
       clock: { wall, monotonic: () => host.clock.monotonic() },
     };
+  }
+
+  timers(): Micros[] {
+    return lengthsOf([...this.#timers.values()]);
   }
 
   timeouts(): Micros[] {

@@ -130,7 +130,7 @@ describe('observers', () => {
         name: 'a',
         nodes: { n: [3, greeter] },
         faults: [],
-        checks: [always('a', () => true), ...observers.map(observer)],
+        checks: [always('a', () => true), ...observers.map((create) => observer(create))],
       });
       return runSeed(scenario, '1').violations[0]?.property;
     };

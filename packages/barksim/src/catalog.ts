@@ -131,3 +131,12 @@ export function findBug(scenario: Scenario, id: string): string {
 export function bugOf(scenario: Scenario, id: string | undefined): PlantedBug | undefined {
   return scenario.bugs.find((bug) => bug.id === id);
 }
+
+/** Throws UsageError if a run would check nothing with this option. */
+export function requireHarms({ name, harms = {} }: Scenario, option: string): true {
+  if (Object.keys(harms).length > 0) return true;
+  throw new UsageError(
+    `${option} cannot be used with ${name}, because none of its checks is marked as harm: expected a check such as ` +
+      "linearizable(), or always({ name: 'no lost order', harm: 'loss' }, …)",
+  );
+}

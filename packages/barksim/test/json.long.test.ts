@@ -51,6 +51,7 @@ describe('--json prints only one object, on one line', () => {
       'seed',
       'property',
       'title',
+      'harm',
       'command',
       'file',
       'smallFile',
@@ -151,6 +152,7 @@ describe('the same seed gives the same result', () => {
         String(workers),
         '--out',
         `by-${workers}`,
+        '--no-shrink',
         '--json',
       ];
       const {

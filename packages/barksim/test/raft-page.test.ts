@@ -8,18 +8,18 @@ describe('a failure of Raft', () => {
   const timeline = new Timeline(findScenario('raft/figure-8')!, '0', { bug: 'R1' });
   const run = recordOverview(new RunModel(timeline), undefined);
 
-  it('has the log of the leader that commits an entry of an earlier term, and names that entry', () => {
+  it('has the log of the leader that overwrites a committed entry, and names that entry', () => {
     const { nodes, about, eventIndex } = run.violation!;
     const { since, replica } = run.replicas[run.nodeNames.indexOf(nodes[0]!)]!.at(-1)!;
     const { commitIndex, spans } = replica!.log!;
     expect([since, replica!.role]).toEqual([eventIndex, 'leader']);
-    expect(about).toEqual([{ type: 'entry', index: commitIndex, node: nodes[0] }]);
+    expect(about).toEqual([{ type: 'entry', index: commitIndex }]);
     expect(spans.find(([, last]) => last >= commitIndex)![0]).toBeLessThan(replica!.term);
   });
 
   it('has the sides of each partition, without the clients that reach everybody', () => {
     const [cut, healed] = run.splits;
-    expect(cut!.sides.map((side) => side.length).sort()).toEqual([2, 3]);
+    expect(cut!.sides.map((side) => side.length).sort()).toEqual([1, 2]);
     expect(cut!.cuts).toHaveLength(2);
     expect(healed!.sides).toEqual([]);
   });

@@ -50,12 +50,12 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
 export function targetOfSeed(
   scenario: Scenario,
   seed: string,
-  options: Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness'>,
+  options: Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness' | 'onlyHarm'>,
 ): DebugTarget {
-  const { strict: _strict, liveness, ...others } = options;
-  if (liveness !== true) return { scenario, seed, ...others };
+  const { strict: _strict, liveness = false, onlyHarm = false, ...others } = options;
+  if (!liveness && !onlyHarm) return { scenario, seed, ...others };
   const { bug = null, ...needed } = others;
-  const failingSeed = { seed, liveness, ...needed };
+  const failingSeed = { seed, liveness, onlyHarm, ...needed };
   const name = nameRun({ scenario: scenario.name, failingSeed, options: { bug, strict: false } });
   return { scenario, seed, name, plan: new WorldSource(scenario, seed, options).plan, ...others };
 }

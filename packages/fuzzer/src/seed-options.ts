@@ -2,4 +2,4 @@
 import type { RunOptions } from '@barksim/sim-core/internal';
 
 /** Run options of a campaign. Failure files contain them. */
-export type SeedOptions = Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness'>;
+export type SeedOptions = Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness' | 'onlyHarm'>;

@@ -12,6 +12,7 @@ import { findScenario, scenarios } from '../src/catalog.ts';
 import { knownBugsPage, type KnownSeed } from './known-bugs-page.ts';
 
 const GOLDEN = fileURLToPath(new URL('./golden/known-bugs.json', import.meta.url));
+const HARMS = fileURLToPath(new URL('./golden/known-harm.json', import.meta.url));
 const PAGE = fileURLToPath(new URL('../../../docs/internals/known-bugs.md', import.meta.url));
 const MAX_SEEDS = 5_000;
 
@@ -54,5 +55,5 @@ it('golden/known-bugs.json and its page have seeds of current bugs only', async 
   const known = swarms.flatMap(({ bugs }) => bugs.filter(({ id }) => id in seeds));
   const lines = known.map(({ id }) => `  "${id}": ${JSON.stringify(seeds[id])}`);
   await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot(GOLDEN);
-  await expect(knownBugsPage(swarms, seeds)).toMatchFileSnapshot(PAGE);
+  await expect(knownBugsPage(swarms, seeds, JSON.parse(readFileSync(HARMS, 'utf8')))).toMatchFileSnapshot(PAGE);
 });

@@ -252,6 +252,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
       isOn: (rule) => rules.isOn(rule, group) && !(rules.hasDrawnFaults && RULES_WITHOUT_FAULTS.includes(rule)),
       onError,
       longLived,
+      retryingPeers: rules.kitGroup === group ? cluster.groups[group] : undefined,
       ownPackages: options.ownPackages,
     },
     sidecars: sidecars.map((each) => each(group, cluster, rules)).flatMap((each) => [...each.sidecars, each]),

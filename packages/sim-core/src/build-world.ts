@@ -42,7 +42,7 @@ export class WorldSource {
   constructor(
     scenario: Scenario,
     seed: string,
-    options: Pick<RunOptions, 'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'shortOvertime'>,
+    options: Pick<RunOptions, 'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'onlyHarm' | 'shortOvertime'>,
   ) {
     this.scenario = scenario;
     this.seed = seed;
@@ -50,9 +50,10 @@ export class WorldSource {
     this.#isPhaseForced = options.liveness === true;
     this.#shortOvertime = options.shortOvertime;
     const { plan, built } = withGuards(() => {
-      const drawn = options.plan ?? learnAndDraw(scenario, seed, options.liveness === true);
+      const drawn = options.plan ?? learnAndDraw(scenario, seed, options);
       const focused = options.focus === undefined ? drawn : { ...drawn, focus: options.focus };
-      return { plan: focused, built: scenario.build(focused, options.bug) };
+      const checked = options.onlyHarm === true ? { ...focused, onlyHarm: true } : focused;
+      return { plan: checked, built: scenario.build(checked, options.bug) };
     });
     this.plan = plan;
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
@@ -67,7 +68,7 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, liveness, reseed, tapes, focus, trialSeed: seed = this.seed } = this.plan;
+    const { faults, triggers, liveness, reseed, tapes, focus, trialSeed: seed = this.seed } = this.plan;
     const { accept, failOnWarnings } = this.scenario;
     const interventions = this.#interventions;
     const fromPlan = {
@@ -82,7 +83,8 @@ export class WorldSource {
       findings: { accept, failOnWarnings, focus, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };
-    return withGuards(() => new World(this.#spec, { faults, kinds: faultKindsOf(this.scenario) }, seed, all));
+    const planned = { faults, triggers, kinds: faultKindsOf(this.scenario) };
+    return withGuards(() => new World(this.#spec, planned, seed, all));
   }
 }
 
@@ -90,7 +92,11 @@ export class WorldSource {
  * Lets the scenario learn its profile, and then draws the plan of a seed. The random streams are separate from those of
  * the world, which start from the beginning.
  */
-export function learnAndDraw(scenario: Scenario, seed: string, withLiveness = false): Plan {
+export function learnAndDraw(
+  scenario: Scenario,
+  seed: string,
+  { liveness = false, onlyHarm = false }: Pick<RunOptions, 'liveness' | 'onlyHarm'> = {},
+): Plan {
   scenario.learning?.learn(seed !== NO_FAULTS);
   const trials = seedOfTrial(seed) === seed ? undefined : scenario.extension?.trials;
   if (trials !== undefined) {
@@ -102,9 +108,9 @@ export function learnAndDraw(scenario: Scenario, seed: string, withLiveness = fa
   const streams = new SeededStreams(seed);
   if (seed === NO_FAULTS)
     return scenario.drawWithoutFaults?.(streams) ?? { settings: scenario.draw(streams).settings, faults: [] };
-  const plan = scenario.draw(streams);
+  const plan = scenario.draw(streams, { onlyHarm });
   checkPlainData(plan.settings, `the drawn plan of ${scenario.name} is invalid: settings`, { isJson: true });
-  if (!withLiveness || plan.liveness !== undefined) return plan;
+  if (!liveness || plan.liveness !== undefined) return plan;
   if (scenario.withLiveness === undefined) {
     throw new ContractError(`the scenario ${scenario.name} has no liveness phase: expected one with withLiveness()`);
   }

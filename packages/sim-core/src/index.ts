@@ -40,6 +40,7 @@ export { checkLinkOptions } from './network/check-link-options.ts';
 export type * from './properties/observer.ts';
 export { readAlways, readCheckResult, runCheck, type CheckResult } from './properties/check-result.ts';
 export * from './properties/findings.ts';
+export * from './properties/harm.ts';
 export * from './properties/rules.ts';
 export type * from './properties/gap.ts';
 export {
@@ -85,12 +86,23 @@ export {
   type Target,
 } from './fault-data.ts';
 export type { ProgramFaultKind } from './faults/program-faults.ts';
-export { hasFeature, shuffled, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
+export { hasFeature, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
 export { canAffect, stopsCaller, type Call, type CallAction, type CallMedium, type Interference } from './calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';
 export type { DamageLimit, FaultBudget } from './engine/faults/fault-budget.ts';
 export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';
 export { CRASH_POINTS, type CrashPoint } from './engine/crash-points.ts';
+
+// Triggers
+export {
+  listStateMoments,
+  SENDS,
+  watchChanges,
+  type Moments,
+  type MomentWatcher,
+} from './engine/faults/trigger-moments.ts';
+export { TRIGGER_CHECK, type TriggerOf } from './engine/faults/trigger.ts';
+export type { Trigger, TriggeredFault } from './faults/fault.ts';
 
 // Interventions
 export {
@@ -102,6 +114,7 @@ export {
 
 // Determinism
 export { SeededStreams, type RandomStreams } from './random/seeded-streams.ts';
+export { shuffled } from './random/shuffled.ts';
 export { Stream, type RandomStream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';

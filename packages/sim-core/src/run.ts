@@ -33,6 +33,8 @@ export interface RunOptions {
   readonly focus?: string;
   /** Adds a liveness phase to the plan if it has none. */
   readonly liveness?: boolean;
+  /** Checks only the properties whose violation is harm. A handler that throws still ends the run. */
+  readonly onlyHarm?: boolean;
   /** Hashes messages and states into the fingerprint, and freezes values passed to the host. Slower. */
   readonly strict?: boolean;
   /** Whether handlers run directly or through Immer, which is slow. Both give the same run. */
@@ -88,13 +90,14 @@ export interface RunReport {
    * - `idle/<kind>`: 1 if faults of this kind started, but had no effect
    * - `unfired/<kind>`: faults of the plan that did not start, because no node had the role, the budget did not allow
    *   them, or the run had ended
+   * - `trigger/<moment>`: faults that triggers have added
    * - `network/<outcome>`: messages with this outcome
    * - names that observers and programs passed to `sometimes`
    */
   readonly coverage: Readonly<Record<string, number>>;
   /** Only with the option of this name. */
   readonly codeCoverage?: CodeCoverage;
-  /** The plan, with roles replaced by the nodes that had them. A replay then affects the same nodes. */
+  /** The plan, with nodes instead of roles, and faults instead of triggers. A replay then has the same faults. */
   readonly plan: Plan;
   /** The replies of real servers, by node. Only if there is a violation, or with `savesTapes`. */
   readonly tapes?: Readonly<Record<string, string>>;

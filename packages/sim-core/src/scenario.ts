@@ -8,13 +8,14 @@
  */
 import type { Reseed, WorldSpec } from './engine/world-spec.ts';
 import type { AddedCounts, AddedPlanFields } from './extension-types.ts';
-import type { Fault } from './faults/fault.ts';
+import type { Fault, Trigger } from './faults/fault.ts';
 import type { ProgramFaultKind } from './faults/program-faults.ts';
 import type { NodeId } from './ids.ts';
 import type { Intervention } from './interventions/intervention.ts';
 import type { NodeKind } from './node-kind.ts';
 import type { FindingPolicy } from './properties/findings.ts';
 import type { Gap, NodeGap } from './properties/gap.ts';
+import type { Harms } from './properties/harm.ts';
 import type { LivenessPhase } from './properties/liveness.ts';
 import type { WorldView } from './properties/observer.ts';
 import type { DisabledRule, Rule } from './properties/rules.ts';
@@ -31,6 +32,14 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   /** Settings of the scenario, such as cluster size, timeouts, network and workload. */
   readonly settings: Settings;
   readonly faults: readonly Fault[];
+  /** Add faults during the run. The plan of its report has those faults instead, and `drawn`. */
+  readonly triggers?: readonly Trigger[];
+  /** The faults and triggers that have led to `faults`. They do not change the run. The shrinker starts from them. */
+  readonly drawn?: { readonly faults: readonly Fault[]; readonly triggers: readonly Trigger[] };
+  /** The mix of operations of the ready-made clients. Default: about as many reads as writes, at an even pace. */
+  readonly clientMix?: ClientMix;
+  /** Set if the run checks only the properties whose violation is harm. */
+  readonly onlyHarm?: boolean;
   /** The number of nodes of groups that are smaller than in the scenario. Set by the shrinker. */
   readonly nodeCounts?: Readonly<Record<string, number>>;
   /** The time by which all faults have ended, if it is not that of the scenario. The shrinker sets it too. */
@@ -55,6 +64,22 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly schedule?: Schedule;
   /** The replies of real servers, by node. Only a failure has them. They stand in for the servers while the run is the same. */
   readonly tapes?: Readonly<Record<string, string>>;
+}
+
+/** The purpose of the run that a plan is drawn for. */
+export interface DrawPurpose {
+  /** Whether the run checks only harm. It then needs no quiet time for checks of progress. */
+  readonly onlyHarm: boolean;
+}
+
+/** The mix of operations of the ready-made clients in one run. */
+export interface ClientMix {
+  /** Probability that an operation is a read, in parts per million. */
+  readonly readPpm: number;
+  /** The mean number of operations between two pauses. */
+  readonly burstLength: number;
+  /** Whether clients avoid blind overwrites, which would hide that an earlier write is lost. */
+  readonly onlyAppends: boolean;
 }
 
 /** A known bug that a scenario can contain on request. */
@@ -130,6 +155,8 @@ export interface Scenario extends FindingPolicy {
   /** Default duration of a run. */
   readonly durationMicros: Micros;
   readonly bugs: readonly PlantedBug[];
+  /** The properties whose violation is harm. All others are rules. Default: none. */
+  readonly harms?: Harms;
   /** Coverage that a campaign of a few hundred seeds should reach: fault kinds and `sometimes` names. */
   readonly expectedCoverage: readonly string[];
   /** Returns the file and line that define it, such as `shop.sim.ts:3`. */
@@ -145,7 +172,7 @@ export interface Scenario extends FindingPolicy {
   /** Holds the profile, if plans may depend on a run without faults. */
   readonly learning?: Learning;
   /** Runs nothing. Call `learning.learn` first. */
-  draw(streams: RandomStreams): Plan;
+  draw(streams: RandomStreams, purpose?: DrawPurpose): Plan;
   /** Draws only the settings and inputs, which needs no run. Default: those of `draw`. */
   drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
   /**

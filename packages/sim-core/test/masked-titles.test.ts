@@ -6,7 +6,7 @@ import { mayBeSameTitle } from '../src/properties/findings.ts';
 
 it('an entry of `accept` covers its finding also where a word of it is masked, and no other finding', () => {
   const world = { secrets: { mask: (text: string) => text.replace('old-harbor', '**********') } } as unknown as World;
-  const log = new FindingLog(world, { accept: { 'operations/succeed: no old-harbor': 'known' } });
+  const log = new FindingLog(world, {}, { accept: { 'operations/succeed: no old-harbor': 'known' } });
   for (const subject of ['no *', 'no new-harbor'])
     log.add({ rule: 'operations/succeed', subject, expected: '', seen: '', isWarning: true }, 0, {
       eventIndex: 1,

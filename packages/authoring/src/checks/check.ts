@@ -2,6 +2,7 @@
 import {
   ContractError,
   type Deadline,
+  type Harms,
   type NodeKind,
   type Observer,
   type Plan,
@@ -32,6 +33,8 @@ export type Locate = () => string | undefined;
 export interface Checker {
   /** The properties that it may report, as far as they are known before a run. */
   readonly propertyNames?: readonly string[];
+  /** Those of its properties whose violation is harm. Default: none. */
+  readonly harms?: Harms;
   /** Whether a run without a fixed duration goes on until it holds. */
   readonly waits?: boolean;
   /** Set if it runs a condition of the user. `maker` is the function that has made it, such as `always()`. */
@@ -81,6 +84,7 @@ export class CheckList {
   readonly kit: Kit | undefined;
   readonly phase: LivenessOptions | undefined;
   readonly waits: boolean;
+  readonly harms: Harms;
 
   /** Throws ContractError if the list or one of its checks is invalid. */
   constructor(checks: readonly Check[], locate: Locate) {
@@ -91,6 +95,7 @@ export class CheckList {
     this.kit = this.#findOnly('kit', 'kit, such as raftKit()');
     this.phase = this.#findOnly('phase', 'liveness()');
     this.waits = this.checkers.some(({ waits }) => waits === true);
+    this.harms = Object.assign({}, ...this.checkers.map(({ harms }) => harms));
   }
 
   get propertyNames(): string[] {

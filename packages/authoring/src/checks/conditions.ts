@@ -11,8 +11,11 @@ import type { Moment, Property, RunFacts } from './property.ts';
  */
 export type Condition<Views = any> = (nodes: Views, moment: Moment) => CheckResult;
 
-/** The name of a property. The long form adds what the report says was `expected`, and when the check `applies`. */
-export type PropertyName = string | Pick<Property, 'name' | 'expected' | 'applies'>;
+/**
+ * The name of a property. The long form adds what the report says was `expected`, when the check `applies`, and the
+ * `harm` that a violation is.
+ */
+export type PropertyName = string | Pick<Property, 'name' | 'expected' | 'applies' | 'harm'>;
 
 /**
  * Returns a check whose condition must hold after every event.
@@ -75,7 +78,7 @@ function readCondition(maker: string, { name: given, condition, isChecked }: Arg
     const example = maker.replace(')', `${maker === 'at()' ? "'5s', " : ''}'no debt', (nodes) => …)`);
     throw new ContractError(`invalid arguments of ${maker}: expected a name and a function, such as ${example}`);
   }
-  checkOptionNames(described, { name: true, expected: true, applies: true }, `the check '${name}'`);
+  checkOptionNames(described, { name: true, expected: true, applies: true, harm: true }, `the check '${name}'`);
   const check: Property['check'] = (nodes, moment) => {
     const seen = runCheck(name, () => condition(nodes, moment), locate);
     return seen === undefined ? undefined : { seen };

@@ -25,12 +25,14 @@ const MAX_STEPS = 1_000_000;
 const LINEARIZABLE = {
   name: 'linearizable',
   expected: 'each operation takes effect at one instant between its request and its answer',
-};
+  harm: 'impossible-result',
+} as const;
 
 const SEQUENTIAL = {
   name: 'sequentially consistent',
   expected: 'one order of all operations explains the results, and keeps the order of each client',
-};
+  harm: 'impossible-result',
+} as const;
 
 /**
  * Each operation takes effect at one instant between its request and its answer (Herlihy and Wing, 1990). The violation
@@ -82,7 +84,7 @@ export function sequentiallyConsistent(model?: Specification): Check {
  */
 export function noLostWrites(model?: Specification): Check {
   const name = 'no acknowledged write is lost';
-  const property = historyProperty({ name }, model, (operations, specification) => {
+  const property = historyProperty({ name, harm: 'loss' }, model, (operations, specification) => {
     const lastReads = new Map<Operation['key'], Operation>();
     for (const read of operations
       .filter((each) => specification.isObserver(each) && !isPending(each))
@@ -114,6 +116,7 @@ export function noLostWrites(model?: Specification): Check {
 export function serializable(): Check {
   return checkOf({
     name: 'serializable',
+    harm: 'impossible-result',
     expected: 'the transactions have the same effect as if they ran one after the other',
     isChecked: 'at the end',
     applies: hasCompleted(),
@@ -138,6 +141,7 @@ export function serializable(): Check {
 export function mutualExclusion(): Check {
   return checkOf({
     name: 'at most one client holds the lock',
+    harm: 'impossible-result',
     isChecked: 'always',
     // It reads the state of `lockClients`. Operations that other nodes record are not enough.
     applies: ({ history, view }) =>
@@ -164,6 +168,7 @@ export function mutualExclusion(): Check {
 export function uniqueResults(f?: string): Check {
   return checkOf({
     name: 'results are unique',
+    harm: 'impossible-result',
     expected: `no two ${f === undefined ? 'operations' : `operations '${f}'`} get the same result`,
     isChecked: 'at the end',
     applies: hasCompleted(f),
@@ -248,17 +253,16 @@ type HistoryVerdict =
   | { readonly verdict: 'violation'; readonly explanation: string; readonly witness: readonly Operation[] };
 
 function historyProperty(
-  { name, expected }: Pick<Property, 'name' | 'expected'>,
+  described: Pick<Property, 'name' | 'expected' | 'harm'>,
   model: Specification | undefined,
   decide: (operations: readonly Operation[], specification: Specification) => HistoryVerdict,
 ): Property {
   return {
-    name,
-    ...(expected !== undefined && { expected }),
+    ...described,
     isChecked: 'at the end',
     applies: hasCompleted(),
     check(_nodes, { history, view }, run): Finding | undefined {
-      const specification = model ?? recordedModel(name, run);
+      const specification = model ?? recordedModel(described.name, run);
       const operations = operationsOf(history, specification);
       let verdict = decide(operations, specification);
       if (verdict.verdict === 'violation') verdict = decide(withNames(operations, history, view), specification);

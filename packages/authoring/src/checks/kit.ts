@@ -4,13 +4,17 @@ import {
   type Fault,
   type FaultKind,
   type Micros,
+  type Moments,
   type Narrator,
   type NodeId,
   type NodeKind,
+  type RandomStream,
   type RandomStreams,
+  type Trigger,
 } from '@barksim/sim-core';
 import type { Role } from '../node-view.ts';
 import type { Roster } from '../program.ts';
+import type { TriggerOptions } from '../swarm/draw-triggers.ts';
 
 /** The parts that a check such as `raftKit` adds to a scenario besides its observer. */
 export interface Kit {
@@ -24,6 +28,10 @@ export interface Kit {
   narrate(own: Narrator | undefined): Narrator;
   /** Becomes part of the narrator, also if the group has its own. */
   readonly replica: NonNullable<Narrator['replica']>;
+  /** The moments of its nodes, at which triggers start faults. */
+  readonly moments: Moments;
+  /** Returns the triggers of a run that has some. */
+  drawTriggers(random: RandomStream, options: Pick<TriggerOptions, 'nodes' | 'allows'>, cluster: KitCluster): Trigger[];
   /** Replaces the kinds of faults of a scenario that names none. */
   readonly defaultFaults?: readonly FaultKind[];
   /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */

@@ -3,7 +3,9 @@ import {
   addCounts,
   checkName,
   ContractError,
+  HARMS,
   ScenarioError,
+  type Harms,
   type NodeId,
   type Observer,
   type Plan,
@@ -19,6 +21,9 @@ export type CreateObserver<Settings = any> = (view: WorldView, report: Reporter,
  * Returns a check that creates an observer for each run. An observer sees sent messages and disks, keeps a state of its
  * own, and reports any number of properties. It is the fastest kind of check.
  *
+ * `harms` names the properties whose violation is harm. With `--only-harm`, the observer then runs on after it has
+ * reported other ones. If it throws then, the run is inconclusive.
+ *
  * @example
  * import { observer } from 'barksim';
  *
@@ -31,12 +36,23 @@ export type CreateObserver<Settings = any> = (view: WorldView, report: Reporter,
  *   load() {},
  * }));
  */
-export function observer<Settings = any>(create: CreateObserver<Settings>): Check<any, Settings> {
+export function observer<Settings = any>(create: CreateObserver<Settings>, harms: Harms = {}): Check<any, Settings> {
   return defineCheck(() => {
     if (typeof create !== 'function')
       throw new ContractError('invalid argument of observer(): expected a function, such as (view, report) => ({ … })');
-    return { needsEvents: true, observe: (view, report, { plan }) => checkObserver(create(view, report, plan)) };
+    return {
+      needsEvents: true,
+      harms: checkHarms(harms),
+      observe: (view, report, { plan }) => checkObserver(create(view, report, plan)),
+    };
   });
+}
+
+/** Throws ContractError if a kind of harm is unknown. */
+export function checkHarms(harms: Harms): Harms {
+  for (const [name, harm] of Object.entries(harms))
+    checkName(`${harm}`, Object.keys(HARMS), `harm '${harm}' of '${name}'`);
+  return harms;
 }
 
 /** The `afterEvent` of an observer that has nothing to do then. */

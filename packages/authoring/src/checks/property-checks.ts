@@ -11,7 +11,7 @@ import {
 } from '@barksim/sim-core';
 import type { NodeView } from '../node-view.ts';
 import { defineCheck, type Check, type CheckedRun, type Checker } from './check.ts';
-import { ignoreEvent } from './observers.ts';
+import { checkHarms, ignoreEvent } from './observers.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
 
 export function checkOf(property: Property): Check {
@@ -19,11 +19,11 @@ export function checkOf(property: Property): Check {
 }
 
 export function checkerOf(property: Property): Checker {
-  const { name, isChecked } = property;
-  const propertyNames = [name];
+  const { name, harm, isChecked } = property;
+  const names = { propertyNames: [name], ...(harm !== undefined && { harms: checkHarms({ [name]: harm }) }) };
   if (isChecked === 'always' || isChecked === 'at the end')
-    return { propertyNames, observe: (view, report, run) => observe(run.watch(property), view, report, run) };
-  return { propertyNames, waits: isChecked === 'eventually', deadline: (run) => deadlineOf(run.watch(property), run) };
+    return { ...names, observe: (view, report, run) => observe(run.watch(property), view, report, run) };
+  return { ...names, waits: isChecked === 'eventually', deadline: (run) => deadlineOf(run.watch(property), run) };
 }
 
 function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadline {

@@ -1,5 +1,15 @@
 /** Properties as functions that look at the nodes and the history. */
-import type { Deadline, EventPosition, History, Micros, NodeId, Patience, Rule, WorldView } from '@barksim/sim-core';
+import type {
+  Deadline,
+  EventPosition,
+  Harm,
+  History,
+  Micros,
+  NodeId,
+  Patience,
+  Rule,
+  WorldView,
+} from '@barksim/sim-core';
 import type { NodeView } from '../node-view.ts';
 
 /** The history and the last event, for checks that need more than the nodes. */
@@ -18,6 +28,8 @@ export interface Property {
   readonly name: string;
   /** The condition that must hold. Default: the name. */
   readonly expected?: string;
+  /** The harm that a violation is, such as `loss`. Default: the property is a rule. */
+  readonly harm?: Harm;
   /** Only for a check with a time, or `eventually`. */
   readonly about?: Deadline['about'];
   /**
@@ -41,6 +53,8 @@ export interface RunRules {
   readonly hasDrawnFaults: boolean;
   /** The option `startDate`, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;
+  /** The group of a kit. Its protocol retries the requests within the group. */
+  readonly kitGroup?: string | undefined;
   /** The option `localhost`. A run may lack some of its nodes. */
   readonly localhost?: Readonly<Record<number, string>> | undefined;
 }

@@ -1,11 +1,12 @@
 /**
  * Clients that request operations, one after the other, and record them in the history. They retry when nobody answers,
- * and give up after some attempts.
+ * and give up after some attempts. Once the faults have ended, they read back all that they have written.
  */
 import type { Specification } from '@barksim/checkers';
 import {
   checkOptionNames,
   MILLISECOND,
+  type ClientMix,
   type OptionNames,
   type Micros,
   type NodeId,
@@ -49,8 +50,16 @@ export interface Answer {
 /** The requests of a kind of client. */
 export interface Workload<Request extends ClientRequest> {
   readonly records: Specification | 'transactions';
-  /** Draws the next request. `name` is that of the client. Together with `id`, it makes values unique. */
-  draw(random: RandomStream, id: number, name: string, last: LastOperation | null): Request;
+  /**
+   * Draws the next request. `name` is that of the client. Together with `id`, it makes values unique. Half of the runs
+   * have a `mix`.
+   */
+  draw(random: RandomStream, id: number, name: string, last: LastOperation | null, mix: ClientMix | null): Request;
+  /**
+   * Returns the reads that show whether the effect of a request is still there, by what they read. Once the faults have
+   * ended, the client makes each of them with a new id. Default: none.
+   */
+  readBack?(request: Request): Readonly<Record<string, Request>>;
 }
 
 /** The last operation that was answered. */
@@ -69,6 +78,19 @@ export interface ClientState {
   retry: TimerId;
   lastId: number;
   last: LastOperation | null;
+  /** Null in an exhaustive search. */
+  readonly run: ClientRun | null;
+  /** The results of `readBack` that have no answer yet. Null once all have one. */
+  unread: Record<string, ClientRequest> | null;
+  /** The name in `unread` of the current operation, or null. */
+  reading: string | null;
+}
+
+/** The options that a scenario gives to these clients. */
+export interface ClientRun {
+  readonly mix: ClientMix | null;
+  /** Null if faults never end. */
+  readonly faultsEndMicros: Micros | null;
 }
 
 const OPTION_NAMES: OptionNames<ClientOptions<any, any>> = {
@@ -82,6 +104,15 @@ const DEFAULT_TIMEOUT: Micros = 50 * MILLISECOND;
 const DEFAULT_ATTEMPTS = 10;
 /** Probability that a client pauses for a while, in parts per million. */
 const PAUSE_PPM = 20_000;
+/** The longest usual pause, for each operation of a burst. */
+const THINK_MILLIS = 20;
+
+const readyMadeStarts = new WeakSet<object>();
+
+/** Whether `createClient` has made the program, or the one whose `start` it has. */
+export function isReadyMadeClient(program: object): boolean {
+  return 'start' in program && readyMadeStarts.has(program.start as object);
+}
 
 /**
  * Creates clients for operations of your own. `workload` draws the requests.
@@ -119,13 +150,23 @@ export function createClient<Request extends ClientRequest, Message extends Type
   function end(state: ClientState, node: Node<Message>, record: () => void): void {
     record();
     state.current = null;
-    const isPausing = node.random.chance(PAUSE_PPM);
-    node.after(node.random.int(1, isPausing ? 1_000 : 20) * MILLISECOND, 'next');
+    node.after(findUnread(state, node) === null ? drawPause(node.random, state.run?.mix) : MILLISECOND, 'next');
+  }
+
+  function drawRequest(state: ClientState, node: Node<Message>): Request {
+    const { unread, lastId: id, run } = state;
+    state.reading = findUnread(state, node);
+    if (state.reading !== null) return { ...(unread![state.reading] as Request), id };
+    const request = workload.draw(node.random, id, node.name, state.last, run?.mix ?? null);
+    if (hasEnded(run, node)) state.unread = null;
+    else if (unread !== null) Object.assign(unread, workload.readBack?.(request));
+    return request;
   }
 
   function receive(state: ClientState, { id, result = null, outcome = 'ok' }: Answer, node: Node<Message>): void {
     if (state.current?.id !== id) return;
     node.cancelTimer(state.retry);
+    if (outcome !== 'retry' && state.reading !== null) delete state.unread![state.reading];
     if (outcome === 'retry') {
       // Not at once: each copy of the answer would cause another request.
       state.retry = node.after(MILLISECOND, 'retry');
@@ -137,14 +178,18 @@ export function createClient<Request extends ClientRequest, Message extends Type
     }
   }
 
+  function start(node: Node, run: ClientRun | null = null): ClientState {
+    node.after(node.random.int(0, THINK_MILLIS) * MILLISECOND, 'next');
+    // Ids grow across restarts, because a client completes at most one operation per millisecond.
+    const lastId = Math.floor(node.clock.monotonic() / MILLISECOND);
+    const unread = (run?.faultsEndMicros ?? null) === null ? null : {};
+    return { current: null, recordId: 0, attempt: 0, retry: 0, lastId, last: null, run, unread, reading: null };
+  }
+
+  readyMadeStarts.add(start);
   return program<ClientState, Typed>({
     records: workload.records,
-    start(node) {
-      node.after(node.random.int(0, 20) * MILLISECOND, 'next');
-      // Ids grow across restarts, because a client completes at most one operation per millisecond.
-      const lastId = Math.floor(node.clock.monotonic() / MILLISECOND);
-      return { current: null, recordId: 0, attempt: 0, retry: 0, lastId, last: null };
-    },
+    start,
     on: Object.fromEntries(
       Object.entries(answers).map(([type, read]) => [
         type,
@@ -155,7 +200,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
     timers: {
       next(state, node) {
         state.lastId += 1;
-        const request = workload.draw(node.random, state.lastId, node.name, state.last);
+        const request = drawRequest(state, node);
         const { type: f, id: _id, ...details } = request;
         state.current = request;
         state.attempt = 0;
@@ -165,4 +210,21 @@ export function createClient<Request extends ClientRequest, Message extends Type
       retry: askAgain,
     },
   }) as Program<ClientState, Message>;
+}
+
+function hasEnded(run: ClientRun | null, { clock }: Node): boolean {
+  const endMicros = run?.faultsEndMicros ?? null;
+  return endMicros !== null && clock.monotonic() >= endMicros;
+}
+
+/** Returns the name of the next read, if the faults have ended and one is left. */
+function findUnread({ unread, run }: ClientState, node: Node): string | null {
+  return unread !== null && hasEnded(run, node) ? (Object.keys(unread)[0] ?? null) : null;
+}
+
+/** The mean number of operations per second does not depend on the length of the bursts. */
+function drawPause(random: RandomStream, mix: ClientMix | null | undefined): Micros {
+  const burstLength = mix?.burstLength ?? 1;
+  if (burstLength > 1 && random.int(1, burstLength) > 1) return MILLISECOND;
+  return random.int(1, random.chance(PAUSE_PPM) ? 1_000 : burstLength * THINK_MILLIS) * MILLISECOND;
 }

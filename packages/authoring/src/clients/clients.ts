@@ -1,8 +1,14 @@
 /** Ready-made clients for common data types. Each draws its requests from the seed. */
 import { casRegister, counter, keyValue, mutex, queue, setModel } from '@barksim/checkers';
-import type { Typed } from '@barksim/sim-core';
+import type { ClientMix, RandomStream, Typed } from '@barksim/sim-core';
 import type { Program } from '../program.ts';
-import { createClient, type ClientOptions, type ClientRequest, type ClientState } from './client-program.ts';
+import {
+  createClient,
+  type ClientOptions,
+  type ClientRequest,
+  type ClientState,
+  type LastOperation,
+} from './client-program.ts';
 
 type Client<Message extends Typed> = Program<ClientState, Message>;
 
@@ -18,6 +24,8 @@ export type StoreRequest =
 /**
  * Clients of a key-value store. The result of a `get` is the value, or null if the key is absent.
  *
+ * They use the keys `x` and `y`, and in some runs a new key for each write. With `keys`, they use only those.
+ *
  * @example
  * import { storeClients, type StoreRequest } from 'barksim';
  *
@@ -27,16 +35,21 @@ export type StoreRequest =
  * });
  */
 export function storeClients<Message extends Typed>({
-  keys = ['x', 'y'],
+  keys,
   ...options
 }: ClientOptions<StoreRequest, Message> & { readonly keys?: readonly string[] }): Client<Message> {
   return createClient(
     {
       records: keyValue(),
-      draw(random, id, name): StoreRequest {
-        const key = random.pick(keys);
-        return random.chance(500_000) ? { type: 'get', id, key } : { type: 'put', id, key, value: `${name}-${id}` };
+      draw(random, id, name, last, mix): StoreRequest {
+        const [key, value] = [random.pick(keys ?? ['x', 'y']), `${name}-${id}`];
+        const isRead = random.chance(mix?.readPpm ?? 500_000);
+        if (keys !== undefined || mix?.onlyAppends !== true)
+          return isRead ? { type: 'get', id, key } : { type: 'put', id, key, value };
+        const lastKey = (last?.request as StoreRequest | undefined)?.key ?? key;
+        return isRead ? { type: 'get', id, key: lastKey } : { type: 'put', id, key: `key-${value}`, value };
       },
+      readBack: ({ id, key }) => ({ [key]: { type: 'get', id, key } as const }),
     },
     options,
   );
@@ -65,9 +78,11 @@ export function registerClients<Message extends Typed>(
   return createClient(
     {
       records: casRegister(),
-      draw(random, id, name, last): RegisterRequest {
+      readBack: ({ id }) => ({ register: { type: 'read', id } as const }),
+      draw(random, id, name, last, mix): RegisterRequest {
         const value = `${name}-${id}`;
-        const type = random.pick(['read', 'read', 'write', 'cas'] as const);
+        if (mix?.onlyAppends === true) return drawReplacement({ id, value }, last, random.chance(mix.readPpm));
+        const type = drawRegisterType(random, mix);
         if (type === 'read') return { type, id };
         if (type === 'write') return { type, id, value };
         return { type, id, expected: last?.request.type === 'read' ? last.result : null, value };
@@ -75,6 +90,27 @@ export function registerClients<Message extends Typed>(
     },
     options,
   );
+}
+
+function drawRegisterType(random: RandomStream, mix: ClientMix | null): RegisterRequest['type'] {
+  if (mix === null) return random.pick(['read', 'read', 'write', 'cas']);
+  return random.chance(mix.readPpm) ? 'read' : random.pick(['write', 'cas']);
+}
+
+/**
+ * Replaces the value that the client knows, or else reads it. A `cas` shows the value before it, so it hides no loss.
+ */
+function drawReplacement(
+  next: { id: number; value: string },
+  last: LastOperation | null,
+  isRead: boolean,
+): RegisterRequest {
+  const request = last?.request as RegisterRequest | undefined;
+  if (!isRead && request?.type === 'read')
+    return { type: 'cas', id: next.id, expected: last!.result, value: next.value };
+  if (!isRead && request?.type === 'cas' && last!.result === true)
+    return { type: 'cas', id: next.id, expected: request.value, value: next.value };
+  return { type: 'read', id: next.id };
 }
 
 /** The requests of `counterClients`. */
@@ -97,8 +133,9 @@ export function counterClients<Message extends Typed>(
   return createClient(
     {
       records: counter(),
-      draw: (random, id): CounterRequest =>
-        random.chance(500_000) ? { type: 'read', id } : { type: 'add', id, value: random.int(1, 5) },
+      draw: (random, id, _name, _last, mix): CounterRequest =>
+        random.chance(mix?.readPpm ?? 500_000) ? { type: 'read', id } : { type: 'add', id, value: random.int(1, 5) },
+      readBack: ({ id }) => ({ counter: { type: 'read', id } as const }),
     },
     options,
   );
@@ -122,8 +159,9 @@ export function setClients<Message extends Typed>(options: ClientOptions<SetRequ
   return createClient(
     {
       records: setModel(),
-      draw: (random, id, name): SetRequest =>
-        random.chance(300_000) ? { type: 'read', id } : { type: 'add', id, value: `${name}-${id}` },
+      draw: (random, id, name, _last, mix): SetRequest =>
+        random.chance(mix?.readPpm ?? 300_000) ? { type: 'read', id } : { type: 'add', id, value: `${name}-${id}` },
+      readBack: ({ id }) => ({ set: { type: 'read', id } as const }),
     },
     options,
   );
@@ -147,8 +185,11 @@ export function queueClients<Message extends Typed>(options: ClientOptions<Queue
   return createClient(
     {
       records: queue(),
-      draw: (random, id, name): QueueRequest =>
-        random.chance(500_000) ? { type: 'dequeue', id } : { type: 'enqueue', id, value: `${name}-${id}` },
+      draw: (random, id, name, _last, mix): QueueRequest =>
+        random.chance(mix?.readPpm ?? 500_000)
+          ? { type: 'dequeue', id }
+          : { type: 'enqueue', id, value: `${name}-${id}` },
+      readBack: ({ type, id }) => (type === 'enqueue' ? { [id]: { type: 'dequeue', id } as const } : {}),
     },
     options,
   );
@@ -222,13 +263,18 @@ export function transactionClients<Message extends Typed>({
   return createClient(
     {
       records: 'transactions',
-      draw(random, id, name): TransactionRequest {
+      draw(random, id, name, _last, mix): TransactionRequest {
         const steps = Array.from({ length: random.int(1, 4) }, (_, place): TransactionStep => {
           const key = random.pick(keys);
-          return random.chance(500_000) ? ['r', key, null] : ['append', key, `${name}-${id}.${place + 1}`];
+          return random.chance(mix?.readPpm ?? 500_000)
+            ? ['r', key, null]
+            : ['append', key, `${name}-${id}.${place + 1}`];
         });
         return { type: 'txn', id, value: steps };
       },
+      readBack: ({ id }) => ({
+        lists: { type: 'txn', id, value: keys.map((key) => ['r', key, null] as const) } as const,
+      }),
     },
     options,
   );

@@ -28,6 +28,7 @@ export type { OnceHeader, RepliesOf, ReplyTable } from '../rpc/reply-table.ts';
 
 // Observers, and narrators, which tell their failures
 export type { DurableView, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
+export type { Harm, Harms } from '@barksim/sim-core';
 export type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
 export { contradictionOf } from '../checks/history-properties.ts';
 export type { CreateObserver } from '../checks/observers.ts';
@@ -39,6 +40,8 @@ export { CRASH_POINTS, findFaultDefinition, shuffled, targetsOf } from '@barksim
 export type { FaultBudget, FaultDrawing, Plan, PlantedBug, RandomStreams, Target } from '@barksim/sim-core';
 export type { FaultOptions } from '../faults.ts';
 export { drawnKinds, drawSwarmFaults, type DrawFaults, type SwarmExceptions } from '../swarm/draw-swarm-faults.ts';
+export type { DrawPurpose, Trigger, TriggerOf } from '@barksim/sim-core';
+export { drawTriggers, drawsTriggers, type TriggerMoment, type TriggerOptions } from '../swarm/draw-triggers.ts';
 
 // Shrinking
 export type { Simplification } from '@barksim/sim-core';

@@ -127,8 +127,11 @@ function compareCommitted(run: WatchedRun, node: number, index: number, entry: u
   const committed = committedAt(run.memory.entries, index)!;
   const term = reader.termOf(node, entry);
   if (term === committed.term && hasSameContent(run, entry, committed.entry)) return;
-  const own = term === NO_TERM ? 'nothing' : `${show(reader.contentOf(entry))} of term ${term}`;
-  const other = `${show(reader.contentOf(committed.entry))} of term ${committed.term}`;
+  // The contents only matter if the terms do not tell the entries apart.
+  const describe = (each: unknown, eachTerm: number): string =>
+    `${term === committed.term ? show(reader.contentOf(each)) : 'an entry'} of term ${eachTerm}`;
+  const own = term === NO_TERM ? 'nothing' : describe(entry, term);
+  const other = describe(committed.entry, committed.term);
   const seen = `${run.name(node)} commits ${own} as entry ${index}, where ${run.name(committed.committedBy)} has committed ${other}`;
   run.violation(
     'raft/state-machine-safety',

@@ -1,4 +1,5 @@
 /** The properties of the kit. Paragraphs (§) and figures are those of the extended Raft paper. */
+import type { Harm } from '@barksim/sim-core';
 import type { RaftKitOptions, RaftView } from './views.ts';
 
 /** A field of the view, or an option of the kit. */
@@ -116,3 +117,11 @@ export type RaftProperty = keyof typeof DEFINITIONS;
 
 export const PROPERTIES: Readonly<Record<RaftProperty, PropertyDefinition>> = DEFINITIONS;
 export const PROPERTY_NAMES = Object.keys(PROPERTIES) as RaftProperty[];
+
+/**
+ * All other properties are rules. Even a leader that lacks a committed entry may be replaced before it overwrites it.
+ */
+export const HARMS_OF_RAFT = {
+  'raft/election-safety': 'two-leaders',
+  'raft/state-machine-safety': 'loss',
+} as const satisfies Partial<Record<RaftProperty, Harm>>;

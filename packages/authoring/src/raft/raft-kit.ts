@@ -11,11 +11,13 @@ import { defineCheck, type Check } from '../checks/check.ts';
 import { areProcesses, serversOf, type Kit } from '../checks/kit.ts';
 import { toMicros } from '../duration.ts';
 import type { NodeView, Role } from '../node-view.ts';
+import { drawTriggers } from '../swarm/draw-triggers.ts';
+import { raftMoments, raftMomentsOf } from './moments.ts';
 import { lastIndexOf, raftNarrator } from './narrator.ts';
-import { PROPERTIES, PROPERTY_NAMES } from './properties.ts';
+import { HARMS_OF_RAFT, PROPERTIES, PROPERTY_NAMES, type RaftProperty } from './properties.ts';
 import { observeStates, RaftObserver } from './raft-observer.ts';
 import { replicaReader } from './replicas.ts';
-import { drawSituations } from './situations.ts';
+import { drawSituations, electionTimeoutOf } from './situations.ts';
 import { withKitSpelling } from './spellings.ts';
 import type { RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
 
@@ -83,14 +85,25 @@ export function raftKit<State = any, Entry = any, Message = any>(
       const { role, term } = (state === undefined ? undefined : view(state)) ?? {};
       return `${role} ${term}`;
     },
+    moments: raftMomentsOf(view),
     narrate: (own) => raftNarrator(kit, own),
     replica: replicaReader(kit),
     // A node without a disk cannot be safe after a restart.
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
+    drawTriggers: (random, { allows = () => true, ...others }, cluster) =>
+      drawTriggers(random, {
+        ...others,
+        ...raftMoments,
+        timeoutMicros: electionTimeoutOf(cluster, electionMicros),
+        allows: (kind) => allows(kind) && (disk !== 'none' || (kind !== 'crash' && kind !== 'kill')),
+      }),
   };
   return defineCheck(() => ({
     propertyNames: PROPERTY_NAMES,
+    harms: Object.fromEntries(
+      Object.entries(HARMS_OF_RAFT).filter(([name]) => !kit.except?.includes(name as RaftProperty)),
+    ),
     kit: guide,
     observe(world, report, { plan, cluster, facts, faultsEnd }) {
       const servers = serversOf(guide, cluster.roster);

@@ -10,6 +10,7 @@ import {
   type Target,
 } from '@barksim/sim-core';
 import type { KitCluster } from '../checks/kit.ts';
+import { guessTimeout } from '../swarm/draw-triggers.ts';
 
 interface Drawing extends KitCluster {
   readonly random: RandomStream;
@@ -39,7 +40,6 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'isolated-leader', ppm: 800_000, most: 4, restarts: false, draw: drawIsolatedLeader },
   { name: 'deaf-leader', ppm: 400_000, most: 2, restarts: false, draw: drawDeafLeader },
   { name: 'old-messages', ppm: 120_000, most: 1, restarts: false, isAlone: true, draw: drawOldMessages },
-  { name: 'returning-leaders', ppm: 100_000, most: 1, restarts: false, isAlone: true, draw: drawReturningLeaders },
   { name: 'idle-and-lossy', ppm: 200_000, most: 1, restarts: false, draw: drawIdleAndLossy },
   { name: 'slow-elections', ppm: 300_000, most: 1, restarts: false, draw: drawSlowElections },
   { name: 'quick-restarts', ppm: 500_000, most: 3, restarts: true, draw: drawQuickRestarts },
@@ -70,9 +70,7 @@ export function drawSituations(
   mayRestart: boolean,
 ): Fault[][] {
   if (cluster.servers.length < 2) return [];
-  const given = Math.min(electionMicros ?? guessTimeout(cluster), Math.floor(cluster.endMicros / 4));
-  // Some situations have a fault for each timeout.
-  const timeoutMicros = Math.max(given, MILLISECOND);
+  const timeoutMicros = electionTimeoutOf(cluster, electionMicros);
   const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, suits, draw }) => {
     if (suits?.(cluster) === false) return [];
     const random = streams.stream(`faults/raft/${name}`);
@@ -84,10 +82,11 @@ export function drawSituations(
   return (alone === undefined ? drawn : [alone]).map(({ faults }) => faults);
 }
 
-/** Takes the longest timeout that leaves time for several elections. */
-function guessTimeout({ timeouts, endMicros }: KitCluster): Micros {
-  const short = timeouts.filter((timeout) => timeout <= endMicros / 6);
-  return Math.max(...short, Math.floor(endMicros / 40));
+/** Returns the time to which the lengths of faults are scaled. */
+export function electionTimeoutOf({ timeouts, endMicros }: KitCluster, electionMicros: Micros | undefined): Micros {
+  const given = Math.min(electionMicros ?? guessTimeout(timeouts, endMicros), Math.floor(endMicros / 4));
+  // Some situations have a fault for each timeout.
+  return Math.max(given, MILLISECOND);
 }
 
 /** Returns a window of `least` to `most` election timeouts, after the first election. */
@@ -125,22 +124,6 @@ function drawOldMessages(drawing: Drawing): Fault[] {
     { kind: 'slow-link', extraMicros: length, from: servers, to: ['leader'], at, until },
     { kind: 'one-way-partition', from: ['leader'], to: servers, at, until },
   ];
-}
-
-/**
- * Each leader is cut off just after the previous one has returned. The first has a slow disk. Nodes lead again without
- * a restart, so they remember an earlier term, in which their log was longer.
- */
-function drawReturningLeaders({ random, servers, timeoutMicros, endMicros }: Drawing): Fault[] {
-  let at = random.int(2 * timeoutMicros, 3 * timeoutMicros);
-  const extraMicros = random.int(timeoutMicros >> 5, timeoutMicros >> 3);
-  const faults: Fault[] = [{ kind: 'slow-disk', nodes: ['leader'], extraMicros, at, until: endMicros }];
-  for (let rounds = random.int(4, 12); rounds > 0 && at < endMicros; rounds -= 1) {
-    const until = Math.min(at + random.int(2 * timeoutMicros, 4 * timeoutMicros), endMicros);
-    faults.push({ kind: 'partition', groups: [['leader'], servers], at, until });
-    at = until + random.int(timeoutMicros >> 2, timeoutMicros);
-  }
-  return faults;
 }
 
 /** Elections fail again and again, and no new entry makes the logs differ or helps to commit earlier ones. */

@@ -18,7 +18,7 @@ import type {
   SwarmCluster,
   Target,
 } from '@barksim/sim-core';
-import { FAULT_DEFINITIONS, hasFeature, MILLISECOND, SECOND } from '@barksim/sim-core';
+import { FAULT_DEFINITIONS, findFaultDefinition, hasFeature, MILLISECOND, SECOND } from '@barksim/sim-core';
 import { drawChains } from './fault-chains.ts';
 import { findUnsupportedTarget } from './fault-support.ts';
 import { drawCalendar, drawInstant } from './storm-calendar.ts';
@@ -122,6 +122,11 @@ function drawFault(
   const drawing = { random, cluster, at, until };
   const faults = draw === undefined ? definition.draw(drawing) : draw(drawing, (other) => definition.draw(other));
   return needs === undefined ? faults : faults.flatMap((fault) => onNodesWith(needs, fault, options));
+}
+
+/** Whether a built-in kind affects only links. */
+export function isOfNetwork(kind: FaultKind): boolean {
+  return NETWORK_FAMILIES.includes(findFaultDefinition(kind)!.family);
 }
 
 /** Returns the fault without the nodes that lack the feature, or nothing if no node is left. */

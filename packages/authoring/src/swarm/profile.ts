@@ -6,10 +6,14 @@ export interface ActivityProfile extends Profile {
   readonly work: number;
   /** One duration for each place in the code that sets a timeout, or any timer if there are no timeouts. Not empty. */
   readonly timeouts: readonly Micros[];
+  /** The same for all timers. A protocol may notice a failure by a periodic one. */
+  readonly timers: readonly Micros[];
   /** In the order of their first occurrence. */
   readonly calls: readonly RehearsedCall[];
   /** The groups of real servers, of processes that change files, and of state machines that touch their disks. */
   readonly diskUsers: readonly string[];
+  /** The moments that the states of state machines may have, by group. */
+  readonly stateMoments: Readonly<Record<string, readonly string[]>>;
   readonly readsWallClock: boolean;
   /** Whether any node has sent a message to another one. */
   readonly usesNetwork: boolean;

@@ -33,6 +33,7 @@ const TARGET_OPTIONS = {
   until: RUN_OPTIONS.until,
   bug: RUN_OPTIONS.bug,
   liveness: RUN_OPTIONS.liveness,
+  'only-harm': RUN_OPTIONS['only-harm'],
   ...SCENARIO_OPTIONS,
 } as const;
 
@@ -64,7 +65,7 @@ export const debugCommand = defineCommand({
   },
   examples: [
     ['$0 debug sim/failures/FILE.json', 'Debug a saved failure'],
-    ['$0 debug raft/figure-8 --seed 18 --bug R1', 'Debug a scenario'],
+    ['$0 debug raft/figure-8 --bug R1', 'Debug a scenario'],
     ['$0 debug raft/steady < commands.txt', 'Read the commands of the debugger from a file'],
   ],
   async execute(context, args) {
@@ -141,7 +142,7 @@ async function findRuns(
   const kind = isRecordingFolder(name) ? 'a recording' : 'a failure file';
   refuseOptions(
     args,
-    ['seed', 'until', 'bug', 'liveness'],
+    ['seed', 'until', 'bug', 'liveness', 'only-harm'],
     `cannot be used with ${kind}: ${name} has a value of its own`,
   );
   const { catalog } = await withScenarioOptions(context, args);

@@ -41,6 +41,7 @@ import { runCampaign } from '../runs.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
 import { defineCommand } from './command.ts';
+import { findHarm } from './harm.ts';
 import { untilInterrupted } from './interruption.ts';
 import { runLimited } from './limited-run.ts';
 import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from './named-scenario.ts';
@@ -67,7 +68,7 @@ const OPTIONS = {
   shrink: {
     type: 'boolean',
     default: true,
-    describe: 'Find a smaller run for the first failure of each finding. --no-shrink saves time',
+    describe: 'Find a smaller run for each finding, and look for harm behind a broken rule. --no-shrink saves time',
   },
   ...RUN_OPTIONS,
   verify: { type: 'boolean', describe: 'Like --strict, but compare more runs, and find the cause if they differ' },
@@ -97,6 +98,7 @@ export const fuzzCommand = defineCommand({
   examples: [
     ['$0 fuzz raft/swarm --seeds 2000', 'Run 2,000 seeds'],
     ['$0 fuzz raft/swarm --bug E9 --bail', 'See how fast a known bug is found'],
+    ['$0 fuzz raft/swarm --bug R1 --only-harm --bail', 'Ignore broken rules, and search until data is lost'],
     ['$0 fuzz n1,n2,n3=src/server.ts --env PEERS=n1,n2,n3 --faults crash', 'Run a program on three hosts'],
     ['$0 fuzz barkfs/swarm --verify --seeds 200', 'Check that the runs are deterministic'],
     ['$0 fuzz barkfs/swarm --time 30s --reporter junit=results.xml', 'Run in a CI job'],
@@ -169,11 +171,21 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   }
   const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
   const { failures, smallFiles } = await shrinkFirstFailures(plan, result, recorded, files);
-  const campaign = { result: { ...result, failures }, recorded, files, smallFiles, options, workers: plan.workers };
+  const limits = { out: plan.out, seedLimitMillis: args['seed-time'], signal: plan.signal };
+  const harm = mayRunAgain(plan, result) ? await findHarm(terminal, scenario, result, limits) : undefined;
+  const campaign = {
+    result: { ...result, failures },
+    recorded,
+    files,
+    smallFiles,
+    harm,
+    options,
+    workers: plan.workers,
+  };
   const status = reports.report(scenario, campaign);
   plan.leaveSummary('');
   // No pages in the project, where the failure files are kept as tests. They come last, because they may take long.
-  if (args.out !== undefined) await writePages(plan, result, files, smallFiles);
+  if (args.out !== undefined) await writePages(plan, campaign);
   if (plan.signal.aborted) return EXIT.interrupted;
   return isSaved ? status : EXIT.harness;
 }
@@ -291,21 +303,25 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignRe
   );
 }
 
+/** Whether to look for smaller runs, and for harm. Such a run of a nondeterministic scenario would not fail again. */
+function mayRunAgain({ args, signal }: FuzzPlan, result: CampaignResult): boolean {
+  return args.shrink && !signal.aborted && result.nondeterministic.length === 0;
+}
+
 /**
  * Replaces the first failure of each finding with a smaller one, which is saved beside it. Skips the finding of a
  * recorded failure, because that is small already.
  */
 async function shrinkFirstFailures(
-  { terminal, scenario, args, signal }: FuzzPlan,
+  plan: FuzzPlan,
   result: CampaignResult,
   recorded: readonly RecordedFailure[],
   files: ReadonlyMap<string, string>,
 ): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
   const smallFiles = new Map<string, string>();
   const shrunk = new Map<string, Failure>();
-  // A smaller run of a nondeterministic scenario would not fail again.
-  if (!args.shrink || result.endedBy === 'interrupted' || result.nondeterministic.length > 0)
-    return { failures: result.failures, smallFiles };
+  const { terminal, scenario, args, signal } = plan;
+  if (!mayRunAgain(plan, result)) return { failures: result.failures, smallFiles };
   const known = recorded.map(({ failure }) => failure && titleOf(failure.violation));
   for (const [first] of failuresByTitle(result)) {
     const [{ title, failure }, key] = [first, keyOfFailure(first)];
@@ -330,17 +346,15 @@ async function shrinkFirstFailures(
 /** Writes a page for each failure that the report names. Pages for hundreds of similar ones would only take space. */
 async function writePages(
   plan: FuzzPlan,
-  result: CampaignResult,
-  files: ReadonlyMap<string, string>,
-  smallFiles: ReadonlyMap<string, string>,
+  { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,
 ): Promise<void> {
   const { terminal } = plan;
   const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
-  for (const key of named.map(keyOfFailure)) {
-    const file = files.get(key);
+  const saved = named.map(keyOfFailure).map((key) => ({ file: files.get(key), smallFile: smallFiles.get(key) }));
+  for (const { file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
     if (file === undefined || plan.signal.aborted) continue;
     try {
-      const shown = [smallFiles.get(key) ?? [], file].flat() as [string];
+      const shown = [smallFile ?? [], file].flat() as [string];
       writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown));
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));

@@ -66,7 +66,7 @@ export const runCommand = defineCommand({
   },
   examples: [
     ['$0 run raft/swarm --seed 8812', 'Run a seed'],
-    ['$0 run raft/figure-8 --seed 18 --bug R1', 'See how a known bug fails'],
+    ['$0 run raft/figure-8 --bug R1', 'See how a known bug fails'],
     ['$0 run src/server.ts test/client.ts', 'Run two programs on the hosts server and client, and see their output'],
   ],
   async execute(context, args) {

@@ -2,7 +2,7 @@
 import type { InferredOptionTypes } from 'yargs';
 import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
 import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
-import { findBug } from '../catalog.ts';
+import { findBug, requireHarms } from '../catalog.ts';
 import { asInteger, asMicros, asMillis, asPath, expected } from '../input/option-values.ts';
 import { DEFAULT_OUT_DIRECTORY } from '../config/project.ts';
 import { UsageError } from '../usage-error.ts';
@@ -63,17 +63,22 @@ export const RUN_OPTIONS = {
     type: 'boolean',
     describe: 'Add a second phase: some nodes are healed permanently, and must make progress despite the other faults',
   },
+  'only-harm': {
+    type: 'boolean',
+    describe: 'Go on after a broken rule, and fail only for harm, such as lost data or an impossible result',
+  },
   strict: { type: 'boolean', describe: 'Run twice, and compare all messages and states' },
 } as const;
 
 export function seedOptions(
   scenario: Scenario,
-  { until, bug, liveness, strict }: Partial<InferredOptionTypes<typeof RUN_OPTIONS>>,
+  { until, bug, liveness, 'only-harm': onlyHarm, strict }: Partial<InferredOptionTypes<typeof RUN_OPTIONS>>,
 ): SeedOptions {
   return {
     ...(until !== undefined && { untilMicros: until }),
     ...(bug !== undefined && { bug: findBug(scenario, bug) }),
     ...(liveness === true && { liveness: withLiveness(scenario) }),
+    ...(onlyHarm === true && { onlyHarm: requireHarms(scenario, '--only-harm') }),
     ...(strict === true && { strict }),
   };
 }

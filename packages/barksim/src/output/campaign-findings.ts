@@ -1,7 +1,7 @@
 /** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
 import { describeFailure, printable, storyInLines } from '@barksim/debugger';
 import { countFailedSeeds } from '@barksim/fuzzer';
-import { titleOf, type Failure } from '@barksim/sim-core';
+import { HARMS, titleOf, type Failure } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -11,6 +11,7 @@ import {
   type RecordedFailure,
 } from './campaign-report.ts';
 import { brokenSeedLine, replayLine, runLine } from './command-lines.ts';
+import { harmLine } from './harm-text.ts';
 import { counted, grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -47,6 +48,14 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
     ...report.recorded.flatMap((recorded) => recurrence(terminal, recorded)),
     ...failuresByTitle(result).map((failures) => violation(terminal, report, failures)),
   );
+  const harm = report.harm?.found;
+  if (harm !== undefined) {
+    const { violation: found } = harm.failure;
+    const command = harmLine(terminal, report, harm);
+    const summary = printable(`${HARMS[found.harm!].verdict}: ${found.seen}`);
+    const details = describeFailure(harm.failure, command);
+    findings.push({ kind: 'violation', name: found.property, summary, details, command, ...storyOf(harm.failure) });
+  }
   if (broken !== undefined) {
     const command = brokenSeedLine(terminal, scenario, broken, options);
     if (broken.isTimedOut === true)

@@ -1,13 +1,16 @@
 /** Reports a campaign as one JSON object. */
 import { storyInLines } from '@barksim/debugger';
 import { keyOfFailure, verdictOf } from '@barksim/fuzzer';
-import type { CampaignReporter } from './campaign-report.ts';
+import type { CampaignReport, CampaignReporter } from './campaign-report.ts';
 import { runLine } from './command-lines.ts';
+import { harmLine } from './harm-text.ts';
+import type { Terminal } from './terminal.ts';
 import { unexpectedProperties } from './unexpected-text.ts';
 
 export const jsonReporter: CampaignReporter = {
   isDocument: true,
-  report({ result, recorded, files, smallFiles, options, bug, workers, uncovered, unseen, codeCoverage }, terminal) {
+  report(report, terminal) {
+    const { result, recorded, files, smallFiles, options, bug, workers, uncovered, unseen, codeCoverage } = report;
     const { failures, events, wallMillis } = result;
     return JSON.stringify({
       scenario: result.scenario,
@@ -19,11 +22,13 @@ export const jsonReporter: CampaignReporter = {
         seed,
         property,
         title,
+        harm: failure?.violation.harm ?? null,
         command: runLine(terminal, result.scenario, seed, options),
         file: files.get(keyOfFailure({ seed, title })) ?? null,
         smallFile: smallFiles.get(keyOfFailure({ seed, title })) ?? null,
         story: failure?.story === undefined ? null : storyInLines(failure.story),
       })),
+      harmSearch: harmSearchOf(terminal, report),
       remarks: result.remarks,
       acceptedButUnseen: unseen,
       undecided: result.undecided,
@@ -48,3 +53,17 @@ export const jsonReporter: CampaignReporter = {
   },
   reportError: (scenario, message) => JSON.stringify({ scenario, error: message, seedsRun: 0, failures: [] }),
 };
+
+function harmSearchOf(terminal: Terminal, report: CampaignReport): object | null {
+  if (report.harm === undefined) return null;
+  const { rule, runs, found, problem = null } = report.harm;
+  if (found === undefined) return { rule, runs, found: null, problem };
+  const { failure, file = null, smallFile = null } = found;
+  const { property, harm } = failure.violation;
+  return {
+    rule,
+    runs,
+    found: { property, harm, command: harmLine(terminal, report, found), file, smallFile },
+    problem,
+  };
+}

@@ -13,6 +13,22 @@ export interface RecordedFailure {
   readonly failure: Failure | undefined;
 }
 
+/** The search for harm after a broken rule. */
+export interface HarmReport {
+  readonly rule: string;
+  readonly runs: number;
+  readonly found: FoundHarm | undefined;
+  /** Why the search has ended early. */
+  readonly problem?: string | undefined;
+}
+
+export interface FoundHarm {
+  /** Shrunk, if there is a `smallFile`. */
+  readonly failure: Failure;
+  readonly file: string | undefined;
+  readonly smallFile: string | undefined;
+}
+
 export interface CampaignReport {
   readonly result: CampaignResult;
   readonly recorded: readonly RecordedFailure[];
@@ -20,6 +36,8 @@ export interface CampaignReport {
   readonly files: ReadonlyMap<string, string>;
   /** Files of the failures that were shrunk, by the same key. */
   readonly smallFiles: ReadonlyMap<string, string>;
+  /** Undefined if there was no search. */
+  readonly harm?: HarmReport | undefined;
   readonly options: SeedOptions;
   readonly bug: PlantedBug | undefined;
   readonly workers: number;
@@ -46,7 +64,7 @@ export interface CampaignReporter {
 /** The seeds that have one finding. */
 export type FailureGroup = [CampaignFailure, ...CampaignFailure[]];
 
-/** Returns the failures by title: the checks of the scenario first, and otherwise in the order of their first seeds. */
+/** Returns the failures by title: harm, then other checks, then built-in rules. Each by their first seeds. */
 export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
   const groups = new Map<string, FailureGroup>();
   for (const failure of failures) {
@@ -54,7 +72,8 @@ export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
     if (group === undefined) groups.set(failure.title, [failure]);
     else group.push(failure);
   }
-  const rankOf = ([{ property, title }]: FailureGroup): number => (property === title ? 0 : 1);
+  const rankOf = ([{ property, title, failure }]: FailureGroup): number =>
+    failure?.violation.harm === undefined ? (property === title ? 1 : 2) : 0;
   return [...groups.values()].sort((left, right) => rankOf(left) - rankOf(right));
 }
 

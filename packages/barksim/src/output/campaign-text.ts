@@ -1,7 +1,7 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, type CampaignResult } from '@barksim/fuzzer';
-import { titleOf } from '@barksim/sim-core';
+import { IGNORED, titleOf } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -14,6 +14,7 @@ import { describeCodeCoverage } from './code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkFurtherLines } from './command-lines.ts';
 import { describeDivergence } from './divergence-text.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
+import { describeHarm } from './harm-text.ts';
 import { counted, grouped, rate, span } from './numbers.ts';
 import { describeRemarks } from './remarks-text.ts';
 import { alignedRows, coverageTable } from './tables.ts';
@@ -30,6 +31,7 @@ export const textReporter: CampaignReporter = {
     const sections = [
       brokenSeed(terminal, report),
       firstFailure(terminal, report),
+      describeHarm(terminal, report),
       ...gaps(terminal, report),
       recordedFailures(terminal, report),
       describeTotals(terminal, report),
@@ -86,10 +88,16 @@ export function describeTotals({ style }: Terminal, { result, options, workers }
     `  ${counted(result.events, 'event')}, ${span(result.simulatedMicros)} of virtual time`,
     `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}${result.seedsRun === 0 ? '' : rates}`,
     `  fingerprint ${result.fingerprint}`,
+    ...(options.onlyHarm === true ? [describeIgnored(result)] : []),
     ...(result.verifiedSeeds === 0
       ? []
       : [`  each seed ran twice, and ${grouped(result.verifiedSeeds)} also through Immer and in another process`]),
   ].join('\n');
+}
+
+function describeIgnored({ coverage }: CampaignResult): string {
+  const rules = Object.keys(coverage).flatMap((name) => (name.startsWith(IGNORED) ? name.slice(IGNORED.length) : []));
+  return `  only harm was checked${rules.length === 0 ? '' : `; broken rules that were ignored: ${printable(rules.join(', '))}`}`;
 }
 
 function describeVerdict(style: Terminal['style'], result: CampaignResult): string {

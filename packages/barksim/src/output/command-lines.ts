@@ -27,11 +27,12 @@ function scenarioLine(terminal: Terminal, command: string, scenario: string, opt
   return commandLine(terminal, [command, ...(terminal.namedScenario?.words ?? [scenario]), ...options]);
 }
 
-function wordsOf({ untilMicros, bug, liveness, strict }: SeedOptions): string[] {
+function wordsOf({ untilMicros, bug, liveness, onlyHarm, strict }: SeedOptions): string[] {
   return [
     ...(untilMicros === undefined ? [] : ['--until', formatDuration(untilMicros)]),
     ...(bug === undefined ? [] : ['--bug', bug]),
     ...(liveness === true ? ['--liveness'] : []),
+    ...(onlyHarm === true ? ['--only-harm'] : []),
     ...(strict === true ? ['--strict'] : []),
   ];
 }

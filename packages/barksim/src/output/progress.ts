@@ -6,7 +6,7 @@ import { performance } from 'node:perf_hooks';
 import { SingleBar } from 'cli-progress';
 import type { SearchProgress } from '@barksim/explorer';
 import { printable } from '@barksim/debugger';
-import type { CampaignProgress, ShrinkProgress } from '@barksim/fuzzer';
+import type { CampaignProgress, HarmProgress, ShrinkProgress } from '@barksim/fuzzer';
 import { formatMicros, listenToHeartbeat, type Heartbeat } from '@barksim/sim-core';
 import { listenToPreparations } from '@barksim/sim-core/internal';
 import { counted, grouped, rate } from './numbers.ts';
@@ -72,6 +72,15 @@ export function createShrinkProgress(terminal: Terminal): ProgressDisplay<Shrink
   return display(terminal, { done: 'shrinking' }, ({ smallestEvents, runs, events, maxEvents }) => ({
     fraction: Math.min(1, events / maxEvents),
     done: `shrinking: ${counted(smallestEvents, 'event')}`,
+    found: counted(runs, 'run'),
+    events,
+  }));
+}
+
+export function createHarmProgress(terminal: Terminal): ProgressDisplay<HarmProgress> {
+  return display(terminal, { done: 'looking for harm' }, ({ runs, maxRuns, events }) => ({
+    fraction: runs / maxRuns,
+    done: 'looking for harm',
     found: counted(runs, 'run'),
     events,
   }));

@@ -1,15 +1,19 @@
 /** Reports that a planted bug violated a property that it is not expected to violate. */
 import { wrapped } from '@barksim/debugger';
-import type { PlantedBug } from '@barksim/sim-core';
+import type { Failure, PlantedBug, ReportedViolation } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
-/** Returns the properties that the bug is not expected to violate. Empty without a bug. */
-export function unexpectedProperties(
-  bug: PlantedBug | undefined,
-  violations: readonly { readonly property: string }[],
-): string[] {
+/** A violation, or a failure of a campaign. */
+interface Violated extends Pick<ReportedViolation, 'property' | 'harm'> {
+  readonly failure?: Failure | undefined;
+}
+
+/** Returns the rules that the bug is not expected to violate. Any bug may do harm. Empty without a bug. */
+export function unexpectedProperties(bug: PlantedBug | undefined, violations: readonly Violated[]): string[] {
   if (bug === undefined) return [];
   const violated = new Set(violations.map(({ property }) => property));
+  for (const each of violations)
+    if ((each.failure?.violation ?? each).harm !== undefined) violated.delete(each.property);
   return [...violated].filter((property) => !bug.expectedProperties.includes(property));
 }
 
@@ -17,7 +21,7 @@ export function unexpectedProperties(
 export function describeUnexpected(
   { style, width }: Terminal,
   bug: PlantedBug | undefined,
-  violations: readonly { readonly property: string }[],
+  violations: readonly Violated[],
 ): string {
   const expected = bug?.expectedProperties.join(' or ');
   return unexpectedProperties(bug, violations)

@@ -3,7 +3,7 @@ import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { NO_FAULTS, seedOfTrial, type Scenario } from '@barksim/sim-core';
-import { findBug } from '../catalog.ts';
+import { findBug, requireHarms } from '../catalog.ts';
 import { checkOptions, type Fields } from '../config/check-options.ts';
 import { isScenario } from '../config/scenario-files.ts';
 import { asMillis, asSeeds, parseValue } from '../input/option-values.ts';
@@ -39,6 +39,8 @@ export interface SimulationOptions {
   readonly untilMicros?: number;
   /** Adds a liveness phase to each run. */
   readonly liveness?: boolean;
+  /** Goes on after a broken rule, and fails only for harm, such as lost data. */
+  readonly onlyHarm?: boolean;
 }
 
 /** A test of a scenario, in any test runner. */
@@ -73,6 +75,7 @@ const OPTIONS: Fields<SimulationOptions> = {
   bug: { expected: 'the name of a bug of the scenario', isValid: isName },
   untilMicros: { expected: 'an integer >= 1', isValid: isCount },
   liveness: { expected: 'true or false', isValid: isFlag },
+  onlyHarm: { expected: 'true or false', isValid: isFlag },
 };
 
 /** Checks the arguments of a test, and adds the default directory. Throws UsageError if one is invalid. */
@@ -125,10 +128,14 @@ export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: Simulation
 }
 
 /** Throws UsageError if the scenario does not have the planted bug. */
-export function runOptions(scenario: Scenario, { untilMicros, liveness, bug }: SimulationOptions): SeedOptions {
+export function runOptions(
+  scenario: Scenario,
+  { untilMicros, liveness, onlyHarm, bug }: SimulationOptions,
+): SeedOptions {
   return {
     ...(untilMicros === undefined ? {} : { untilMicros }),
     ...(liveness === undefined ? {} : { liveness }),
+    ...(onlyHarm === true && { onlyHarm: requireHarms(scenario, 'onlyHarm') }),
     ...(bug === undefined ? {} : { bug: findBug(scenario, bug) }),
   };
 }

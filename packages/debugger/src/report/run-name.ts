@@ -10,10 +10,11 @@ export type NamedRun = Pick<Failure, 'scenario' | 'failingSeed' | 'foundIn'> & {
 export function nameRun({ scenario, failingSeed, foundIn, events, options: { bug, strict } }: NamedRun): string {
   const parts = [scenario];
   if (failingSeed !== undefined) {
-    const { seed, untilMicros, liveness } = failingSeed;
+    const { seed, untilMicros, liveness, onlyHarm } = failingSeed;
     const flags = [
       ...(untilMicros === undefined ? [] : [`--until ${formatDuration(untilMicros)}`]),
       ...(liveness === true ? ['--liveness'] : []),
+      ...(onlyHarm === true ? ['--only-harm'] : []),
       ...(strict ? ['--strict'] : []),
     ];
     const needs = flags.length === 0 ? '' : ` with ${flags.join(' ')}`;

@@ -1,5 +1,5 @@
 /** Describes a failure: the violated property, its story, and the command that reproduces it. */
-import { countFaults, formatMicros, type Failure } from '@barksim/sim-core';
+import { countFaults, formatMicros, HARMS, type Failure } from '@barksim/sim-core';
 import { PLAIN, type Style } from '../rendering/palette.ts';
 import { formatTraceLines } from '../rendering/trace-lines.ts';
 import { printable, withPrintableTexts } from '../rendering/printable.ts';
@@ -49,6 +49,7 @@ export function describeFailure(
       .map((line, place) => labelled(place === 0 ? 'seen' : '', printable(line), width)),
     ...(story?.overlap ?? []).map((line, place) => labelled(place === 0 ? 'overlap' : '', line, width)),
     ...(violation.title === undefined ? [] : [`  ${'title'.padEnd(LABEL_WIDTH)}${violation.title}`]),
+    ...(violation.harm === undefined ? [] : [labelled('harm', HARMS[violation.harm].description, width)]),
     labelled('at', at, width),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),
     labelled('run', `${nameRun(failure)}, fingerprint ${failure.fingerprint}`, width),

@@ -1,5 +1,13 @@
 /** Finds what none of the seeds of a campaign has tested. */
-import { activityOfGroups, EXPOSED, findFaultDefinition, UNEXPOSED, type Gap, type Scenario } from '@barksim/sim-core';
+import {
+  activityOfGroups,
+  EXPOSED,
+  findFaultDefinition,
+  TRIGGER_CHECK,
+  UNEXPOSED,
+  type Gap,
+  type Scenario,
+} from '@barksim/sim-core';
 import { findFailedOperations, findSkippedChecks, withoutDisabled } from '../rules/gap.ts';
 import { verdictOf, type CampaignResult } from './campaign-result.ts';
 
@@ -19,7 +27,9 @@ function findCampaignGaps(scenario: Scenario, result: CampaignResult): Gap[] {
   const hint = hasOperations ? '' : ' If it reads the history: no node has recorded an operation.';
   for (const [name, count] of Object.entries(tested.checks)) {
     if (count > 0 || Object.hasOwn(tested.skipped, name)) continue;
-    const text = `The check '${name}' never ran. No seed has reached it, or there was nothing to check.${hint}`;
+    const text = name.startsWith(TRIGGER_CHECK)
+      ? `The ${name} never fired. Check its moment and its nodes, or give it \`isOptional: true\`.`
+      : `The check '${name}' never ran. No seed has reached it, or there was nothing to check.${hint}`;
     gaps.push({ rule: 'checks/run', subject: name, text });
   }
   gaps.push(...(scenario.extension?.findCampaignGaps(tested) ?? []));
@@ -53,6 +63,6 @@ function findIdleFaults({ faults, seedsRun }: CampaignResult): Gap[] {
   if (mayStillMeet) return [];
   const text = tallies.some(({ fired }) => fired > 0)
     ? `No fault had any effect (${kinds.join(', ')}). Choose faults that affect what the nodes do.`
-    : `No fault has started (${kinds.join(', ')}). Check its time, its role, and the limits in \`atMost\`.`;
+    : `No fault has started (${kinds.join(', ')}). Check its time or its moment, its role, and the limits in \`atMost\`.`;
   return [{ rule: 'faults/take-effect', text }];
 }

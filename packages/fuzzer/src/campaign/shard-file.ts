@@ -81,7 +81,10 @@ const shardFile = fields({
   campaign: fields({
     scenario: text,
     seeds: text,
-    options: fields({}, { untilMicros: count, bug: text, strict: trueOrFalse, liveness: anything }),
+    options: fields(
+      {},
+      { untilMicros: count, bug: text, strict: trueOrFalse, liveness: anything, onlyHarm: trueOrFalse },
+    ),
     firstFingerprint: (value, where) => (value === null ? undefined : fingerprint(value, where)),
   }),
   workers: count,

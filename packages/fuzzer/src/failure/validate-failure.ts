@@ -5,6 +5,7 @@
 import {
   faultProblem,
   findFaultDefinition,
+  HARMS,
   interventionProblem,
   ScenarioError,
   type Failure,
@@ -12,11 +13,11 @@ import {
 } from '@barksim/sim-core';
 import { json, type JsonCheck } from '@barksim/sim-core/internal';
 
-const { anything, count, fact, fields, fingerprint, listOf, recordOf, text, textOrNull, trueOrFalse } = json;
+const { anything, count, fact, fields, fingerprint, listOf, oneOf, recordOf, text, textOrNull, trueOrFalse } = json;
 
 const violation = fields(
   { property: text, expected: text, seen: text, eventIndex: count, atMicros: count, nodes: listOf(text) },
-  { title: text, evidence: count, about: listOf(fact) },
+  { harm: oneOf(Object.keys(HARMS)), title: text, evidence: count, about: listOf(fact) },
 );
 
 const traceLine = fields(
@@ -40,7 +41,14 @@ const liveness = fields({
   core: (value, where) => (value === null ? undefined : core(value, where)),
 });
 
+/** A world checks the fields of triggers, and of the faults that it gets. */
+const objects = listOf(fields({}, {}, anything));
+
 const planFields = {
+  triggers: objects,
+  drawn: fields({ faults: objects, triggers: objects }),
+  clientMix: fields({ readPpm: count, burstLength: count, onlyAppends: trueOrFalse }),
+  onlyHarm: trueOrFalse,
   nodeCounts: anything,
   faultsEndMicros: count,
   focus: text,
@@ -78,7 +86,7 @@ const failure = fields(
     lastEvents: listOf(traceLine),
   },
   {
-    failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse }),
+    failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse, onlyHarm: trueOrFalse }),
     foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse }),
     isCheckListed: trueOrFalse,
     tapesWithCredentials: listOf(text),

@@ -20,7 +20,8 @@ export class FaultCounter {
   readonly #tallies = new Map<string, FaultTally>();
 
   addRun({ plan, coverage }: RunReport): void {
-    for (const kind of new Set(plan.faults.map((fault) => fault.kind))) {
+    const faults = [...plan.faults, ...(plan.drawn?.triggers ?? []).map(({ fault }) => fault)];
+    for (const kind of new Set(faults.map((fault) => fault.kind))) {
       const isFired = `fault/${kind}` in coverage;
       this.#add(kind, { drawn: 1, fired: Number(isFired), mattered: Number(isFired && `effect/${kind}` in coverage) });
     }

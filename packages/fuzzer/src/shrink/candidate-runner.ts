@@ -49,7 +49,12 @@ export class CandidateRunner {
     this.#scenario = scenario;
     this.#failure = failure;
     const { plan, untilMicros: _until, ...options } = replayOptions(failure);
-    this.#options = { ...options, strict: false, liveness: plan?.liveness !== undefined };
+    this.#options = {
+      ...options,
+      strict: false,
+      liveness: plan?.liveness !== undefined,
+      onlyHarm: plan?.onlyHarm === true,
+    };
   }
 
   /**

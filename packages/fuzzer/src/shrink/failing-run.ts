@@ -1,5 +1,17 @@
 /** The runs that the shrinker compares. */
-import type { Fault, Micros, Plan, PlannedWork, RunReport, Scenario, TraceLine } from '@barksim/sim-core';
+import {
+  countFaults,
+  type Fault,
+  type Micros,
+  type Plan,
+  type PlannedWork,
+  type RunReport,
+  type Scenario,
+  type TraceLine,
+} from '@barksim/sim-core';
+
+/** A fault makes a run as hard to read as this many events do. */
+export const EVENTS_PER_FAULT = 20;
 
 /** A run that may violate the property. */
 export interface Candidate {
@@ -8,6 +20,8 @@ export interface Candidate {
   readonly plan: Plan | undefined;
   /** The run counts only if it violates the property within this many events. */
   readonly maxEvents: number;
+  /** A limit for `sizeOf`, if the run finds its own faults. Default: none. */
+  readonly maxSize?: number;
 }
 
 /** A run that violates the property. */
@@ -36,6 +50,8 @@ export interface StageContext {
   readonly work: PlannedWork | undefined;
   /** The run that the shrinker started with. */
   readonly found: FailingRun;
+  /** Returns a seed that this search has not tried yet. */
+  readonly newSeed: () => string;
   /** Returns the lines of the trace of a run, up to its violation. */
   readonly trace: (run: FailingRun) => readonly TraceLine[];
   /** Returns the plans that the scenario draws for its first seeds. */
@@ -43,6 +59,11 @@ export interface StageContext {
 }
 
 export type StartStage = (start: FailingRun, context: StageContext) => Stage;
+
+/** Returns how hard a run of state machines is to read, in events. */
+export function sizeOf({ events, plan }: FailingRun): number {
+  return events + EVENTS_PER_FAULT * countFaults(plan);
+}
 
 /** Returns the run with a simpler plan. By default, it may need slightly more events to fail. */
 export function changePlan(

@@ -1,6 +1,13 @@
 /** Loses messages that the failure does not need, and skips such operations. */
 import type { Intervention, Plan, TraceLine } from '@barksim/sim-core';
-import { changePlan, type Candidate, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
+import {
+  changePlan,
+  EVENTS_PER_FAULT,
+  type Candidate,
+  type FailingRun,
+  type Stage,
+  type StageContext,
+} from './failing-run.ts';
 
 /** Reasons of drops that depend on random numbers. */
 const RANDOM_LOSSES = ['lost', 'burst', 'corrupted'];
@@ -21,36 +28,37 @@ export function* silenceLinks(start: FailingRun, { scenario, trace }: StageConte
   return smallest;
 }
 
-/** Loses single messages and skips single operations: halves, quarters, …, each from the end of the run to its start. */
+/** Loses single messages and skips single operations, from the start of the run to its end. */
 export function* dropMessages(start: FailingRun, { scenario, trace }: StageContext): Stage {
   const { losesMessages = true } = scenario;
   let smallest = start;
   let all = interventionsOn(trace(smallest), losesMessages);
-  for (let size = Math.ceil(all.length / 2); size >= 1; size >>= 1) {
-    for (let end = all.length; end > 0; end -= size) {
-      const failing = yield without(smallest, all.slice(Math.max(0, end - size), end));
-      if (failing === undefined) continue;
-      smallest = failing;
-      // Later messages may have changed, but not those before the lost ones.
-      all = all.slice(0, Math.max(0, end - size));
-    }
+  for (let position = 0; position < all.length; position += 1) {
+    const failing = yield without(smallest, [all[position]!]);
+    if (failing === undefined) continue;
+    smallest = failing;
     all = interventionsOn(trace(smallest), losesMessages);
   }
   return smallest;
 }
 
-/** Delivers each message again that was lost, unless the run then needs more events. */
+/** Delivers each message again that was lost, unless the run then needs many more events. */
 export function* restoreMessages(start: FailingRun): Stage {
   let smallest = start;
   for (const restored of start.plan.interventions ?? []) {
     const interventions = smallest.plan.interventions?.filter((intervention) => intervention !== restored) ?? [];
-    smallest = (yield changePlan(smallest, { interventions }, smallest.events)) ?? smallest;
+    smallest = (yield changePlan(smallest, { interventions }, smallest.events + EVENTS_PER_FAULT)) ?? smallest;
   }
   return smallest;
 }
 
+/** Each intervention must save as many events as it costs the reader. */
 function without(smallest: FailingRun, removed: readonly Intervention[]): Candidate {
-  return changePlan(smallest, addInterventions(smallest.plan, removed), smallest.events - 1);
+  return changePlan(
+    smallest,
+    addInterventions(smallest.plan, removed),
+    smallest.events - EVENTS_PER_FAULT * removed.length,
+  );
 }
 
 interface SentMessage {

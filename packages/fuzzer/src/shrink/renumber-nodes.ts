@@ -8,9 +8,12 @@ import { fieldsOf, targetsOf, type Fault, type NodeId, type Plan } from '@barksi
 export function renumberNodes(plan: Plan, before: readonly string[], after: readonly string[]): Plan {
   if (before.join() === after.join()) return plan;
   const ids = matchNodes(plan.faults, before, after);
-  const { liveness } = plan;
+  const { liveness, triggers, drawn: _drawn, ...others } = plan;
   return {
-    ...plan,
+    ...others,
+    ...(triggers && {
+      triggers: triggers.map((each) => ({ ...each, nodes: each.nodes.flatMap((id) => ids.get(id) ?? []) })),
+    }),
     faults: plan.faults.flatMap((fault) => renumber(fault, ids) ?? []),
     // The core must be chosen again, because it may be too small now.
     ...(liveness === undefined ? {} : { liveness: { ...liveness, core: null } }),

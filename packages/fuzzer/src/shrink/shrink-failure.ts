@@ -3,13 +3,14 @@
  * simpler settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget,
  * unless the time limit ends the search.
  *
- * Two rules hold for all stages. The result has no more events than the failure. If the failure has no fault, the result
- * has none.
+ * Two rules hold for all stages. The result has no more events than the failure, and no more faults. If no fault has
+ * started before the violation, the result has none.
  */
-import { callFromEventLoop, countFaults, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
 import { CandidateRunner } from './candidate-runner.ts';
-import type { Candidate, FailingRun, Stage } from './failing-run.ts';
+import { sizeOf, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
+import { SEEDS } from './other-seeds.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
 
 export interface ShrinkOptions {
@@ -68,31 +69,50 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   const { events: foundEvents } = failure.foundIn ?? failure;
   if (found === undefined) return undefined;
   const { maxEvents = Math.max(strategy.maxEvents, strategy.leastRuns * runner.events) } = options;
-  const context = { scenario, work: scenario.extension?.work, found, trace: runner.trace, draw: runner.draw };
+  let lastSeed = SEEDS;
+  const newSeed = (): string => String((lastSeed += 1));
+  const context = { scenario, work: scenario.extension?.work, found, newSeed, trace: runner.trace, draw: runner.draw };
   let smallest = found;
+  let best = found;
   let isOver = false;
   let isTimedOut = false;
 
   const mayHaveFaults = hasFaults(found);
   const foundIndex = found.events;
+  const maxFaults = countFaults(found.plan);
 
   /** Runs a candidate, unless it breaks a rule. */
   function attempt(candidate: Candidate): FailingRun | undefined {
     // A plan that is drawn from the seed has faults.
     const addsFaults = candidate.plan === undefined || countFaults(candidate.plan) > countFaults(smallest.plan);
     if (addsFaults && !mayHaveFaults) return undefined;
+    if (candidate.maxEvents <= 0 || (candidate.plan?.interventions?.length ?? 0) > maxFaults) return undefined;
     const allowed = strategy.maxEventsOf(candidate, smallest);
     // A recording can only get shorter after it has left its schedule, with any number of events.
     const limit = allowed === Infinity ? allowed : Math.min(allowed, Math.max(foundIndex, smallest.events) + 1);
-    const failing = runner.run({ ...candidate, maxEvents: limit });
-    return failing !== undefined && (mayHaveFaults || !hasFaults(failing)) ? failing : undefined;
+    const failing = runner.run({
+      ...candidate,
+      plan: candidate.plan && withoutDrawn(candidate.plan),
+      maxEvents: limit,
+    });
+    if (failing === undefined || (!mayHaveFaults && hasFaults(failing))) return undefined;
+    const allowedRun = countFaults(failing.plan) <= maxFaults ? failing : withoutLateFaults(failing);
+    return allowedRun && sizeOf(allowedRun) <= (candidate.maxSize ?? Infinity) ? allowedRun : undefined;
+  }
+
+  /** The plan of another seed may have more faults, of which few start before its violation. */
+  function withoutLateFaults({ seed, plan, faultsFired, events, atMicros }: FailingRun): FailingRun | undefined {
+    const fewer = { ...plan, faults: faultsFired.filter(({ at }) => at <= atMicros) };
+    return countFaults(fewer) <= maxFaults ? runner.run({ seed, plan: fewer, maxEvents: events + 1 }) : undefined;
   }
 
   function* runStage(stage: Stage): Steps<void> {
     const lastEvents = runner.events + maxEvents * strategy.maxShareOfStage;
-    for (let step = stage.next(); step.done !== true && runner.events < lastEvents;) {
+    let step = stage.next();
+    while (step.done !== true && runner.events < lastEvents) {
       const failing = attempt(step.value);
       smallest = failing ?? smallest;
+      if (strategy.isBetter(smallest, best)) best = smallest;
       const { runs, events } = runner;
       const isStopped = yield { smallestEvents: smallest.events, runs, events, maxEvents };
       isTimedOut = readOwnTime() >= stopAtMillis;
@@ -100,6 +120,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
       if (isOver) return;
       step = stage.next(failing);
     }
+    if (step.done === true) smallest = step.value;
   }
 
   function* runRound(round: Round): Steps<void> {
@@ -114,6 +135,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   for (const round of strategy.rounds) {
     for (;;) {
       yield* runRound(round);
+      if (isOver) smallest = best;
       if (smallest === confirmed.run) break;
       const shrunk = runner.confirm(smallest);
       if (shrunk !== undefined) {
@@ -122,7 +144,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
         break;
       }
       // The system was only slow to recover.
-      smallest = confirmed.run;
+      smallest = best = confirmed.run;
       if (!runner.waitLonger()) break;
     }
   }
@@ -135,4 +157,9 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
 /** Whether a fault has started before the violation. Interventions, such as lost messages, are faults too. */
 function hasFaults({ plan: { interventions = [] }, faultsFired, atMicros }: FailingRun): boolean {
   return interventions.length > 0 || faultsFired.some(({ at }) => at <= atMicros);
+}
+
+/** A changed plan does not follow from its triggers any more. */
+function withoutDrawn({ drawn: _drawn, ...plan }: Plan): Plan {
+  return plan;
 }

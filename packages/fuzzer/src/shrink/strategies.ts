@@ -12,7 +12,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { startEarlier } from './earlier-times.ts';
-import { changePlan, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
+import { changePlan, sizeOf, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
 import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
 import { keepOneFault, keepPower, removeFaults, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
@@ -21,6 +21,7 @@ import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
 import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
 import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
+import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
 
 /** Yields stages, and receives the smallest run after each. */
 export type Round = (start: FailingRun) => Generator<StartStage, void, FailingRun>;
@@ -44,6 +45,8 @@ export interface Strategy {
   costOf(report: RunReport | undefined, maxEvents: number): number;
   /** Returns the number of events within which a candidate must fail. */
   maxEventsOf(candidate: Candidate, smallest: FailingRun): number;
+  /** Whether a run that has counted is a better result than an earlier one. A step to it may make a run larger. */
+  isBetter(run: FailingRun, best: FailingRun): boolean;
 }
 
 export function chooseStrategy(scenario: Scenario, { inputs, schedule, trialSeed }: Plan): Strategy {
@@ -82,6 +85,7 @@ const FEWEST_EVENTS: Strategy = {
       let smallest = yield start.plan.inputs === undefined ? tryOtherSeeds : leaveSchedule;
       // A run that still follows its schedule allows no changes.
       if (smallest.plan.schedule !== undefined) return;
+      if (smallest.plan.drawn !== undefined) smallest = yield* shrinkTriggers(smallest);
       for (let before = Infinity; smallest.events < before;) {
         before = smallest.events;
         for (const stage of REPEATED_STAGES) smallest = yield stage;
@@ -100,6 +104,7 @@ const FEWEST_EVENTS: Strategy = {
   // Only a run that is likely to count has more than `maxEvents`: it is in overtime.
   costOf: (report, maxEvents) => Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN,
   maxEventsOf: ({ maxEvents }) => maxEvents,
+  isBetter: (run, best) => sizeOf(run) <= sizeOf(best),
 };
 
 // Services.
@@ -112,7 +117,7 @@ const EVENTS_PER_BROKEN_RUN = 200;
 const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {
-      for (const stage of [removeAllFaults, removeUnused, aimByTime, removeSortsOfWork]) yield stage;
+      for (const stage of [removeAllFaults, removeTriggers, removeUnused, aimByTime, removeSortsOfWork]) yield stage;
       for (const stage of [overlapWork, removeFaults, keepOneFault, restoreMessages]) yield stage;
     },
     function* (start) {
@@ -142,6 +147,7 @@ const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   // A simpler plan may need many more events, for example because a node that was down now works.
   maxEventsOf: ({ plan, maxEvents }, smallest) =>
     isSimpler(plan!, smallest.plan, work) ? 3 * smallest.events + 300 : maxEvents,
+  isBetter: () => true,
 });
 
 function* removeAllFaults(start: FailingRun): Stage {

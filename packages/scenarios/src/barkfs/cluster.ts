@@ -11,6 +11,7 @@ import { fileClientNarrator } from './narrators/words.ts';
 import { makeBarkfsPrograms, type BarkfsPrograms } from './programs.ts';
 import { barkfsObserver } from './properties/barkfs-observer.ts';
 import { operatorObserver } from './properties/operator-observer.ts';
+import { BARKFS_HARMS } from './properties/harms.ts';
 import { barkfsRoles, chunkServerEpoch } from './roles.ts';
 import { clusterOptions, masterOptions, type BarkfsSettings } from './settings.ts';
 
@@ -35,11 +36,13 @@ export function barkfsChecks(settings: BarkfsSettings): Check[] {
 export function barkfsObservers(settings: BarkfsSettings): Check[] {
   return [
     masterKit,
-    observer((view, report, { faults, liveness }) =>
-      barkfsObserver(view, report, clusterOptions(settings), {
-        faults,
-        quietFromMicros: liveness === undefined ? settings.quietFromMicros : null,
-      }),
+    observer(
+      (view, report, { faults, liveness }) =>
+        barkfsObserver(view, report, clusterOptions(settings), {
+          faults,
+          quietFromMicros: liveness === undefined ? settings.quietFromMicros : null,
+        }),
+      BARKFS_HARMS,
     ),
     observer((view, report) => operatorObserver(view, report, clusterOptions(settings))),
   ];

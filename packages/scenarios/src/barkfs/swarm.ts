@@ -1,4 +1,5 @@
 import { defineScenario, liveness, type Scenario } from '@barksim/authoring';
+import { drawsTriggers } from '@barksim/authoring/protocols';
 import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { barkfsChecks, barkfsCluster } from './cluster.ts';
 import { barkfsLiveness } from './liveness.ts';
@@ -13,6 +14,7 @@ import { EXPIRY_PRESSURE_PPM, withExpiryPressure } from './swarm/expiry-pressure
 import { CHAIN_PPM, withFaultChains } from './swarm/fault-chains.ts';
 import { LEASE_PRESSURE_PPM, withLeasePressure } from './swarm/lease-pressure.ts';
 import { SCATTERED_ROT_COVERAGE, SCATTERED_ROT_PPM, withScatteredRot } from './swarm/scattered-rot.ts';
+import { withTriggers } from './swarm/triggers.ts';
 import { barkfsZoo } from './zoo/index.ts';
 
 export const barkfsSwarm: Scenario = defineScenario({
@@ -26,7 +28,8 @@ export const barkfsSwarm: Scenario = defineScenario({
     'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
     'a core of nodes is healed, and must work while the others stay faulty. In some, an operator replaces masters, drains ' +
     'and verifies chunk servers, purges files and takes backups. Some runs put leases or the expiry of files under ' +
-    'pressure. Some have chains of faults on one chunk server. A few have no faults, and each operation must then be quick.',
+    'pressure. Some have chains of faults on one chunk server. In some, faults fire on what happens, such as a new ' +
+    'lease or a new version. A few have no faults, and each operation must then be quick.',
   duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
   rules: {
@@ -81,7 +84,7 @@ export const barkfsSwarm: Scenario = defineScenario({
   },
   faults: {
     ...barkfsCluster.faults,
-    draw(streams) {
+    draw(streams, _settings, purpose) {
       const [drawn, operator] = [drawSettings(streams.stream('plan')), streams.stream('plan/operator')];
       if (streams.stream('plan/calm').chance(CALM_PPM)) return calmPlan(drawn);
       const settings = operator.chance(OPERATOR_PPM) ? withOperator(operator, drawn) : drawn;
@@ -93,7 +96,8 @@ export const barkfsSwarm: Scenario = defineScenario({
       const random = streams.stream('plan/focus');
       if (random.chance(LEASE_PRESSURE_PPM)) return withLeasePressure(random, plan);
       if (random.chance(EXPIRY_PRESSURE_PPM)) return withExpiryPressure(random, plan);
-      return random.chance(CHAIN_PPM) ? withFaultChains(random, plan) : plan;
+      if (random.chance(CHAIN_PPM)) return withFaultChains(random, plan);
+      return drawsTriggers(random, purpose) ? withTriggers(random, plan) : plan;
     },
     budget: (settings) => barkfsBudget(clusterOptions(settings), settings.mayDamageAllReplicas),
     simplifications: barkfsSimplifications,

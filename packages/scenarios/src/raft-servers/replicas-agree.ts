@@ -5,7 +5,7 @@ import { findDifference } from './difference.ts';
 
 export function replicasAgree(group: string): Check {
   const expected = 'servers that have applied the same entries have the same state';
-  return always({ name: 'replicas agree', expected }, (nodes, { node, memory }) => {
+  return always({ name: 'replicas agree', expected, harm: 'disagreement' }, (nodes, { node, memory }) => {
     const servers: readonly NodeView<RaftState>[] = [nodes[group]].flat();
     if (node === undefined || !node.isUp || !servers.includes(node)) return undefined;
     const { lastApplied, machine } = node.state as RaftState;

@@ -9,6 +9,7 @@ import { raftDeadlines, stableFromMicros } from './deadlines.ts';
 import { raftLiveness } from './liveness.ts';
 import { keyValueClientNarrator, raftNarrator } from './narrator/raft-narrator.ts';
 import { ExtensionObserver } from './properties/extension-observer.ts';
+import { observeHarm, RAFT_HARMS } from './properties/harm-observer.ts';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
 import { raftSimplifications } from './simplifications.ts';
 import { raftViews } from './views.ts';
@@ -34,7 +35,7 @@ export const raftCluster: ClusterOptions<RaftSettings> = {
 };
 
 export function raftChecks(settings: RaftSettings): Check[] {
-  return [serverKit, observer(observeExtensions()), ...raftDeadlines(settings)];
+  return [serverKit, observer(observeExtensions(), RAFT_HARMS), ...raftDeadlines(settings)];
 }
 
 /** Some runs then end with a liveness phase. */
@@ -70,7 +71,8 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
 
 /** `testerCount` is the number of additional clients with their own programs. They follow the other clients. */
 export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings> {
-  return (view, report, { settings, liveness }) => {
+  return (view, report, { settings, liveness, onlyHarm }) => {
+    if (onlyHarm === true) return observeHarm(view, report, settings.raft.clusterSize);
     // In runs with a liveness phase, some faults never end.
     const hasQuietTime = liveness === undefined;
     return new ExtensionObserver(view, report, {

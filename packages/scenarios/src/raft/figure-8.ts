@@ -1,53 +1,42 @@
-/** Figure 8 of the Raft paper: an entry of an earlier term is on a majority of the servers, but not committed. */
-import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
-import type { RaftSettings } from './settings.ts';
-import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
-
-const SERVERS = [0, 1, 2, 3, 4];
+/** Figure 8 of the Raft paper: an entry of an earlier term is on a majority of the servers, and is overwritten. */
+import { defineScenario, MILLISECOND, type Scenario } from '@barksim/authoring';
+import type { Trigger } from '@barksim/authoring/protocols';
+import { raftCluster } from './cluster.ts';
+import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from './settings.ts';
 
 /** With one entry per message, an entry can reach a majority before later entries do. */
 const SETTINGS: RaftSettings = {
   ...DEFAULT_RAFT_SETTINGS,
-  raft: { ...DEFAULT_RAFT_SETTINGS.raft, maxEntriesPerMessage: 1, maxInflightEntries: 8 },
+  raft: { ...DEFAULT_RAFT_SETTINGS.raft, clusterSize: 3, maxEntriesPerMessage: 1, maxInflightEntries: 1 },
+  clientCount: 1,
+  client: {
+    ...DEFAULT_RAFT_SETTINGS.client,
+    keyCount: 1,
+    putPpm: 800_000,
+    casPpm: 0,
+    thinkMaxMicros: 20 * MILLISECOND,
+  },
 };
 
-/**
- * Repeats the steps of figure 8:
- *
- * - (a) A partition isolates the leader and one follower. New entries reach only that follower.
- * - (b) The leader crashes, and the partition ends. Another server becomes leader.
- * - (c, d) The new leader replicates the entries to more servers, and often crashes too.
- */
-function drawSteps(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  let at = random.int(400 * MILLISECOND, 800 * MILLISECOND);
-  while (at < FAULTS_END_MICROS - SECOND) {
-    const cutUntil = at + random.int(60 * MILLISECOND, 250 * MILLISECOND);
-    faults.push({ kind: 'partition', groups: [['leader', 'best-follower'], SERVERS], at, until: cutUntil });
-    const crashAt = cutUntil - random.int(0, 50 * MILLISECOND);
-    const crashUntil = Math.min(crashAt + random.int(200 * MILLISECOND, 1_500 * MILLISECOND), FAULTS_END_MICROS);
-    faults.push({ kind: 'crash', nodes: ['leader'], at: crashAt, until: crashUntil });
-    const secondAt = crashAt + random.int(200 * MILLISECOND, 500 * MILLISECOND);
-    const secondUntil = Math.min(secondAt + random.int(100 * MILLISECOND, 800 * MILLISECOND), FAULTS_END_MICROS);
-    if (random.chance(600_000)) faults.push({ kind: 'crash', nodes: ['leader'], at: secondAt, until: secondUntil });
-    at = secondAt + random.int(100 * MILLISECOND, 600 * MILLISECOND);
-  }
-  return faults;
-}
+/** Clients still reach the old leader, so it appends entries that no other server has. */
+const ISOLATE_EACH_LEADER: Trigger = {
+  when: 'raft/first-commit',
+  nodes: [0, 1, 2],
+  fault: { kind: 'partition', groups: [['it'], ['others']] },
+  endsOthers: true,
+};
 
 export const raftFigure8: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/figure-8',
   description:
-    'leaders crash after replicating entries to a minority (Raft paper, figure 8)\n' +
-    'A partition isolates the leader and one follower, and then the leader crashes. Its entries remain on a ' +
-    'minority. Later leaders may replicate them or overwrite them, so counting replicas is not enough to commit an ' +
-    'entry of an earlier term (§5.4.2; MIT 6.5840: Figure8). Each message carries one entry.',
-  rules: { expectedCoverage: ['fault/partition', 'fault/crash', 'raft/log-truncated', 'raft/leader-to-follower'] },
+    'each leader is cut off at its first commit, and only harm is checked (Raft paper, figure 8)\n' +
+    'The previous leader returns at that moment, with entries that no other server has. Later leaders may replicate ' +
+    'them or overwrite them, so counting replicas is not enough to commit an entry of an earlier term (§5.4.2). Each ' +
+    'message carries one entry. The run goes on after a broken rule, until a committed entry is lost.',
+  rules: { expectedCoverage: ['trigger/raft/first-commit', 'raft/log-truncated', 'raft/leader-to-follower'] },
   faults: {
     ...raftCluster.faults,
-    draw: (streams) => ({ settings: SETTINGS, faults: drawSteps(streams.stream('faults')) }),
+    draw: () => ({ settings: SETTINGS, faults: [], triggers: [ISOLATE_EACH_LEADER], onlyHarm: true }),
   },
-  checks: raftChecksWithLiveness,
 });

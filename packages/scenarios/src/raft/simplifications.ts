@@ -48,6 +48,8 @@ export const raftSimplifications: readonly Simplification<RaftSettings>[] = simp
   raft({ snapshotAfterEntries: 1_000 }),
   raft({ snapshotChunkBytes: 0 }),
   raft({ maxEntriesPerMessage: 32, maxInflightEntries: 128, maxInflightMessages: 0, maxUncommittedEntries: 1_000 }),
+  // Some bugs need entries that arrive one by one, and then fewer of them.
+  raft({ maxEntriesPerMessage: 1, maxInflightEntries: 1 }),
   raft({ readMode: 'read-index', followerReads: false }),
   // A liveness phase needs both options. Membership changes and leases need CheckQuorum.
   (settings, { liveness }) => (liveness === undefined ? raft({ preVote: false })(settings) : undefined),

@@ -1,6 +1,6 @@
 /** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
 import { defineScenario, liveness, type Check, type Scenario } from '@barksim/authoring';
-import type { Plan, RandomStreams } from '@barksim/authoring/protocols';
+import { drawsTriggers, type DrawPurpose, type Plan, type RandomStreams } from '@barksim/authoring/protocols';
 import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { drawBareMajority } from './bare-majority.ts';
 import { raftChecks, raftCluster } from './cluster.ts';
@@ -13,6 +13,7 @@ import { drawFaults, raftBudget, SWARM_FAULT_KINDS } from './swarm/draw-faults.t
 import { drawMembership } from './swarm/draw-membership.ts';
 import { drawSettings } from './swarm/draw-settings.ts';
 import { drawSituations } from './swarm/draw-situations.ts';
+import { withRevealingClients, withTriggers } from './swarm/draw-triggers.ts';
 
 /**
  * Probability that a run is drawn like one of another scenario. Stale reads and deadlocks of a bare majority need a
@@ -26,14 +27,21 @@ interface SwarmSettings extends RaftSettings {
   readonly focus?: 'lease-reads' | 'bare-majority';
 }
 
-function draw(streams: RandomStreams): Plan<SwarmSettings> {
+function draw(streams: RandomStreams, _settings: unknown, purpose: DrawPurpose): Plan<SwarmSettings> {
   const focus = streams.stream('plan/focus');
   if (focus.chance(LEASE_READS_PPM)) return withFocus('lease-reads', drawLeaseReads(streams, true));
   if (focus.chance(BARE_MAJORITY_PPM)) return withFocus('bare-majority', drawBareMajority(streams));
-  const drawn = drawMembership(streams.stream('plan/membership'), drawSettings(streams));
+  const random = streams.stream('plan/triggers');
+  const hasTriggers = drawsTriggers(random, purpose);
+  const usual = drawSettings(streams);
+  const drawn = drawMembership(
+    streams.stream('plan/membership'),
+    hasTriggers ? withRevealingClients(random, usual) : usual,
+  );
   const { settings } = drawn;
   const faults = [...drawFaults(streams, settings), ...drawn.faults, ...drawSituations(streams, settings)];
-  return { settings: withTrueDriftBound(settings, faults), faults };
+  const plan = { settings: withTrueDriftBound(settings, faults), faults };
+  return hasTriggers ? withTriggers(random, plan, purpose) : plan;
 }
 
 function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, faults }: Plan): Plan<SwarmSettings> {
@@ -52,7 +60,8 @@ export const raftSwarm: Scenario = defineScenario({
   description:
     'cluster, timeouts, network, disks, workload and faults drawn from the seed\n' +
     'Two to seven servers and one to five clients. Each kind of fault is on or off for the whole run, and then has ' +
-    'its own intensity. Many faults last about as long as an election timeout, and many affect the leader. Faults ' +
+    'its own intensity. Many faults last about as long as an election timeout, and many affect the leader. In a ' +
+    'quarter of the runs, faults fire on what happens, such as an election or the first commit of a term. Faults ' +
     'end four seconds before the run does: until then every client must receive replies, and every node must catch ' +
     'up. In some runs a majority is healed permanently instead, and must make progress while other faults stay. One ' +
     'run in six is drawn like a run of raft/lease-reads or raft/bare-majority.',

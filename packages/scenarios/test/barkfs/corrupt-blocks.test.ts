@@ -76,6 +76,13 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(results(operations).slice(1)).toMatchObject([{ report: [] }, { data: DATA }]);
   });
 
+  it('a read of an intact block waits for servers that are down, although another block is lost', () => {
+    const outage: Fault = { kind: 'crash', nodes: SERVERS, at: 2_600 * MILLISECOND, until: 4_600 * MILLISECOND };
+    const steps: ScriptStep[] = [...SERVERS.map(verify), { do: 'wait-until', micros: 4_500 * MILLISECOND }];
+    const operations = run([[0], [0], [0]], [...steps, read(BLOCK_BYTES, 4)], [outage]);
+    expect(operations.at(-1)!.result).toMatchObject({ data: 'bbbb' });
+  });
+
   it('only the reads of a lost block fail, and they fail at once', () => {
     const write = perform({ f: 'write', path: '/a', offset: 0, data: 'woof' });
     const stat = perform({ f: 'stat', path: '/a' });

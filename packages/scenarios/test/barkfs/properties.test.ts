@@ -13,6 +13,7 @@ import {
   APPEND,
   CORRUPTION_FOUND,
   DURABILITY,
+  REDUNDANCY,
   ERRORS_HAVE_CAUSE,
   FAILURE_HAS_NO_EFFECT,
   INTEGRITY,
@@ -84,7 +85,7 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
     { masterRules: { roundIsComplete: (round) => round.adopted.length > 0 } },
     DURABILITY,
   ],
-  ['a lease with one replica', { masterRules: { hasEnoughReplicas: (count) => count > 0 } }, DURABILITY],
+  ['a lease with one replica', { masterRules: { hasEnoughReplicas: (count) => count > 0 } }, REDUNDANCY],
   ['clones without a fence', { masterRules: { mustFenceBeforeClone: () => false } }, DURABILITY],
   ['a new lease before the old one has expired', { masterRules: { leaseIsOver: () => true } }, UNIQUE_PRIMARY],
   [

@@ -107,6 +107,7 @@ describe('a wrong machine', () => {
     let calls = 0;
     expect(violationOf(withPut(({ values }) => void values.set('pair', calls++ >> 1)))).toMatchObject({
       property: 'replicas agree',
+      harm: 'disagreement',
       seen: expect.stringMatching(
         /^after entry \d+, state\.values\.get\("pair"\) is \d+ on server\d, and \d+ on server\d$/,
       ),

@@ -44,7 +44,7 @@ export function checkStop(main: WatchedProcess): void {
   });
 }
 
-function findDropped({ requests, clock }: WatchedProcess, stopMicros: Micros): IncomingRequest[] {
+function findDropped({ requests, clock, options }: WatchedProcess, stopMicros: Micros): IncomingRequest[] {
   const now = clock.eventMicros;
   const isAround = (micros: Micros, start: Micros): boolean => micros >= start && micros < start + MILLISECOND;
   // The process may exit before Node.js has told the response that its client is gone.
@@ -52,5 +52,7 @@ function findDropped({ requests, clock }: WatchedProcess, stopMicros: Micros): I
     broken === undefined
       ? connection?.hasPeerEnded !== true
       : !broken.isByClient && (isAround(broken.atMicros, stopMicros) || isAround(now, broken.atMicros));
-  return [...requests.unfinished].filter((request) => isCutOff(request) && !request.isLongLived);
+  const isRetried = ({ connection }: IncomingRequest): boolean =>
+    options.retryingPeers?.includes(connection?.connection?.endpoints.peer ?? -1) === true;
+  return [...requests.unfinished].filter((request) => isCutOff(request) && !request.isLongLived && !isRetried(request));
 }

@@ -1,7 +1,7 @@
 /** One life of a process or a thread as the built-in rules see it: its records, and the means to report a finding. */
 import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
 import type { Guest, TcpConnection } from '@barksim/processes';
-import { MINUTE, type Rule, type RuleFinding } from '@barksim/sim-core';
+import { MINUTE, type NodeId, type Rule, type RuleFinding } from '@barksim/sim-core';
 import type { Call, Reading } from '@barksim/wire';
 import { CallHistory } from './call-history.ts';
 import { CutResponses } from './cut-responses.ts';
@@ -16,6 +16,8 @@ export interface RuleOptions {
   readonly onError: ErrorPolicy;
   /** Match the requests that may stay open, such as `GET /events?since=7`. */
   readonly longLived: readonly RegExp[];
+  /** The nodes that retry their requests as a part of their protocol, such as the other members of a Raft. */
+  readonly retryingPeers?: readonly NodeId[] | undefined;
   /** The installed packages whose lines stories name. No rule reads it. */
   readonly ownPackages?: readonly string[] | undefined;
   /** Whether the program is a server of barksim. Reports do not tell how it works inside. */

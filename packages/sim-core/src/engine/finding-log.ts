@@ -8,8 +8,10 @@ import {
   type Remark,
   type RuleFinding,
 } from '../properties/findings.ts';
+import { IGNORED, type Harm, type Harms } from '../properties/harm.ts';
 import type { Violation } from '../properties/observer.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
+import type { WorldSpec } from './world-spec.ts';
 import type { World } from './world.ts';
 
 export interface FindingOptions extends FindingPolicy {
@@ -28,10 +30,40 @@ export class FindingLog {
   readonly #fingerprints = new Map<number, string>();
   readonly #world: World;
   readonly #options: FindingOptions;
+  readonly #harms: Harms;
+  readonly #onlyHarm: WorldSpec['onlyHarm'];
+  #firstIgnored: string | undefined;
 
-  constructor(world: World, options: FindingOptions = {}) {
+  constructor(
+    world: World,
+    { harms = {}, onlyHarm }: Pick<WorldSpec, 'harms' | 'onlyHarm'>,
+    options: FindingOptions = {},
+  ) {
     this.#world = world;
     this.#options = options;
+    this.#harms = harms;
+    this.#onlyHarm = onlyHarm;
+  }
+
+  /** Returns undefined if the property is a rule. */
+  harmOf(property: string): Harm | undefined {
+    return Object.hasOwn(this.#harms, property) ? this.#harms[property] : undefined;
+  }
+
+  /** Whether the run checks the property. `node` is set for an assertion in a program. */
+  isChecked(property: string, node: NodeId = -1): boolean {
+    const onlyHarm = this.#onlyHarm;
+    return onlyHarm === undefined || this.harmOf(property) !== undefined || onlyHarm.clients.includes(node);
+  }
+
+  /** Counts the first broken rule of a run that checks only harm. Later ones may only follow from it. */
+  ignore(rule: string): void {
+    if (this.#firstIgnored === undefined) this.#world.sometimes(IGNORED + rule);
+    this.#firstIgnored ??= rule;
+  }
+
+  get firstIgnored(): string | undefined {
+    return this.#firstIgnored;
   }
 
   /** All violations of the run: that of `focus`, then that of a check of the scenario, then those of built-in rules. */
@@ -73,6 +105,7 @@ export class FindingLog {
   add(finding: RuleFinding, node: NodeId, at: EventPosition): void {
     const world = this.#world;
     const { rule: property, expected, isWarning = false, endsRun, error, about } = finding;
+    if (!this.#counts(finding)) return;
     const title = this.titleOf(finding);
     if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
     if (this.#failing.has(title) || (endsRun !== 'at once' && this.accepts(this.#entryFor(title), finding.seen)))
@@ -88,10 +121,15 @@ export class FindingLog {
     if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
+  /** Built-in rules are no harm. A run cannot go on after some of them, so these count in any case. */
+  #counts({ endsRun }: RuleFinding): boolean {
+    return this.#onlyHarm === undefined || endsRun !== undefined;
+  }
+
   /** Whether the finding is neither a mere warning nor accepted. */
   wouldFail(finding: RuleFinding): boolean {
     const { accept = {}, failOnWarnings } = this.#options;
-    if (finding.isWarning === true && failOnWarnings !== true) return false;
+    if (!this.#counts(finding) || (finding.isWarning === true && failOnWarnings !== true)) return false;
     return !Object.hasOwn(accept, this.#entryFor(this.titleOf(finding)));
   }
 

@@ -241,7 +241,7 @@ class HostProbe implements RuntimeProbe {
     if (condition === true && typeof name === 'string') return;
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
     const wrong = readAlways(condition, name, seen, () => rememberCaller(this.always)());
-    if (wrong !== undefined)
+    if (wrong !== undefined && this.#world.findings.isChecked(name, this.#node.id))
       this.#world.violation(name, expected ?? name, wrong, [this.#node.id], about ? { about } : {});
   }
 

@@ -12,7 +12,8 @@ export function testedBy(world: World, isCutShort: boolean): Tested {
   const { tally, observer, liveness, eventCount } = world;
   const checks = new Map(tally.checks);
   const observed = observer === null ? {} : (observer.countChecks?.() ?? { [OBSERVER]: eventCount });
-  for (const [name, count] of Object.entries(observed)) increase(checks, name, count);
+  for (const [name, count] of Object.entries(observed))
+    if (name === OBSERVER || world.findings.isChecked(name)) increase(checks, name, count);
   const skipped = isCutShort ? [...checks].filter(([, count]) => count === 0).map(([name]) => name) : [];
   if (isCutShort && liveness !== null) skipped.push(liveness.property);
   return {

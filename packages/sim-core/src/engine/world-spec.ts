@@ -6,8 +6,10 @@ import type { Narrator } from '../narrator.ts';
 import type { DelayShape, NetworkOptions } from '../network/network-options.ts';
 import type { AnyProgram } from '../node-contract.ts';
 import type { EndRules } from '../properties/findings.ts';
+import type { Harms } from '../properties/harm.ts';
 import type { Deadline, ObserverFactory, WorldView } from '../properties/observer.ts';
 import type { Micros } from '../time.ts';
+import type { Moments } from './faults/trigger-moments.ts';
 import type { FaultBudget } from './faults/fault-budget.ts';
 
 export interface NodeClockOptions {
@@ -58,6 +60,8 @@ export interface NodeSpec {
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
   /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
   readonly epoch?: (state: any) => number | string;
+  /** The named moments that triggers can wait for. */
+  readonly moments?: Moments;
   /** Describes the node in the story of a failure. */
   readonly narrator?: Narrator;
 }
@@ -77,6 +81,9 @@ export interface WorldSpec {
   /** Limits how many nodes faults may damage or impair. A fault that exceeds the budget does not start. */
   readonly budget?: FaultBudget;
   readonly observer?: ObserverFactory;
+  readonly harms?: Harms;
+  /** Set if the run ignores violations without harm. The assertions of these nodes still count. */
+  readonly onlyHarm?: { readonly clients: readonly NodeId[] };
   readonly deadlines?: readonly Deadline[];
   readonly endRules?: EndRules;
   /** Property of the liveness phase. Required if the plan has one. */

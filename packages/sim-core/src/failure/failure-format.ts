@@ -20,13 +20,14 @@ export function formatFailure(failure: Failure): string {
   return formatVersionedFile(FAILURE_FORMAT, { ...failure, lastEvents: failure.lastEvents.map(toPlainJson) });
 }
 
-/** Returns a name that depends on the scenario, seed, finding, bug and strictness. */
+/** Returns a name that depends on the scenario, seed, finding, bug, and on the options `onlyHarm` and `strict`. */
 export function failureFileName(failure: Failure): string {
   const { bug, strict } = failure.options;
   const parts = [failure.scenario.replaceAll('/', '-'), `seed-${failure.seed}`];
   // A seed may have several findings of built-in rules.
   if (failure.violation.title !== undefined) parts.push(shortHash(failure.violation.title));
   if (bug !== null) parts.push(`bug-${bug}`);
+  if (failure.failingSeed?.onlyHarm === true) parts.push('harm');
   if (strict) parts.push('strict');
   return `${safeFileName(parts.join('.'))}.json`;
 }

@@ -58,6 +58,7 @@ export interface SeedRun {
   readonly seed: string;
   readonly untilMicros?: Micros;
   readonly liveness?: boolean;
+  readonly onlyHarm?: boolean;
 }
 
 /** Number of events before the violation in a failure file. */
@@ -89,8 +90,13 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
   };
 }
 
-function seedRunOf(seed: string, { untilMicros, liveness }: RunOptions): SeedRun {
-  return { seed, ...(untilMicros !== undefined && { untilMicros }), ...(liveness === true && { liveness }) };
+function seedRunOf(seed: string, { untilMicros, liveness, onlyHarm }: RunOptions): SeedRun {
+  return {
+    seed,
+    ...(untilMicros !== undefined && { untilMicros }),
+    ...(liveness === true && { liveness }),
+    ...(onlyHarm === true && { onlyHarm }),
+  };
 }
 
 /** Returns the options that run a failure again. */

@@ -99,22 +99,6 @@ export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
 }
 
 /**
- * Returns a copy of the items in a random order.
- *
- * @example
- * import type { Node } from 'barksim';
- * import { shuffled } from 'barksim/protocols';
- *
- * const twoPeers = (node: Node) => shuffled(node.random, node.peers).slice(0, 2);
- */
-export function shuffled<T>(random: RandomStream, items: readonly T[]): T[] {
-  const left = [...items];
-  const order: T[] = [];
-  while (left.length > 0) order.push(...left.splice(random.int(0, left.length - 1), 1));
-  return order;
-}
-
-/**
  * Moves the fault to at least one second before the cluster's end. A program that stops on a disk error restarts after
  * one second by default, so it is up again by then.
  */

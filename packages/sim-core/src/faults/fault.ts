@@ -1,5 +1,6 @@
 /** The built-in kinds of faults. `kinds/` defines each one. */
 import { shapeProblem } from '../engine/faults/fault-shape.ts';
+import type { TriggerOf } from '../engine/faults/trigger.ts';
 import type { AddedFault } from '../extension-types.ts';
 import { NODES_FIELD, targetsIn, type AnyFault, type FaultField, type Target } from '../fault-data.ts';
 import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
@@ -14,6 +15,12 @@ export type Fault = FaultOf<(typeof kinds)[keyof typeof kinds]> | AddedFault;
 
 /** Name of a kind of fault, such as `crash`. */
 export type FaultKind = Fault['kind'];
+
+/** A fault of any kind, without its times. */
+export type TriggeredFault<F = Fault> = F extends unknown ? Omit<F, 'at' | 'until'> : never;
+
+/** Starts a fault whenever a moment occurs, until the time at which all faults end. Plain JSON. */
+export interface Trigger extends TriggerOf<TriggeredFault> {}
 
 const FAMILIES: readonly FaultFamily[] = ['partitions', 'processes', 'links', 'disks', 'clocks', 'load'];
 

@@ -47,8 +47,8 @@ export interface LivenessDemand {
   chooseCore(view: WorldView, random: RandomStream): LivenessCore;
   /** Returns plain data that `check` needs from the start of the phase, such as the progress so far. */
   begin?(view: WorldView, core: LivenessCore): unknown;
-  /** Returns undefined if the property holds, otherwise what was observed instead. */
-  check(view: WorldView, core: LivenessCore, begun: any): string | undefined;
+  /** Returns undefined if the property holds, otherwise what was observed instead. Null if the run checks only harm. */
+  readonly check: ((view: WorldView, core: LivenessCore, begun: any) => string | undefined) | null;
 }
 
 /** The parts of `World` that the phase uses. */
@@ -115,6 +115,7 @@ export class Liveness {
     const { property, expected } = this.#demand;
     const core = this.phase.core as LivenessCore;
     this.#world.tracer?.within('liveness', { type: property });
+    if (this.#demand.check === null) return;
     this.#world.tally.countCheck(property);
     const seen = this.#demand.check(this.#world.view, core, this.#begun);
     if (seen !== undefined) this.#world.violation(property, expected, seen, core.members);

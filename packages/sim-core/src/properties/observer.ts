@@ -12,6 +12,7 @@ import type { NodeId } from '../ids.ts';
 import type { Micros } from '../time.ts';
 import type { TraceFact } from '../trace/facts.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
+import type { Harm } from './harm.ts';
 
 /** Read-only view of the whole cluster, for observers, deadlines and roles. Do not change the returned objects. */
 export interface WorldView {
@@ -57,6 +58,8 @@ export interface WorldView {
 export interface Violation {
   /** Name of the property, such as `raft/election-safety`. */
   readonly property: string;
+  /** Absent if the property is a rule. */
+  readonly harm?: Harm;
   /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
   readonly title?: string;
   /** Description of the condition that must hold. */
@@ -156,6 +159,8 @@ export interface Patience {
 /** A violation with the names of the nodes instead of their ids. */
 export interface ReportedViolation {
   readonly property: string;
+  /** Absent if the property is a rule. */
+  readonly harm?: Harm;
   /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
   readonly title?: string;
   readonly expected: string;

@@ -15,7 +15,7 @@ import type { ActivityOptions } from '../engine/activity-tracer.ts';
 import { ImmerRunner, type StateChange } from '../engine/immer-runner.ts';
 import type { World, WorldOptions } from '../engine/world.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
-import { execute, reportExceptions, reportViolation, resolvedPlan } from '../run-seed.ts';
+import { execute, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run-seed.ts';
 import type { RunOptions } from '../run.ts';
 import type { Plan, Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
@@ -71,6 +71,16 @@ export class DivergenceError extends Error {
 /** Number of events that `headers` and `findPrevious` execute at once. */
 const CHUNK_SIZE = 2_000;
 
+/** Runs a plan with triggers once, to learn its faults. Checkpoints and changes of the plan need faults with times. */
+function withoutTriggers(source: WorldSource, { listener: _listener, ...options }: TimelineOptions): WorldSource {
+  const { scenario, seed, plan: given } = source;
+  if (given.triggers === undefined) return source;
+  return new WorldSource(scenario, seed, {
+    ...options,
+    plan: runSeed(scenario, seed, { ...options, plan: given }).plan,
+  });
+}
+
 /** A run whose events can be visited in any order. */
 export class Timeline {
   readonly scenario: Scenario;
@@ -100,7 +110,7 @@ export class Timeline {
    * another plan, to skip the events that both have.
    */
   constructor(scenario: Scenario, seed: string, options: TimelineOptions = {}, origin?: Timeline) {
-    this.#source = new WorldSource(scenario, seed, options);
+    this.#source = withoutTriggers(new WorldSource(scenario, seed, options), options);
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;

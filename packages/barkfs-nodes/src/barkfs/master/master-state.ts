@@ -31,8 +31,8 @@ export interface LeadingState {
   /** The replicas that each dead server had, until it registers again. They may have blocks that all others lack. */
   absentReplicas: Map<NodeId, Map<ChunkHandle, KnownReplica>>;
   /**
-   * The servers, live or dead, of which this leader knows every replica. A registration may be a delayed one, so it only
-   * counts once a heartbeat has confirmed it.
+   * The servers, live or dead, of which this leader knows every replica. A registration may be a delayed one, so it
+   * only counts once a heartbeat has confirmed it.
    */
   fullyReported: Set<NodeId>;
   /** Created when a chunk is first needed or reported. Kept for removed chunks until their replicas are deleted. */

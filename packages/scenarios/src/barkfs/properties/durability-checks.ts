@@ -8,7 +8,7 @@
  */
 import type { ChunkHandle, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import { APPEND, DURABILITY, REPLICAS_EQUAL } from './property-names.ts';
+import { APPEND, DURABILITY, REDUNDANCY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';
 import { evidenceOf, findMissingByte, mayShow } from './chunk-ledger.ts';
 import { promisedCopies, requiredCopies } from './excuses.ts';
@@ -61,7 +61,7 @@ export function checkFenceKeepsReplicas(
   if (requiredCopies(context.view, context.options, chunk) <= 0 && !hasAllBlocks(context.view, context.options, chunk))
     return;
   context.report.violation(
-    DURABILITY,
+    REDUNDANCY,
     `a fence leaves chunk ${chunk.handle} on at least ${least} disks`,
     `version ${chunk.version} makes all replicas useless except ${servers.map((server) => context.view.nameOf(server)).join(', ')}`,
     servers,
@@ -88,7 +88,7 @@ export function checkDurability(context: ObserverContext, handle: ChunkHandle): 
   const lost = findLostByte(ledger, current);
   if (lost < 0 && copies < required) {
     const expected = `after the faults so far, the acknowledged bytes of chunk ${handle} are on ${required} usable replicas`;
-    context.report.violation(DURABILITY, expected, `they are on ${copies}`, ledger.members.slice());
+    context.report.violation(REDUNDANCY, expected, `they are on ${copies}`, ledger.members.slice());
   }
   if (lost < 0 || (required <= 0 && isLostToFaults(context, ledger, chunk))) return;
   context.report.violation(

@@ -1,6 +1,7 @@
 /** Names of the BarkFS properties. docs/reference/barkfs.md explains them. */
 
 export const DURABILITY = 'barkfs/durability';
+export const REDUNDANCY = 'barkfs/redundancy';
 export const UNIQUE_PRIMARY = 'barkfs/unique-primary';
 export const REPLICA_ORDER = 'barkfs/replica-order';
 export const NO_STALE_PARTICIPATION = 'barkfs/no-stale-participation';

@@ -1,6 +1,6 @@
 /** Known bugs that need a chain of faults on one chunk server. */
 import { wrapHost } from '@barksim/authoring/protocols';
-import { DURABILITY, LIVE_CHUNKS_KEPT, REPLICAS_STAY_INTACT } from '../properties/property-names.ts';
+import { DURABILITY, REDUNDANCY, LIVE_CHUNKS_KEPT, REPLICAS_STAY_INTACT } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const chainBugs: readonly PlantedBarkfsBug[] = [
@@ -18,7 +18,7 @@ export const chainBugs: readonly PlantedBarkfsBug[] = [
     id: 'CH2',
     summary: 'a restarted chunk server takes the log that it has read for durable, and changes its files',
     source: 'a variant of S2',
-    expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY],
+    expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, REDUNDANCY],
     needs: ['a slow sync', 'restart', 'power loss'],
     wrapChunkServer: (server) => ({
       ...server,

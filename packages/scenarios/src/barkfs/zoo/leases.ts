@@ -3,6 +3,7 @@ import { NO_SERVER } from '@barksim/barkfs-nodes/barkfs';
 import {
   CORE_CONVERGES,
   DURABILITY,
+  REDUNDANCY,
   NO_STALE_PARTICIPATION,
   UNIQUE_PRIMARY,
   USABLE_AGAIN,
@@ -51,7 +52,7 @@ export const leaseBugs: readonly PlantedBarkfsBug[] = [
     id: 'P4',
     summary: 'a chunk with a single replica gets a lease, so that acknowledged writes have no copy',
     source: 'HDFS: dfs.namenode.replication.min = 1',
-    expectedProperties: [DURABILITY],
+    expectedProperties: [DURABILITY, REDUNDANCY],
     needs: ['crash or partition'],
     masterRules: { hasEnoughReplicas: (count) => count > 0 },
   }),

@@ -1,6 +1,7 @@
 /** Known bugs in how the master changes and persists its metadata. */
 import {
   DURABILITY,
+  REDUNDANCY,
   ERRORS_HAVE_CAUSE,
   GARBAGE_DELETED,
   LIVE_CHUNKS_KEPT,
@@ -53,6 +54,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
       MASTERS_AGREE,
       LIVE_CHUNKS_KEPT,
       DURABILITY,
+      REDUNDANCY,
       REPLICAS_EQUAL,
       USABLE_AGAIN,
       ERRORS_HAVE_CAUSE,

@@ -3,6 +3,7 @@ import { NO_SESSION, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
 import {
   APPEND,
   DURABILITY,
+  REDUNDANCY,
   LIVE_CHUNKS_KEPT,
   REPLICA_ORDER,
   REPLICAS_EQUAL,
@@ -50,7 +51,7 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
     id: 'B39',
     summary: 'a chunk is cloned while its primary writes, and the clone misses the writes',
     source: '3FS #403',
-    expectedProperties: [REPLICAS_EQUAL, DURABILITY, APPEND, REPLICATION_RESTORED],
+    expectedProperties: [REPLICAS_EQUAL, DURABILITY, REDUNDANCY, APPEND, REPLICATION_RESTORED],
     needs: ['crash or partition'],
     masterRules: {
       // Clones a version under which the primary may still write (against docs/reference/barkfs.md, Re-replication).

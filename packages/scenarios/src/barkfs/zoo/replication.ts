@@ -6,6 +6,7 @@ import {
   CORE_CONVERGES,
   DRAINED,
   DURABILITY,
+  REDUNDANCY,
   NO_STALE_PARTICIPATION,
   PLACEMENT,
   OLD_MESSAGES_IGNORED,
@@ -45,7 +46,14 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     id: 'D4',
     summary: 'a clone counts as a replica as soon as it is ordered',
     source: 'a textbook mutation of GFS §4.3',
-    expectedProperties: [REPLICATION_RESTORED, DURABILITY, NO_STALE_PARTICIPATION, SERVERS_REGISTERED, USABLE_AGAIN],
+    expectedProperties: [
+      REPLICATION_RESTORED,
+      DURABILITY,
+      REDUNDANCY,
+      NO_STALE_PARTICIPATION,
+      SERVERS_REGISTERED,
+      USABLE_AGAIN,
+    ],
     needs: ['crash or loss'],
     wrapMaster: (master) =>
       assumeSuccess(master, (order, { newestSentAt }) =>

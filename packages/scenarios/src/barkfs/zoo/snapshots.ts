@@ -2,6 +2,7 @@
 import type { MetadataCheckpoint, OperationResult } from '@barksim/barkfs-nodes/barkfs';
 import {
   DURABILITY,
+  REDUNDANCY,
   INTEGRITY,
   LIVE_CHUNKS_KEPT,
   MASTERS_AGREE,
@@ -81,7 +82,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
     id: 'W2',
     summary: 'a truncated file keeps the old bytes of its last chunk',
     source: 'a textbook mutation of truncation',
-    expectedProperties: [INTEGRITY, READ_CONTENTS, REPLICAS_EQUAL, DURABILITY],
+    expectedProperties: [INTEGRITY, READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, REDUNDANCY],
     needs: [],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,

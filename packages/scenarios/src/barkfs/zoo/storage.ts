@@ -6,6 +6,7 @@ import {
   APPEND,
   COMES_TO_REST,
   DURABILITY,
+  REDUNDANCY,
   INTACT_BLOCKS_READ,
   INTEGRITY,
   LOST_READS_FAIL,
@@ -25,7 +26,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'S1',
     summary: 'a secondary acknowledges a mutation before it is durable',
     source: 'HDFS-5042',
-    expectedProperties: [DURABILITY, APPEND, REPLICAS_EQUAL],
+    expectedProperties: [DURABILITY, REDUNDANCY, APPEND, REPLICAS_EQUAL],
     needs: ['disk'],
     wrapChunkServer: withHost((host) => ({
       sendWhenDurable: (to, message) =>
@@ -36,7 +37,15 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'S2',
     summary: 'a chunk server changes its files before the log record is durable',
     source: 'the write-ahead rule (Mohan et al., ARIES, 1992)',
-    expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, APPEND, REPLICAS_EQUAL, INTEGRITY, READ_CONTENTS],
+    expectedProperties: [
+      REPLICAS_STAY_INTACT,
+      DURABILITY,
+      REDUNDANCY,
+      APPEND,
+      REPLICAS_EQUAL,
+      INTEGRITY,
+      READ_CONTENTS,
+    ],
     needs: ['crash', 'disk'],
     wrapChunkServer: withHost((host) => ({
       whenDurable: (timer) => {
@@ -50,7 +59,15 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'S3',
     summary: 'a restarted chunk server does not bring its files up to date with the log',
     source: 'a textbook mutation of recovery',
-    expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, APPEND, REPLICAS_EQUAL, READ_CONTENTS, COMES_TO_REST],
+    expectedProperties: [
+      REPLICAS_STAY_INTACT,
+      DURABILITY,
+      REDUNDANCY,
+      APPEND,
+      REPLICAS_EQUAL,
+      READ_CONTENTS,
+      COMES_TO_REST,
+    ],
     needs: ['crash'],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,
@@ -78,7 +95,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'S5',
     summary: 'a primary confirms a write before the last replica has it',
     source: 'GFS §3.1',
-    expectedProperties: [DURABILITY, APPEND, REPLICAS_EQUAL],
+    expectedProperties: [DURABILITY, REDUNDANCY, APPEND, REPLICAS_EQUAL],
     needs: [],
     chunkServerRules: { isComplete: (mutation) => mutation.waitingFor.length <= 1 },
   }),
@@ -86,7 +103,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'S6',
     summary: 'a secondary applies mutations in the order in which they arrive',
     source: 'GFS §3.1',
-    expectedProperties: [REPLICA_ORDER, DURABILITY, REPLICAS_EQUAL, APPEND, REPLICATION_RESTORED],
+    expectedProperties: [REPLICA_ORDER, DURABILITY, REDUNDANCY, REPLICAS_EQUAL, APPEND, REPLICATION_RESTORED],
     needs: ['delay or duplication'],
     chunkServerRules: {
       acceptsMutation: (replica, mutation) => mutation.version === replica.version && !isCorrupt(replica),
@@ -96,7 +113,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'B41',
     summary: 'an overwrite hides old corruption under a new checksum',
     source: 'GFS §5.2',
-    expectedProperties: [INTEGRITY, REPLICAS_EQUAL, DURABILITY, READ_CONTENTS],
+    expectedProperties: [INTEGRITY, REPLICAS_EQUAL, DURABILITY, REDUNDANCY, READ_CONTENTS],
     needs: ['bit-rot'],
     chunkServerRules: { mustVerifyBeforeWrite: () => false },
   }),
@@ -104,7 +121,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'B29',
     summary: 'a chunk server creates a missing replica again when a client asks for it, empty',
     source: 'HDDS-1843',
-    expectedProperties: [REPLICAS_EQUAL, DURABILITY, READ_CONTENTS, APPEND],
+    expectedProperties: [REPLICAS_EQUAL, DURABILITY, REDUNDANCY, READ_CONTENTS, APPEND],
     needs: ['disk'],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,
@@ -128,7 +145,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     id: 'B07',
     summary: 'a chunk server shortens its log before it writes the checkpoint',
     source: 'a variant of HDFS-6820',
-    expectedProperties: [DURABILITY, REPLICAS_EQUAL, REPLICAS_STAY_INTACT, APPEND, NO_STALE_PARTICIPATION],
+    expectedProperties: [DURABILITY, REDUNDANCY, REPLICAS_EQUAL, REPLICAS_STAY_INTACT, APPEND, NO_STALE_PARTICIPATION],
     needs: ['crash'],
     wrapChunkServer: withHost((host) => ({
       whenDurable(timer) {

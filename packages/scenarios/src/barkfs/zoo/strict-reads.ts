@@ -1,5 +1,12 @@
 /** Known bugs that make strict reads stale, or let them return data that disappears again. */
-import { APPEND, DURABILITY, READ_CONTENTS, REPLICAS_EQUAL, WRITE_WHOLE } from '../properties/property-names.ts';
+import {
+  APPEND,
+  DURABILITY,
+  REDUNDANCY,
+  READ_CONTENTS,
+  REPLICAS_EQUAL,
+  WRITE_WHOLE,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const strictReadBugs: readonly PlantedBarkfsBug[] = [
@@ -23,7 +30,7 @@ export const strictReadBugs: readonly PlantedBarkfsBug[] = [
     id: 'W5',
     summary: 'a primary serves a strict read with data that its secondaries do not have',
     source: 'a textbook mutation of chain replication: a dirty read',
-    expectedProperties: [READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, APPEND],
+    expectedProperties: [READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, REDUNDANCY, APPEND],
     needs: ['loss or crash'],
     wrapChunkServer: (chunkServer) => ({
       ...chunkServer,

@@ -5,8 +5,8 @@
  * candidate.
  */
 import type { RaftTimer } from '@barksim/barkfs-nodes/raft';
-import type { NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/protocols';
+import type { Micros, NodeId } from '@barksim/authoring';
+import { targetsOf, type WorldView } from '@barksim/authoring/protocols';
 import type { MembershipChecks } from './membership-checks.ts';
 import { STANDS_AFTER_SILENCE, STANDS_IN_TIME } from './property-names.ts';
 import type { RaftEvent } from './raft-event.ts';
@@ -53,8 +53,8 @@ export function checkElectionAfterTimeout(
 /**
  * Runs when a node replies to a candidate without granting its vote.
  *
- * A node that was paused or slow handles its timeout late, so it has another quarter of the timeout. Without
- * CheckQuorum and PreVote, a node does not record when it hears from its leader, and nothing is checked.
+ * A node that was paused or slow handles its timeout late, so it gets another quarter of the timeout in which it runs.
+ * Without CheckQuorum and PreVote, a node does not record when it hears from its leader, and nothing is checked.
  */
 export function checkElectionNotOverdue(
   { node, state, before, view, report }: RaftEvent,
@@ -66,7 +66,7 @@ export function checkElectionNotOverdue(
   const tolerance = Math.floor(electionTimeoutMaxMicros / 4);
   if (silence <= electionTimeoutMaxMicros + tolerance) {
     before.overdueSinceMicros = 0;
-  } else if (before.overdueSinceMicros === 0) {
+  } else if (before.overdueSinceMicros === 0 || wasPausedSince(view, node, before.overdueSinceMicros)) {
     before.overdueSinceMicros = view.nowMicros;
   } else if (view.nowMicros - before.overdueSinceMicros > tolerance) {
     report.violation(
@@ -76,4 +76,10 @@ export function checkElectionNotOverdue(
       [node],
     );
   }
+}
+
+function wasPausedSince({ startedFaults }: WorldView, node: NodeId, sinceMicros: Micros): boolean {
+  return startedFaults.some(
+    (fault) => fault.kind === 'pause' && fault.at >= sinceMicros && targetsOf(fault).includes(node),
+  );
 }

@@ -29,7 +29,7 @@ import { indexOfRead, removeWritesBefore } from './write-history.ts';
 const OPERATIONS_PER_CUT = 256;
 
 /** If a search takes more steps, the verdict is `unknown`. */
-const MAX_SEARCH_STEPS = 1_000_000;
+export const MAX_SEARCH_STEPS = 1_000_000;
 
 interface OperationMemory {
   invokedCount: number;
@@ -204,8 +204,7 @@ export class OperationChecks {
     const { history } = this.#view;
     memory.effectsAtCut = store.effects.map(copyEffect);
     memory.valuesAtCut = store.values.slice();
-    for (const record of history.ended)
-      if (record.outcome === 'unknown') memory.pending.push(this.#operationOf(record));
+    for (const record of history.ended) if (record.outcome === 'unknown') memory.pending.push(operationOf(record));
     memory.pending = memory.pending.filter((operation) => !this.#isBeforeCut(operation));
     memory.checkedCount = 0;
     history.forgetEnded();
@@ -221,7 +220,7 @@ export class OperationChecks {
     operations.push(...memory.pending);
     for (const record of this.#view.history.operations) {
       if (record.outcome === 'failed') continue;
-      const operation = this.#operationOf(record);
+      const operation = operationOf(record);
       if (!this.#isBeforeCut(operation)) operations.push(operation);
     }
     const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
@@ -247,14 +246,14 @@ export class OperationChecks {
     if (effect === undefined || operation.session > effect.session) return false;
     return operation.session < effect.session || operation.sequence <= effect.sequence;
   }
+}
 
-  #operationOf(record: OperationRecord): NumberedOperation {
-    const { id, client, operation, invokedOrder, outcome, result, returnedOrder } = record;
-    const command: KeyValueCommand = operation;
-    // V8 is slow at adding fields to a spread object.
-    const end = outcome === 'ok' ? returnedOrder : Infinity;
-    return Object.assign({ id, client, result, invokedOrder, returnedOrder: end }, command);
-  }
+export function operationOf(record: OperationRecord): NumberedOperation {
+  const { id, client, operation, invokedOrder, outcome, result, returnedOrder } = record;
+  const command: KeyValueCommand = operation;
+  // V8 is slow at adding fields to a spread object.
+  const end = outcome === 'ok' ? returnedOrder : Infinity;
+  return Object.assign({ id, client, result, invokedOrder, returnedOrder: end }, command);
 }
 
 type NumberedOperation = Operation & {

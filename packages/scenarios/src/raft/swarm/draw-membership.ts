@@ -10,7 +10,7 @@ import type { Target } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';
 
-const FIRST_TASK_MICROS: Micros = 300 * MILLISECOND;
+export const FIRST_TASK_MICROS: Micros = 300 * MILLISECOND;
 const LAST_TASK_MICROS: Micros = FAULTS_END_MICROS - SECOND;
 
 export interface DrawnMembership {

@@ -20,7 +20,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
     id: 'R3',
     summary: 'a leader commits up to the most frequent match index',
     source: 'akka-raft #42',
-    expectedProperties: ['raft/committed-on-quorum', 'raft/leader-completeness', PROGRESS],
+    expectedProperties: ['raft/committed-on-quorum', 'raft/leader-completeness', PROGRESS, COMMITS_WHAT_QUORUM_HOLDS],
     needs: ['delay'],
     rules: {
       quorumMatchIndex(state) {

@@ -19,17 +19,21 @@ import { checkFault, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
 import type { StartedFault } from './impairment-limit.ts';
+import type { AnyTrigger } from './trigger.ts';
 
 type Roles = Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
 
 /** The faults of a plan, and the kinds that they may have. */
 export interface PlannedFaults {
   readonly faults: readonly AnyFault[];
+  readonly triggers?: readonly AnyTrigger[] | undefined;
   readonly kinds: FaultEffects;
 }
 
 export class FaultController {
-  /** The faults of the plan. When a fault starts, its roles are replaced with node ids. */
+  /**
+   * The faults of the plan, and then those of its triggers. When a fault starts, its roles are replaced with node ids.
+   */
   readonly faults: AnyFault[];
   /** Positions of the faults that have started, in order. */
   readonly fired: number[] = [];
@@ -43,9 +47,12 @@ export class FaultController {
   readonly #world: World;
   readonly #kinds: FaultEffects;
   readonly #roles: Roles;
+  readonly #plannedCount: number;
   /** See `derive`. */
   readonly #derived = new Map<FaultWindow, unknown>();
   readonly #budget: FaultBudget | undefined;
+  /** The ties of the ends of faults, by position. Only triggers need them, so checkpoints leave them out. */
+  readonly #endTies: number[] = [];
 
   constructor(world: World, { faults, kinds }: PlannedFaults, roles: Roles, budget?: FaultBudget) {
     this.#kinds = kinds;
@@ -54,6 +61,7 @@ export class FaultController {
     this.#roles = roles;
     this.#budget = budget;
     this.faults = [...faults];
+    this.#plannedCount = faults.length;
     const cast = { nodeCount: world.nodes.length, roles: Object.keys(roles) };
     for (const [position, fault] of faults.entries()) {
       checkFault(fault, position, kinds, cast);
@@ -80,18 +88,45 @@ export class FaultController {
     for (const [position, fault] of this.faults.entries()) this.#schedule(fault.at, FAULT, position, fault);
   }
 
-  /** Draws ties from a stream for the kind and time, so that removing one fault does not reorder the others. */
-  #schedule(at: Micros, kind: number, position: number, fault: AnyFault): void {
+  /**
+   * Draws ties from a stream for the kind and time, so that removing one fault does not reorder the others. Returns the
+   * tie.
+   */
+  #schedule(at: Micros, kind: number, position: number, fault: AnyFault, drawnTie?: number): number {
     const { queue, streams } = this.#world;
-    const tie = streams.stream(`schedule/${fault.kind}/${fault.at}`).next() >>> 12;
+    const tie = drawnTie ?? streams.stream(`schedule/${fault.kind}/${fault.at}`).next() >>> 12;
     queue.push(at, tie, kind, -1, position, 0, 0, undefined);
+    return tie;
+  }
+
+  /** Adds a fault that starts later, as if the plan had it. Returns its position. */
+  add(fault: AnyFault): number {
+    const position = this.faults.push(fault) - 1;
+    this.#schedule(fault.at, FAULT, position, fault);
+    return position;
+  }
+
+  /** Moves the end of an active fault to an earlier time, as if the plan had it there. */
+  endEarly(position: number, until: Micros): void {
+    const fault = this.faults[position]!;
+    if (!this.active.includes(position) || until >= (fault.until ?? Infinity)) return;
+    this.faults[position] = { ...fault, until };
+    this.#schedule(until, HEAL, position, fault, this.#endTies[position]);
+  }
+
+  /**
+   * Whether a queue entry that starts, steps or ends a fault is still an event. None is once the liveness phase has
+   * healed its core.
+   */
+  isAlive(kind: number, position: number): boolean {
+    return this.core === null && (kind !== HEAL || this.active.includes(position));
   }
 
   fire(position: number): void {
     const fault = this.#resolve(this.faults[position] as AnyFault);
     this.#world.tracer?.within('fault', {
       type: fault?.kind ?? 'nobody-plays-the-role',
-      data: fault ?? this.faults[position],
+      data: this.#traced(fault ?? this.faults[position]!, position),
     });
     if (fault === undefined) {
       this.#world.sometimes('fault/role-not-played');
@@ -117,7 +152,15 @@ export class FaultController {
       this.#reapply(effect, nodes);
     }
     effect.begin?.(fault, nodes, this.#world);
-    for (const instant of this.#healingInstants(fault)) this.#schedule(instant, HEAL, position, fault);
+    for (const instant of this.#healingInstants(fault))
+      this.#endTies[position] = this.#schedule(instant, HEAL, position, fault);
+  }
+
+  /** Leaves out the end of a fault that a trigger has added, because a later one may move it. */
+  #traced(fault: AnyFault, position: number): AnyFault {
+    if (position < this.#plannedCount) return fault;
+    const { until: _until, ...started } = fault;
+    return started;
   }
 
   /** Schedules a call of the fault's `step`. Skipped if the fault has ended by then. */

@@ -19,6 +19,11 @@ export interface FaultEffect<F = any> {
   /** The fault has no duration, and therefore no `until`. */
   readonly isMomentary?: boolean;
   /**
+   * Whether the fault plans with its end while it lasts. A trigger cannot start it, because a later one may move the
+   * end.
+   */
+  readonly needsItsEnd?: boolean;
+  /**
    * Whether the fault affects every running node as soon as it starts. Coverage then counts its effect at the start.
    * Other faults report an effect when they change a message, a sync or a read.
    */

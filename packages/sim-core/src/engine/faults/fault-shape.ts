@@ -12,6 +12,8 @@ export function shapeProblem(value: unknown, where: string, kinds: FaultEffects)
   const kind = typeof value === 'object' && value !== null && 'kind' in value ? value.kind : undefined;
   const definition = kinds.get(kind);
   if (definition === undefined) {
+    if (kind === undefined && Object.hasOwn(Object(value), 'when'))
+      return `${where} is a trigger; expected it in \`triggers\` of the result of \`faults.draw\``;
     const found = kind === undefined ? `${where} has no kind` : `${where}.kind is ${formatValue(kind)}`;
     return `${found}; expected one of ${[...kinds.keys()].join(', ')}`;
   }

@@ -1,6 +1,7 @@
 import type { Target } from '../../fault-data.ts';
+import { shuffled } from '../../random/shuffled.ts';
 import { definePartition, drawPartitionWindow, groupOf, type PartitionWindow } from '../families/partitions.ts';
-import { drawNode, shuffled } from '../fault-drawing.ts';
+import { drawNode } from '../fault-drawing.ts';
 
 export interface BridgePartitionFault extends PartitionWindow {
   readonly kind: 'bridge-partition';

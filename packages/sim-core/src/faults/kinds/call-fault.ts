@@ -5,6 +5,7 @@ import { drawServer } from '../fault-drawing.ts';
 
 export const callFault: FaultDefinition<CallFault> = {
   kind: 'call-fault',
+  needsItsEnd: true,
   family: 'processes',
   summary: 'a request, file operation or message fails or is late, its reply is lost, or the caller stops after it',
   source: 'Filibuster (Meiklejohn et al., SoCC 2021); lineage-driven fault injection (Alvaro et al., SIGMOD 2015)',

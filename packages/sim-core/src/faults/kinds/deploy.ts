@@ -27,6 +27,7 @@ const STEP_MICROS: Micros = 100 * MILLISECOND;
 
 export const deploy: FaultDefinition<DeployFault> = {
   kind: 'deploy',
+  needsItsEnd: true,
   family: 'processes',
   summary: 'one process after the other gets SIGTERM, then SIGKILL if it has not ended, and starts again',
   source: 'Kubernetes: rolling updates, and the termination of pods',

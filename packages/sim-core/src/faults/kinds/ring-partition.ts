@@ -1,6 +1,7 @@
 import type { Target } from '../../fault-data.ts';
+import { shuffled } from '../../random/shuffled.ts';
 import { definePartition, drawPartitionWindow, type PartitionWindow } from '../families/partitions.ts';
-import { drawEveryNode, shuffled } from '../fault-drawing.ts';
+import { drawEveryNode } from '../fault-drawing.ts';
 
 export interface RingPartitionFault extends PartitionWindow {
   readonly kind: 'ring-partition';

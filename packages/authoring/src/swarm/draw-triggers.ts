@@ -1,0 +1,252 @@
+/**
+ * Draws the triggers of a run: which moments start faults, how often, and which faults. As in a swarm, each run has its
+ * own subset. No entry here knows a protocol or a bug.
+ */
+import {
+  SENDS,
+  type DrawPurpose,
+  type FaultKind,
+  type Micros,
+  type NodeId,
+  type RandomStream,
+  type Target,
+  type Trigger,
+  type TriggeredFault,
+} from '@barksim/sim-core';
+import type { ActivityProfile } from './profile.ts';
+
+/**
+ * Decides whether a run gets triggers: a third of all runs, and most of those that check only harm. Some bugs need the
+ * faults that the others get instead.
+ *
+ * @example
+ * import { drawsTriggers, type FaultOptions } from 'barksim/protocols';
+ *
+ * const draw: FaultOptions['draw'] = (streams, settings, purpose) => {
+ *   const trigger = { when: 'sends:vote', nodes: [0, 1, 2], fault: { kind: 'restart', nodes: ['it'] } } as const;
+ *   return { settings, faults: [], triggers: drawsTriggers(streams.stream('triggers'), purpose) ? [trigger] : [] };
+ * };
+ */
+export function drawsTriggers(random: RandomStream, { onlyHarm }: DrawPurpose): boolean {
+  return random.chance(onlyHarm ? 850_000 : 333_000);
+}
+
+/** A moment at which a fault may show a bug. */
+export interface TriggerMoment {
+  /** As in `Trigger.when`. */
+  readonly when: string;
+  /**
+   * The part of the node. One that `decides` is mostly cut off before the others learn of it. One that `promises`
+   * mostly crashes, or its reply is late. One that `asks` mostly gets its replies late, or never. Default: each run
+   * guesses.
+   */
+  readonly does?: 'decides' | 'promises' | 'asks';
+  /** How often runs aim at it, compared with the other moments. Default: 1. */
+  readonly weight?: number;
+  /** Whether it may occur all the time. It then counts only now and then, or after a break. Default: false. */
+  readonly isFrequent?: boolean;
+}
+
+/** The options of `drawTriggers`. */
+export interface TriggerOptions {
+  /** The nodes that are watched, and that get the faults. */
+  readonly nodes: readonly NodeId[];
+  readonly moments: readonly TriggerMoment[];
+  /** Moments that show that the cluster works. One of them starts a fault if there has been none for a while. */
+  readonly progress: readonly string[];
+  /** The time after which the protocol gives up on a node, such as its election timeout. Faults last about as long. */
+  readonly timeoutMicros: Micros;
+  /** Whether the system survives faults of a kind. Default: it survives partitions, pauses, crashes and slow parts. */
+  readonly allows?: (kind: FaultKind) => boolean;
+}
+
+interface Drawing extends TriggerOptions {
+  readonly random: RandomStream;
+}
+
+type Response = Pick<Trigger, 'fault' | 'lastsMicros'>;
+
+interface Action {
+  readonly kind: FaultKind;
+  readonly weight: number;
+  /** The moments that it suits best. */
+  readonly suits?: readonly TriggerMoment['does'][];
+  /** The least number of nodes. Default: 1. */
+  readonly needs?: number;
+  /** Returns the other fields of the fault. */
+  readonly draw: (drawing: Drawing) => object;
+  /** Default: long enough for the other nodes to give up. */
+  readonly drawLength?: (drawing: Drawing) => Micros;
+}
+
+const IT: readonly Target[] = ['it'];
+const OTHERS: readonly Target[] = ['others'];
+const OUTGOING = { from: IT, to: OTHERS };
+const INCOMING = { from: OTHERS, to: IT };
+
+const ACTIONS: readonly Action[] = [
+  // Clients still reach the node.
+  { kind: 'partition', weight: 6, suits: ['decides'], needs: 2, draw: () => splitWith(0) },
+  {
+    kind: 'partition',
+    weight: 3,
+    suits: ['decides'],
+    needs: 4,
+    draw: ({ random, nodes }) => splitWith(random.int(1, (nodes.length >> 1) - 1)),
+  },
+  { kind: 'partition', weight: 2, needs: 3, draw: ({ nodes }) => splitWith(nodes.length >> 1) },
+  // Only the messages of this step are lost.
+  {
+    kind: 'partition',
+    weight: 2,
+    suits: ['decides'],
+    needs: 2,
+    draw: () => splitWith(0),
+    drawLength: (drawing) => drawShare(drawing, 0.02, 0.5),
+  },
+  { kind: 'partition', weight: 2, suits: ['asks'], needs: 3, draw: () => ({ groups: [['peer'], [...IT, ...OTHERS]] }) },
+  { kind: 'partition', weight: 1, draw: () => ({ groups: [IT, OTHERS], othersJoin: 1 }) },
+  { kind: 'isolation', weight: 1, draw: () => ({ nodes: IT }) },
+  { kind: 'one-way-partition', weight: 1, needs: 2, draw: ({ random }) => random.pick([OUTGOING, INCOMING]) },
+  { kind: 'slow-link', weight: 2, suits: ['promises'], needs: 2, draw: (drawing) => drawDelay(drawing, OUTGOING) },
+  { kind: 'slow-link', weight: 2, suits: ['asks'], needs: 2, draw: (drawing) => drawDelay(drawing, INCOMING) },
+  { kind: 'loss', weight: 1, needs: 2, draw: ({ random }) => ({ ...OUTGOING, ppm: random.pick([200_000, 500_000]) }) },
+  { kind: 'pause', weight: 2, draw: () => ({ nodes: IT }) },
+  { kind: 'crash', weight: 2, draw: () => ({ nodes: IT }) },
+  { kind: 'crash', weight: 4, suits: ['promises'], draw: () => ({ nodes: IT }), drawLength: drawShortLength },
+  {
+    kind: 'crash',
+    weight: 2,
+    needs: 2,
+    draw: ({ random }) => ({ nodes: random.pick([OTHERS, [...IT, ...OTHERS]]) }),
+    drawLength: () => 1,
+  },
+  { kind: 'kill', weight: 1, draw: () => ({ nodes: IT }), drawLength: drawShortLength },
+  {
+    kind: 'stalled-disk',
+    weight: 2,
+    draw: ({ random }) => ({ nodes: random.pick([IT, IT, ['peer'], OTHERS]) }),
+    drawLength: (drawing) => drawShare(drawing, 0.25, 2),
+  },
+];
+
+/**
+ * Draws the triggers of a run. Returns none if `allows` leaves no fault, or if no moment shows progress.
+ *
+ * @example
+ * import { MILLISECOND } from 'barksim';
+ * import { drawTriggers, type RandomStreams } from 'barksim/protocols';
+ *
+ * const draw = (streams: RandomStreams) =>
+ *   drawTriggers(streams.stream('triggers'), {
+ *     nodes: [0, 1, 2],
+ *     moments: [{ when: 'sends:start-view', does: 'decides' }, { when: 'shrinks:log' }],
+ *     progress: ['grows:commit'],
+ *     timeoutMicros: 100 * MILLISECOND,
+ *   });
+ */
+export function drawTriggers(random: RandomStream, options: TriggerOptions): Trigger[] {
+  const { nodes, moments, progress, timeoutMicros, allows = () => true } = options;
+  const actions = ACTIONS.filter(({ kind, needs = 1 }) => allows(kind) && nodes.length >= needs).flatMap((action) =>
+    Array.from({ length: action.weight }, () => action),
+  );
+  if (actions.length === 0 || progress.length === 0) return [];
+  const drawing = { ...options, random };
+  // If each new fault ends the earlier ones, most nodes stay healthy, and the cluster keeps working.
+  const endsOthersPpm = random.pick([500_000, 1_000_000, 1_000_000]);
+
+  /** Returns one or two triggers, so that the moment may have different faults. `ppm` is their sum. */
+  function drawFor({ when, does }: TriggerMoment, ppm: number, more: Partial<Trigger> = {}): Trigger[] {
+    const guess = does ?? random.pick(['decides', 'decides', 'promises', 'asks'] as const);
+    const suited = actions.filter(({ suits }) => suits?.includes(guess));
+    const choice = suited.length > 0 && random.chance(700_000) ? suited : actions;
+    // The second trigger only gets the moments that the first one has passed up.
+    const shares = random.chance(600_000) ? [ppm] : [ppm / 2, Math.round((1e6 * ppm) / (2e6 - ppm))];
+    return shares.map((share) => ({
+      when,
+      nodes,
+      ...drawResponse(drawing, random.pick(choice)),
+      ppm: share,
+      isOptional: true,
+      ...(random.chance(150_000) && { delayMicros: drawLogarithmic(random, Math.floor(timeoutMicros / 8)) }),
+      ...(random.chance(endsOthersPpm) && { endsOthers: true }),
+      ...more,
+    }));
+  }
+
+  function drawForMoment(moment: TriggerMoment): Trigger[] {
+    const ppm = random.pick([300_000, 600_000, 1_000_000, 1_000_000]);
+    if (moment.isFrequent !== true) return drawFor(moment, ppm);
+    if (random.chance(100_000)) return drawFor(moment, random.pick([10_000, 50_000]));
+    return drawFor(moment, ppm, { rareMicros: drawShare(drawing, 0.5, 1.5) });
+  }
+
+  // Many bugs need the same fault at the same moment several times in a row. Further moments would disturb that.
+  const candidates = moments.flatMap((moment) => Array.from({ length: moment.weight ?? 1 }, () => moment));
+  const count = Math.ceil(moments.length * random.pick([0.1, 0.2, 0.3, 0.3, 0.4, 0.6]));
+  const chosen = new Set(Array.from({ length: count }, () => random.pick(candidates)));
+  const calmMicros = drawShare(drawing, 0.5, 2.5);
+  return [
+    ...[...chosen].flatMap(drawForMoment),
+    ...[0, 1].flatMap(() => drawFor({ when: random.pick(progress), does: 'decides' }, 500_000, { calmMicros })),
+  ];
+}
+
+function drawResponse(drawing: Drawing, { kind, draw, drawLength }: Action): Response {
+  const fault = { kind, ...draw(drawing) } as TriggeredFault;
+  return { fault, lastsMicros: drawLength?.(drawing) ?? drawShare(drawing, 1, 4) };
+}
+
+/** Returns the groups of a partition in which the node keeps some peers. */
+function splitWith(peerCount: number): object {
+  return { groups: [[...IT, ...Array.from({ length: peerCount }, () => 'peer')], OTHERS] };
+}
+
+/** Replies arrive after the node that has asked has given up, and has asked again. */
+function drawDelay(drawing: Drawing, links: object): object {
+  return { ...links, extraMicros: drawShare(drawing, 0.5, 2) };
+}
+
+/** Returns a time of `least` to `most` timeouts. */
+function drawShare({ random, timeoutMicros }: Drawing, least: number, most: number): Micros {
+  return random.int(Math.ceil(least * timeoutMicros), Math.ceil(most * timeoutMicros));
+}
+
+/** The node is back before the others notice, often at once. */
+function drawShortLength({ random, timeoutMicros }: Drawing): Micros {
+  return random.chance(500_000) ? 1 : drawLogarithmic(random, timeoutMicros);
+}
+
+/** Returns a time that is as likely to be in any of the seven halvings of `mostMicros`. */
+function drawLogarithmic(random: RandomStream, mostMicros: Micros): Micros {
+  const most = Math.max(2, Math.floor(mostMicros / 2 ** random.int(0, 6)));
+  return random.int(Math.floor(most / 2), most);
+}
+
+/** Returns the moments of servers that name none: each type of message, and each field of the state. */
+export function findMoments(
+  cluster: { groupOf(node: NodeId): string; messageTypesOf(nodes: readonly NodeId[]): string[] },
+  servers: readonly NodeId[],
+  { calls, stateMoments }: ActivityProfile,
+): Pick<TriggerOptions, 'moments' | 'progress'> {
+  const groups = new Set(servers.map((id) => cluster.groupOf(id)));
+  const usual = calls.filter(({ group }) => groups.has(group)).map(({ kind }) => kind);
+  const unusual = cluster.messageTypesOf(servers).filter((type) => !calls.some(({ kind }) => kind === type));
+  const sends = (weight: number) => (type: string) => ({ when: SENDS + type, isFrequent: true, weight });
+  const ofStates = new Set([...groups].flatMap((group) => stateMoments[group] ?? []));
+  return {
+    moments: [
+      ...[...new Set(usual)].map(sends(1)),
+      // A message that a run without faults lacks belongs to a recovery, where most bugs are.
+      ...unusual.map(sends(4)),
+      ...Array.from(ofStates, (when) => ({ when, isFrequent: true })),
+    ],
+    progress: [...new Set(usual)].map((type) => SENDS + type),
+  };
+}
+
+/** Takes the longest timeout that leaves time for several faults. */
+export function guessTimeout(timeouts: readonly Micros[], endMicros: Micros): Micros {
+  const short = timeouts.filter((timeout) => timeout <= endMicros / 6);
+  return Math.max(...short, Math.floor(endMicros / 40), 1);
+}

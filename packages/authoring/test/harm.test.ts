@@ -1,0 +1,118 @@
+/** Rules and harm, and clients that hide no loss. */
+import { learnAndDraw, runSeed, type Scenario } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import {
+  always,
+  defineScenario,
+  linearizable,
+  observer,
+  program,
+  storeClients,
+  type Check,
+  type Node,
+} from '../src/index.ts';
+import type { Message } from './support.ts';
+
+const client = storeClients<Message>({
+  request: (request, node) => [node.find('store'), request],
+  answers: { answer: (message) => message },
+});
+
+/** Forgets its third write, and nothing else. */
+const store = program({
+  start: (_node: Node<Message>) => ({ values: new Map<string, string>(), writes: 0 }),
+  on: {
+    get(state, { id, key }, from, node) {
+      node.send(from, { type: 'answer', id, result: state.values.get(key) ?? null });
+    },
+    put(state, { id, key, value }, from, node) {
+      state.writes += 1;
+      if (state.writes !== 3) state.values.set(key, value);
+      node.send(from, { type: 'answer', id, result: null });
+    },
+  },
+});
+
+function scenarioWith(...checks: Check[]): Scenario {
+  return defineScenario({ name: 'forgetful', nodes: { store, client }, faults: [], duration: '3s', checks });
+}
+
+const fewWrites = always('few writes', ({ store }) => store.state.writes < 2);
+const ONLY_WRITES = { readPpm: 0, burstLength: 1 };
+
+function violationOf(scenario: Scenario, onlyAppends: boolean, onlyHarm = false) {
+  const plan = { settings: null, faults: [], clientMix: { ...ONLY_WRITES, onlyAppends } };
+  return runSeed(scenario, '0', { plan, onlyHarm }).violations[0];
+}
+
+describe('ready-made clients', () => {
+  it('show a lost write by new keys and their last reads, which later writes would hide', () => {
+    expect(violationOf(scenarioWith(linearizable()), false)).toBeUndefined();
+    expect(violationOf(scenarioWith(linearizable()), true)).toMatchObject({ property: 'linearizable' });
+  });
+
+  it('get their mix of operations from the seed', () => {
+    const scenario = scenarioWith(linearizable());
+    const mixes = Array.from({ length: 60 }, (_, seed) => learnAndDraw(scenario, `${seed}`).clientMix);
+    expect(mixes).toContain(undefined);
+    for (const field of ['readPpm', 'burstLength', 'onlyAppends'] as const)
+      expect(new Set(mixes.flatMap((mix) => mix?.[field] ?? [])).size).toBeGreaterThan(1);
+  });
+});
+
+describe('a run that checks only harm', () => {
+  it('goes on after a broken rule, and marks the harm', () => {
+    const scenario = scenarioWith(fewWrites, linearizable());
+    expect(violationOf(scenario, true)).toMatchObject({ property: 'few writes' });
+    expect(violationOf(scenario, true)).not.toHaveProperty('harm');
+    expect(violationOf(scenario, true, true)).toMatchObject({ property: 'linearizable', harm: 'impossible-result' });
+  });
+
+  it('has the conditions and the properties of observers that are marked', () => {
+    const marked = always({ name: 'kept', harm: 'loss' }, ({ store }) => store.state.writes < 3);
+    expect(violationOf(scenarioWith(fewWrites, marked), true, true)).toMatchObject({ property: 'kept', harm: 'loss' });
+    const watcher = observer(
+      (view, report) => ({
+        afterEvent: () => report.violation(view.eventCount < 9 ? 'early' : 'late', '', '', []),
+        save() {},
+        load() {},
+      }),
+      { late: 'two-leaders' },
+    );
+    expect(violationOf(scenarioWith(watcher), true, true)).toMatchObject({ property: 'late', eventIndex: 9 });
+  });
+
+  it('is inconclusive if an observer cannot go on after a broken rule', () => {
+    const brittle = observer(
+      (view, report) => ({
+        afterEvent() {
+          if (view.eventCount > 1) throw new Error('confused');
+          report.violation('early', '', '', []);
+        },
+        save() {},
+        load() {},
+      }),
+      { late: 'loss' },
+    );
+    expect(runSeed(scenarioWith(brittle), '0', { onlyHarm: true })).toMatchObject({
+      verdict: 'inconclusive',
+      inconclusive: ['early: a check could not go on after this broken rule: Error: confused'],
+      coverage: { 'ignored/early': 1 },
+    });
+  });
+
+  it('does not count rules as tested', () => {
+    const { tested } = runSeed(scenarioWith(fewWrites, linearizable()), '0', { onlyHarm: true });
+    expect(Object.keys(tested.checks)).toEqual(['linearizable']);
+  });
+
+  it('is refused if no check is marked', () => {
+    expect(() => violationOf(scenarioWith(fewWrites), true, true)).toThrow('no check is marked as harm');
+  });
+
+  it('refuses an unknown kind of harm', () => {
+    expect(() => scenarioWith(always({ name: 'kept', harm: 'lost' as never }, () => true))).toThrow(
+      /harm 'lost' of 'kept'/,
+    );
+  });
+});

@@ -1,0 +1,127 @@
+/** Faults that fire on what happens. */
+import { MILLISECOND, runSeed, SECOND, Timeline, type Fault, type Scenario, type Trigger } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import type { FaultOptions } from '../src/faults.ts';
+import { defineScenario, program, type Node } from '../src/index.ts';
+import { storeScenario } from './support.ts';
+
+/** Counts from 1 to 5 again and again, one step in 100 ms. Only at 1 does it send a message. */
+const counter = program({
+  start(node: Node<{ type: 'one' }>) {
+    node.after('100ms', 'tick');
+    return { items: [] as number[], deep: { phase: 'low' } };
+  },
+  on: { one() {} },
+  timers: {
+    tick(state, node) {
+      node.after('100ms', 'tick');
+      state.items = state.items.length === 5 ? [0] : [...state.items, 0];
+      state.deep.phase = state.items.length > 3 ? 'high' : 'low';
+      if (state.items.length === 1) node.sendToPeers({ type: 'one' });
+    },
+  },
+});
+
+const SLOW_LINKS = { kind: 'slow-link', from: ['it'], extraMicros: 1 } as const;
+
+type Options = FaultOptions<'n', unknown, null>;
+
+function scenarioWith(triggers: readonly Partial<Trigger>[], options: Options = {}): Scenario {
+  const complete = triggers.map((trigger) => ({ when: 'sends:one', nodes: [0], fault: SLOW_LINKS, ...trigger }));
+  return defineScenario({
+    name: 'counters',
+    nodes: { n: [3, counter] },
+    duration: '2s',
+    faults: { ...options, draw: () => ({ settings: null, faults: [], triggers: complete }) },
+  });
+}
+
+function faultsOf(triggers: readonly Partial<Trigger>[], options?: Options): readonly Fault[] {
+  return runSeed(scenarioWith(triggers, options), '0').faultsFired;
+}
+
+/** Faults end after 1.2 s. */
+const millisOf = (trigger: Partial<Trigger>): number[] => faultsOf([trigger]).map(({ at }) => Math.floor(at / 1_000));
+
+describe('a trigger', () => {
+  it.each<[Partial<Trigger>, number[]]>([
+    [{ when: 'sends:one' }, [100, 600, 1_100]],
+    [{ when: 'shrinks:items' }, [600, 1_100]],
+    [{ when: 'changes:deep.phase' }, [400, 600, 900, 1_100]],
+    [{ when: 'grows:items', rareMicros: 150 * MILLISECOND }, [100, 700]],
+    [{ when: 'changes:deep.phase', rareMicros: SECOND }, [400, 600]],
+    [{ when: 'grows:items', calmMicros: 350 * MILLISECOND }, [400, 800]],
+    [{ fromMicros: 200 * MILLISECOND, delayMicros: 50 * MILLISECOND }, [650, 1_150]],
+    [{ when: 'changes:deep' }, []],
+    [{ ppm: 0 }, []],
+  ])('%j fires at %j ms', (trigger, millis) => {
+    expect(millisOf(trigger)).toEqual(millis);
+  });
+
+  it('strikes before a message of its event arrives', () => {
+    const fault = { kind: 'partition', groups: [['it'], ['others']] } as const;
+    const { coverage } = runSeed(scenarioWith([{ nodes: [0, 1, 2], fault, ppm: 1_000_000 }]), '0');
+    expect(coverage['network/cut']).toBeGreaterThanOrEqual(2);
+  });
+
+  it('gives each of its nodes one of the roles', () => {
+    const fault = { kind: 'partition', groups: [['it', 'peer'], ['others']] } as const;
+    const [first] = faultsOf([{ nodes: [0, 1, 2], fault }]) as readonly Extract<Fault, { kind: 'partition' }>[];
+    expect(first!.groups.map((group) => group.length)).toEqual([2, 1]);
+    expect(first!.groups.flat().toSorted()).toEqual([0, 1, 2]);
+  });
+
+  it('ends its faults after their time, at the next one, or with all faults', () => {
+    const endsOf = (trigger: Partial<Trigger>): number[] =>
+      faultsOf([trigger]).map((fault) => Math.floor((fault as { until: number }).until / 1_000));
+    expect(endsOf({ lastsMicros: 150 * MILLISECOND })).toEqual([250, 750, 1_200]);
+    expect(endsOf({ endsOthers: true })).toEqual([600, 1_100, 1_200]);
+    expect(endsOf({})).toEqual([1_200, 1_200, 1_200]);
+  });
+
+  it('counts as untested until it fires, unless it is optional', () => {
+    const checksOf = (trigger: Partial<Trigger>) => runSeed(scenarioWith([trigger]), '0').tested.checks;
+    expect(checksOf({ when: 'grows:itmes' })).toEqual({ 'trigger on grows:itmes': 0 });
+    expect(checksOf({})).toEqual({ 'trigger on sends:one': 3 });
+    expect(checksOf({ when: 'grows:itmes', isOptional: true })).toEqual({});
+  });
+
+  it('keeps to the limits of the scenario', () => {
+    const crash: Partial<Trigger> = { nodes: [0, 1, 2], fault: { kind: 'crash', nodes: ['it'] } };
+    expect(faultsOf([crash]).length).toBeGreaterThan(1);
+    expect(faultsOf([crash], { atMost: { impaired: 1 } })).toHaveLength(1);
+  });
+
+  it.each<[object, string]>([
+    [{ when: 'sends:two' }, "triggers[0].when is 'sends:two'; expected changes:FIELD, "],
+    [{ lasts: 5 }, 'triggers[0].lasts is not a known field'],
+    [{ fault: { kind: 'crash' } }, 'triggers[0].fault.nodes is missing'],
+    [{ fault: { ...SLOW_LINKS, until: 5 } }, 'triggers[0].fault has a time'],
+    [{ fault: { kind: 'crash', nodes: ['itself'] } }, "triggers[0].fault names 'itself'"],
+    [{ fault: { kind: 'call-fault' } }, 'triggers[0].fault must know its end in advance'],
+    [{ nodes: [3] }, 'triggers[0].nodes has 3; expected 0 to 2'],
+  ])('%j is refused', (trigger, message) => {
+    expect(() => faultsOf([trigger])).toThrow(message);
+  });
+});
+
+describe('drawn triggers', () => {
+  const reports = Array.from({ length: 18 }, (_, seed) => runSeed(storeScenario, `${seed}`));
+  const triggered = reports.filter(({ plan }) => plan.drawn !== undefined);
+
+  it('are in some runs of a protocol that names no moments, and have only its kinds of faults', () => {
+    expect(triggered.length).toBeGreaterThan(2);
+    expect(triggered.length).toBeLessThan(12);
+    const triggers = triggered.flatMap(({ plan }) => plan.drawn!.triggers);
+    expect(triggers.map(({ when }) => when)).toEqual(expect.arrayContaining(['sends:answer', 'grows:writes']));
+    for (const { fault } of triggers) expect(['crash', 'partition', 'loss', 'pause']).toContain(fault.kind);
+  });
+
+  it('leave a plan with times that gives the same run, also in a timeline', () => {
+    for (const { seed, plan, fingerprint } of triggered) {
+      expect(plan.triggers).toBeUndefined();
+      expect(runSeed(storeScenario, seed, { plan: JSON.parse(JSON.stringify(plan)) }).fingerprint).toBe(fingerprint);
+      expect(new Timeline(storeScenario, seed, { checkpointEvery: 500 }).fingerprint).toBe(fingerprint);
+    }
+  });
+});

@@ -1,0 +1,134 @@
+/**
+ * Shrinks a failure that triggers have led to. Its faults hit exact moments, and nearly every change moves those
+ * moments. These stages therefore change the triggers and the settings, and let each run find its own faults.
+ */
+import { nodeNamesOf, type Plan, type Trigger } from '@barksim/sim-core';
+import {
+  firstFailing,
+  sizeOf,
+  type Candidate,
+  type FailingRun,
+  type Stage,
+  type StageContext,
+  type StartStage,
+} from './failing-run.ts';
+import { renumberNodes } from './renumber-nodes.ts';
+
+/** Each change gets the seed of the smallest run, and then this many other ones. */
+const SEEDS_PER_CHANGE = 12;
+const SEEDS_WITH_SAME_TRIGGERS = 200;
+const FUTILE_PASSES = 2;
+
+/** Returns a simpler plan, or undefined. */
+type Change = (plan: Plan) => Plan | undefined;
+/** Returns the seeds that a change gets after that of the smallest run. */
+type OtherSeeds = () => readonly string[];
+
+/**
+ * Repeats the stages until they have found nothing smaller a few times. A pass may end with a larger run than it got.
+ */
+export function* shrinkTriggers(start: FailingRun): Generator<StartStage, FailingRun, FailingRun> {
+  let best = start;
+  for (let futile = 0; futile < FUTILE_PASSES && best.plan.drawn !== undefined;) {
+    let smallest = best;
+    for (const stage of [simplifyTriggers, simplifyTriggeredSettings, trySameTriggers]) smallest = yield stage;
+    futile = sizeOf(smallest) < 0.95 * sizeOf(best) ? 0 : futile + 1;
+    if (sizeOf(smallest) <= sizeOf(best)) best = smallest;
+    else yield () => firstFailing(best, []);
+  }
+  return best;
+}
+
+/** Removes the faults that have times, and triggers, with the same seed. For processes, whose runs take long. */
+export function removeTriggers(start: FailingRun): Stage {
+  return removeWith(start, () => []);
+}
+
+function* removeWith(start: FailingRun, otherSeeds: OtherSeeds): Stage {
+  let smallest = yield* tryChange(start, otherSeeds, (plan) => ({ ...plan, faults: [] }));
+  for (let size = countTriggers(smallest) >> 1; size >= 1; size >>= 1) {
+    for (let end = countTriggers(smallest); end > 0; end -= size) {
+      const change = withTriggers((all) => all.filter((_, position) => position < end - size || position >= end));
+      smallest = yield* tryChange(smallest, otherSeeds, change);
+    }
+  }
+  return smallest;
+}
+
+/** Removes faults and triggers. Then makes the other triggers certain and immediate. */
+function* simplifyTriggers(start: FailingRun, context: StageContext): Stage {
+  let smallest = yield* removeWith(start, newSeedsOf(context));
+  for (let position = 0; position < countTriggers(smallest); position += 1) {
+    for (const simplify of SIMPLER_TRIGGERS) {
+      const change = withTriggers((all) => all.map((each, at) => (at === position ? simplify(each) : each)));
+      smallest = yield* tryChange(smallest, newSeedsOf(context), change);
+    }
+  }
+  return smallest;
+}
+
+const SIMPLER_TRIGGERS: readonly ((trigger: Trigger) => Trigger)[] = [
+  ({ ppm: _ppm, ...trigger }) => trigger,
+  ({ delayMicros: _delay, ...trigger }) => trigger,
+  ({ calmMicros: _calm, ...trigger }) => trigger,
+  (trigger) => ({ ...trigger, endsOthers: true }),
+];
+
+/** Applies the simplifications that the scenario offers. */
+function* simplifyTriggeredSettings(start: FailingRun, context: StageContext): Stage {
+  const { scenario } = context;
+  let smallest = start;
+  for (const simplify of scenario.simplifications ?? []) {
+    const { atMicros } = smallest;
+    smallest = yield* tryChange(smallest, newSeedsOf(context), (plan) => {
+      const simpler = simplify(plan, atMicros);
+      return simpler && renumberNodes(simpler, nodeNamesOf(scenario, plan), nodeNamesOf(scenario, simpler));
+    });
+  }
+  return smallest;
+}
+
+/** Looks for a seed with which the same triggers lead to the violation with fewer events or faults. */
+function* trySameTriggers(start: FailingRun, { newSeed }: StageContext): Stage {
+  let smallest = start;
+  for (let turn = 0; turn < SEEDS_WITH_SAME_TRIGGERS; turn += 1) {
+    const plan = asDrawn(smallest.plan);
+    if (plan === undefined) break;
+    smallest = (yield { seed: newSeed(), plan, ...limitsOf(sizeOf(smallest) - 1) }) ?? smallest;
+  }
+  return smallest;
+}
+
+function newSeedsOf({ newSeed }: StageContext): OtherSeeds {
+  return () => Array.from({ length: SEEDS_PER_CHANGE }, newSeed);
+}
+
+function countTriggers({ plan }: FailingRun): number {
+  return plan.drawn?.triggers.length ?? 0;
+}
+
+function withTriggers(change: (triggers: readonly Trigger[]) => readonly Trigger[]): Change {
+  return (plan) => ({ ...plan, triggers: change(plan.triggers!) });
+}
+
+/** A simpler plan may give a somewhat larger run, because later steps find a smaller one with it. */
+function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): Stage {
+  const before = asDrawn(start.plan);
+  const plan = before && change(before);
+  if (plan === undefined || JSON.stringify(plan) === JSON.stringify(before)) return start;
+  const limits = limitsOf(Math.ceil(1.2 * sizeOf(start)));
+  for (const seed of [start.seed, ...otherSeeds()]) {
+    const failing = yield { seed, plan, ...limits };
+    if (failing !== undefined) return failing;
+  }
+  return start;
+}
+
+/** Returns the plan with its triggers instead of their faults. Returns undefined if it has had none. */
+function asDrawn({ drawn, ...plan }: Plan): Plan | undefined {
+  return drawn && { ...plan, ...drawn };
+}
+
+function limitsOf(maxSize: number): Pick<Candidate, 'maxEvents' | 'maxSize'> {
+  return { maxEvents: maxSize, maxSize };
+}

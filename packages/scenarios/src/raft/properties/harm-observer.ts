@@ -1,0 +1,90 @@
+/**
+ * Replaces the `ExtensionObserver` in runs that check only harm. That one compares with the committed log, which means
+ * nothing once a rule is broken. This one assumes nothing about the nodes.
+ */
+import {
+  checkPrefixes,
+  contradictionOf,
+  keyValue,
+  type Harms,
+  type Observer,
+  type OperationRecord,
+  type Reporter,
+  type WorldView,
+} from '@barksim/authoring/protocols';
+import type { NodeId } from '@barksim/authoring';
+import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
+import { MAX_SEARCH_STEPS, operationOf } from './operation-checks.ts';
+import { LINEARIZABLE, READ_FRESHNESS, STORES_AGREE } from './property-names.ts';
+import { digestOfStore } from './reference-store.ts';
+
+/** The harms beyond those of the Raft kit. */
+export const RAFT_HARMS: Harms = {
+  [STORES_AGREE]: 'disagreement',
+  [LINEARIZABLE]: 'impossible-result',
+  [READ_FRESHNESS]: 'impossible-result',
+};
+
+/** The store of the first node that has applied the entries up to some index. */
+interface AppliedStore {
+  readonly node: NodeId;
+  readonly eventIndex: number;
+  readonly digest: number;
+}
+
+export function observeHarm(view: WorldView, report: Reporter, clusterSize: number): Observer {
+  let stores = new Map<number, AppliedStore>();
+
+  function compareStore(node: NodeId): void {
+    const { lastApplied, machine }: RaftState<KeyValueState> = view.stateOf(node);
+    const digest = digestOfStore(machine, []);
+    const first = stores.get(lastApplied);
+    if (first === undefined) stores.set(lastApplied, { node, eventIndex: view.eventCount, digest });
+    if (first === undefined || first.digest === digest) return;
+    report.violation(
+      STORES_AGREE,
+      `after entry ${lastApplied}, all nodes have the same values`,
+      `${view.nameOf(node)} has ${JSON.stringify(machine.values)}, and ${view.nameOf(first.node)} had others`,
+      [...new Set([node, first.node])],
+      { evidence: first.eventIndex },
+    );
+  }
+
+  function checkHistory(): void {
+    const { history } = view;
+    const operations = withoutUnseenWrites(history.operations).map(operationOf);
+    const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
+    if (verdict.verdict === 'unknown') report.inconclusive(LINEARIZABLE, verdict.reason);
+    if (verdict.verdict !== 'violation') return;
+    report.violation(
+      LINEARIZABLE,
+      `the operations on key ${verdict.key} are linearizable`,
+      verdict.explanation,
+      [...new Set(verdict.witness.map(({ client }) => client as NodeId))],
+      contradictionOf(history, verdict.blocked, verdict.witness),
+    );
+  }
+
+  return {
+    afterEvent(node) {
+      if (node >= 0 && node < clusterSize && view.isUp(node)) compareStore(node);
+    },
+    atTheEnd: checkHistory,
+    countChecks: () => ({ [STORES_AGREE]: stores.size, [LINEARIZABLE]: view.history.endedCount }),
+    save: () => stores,
+    load(saved: typeof stores) {
+      stores = saved;
+    },
+  };
+}
+
+/**
+ * Leaves out the writes with an unknown outcome whose value nobody has seen, because hundreds of them would make the
+ * search take hours. Such a write can only explain a `cas` that has not replaced its value, so those go too.
+ */
+function withoutUnseenWrites(records: readonly OperationRecord[]): OperationRecord[] {
+  const seen = new Set(records.map(({ operation, result }) => (operation.f === 'get' ? result : operation.expected)));
+  return records.filter(({ outcome, operation, result }) =>
+    outcome === 'ok' ? result !== false : outcome !== 'failed' && operation.f !== 'get' && seen.has(operation.value),
+  );
+}
