@@ -14,7 +14,7 @@ import {
 import { formatMicros, type Micros } from '@barksim/authoring';
 import { endOfLog, logOf, share, type Fact, type RaftEvent } from './words.ts';
 
-/** The last message that a node got from a leader, by the name of the node. */
+/** The last message that a node got from a leader since it has led itself, by the name of the node. */
 type Contacts = Map<string, { readonly leader: string; readonly atMicros: Micros }>;
 
 export function describeElection(event: RaftEvent): Fact | undefined {
@@ -25,6 +25,7 @@ export function describeElection(event: RaftEvent): Fact | undefined {
 
 function noteContact({ node, header, after, memory }: RaftEvent): void {
   const { type, data, from, atMicros } = header;
+  if (after.role === 'leader') (memory as Contacts).delete(node);
   if (type !== 'append-entries' && type !== 'install-snapshot') return;
   if ((data as { readonly term: number }).term >= after.currentTerm)
     (memory as Contacts).set(node, { leader: from as string, atMicros });
