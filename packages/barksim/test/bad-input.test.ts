@@ -152,7 +152,7 @@ describe('replay and debug refuse', () => {
     const { settings, faults } = failure.plan;
     const plans: [object, RegExp][] = [
       [{ settings: {}, faults }, /TypeError: /],
-      [{ settings, faults: [{ kind: 'crash', at: 1, nodes: [99] }] }, /99.*expected 0 to 7/],
+      [{ settings, faults: [{ kind: 'crash', at: 1, nodes: [99] }] }, /99.*expected 0 to 3/],
       [{ settings, faults: [{ kind: 'crash', at: 1, nodes: ['boss'] }] }, /'boss'.*expected .*leader, /],
       [{ settings, faults: [{ kind: 'crash', at: 9, until: 3, nodes: [0] }] }, /until.* 3.*expected 9 /],
     ];
