@@ -106,6 +106,20 @@ describe('the page of a failure', () => {
   });
 });
 
+describe('a page whose run differs from its file', () => {
+  it('says so, and shows the saved story', async (context) => {
+    const { page: pageFile, file } = findFailure({}, 'fuzz raft/swarm --bug E1');
+    const failure = readFailureFile(file);
+    fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(failure.fingerprint, '0123456789abcdef'));
+    expect(inShell(`$BARKSIM view '${file}'`, directory)).toMatchObject({ status: 0 });
+    const page = await openPage(context, pageFile);
+    expect(await page.getByRole('alert').innerText()).toContain(`gave the fingerprint ${failure.fingerprint}`);
+    const text = await page.locator('body').innerText();
+    for (const told of [failure.violation.seen, ...failure.story!.lines.map((line) => line.text)])
+      expect(text).toContain(told);
+  });
+});
+
 const HOSTILE = '</script><img src=x onerror=alert(1)>';
 const SECRETS = { variable: 'sk-live-4f9a81', literal: 'hunter2-in-code' };
 

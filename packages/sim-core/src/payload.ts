@@ -15,7 +15,10 @@ export type Payload = string | Uint8Array;
  * payloadBytes('woof')[0]; // 119
  */
 export function payloadBytes(payload: Payload): Uint8Array {
-  return typeof payload === 'string' ? Buffer.from(payload, 'latin1') : payload;
+  if (typeof payload !== 'string') return payload;
+  const bytes = new Uint8Array(payload.length);
+  for (let i = 0; i < bytes.length; i += 1) bytes[i] = payload.charCodeAt(i);
+  return bytes;
 }
 
 /**
@@ -28,6 +31,8 @@ export function payloadBytes(payload: Payload): Uint8Array {
  */
 export function payloadText(payload: Payload): string {
   if (typeof payload === 'string') return payload;
+  // Browsers have no Buffer, and their `latin1` is another encoding.
+  if (typeof Buffer === 'undefined') return Array.from(payload, (byte) => String.fromCharCode(byte)).join('');
   return Buffer.from(payload.buffer, payload.byteOffset, payload.length).toString('latin1');
 }
 
@@ -42,7 +47,8 @@ export function payloadText(payload: Payload): string {
 export function joinPayloads(parts: readonly Payload[]): Payload {
   if (parts.every((part) => typeof part === 'string')) return parts.join('');
   const filled = parts.filter((part) => part.length > 0);
-  return filled.length === 1 ? filled[0]! : Buffer.concat(filled.map(payloadBytes));
+  if (filled.length === 1) return filled[0]!;
+  return typeof Buffer === 'undefined' ? filled.map(payloadText).join('') : Buffer.concat(filled.map(payloadBytes));
 }
 
 const CRC_POLYNOMIAL = 0xedb88320;

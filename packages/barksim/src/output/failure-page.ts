@@ -33,15 +33,15 @@ export async function renderFailurePage(
       if (position === 0) simulator = await findSimulator({ scenario, catalogUrl }, failure);
       const needsStory = position === 0 && failure.story === undefined;
       const told = needsStory ? await callFromEventLoop(() => withStory(scenario, failure)) : failure;
+      const recorded =
+        simulator === undefined ? await callFromEventLoop(() => recordFailure(scenario, failure, onStep)) : undefined;
       runs.push({
         title,
         name: nameRun(failure),
         // The page shows all events. It has no use for tapes, which are not masked.
         failure: { ...told, plan: withoutTapes(told.plan), lastEvents: [] },
         command: replayLine(terminal, files[position]!),
-        ...(simulator === undefined && {
-          recording: await callFromEventLoop(() => recordFailure(scenario, failure, onStep)),
-        }),
+        ...(recorded && ('run' in recorded ? { recording: recorded } : { different: recorded })),
       });
     }
   });

@@ -1,7 +1,7 @@
 /** Chooses the program of the page's worker. */
 import vm from 'node:vm';
 import { nodeKindsOf, type Failure } from '@barksim/sim-core';
-import type { OpenRun, SimulatorAnswer, SimulatorCall, WorkerScope } from '@barksim/view/simulator';
+import type { DifferentRun, OpenRun, SimulatorAnswer, SimulatorCall, WorkerScope } from '@barksim/view/simulator';
 import { maskText } from '@barksim/wire';
 import type { FoundScenario } from '../catalog.ts';
 import { packScenario } from './pack-scenario.ts';
@@ -23,21 +23,19 @@ export async function findSimulator(
     // Masked code may not run, and the page would show the credentials that the code computes.
     if (maskText(packed) !== packed) return undefined;
     const program = packed + readPagePart('packed-simulator.js');
-    const { violation } = (await openLikeBrowser(program, failure)).run;
-    const { property, eventIndex } = failure.violation;
-    return violation?.property === property && violation.eventIndex === eventIndex ? program : undefined;
+    return 'run' in (await openLikeBrowser(program, failure)) ? program : undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Executes the failure with nothing but what browsers have too. */
-function openLikeBrowser(program: string, failure: Failure): Promise<OpenRun> {
+function openLikeBrowser(program: string, failure: Failure): Promise<OpenRun | DifferentRun> {
   return new Promise((resolve, reject) => {
     const scope: WorkerScope = {
       onmessage: null,
       postMessage({ result, error }: SimulatorAnswer) {
-        if (error === undefined) resolve(result as OpenRun);
+        if (error === undefined) resolve(result as OpenRun | DifferentRun);
         else reject(new Error(error));
       },
     };

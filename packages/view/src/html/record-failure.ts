@@ -3,6 +3,7 @@ import { describeEventsFrom, listExposed, recordOverview, RunModel, storyModelOf
 import { formatMicros, type Failure, type Scenario, type StoryLine, type Timeline } from '@barksim/sim-core';
 import type { RunRecording } from '../page/page-content.ts';
 import { timelineOf } from '../simulator/run-simulator.ts';
+import type { DifferentRun } from '../simulator/simulator.ts';
 import { withShortBodies } from './cut-bodies.ts';
 import { withCallNames } from './name-calls.ts';
 import { listPlaces, readSources } from './read-sources.ts';
@@ -20,11 +21,12 @@ export function recordFailure(
   scenario: Scenario,
   failure: Failure,
   onStep: (step: (typeof RECORDING_STEPS)[number]) => void,
-): RunRecording {
+): RunRecording | DifferentRun {
   onStep('running');
   const timeline = timelineOf(scenario, failure, {
     shortOvertime: { violation: failure.violation, laterEvents: LATER_EVENTS },
   });
+  if (!isRunOf(failure, timeline)) return { fingerprint: timeline.fingerprint };
   const model = new RunModel(timeline);
   onStep('telling the story');
   const story = model.violation && [
@@ -46,11 +48,23 @@ export function recordFailure(
   return { run: withShortBodies(withCallNames(run)), details, places, sources, exposed };
 }
 
+/** A fingerprint covers a whole run. If the overtime is cut short, the violation takes its place. */
+function isRunOf(failure: Failure, timeline: Timeline): boolean {
+  if (!endsInOvertime(timeline, failure)) return timeline.fingerprint === failure.fingerprint;
+  return (['property', 'eventIndex', 'atMicros'] as const).every(
+    (field) => timeline.violation?.[field] === failure.violation[field],
+  );
+}
+
+function endsInOvertime({ totalEvents }: Timeline, failure: Failure): boolean {
+  return totalEvents >= failure.violation.eventIndex + LATER_EVENTS && totalEvents < failure.events;
+}
+
 /** Returns a line if the timeline ends in the overtime of the failure. */
-function describeOmission({ totalEvents, endMicros }: Timeline, failure: Failure): StoryLine[] {
+function describeOmission(timeline: Timeline, failure: Failure): StoryLine[] {
   const { eventIndex, atMicros } = failure.violation;
-  if (totalEvents < eventIndex + LATER_EVENTS || totalEvents >= failure.events) return [];
-  const [shown, whole] = [endMicros, failure.simulatedMicros].map((micros) => formatMicros(micros));
+  if (!endsInOvertime(timeline, failure)) return [];
+  const [shown, whole] = [timeline.endMicros, failure.simulatedMicros].map((micros) => formatMicros(micros));
   return [
     { eventIndex, atMicros, text: `This page ends at ${shown}. The saved run waits until ${whole} for the check` },
   ];

@@ -16,9 +16,9 @@ interface HeaderProps {
 }
 
 export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Element {
-  const { source, sentence } = state.tab.value;
+  const { source, sentence, isBranch } = state.tab.value;
   const { failure, name, command } = source;
-  const { violation } = state.run.value;
+  const { violation } = isBranch ? state.run.value : failure;
   const { property, expected } = violation ?? failure.violation;
   const searchLabel = state.isService.value ? 'Find anything' : 'Find events';
   return (

@@ -10,6 +10,7 @@ import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from './page-conte
 import { readPalette } from './palette.ts';
 import { RunList } from './run-list.tsx';
 import { RunStrip } from './run-strip.tsx';
+import { SavedStory } from './saved-story.tsx';
 import { Panes } from './service/panes.tsx';
 import { showRecordings, startSimulator } from './simulator-client.ts';
 import { PageState } from './state.ts';
@@ -27,6 +28,7 @@ function setTheme(dark: boolean): void {
 
 function App({ state }: { state: PageState }): JSX.Element {
   const help = useRef<HTMLDialogElement>(null);
+  const { source, different } = state.tab.value;
   return (
     <>
       <Header
@@ -35,13 +37,19 @@ function App({ state }: { state: PageState }): JSX.Element {
         onTheme={() => setTheme(!isDark.value)}
         onHelp={() => help.current?.showModal()}
       />
-      <main>
-        {state.hasLogs.value && <LogGrid state={state} />}
-        <RunList state={state} palette={palette} />
-        <Panes state={state} />
-      </main>
-      <Details state={state} />
-      <RunStrip state={state} palette={palette} />
+      {different !== undefined ? (
+        <SavedStory failure={source.failure} run={different} />
+      ) : (
+        <>
+          <main>
+            {state.hasLogs.value && <LogGrid state={state} />}
+            <RunList state={state} palette={palette} />
+            <Panes state={state} />
+          </main>
+          <Details state={state} />
+          <RunStrip state={state} palette={palette} />
+        </>
+      )}
       <Help state={state} dialog={help} />
     </>
   );
@@ -81,7 +89,7 @@ async function start(): Promise<void> {
   const event = Number.parseInt(address.get('event') ?? '', 10);
   await state.openTab(tab in content.runs ? tab : 0, Number.isNaN(event) ? undefined : event);
   // Without a run, the plain story stays.
-  if (state.tab.value.open === undefined) throw new Error(state.problem.value);
+  if (state.problem.value !== '') throw new Error(state.problem.value);
   const app = document.getElementById(APP_ID)!;
   app.replaceChildren();
   render(<App state={state} />, app);

@@ -1,6 +1,7 @@
 /** What `barksim view` writes into the page. */
 import type { EventDetails, ExposedValue, RunOverview } from '@barksim/debugger';
 import type { Failure, SourcePlace } from '@barksim/sim-core';
+import type { DifferentRun } from '../simulator/simulator.ts';
 
 export interface PageContent {
   readonly runs: readonly FailureRun[];
@@ -16,6 +17,8 @@ export interface FailureRun {
   readonly command: string;
   /** The run itself, if the page cannot execute it. */
   readonly recording?: RunRecording;
+  /** Takes the place of the recording if the seed did not repeat the failure. */
+  readonly different?: DifferentRun;
 }
 
 export interface RunRecording {

@@ -1,7 +1,7 @@
 /** The state of the page. Components read the signals, and call the functions. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { BranchChange, EventDetails, OverviewEvent, RunOverview } from '@barksim/debugger';
-import type { OpenRun } from '../simulator/simulator.ts';
+import type { DifferentRun, OpenRun } from '../simulator/simulator.ts';
 import { hasReplicas } from './logs/grid.ts';
 import type { FailureRun, PageContent } from './page-content.ts';
 import { chooseEvents, wordsOf, type Level } from './rows.ts';
@@ -16,6 +16,8 @@ export interface Tab {
   readonly source: FailureRun;
   /** Undefined until the run is open. */
   readonly open: OpenRun | undefined;
+  /** Set instead of `open` if the seed does not repeat the failure. */
+  readonly different?: DifferentRun | undefined;
   readonly isBranch: boolean;
   /** The result of a branch. */
   readonly sentence?: string;
@@ -67,6 +69,7 @@ export class PageState {
       events: source.failure.events,
       source,
       open: undefined,
+      different: source.different,
       isBranch: false,
     }));
     effect(() => void this.#loadDetails());
@@ -84,12 +87,14 @@ export class PageState {
   /** Shows a run. Selects the event with this index, or else the cause for a service and the violation for others. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
-    let { open } = tab;
+    const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.failure)));
+    if (result === undefined) return;
+    const opened = 'run' in result ? { ...tab, open: result } : { ...tab, different: result };
+    this.tabs.value = this.tabs.value.with(position, opened);
+    const { open } = opened;
     if (open === undefined) {
-      open = await this.#wait(this.#simulator.open(tab.source.failure));
-      if (open === undefined) return;
-      const opened = { ...tab, open };
-      this.tabs.value = this.tabs.value.map((other, at) => (at === position ? opened : other));
+      this.activeTab.value = position;
+      return;
     }
     const { events, violation } = open.run;
     batch(() => {

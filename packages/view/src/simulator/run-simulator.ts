@@ -18,7 +18,15 @@ import {
   type Scenario,
   type TimelineOptions,
 } from '@barksim/sim-core/internal';
-import type { FailureFile, OpenBranch, OpenRun, Simulator, SimulatorAnswer, SimulatorCall } from './simulator.ts';
+import type {
+  DifferentRun,
+  FailureFile,
+  OpenBranch,
+  OpenRun,
+  Simulator,
+  SimulatorAnswer,
+  SimulatorCall,
+} from './simulator.ts';
 
 /** Number of events whose state changes are recorded at once. */
 const WINDOW_SIZE = 2_000;
@@ -43,8 +51,10 @@ export class RunSimulator implements Simulator {
     this.#scenario = scenario;
   }
 
-  open(failure: Failure): OpenRun {
-    return this.#add(timelineOf(this.#scenario, failure, { windowSize: WINDOW_SIZE }), failure);
+  open(failure: Failure): OpenRun | DifferentRun {
+    const timeline = timelineOf(this.#scenario, failure, { windowSize: WINDOW_SIZE });
+    const { fingerprint } = timeline;
+    return fingerprint === failure.fingerprint ? this.#add(timeline, failure) : { fingerprint };
   }
 
   branch(run: number, change: BranchChange): OpenBranch {

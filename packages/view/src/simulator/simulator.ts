@@ -3,7 +3,8 @@ import type { BranchChange, EventDetails, RunOverview } from '@barksim/debugger'
 import type { Failure } from '@barksim/sim-core';
 
 export interface Simulator {
-  open(failure: Failure): OpenRun;
+  /** Runs a failure again. */
+  open(failure: Failure): OpenRun | DifferentRun;
   /** `run` is the id of an open run. */
   describe(run: number, event: number): EventDetails;
   /** Runs the open run with one change. */
@@ -15,6 +16,12 @@ export interface Simulator {
 export interface OpenRun {
   readonly id: number;
   readonly run: RunOverview;
+}
+
+/** A run that is not the one of its failure file. The page does not show it. */
+export interface DifferentRun {
+  /** The fingerprint that it has instead. */
+  readonly fingerprint: string;
 }
 
 export interface OpenBranch extends OpenRun {
