@@ -94,6 +94,8 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
     lines,
     involved,
     overlap,
+    focus,
+    rival,
     shorten = (text) => text,
   } = tell({ model, narration, isShrunk: foundIn !== undefined });
   const story: LinkedStory = {
@@ -106,6 +108,8 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
       })
       .filter(({ text }) => text !== ''),
     ...(overlap && { overlap }),
+    ...(focus && { focus }),
+    ...(rival && { rival }),
   };
   const sentences = lines.flatMap((line): readonly PlacedSentence[] => line.members ?? [line]);
   return {
@@ -136,7 +140,7 @@ interface FailedRun {
   readonly isShrunk: boolean;
 }
 
-interface Telling extends Pick<Story, 'overlap'> {
+interface Telling extends Pick<Story, 'overlap' | 'focus' | 'rival'> {
   readonly lines: readonly StorySentence[];
   /** The ids of the nodes whose states are told. */
   readonly involved: readonly number[];
@@ -233,7 +237,12 @@ function tellOfProtocol({ model, narration, isShrunk }: FailedRun): Telling {
   const running = involved.filter((id) => narration.ending.isUp[id]).map((id) => nodeNames[id] as string);
   const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
   const ending = silence.map((text) => ({ eventIndex, atMicros, text }));
-  return { lines: keepOrder<StorySentence>([...faults, ...chosen, ...losses, ...exits, ...ending]), involved };
+  const latest = chosen.at(-1);
+  return {
+    lines: keepOrder<StorySentence>([...faults, ...chosen, ...losses, ...exits, ...ending]),
+    involved,
+    ...(latest && { focus: { eventIndex: latest.eventIndex, node: latest.node } }),
+  };
 }
 
 /** Describes the event of a node about which no narrator has a sentence. */

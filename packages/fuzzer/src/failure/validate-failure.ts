@@ -25,12 +25,13 @@ const traceLine = fields(
   { node: text, from: text, to: text, type: text, data: anything, fact },
 );
 
+const focus = fields({ eventIndex: count, node: text }, { place: fields({ file: text, line: count }) });
 const story = fields(
   {
     lines: listOf(fields({ eventIndex: count, atMicros: count, text })),
     nodes: listOf(fields({ name: text, text })),
   },
-  { overlap: listOf(text) },
+  { overlap: listOf(text), focus, rival: focus },
 );
 
 const nodeNumbers = listOf(count);

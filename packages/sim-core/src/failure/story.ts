@@ -1,5 +1,6 @@
 /** The story of a failure: a few events that explain its violation, and the nodes involved. Plain data. */
 import type { Micros } from '../time.ts';
+import type { SourcePlace } from '../trace/call-records.ts';
 
 export interface Story {
   readonly lines: readonly StoryLine[];
@@ -7,6 +8,18 @@ export interface Story {
   readonly nodes: readonly NodeSummary[];
   /** For a race of two requests: the calls at which they take turns, with their lines. */
   readonly overlap?: readonly string[];
+  /** Where to look first. The report names it, and the page, the terminal and the editor open there. */
+  readonly focus?: Focus;
+  /** For a race: the read of the other request. `focus` is the later of both reads. */
+  readonly rival?: Focus;
+}
+
+/** An event of a story, and the code that ran in it. */
+export interface Focus {
+  readonly eventIndex: number;
+  readonly node: string;
+  /** Missing if no line of the node's code is known. */
+  readonly place?: SourcePlace;
 }
 
 export interface StoryLine {
