@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { BUILT_IN_SOURCE, SOURCE_COPIES } from '@barksim/sim-core/built-in-sources';
 import { strToU8, zipSync } from 'fflate';
 import { RolldownMagicString, type BuildOptions, type Plugin } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
@@ -93,6 +94,18 @@ const copiedFolders: Plugin = {
   transform: {
     filter: { id: /exercise-files\.js$/ },
     handler: (code) => ({ code: code.replace("'../exercises/'", "'./exercises/'"), map: null }),
+  },
+};
+
+/** The debugger of an installed package shows these files. Nothing loads them. */
+const copiedSources: Plugin = {
+  name: 'copied-sources',
+  buildStart() {
+    for (const file of globSync('*/src/**/*.ts', { cwd: fileAt('..'), absolute: true })) {
+      const [, name] = BUILT_IN_SOURCE.exec(file) ?? [];
+      if (name === undefined) continue;
+      this.emitFile({ type: 'asset', fileName: `${SOURCE_COPIES}/${name}`, source: fs.readFileSync(file) });
+    }
   },
 };
 
@@ -203,8 +216,8 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDepende
  * to load. A chunk also gets what its modules import, unless an earlier chunk has it.
  */
 const SHARED_CHUNKS = [
-  // `barksim --help` needs no more of the engine.
-  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format)\.js$/ },
+  // `barksim --help` and the module hooks of the debugger need no more of the engine.
+  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format|built-in-sources)\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
 ];
@@ -232,6 +245,7 @@ export const code: BuildOptions = {
     traceablePrograms,
     referencedModules,
     copiedFolders,
+    copiedSources,
     copiedSqlite,
     copiedNativeFiles,
     javaScriptTemplate,
@@ -277,6 +291,7 @@ function pageProgram(name: string, input: string, plugins: readonly Plugin[]): B
     platform: 'browser',
     shimMissingExports: true,
     treeshake: { moduleSideEffects: false },
+    transform: { define: { 'import.meta.dirname': 'undefined' } },
     checks: { pluginTimings: false, shimmedExport: false },
     plugins: [browserModules, noticesIn(`bundle/page/${name}-notices.txt`), ...plugins],
     output: { dir: fileAt('bundle/page'), entryFileNames: '[name].js', format: 'iife', minify: true },

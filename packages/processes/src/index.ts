@@ -68,7 +68,7 @@ export {
   messageOfError,
   partsOfError,
   placeOfCall,
-  placeOfCaller,
+  placeInStack,
   withProgramFrames,
 } from './source-positions.ts';
 export { keepSourceMaps } from './loader/compile-module.ts';

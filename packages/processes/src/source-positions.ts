@@ -222,7 +222,7 @@ export function locateCaller(stack: string): string | undefined {
 }
 
 /** The same as data. */
-export function placeOfCaller(stack: string): SourcePlace | undefined {
+export function placeInStack(stack: string): SourcePlace | undefined {
   return placeOfFrame(findCaller(stack));
 }
 

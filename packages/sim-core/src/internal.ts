@@ -9,6 +9,7 @@ export { limitRuns } from './engine/heartbeat.ts';
 export { MAX_WAITING_WORK, waitingWorkOf } from './engine/overtime.ts';
 export { endTerminatedRun } from './engine/moment.ts';
 export { withGuards, withoutGuards } from './guards/guards.ts';
+export { placeOfCaller } from './guards/running-line.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';
 export { CauseFinder } from './timeline/causes.ts';
 export * from './timeline/checkpoint.ts';

@@ -6,9 +6,8 @@ import fs from 'node:fs';
 import type { LoadFnOutput, LoadHookContext } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { addLineStops, followMaps, readSourceMap, type Locate } from '@barksim/processes/line-stops';
+import { BUILT_IN_SOURCE, findBuiltInSource } from '@barksim/sim-core/built-in-sources';
 
-/** The sources of Raft and BarkFS, and of their known bugs. */
-const BUILT_IN = /[\\/](?:barkfs-nodes[\\/]src|scenarios[\\/]src[\\/]\w+[\\/]zoo)[\\/]/;
 const BUNDLE = new URL('.', import.meta.url).href;
 
 type Awaitable<Value> = Value | Promise<Value>;
@@ -38,11 +37,9 @@ function locateOwn(file: string, code: string): Locate {
   return sources === undefined ? (line, column) => ({ file, line, column }) : followMaps(sources);
 }
 
-/** The published package has no sources. Its lines are those of the bundle, which is not minified. */
 function locateBuiltIn(file: string, code: string): Locate | undefined {
-  const sources = readSourceMap(file, code, (source) => BUILT_IN.test(source));
+  const sources = readSourceMap(file, code, (source) => BUILT_IN_SOURCE.test(source));
   if (sources === undefined) return undefined;
-  const locate = followMaps(sources);
-  if ([...sources.files.values()].every((source) => fs.existsSync(source))) return locate;
-  return (line, column) => locate(line, column) && { file, line, column };
+  const files = new Map([...sources.files].map(([name, mapped]) => [name, findBuiltInSource(mapped)!]));
+  return followMaps({ ...sources, files });
 }

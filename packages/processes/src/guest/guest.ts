@@ -27,7 +27,7 @@ import {
 import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
 import { endsSoon, handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
-import { currentStack, inOneLine, mapFiles, partsOfError, placeOfCaller, withPlace } from '../source-positions.ts';
+import { currentStack, inOneLine, mapFiles, partsOfError, placeInStack, withPlace } from '../source-positions.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import { findCurrentGuest, setCurrentGuest, setExposingGuest } from './current-guest.ts';
@@ -399,7 +399,7 @@ export class Guest {
     this.probe.searchForSecrets(text);
     // The process of a device only passes on the output of another program.
     this.noteAt(
-      () => ({ text, place: this.device === undefined ? placeOfCaller(currentStack()) : undefined }),
+      () => ({ text, place: this.device === undefined ? placeInStack(currentStack()) : undefined }),
       isDetail,
     );
     this.listener.onOutput?.(text, isDetail);

@@ -2,7 +2,7 @@
 import type fs from 'node:fs';
 import {
   identifyCaller,
-  placeOfCaller,
+  placeInStack,
   type OpenFileListener,
   type TcpConnection,
   type Timeout,
@@ -37,7 +37,7 @@ export class Site {
 
   constructor(kind: ResourceKind, stack: string) {
     this.kind = kind;
-    this.source = placeOfCaller(stack);
+    this.source = placeInStack(stack);
     this.place = this.source && `${this.source.file}:${this.source.line}`;
   }
 }

@@ -5,9 +5,13 @@ import { withoutGuards } from './guards.ts';
 /** Frames of the engine's guards, and of Node.js. */
 const PLATFORM = /guards\/(guards|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
 
+export function framesOf(stack: string | undefined): string[] {
+  return (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));
+}
+
 /** Returns the file and line of the first frame outside of the engine's guards and Node.js, such as `server.ts:12`. */
 export function callSite(stack: string | undefined): string | undefined {
-  const frames = (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));
+  const frames = framesOf(stack);
   // An assertion library throws from its own files.
   const frame = frames.find((line) => !line.includes('node_modules')) ?? frames[0];
   return /([^/\\(]+?)(?:\?[^:]*)?(:\d+):\d+\)?$/
