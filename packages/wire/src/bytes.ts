@@ -51,11 +51,14 @@ export function fromHex(hex: string): string {
   return pairs.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)));
 }
 
-/** Returns bytes as text, with `·` for each byte that is not text. Of binary data, returns only the length. */
-export function shownBytes(bytes: string | Uint8Array): string {
+/**
+ * Returns bytes as text, with `·` for each byte that is not text. Of binary data, returns only the length. That is
+ * `wholeBytes` if the bytes are only the start of the data.
+ */
+export function shownBytes(bytes: string | Uint8Array, wholeBytes = bytes.length): string {
   const text = new TextDecoder().decode(typeof bytes === 'string' ? toArray(bytes) : bytes);
   const others = text.length - text.replace(NOT_TEXT, '').length;
-  if (others > text.length * MAX_BINARY_SHARE) return `(${bytes.length} bytes, not text)`;
+  if (others > text.length * MAX_BINARY_SHARE) return `(${wholeBytes} bytes, not text)`;
   // A replacement character that is in the bytes themselves shows that a program has decoded something wrongly.
   const isValid = new TextEncoder().encode(text).length === bytes.length;
   return text.replace(NOT_TEXT, (other) => (isValid && other === '\ufffd' ? other : '·'));

@@ -16,7 +16,7 @@ const shortPath = (name: string): string =>
   name.startsWith(`${WORKING_DIRECTORY}/`) ? path.relative(WORKING_DIRECTORY, name) : name;
 
 const contentOf = (bytes: Uint8Array): CallContent =>
-  keptContent(shownBytes(bytes.subarray(0, MAX_KEPT_BYTES)), bytes.length);
+  keptContent(shownBytes(bytes.subarray(0, MAX_KEPT_BYTES), bytes.length), bytes.length);
 
 export class FileRecorder implements FileListener {
   readonly #activity: GuestActivity;

@@ -2,6 +2,7 @@
 import { shownBytes } from '../bytes.ts';
 import { graphQlOperation, httpKind } from '../call-kinds.ts';
 import { GIVEN_UP, type Call, type HttpState } from '../call.ts';
+import { showProtobuf } from '../protobuf.ts';
 import type { ReadConnection, ReadOptions } from '../protocol.ts';
 import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../shown.ts';
 import { readHeader } from './head.ts';
@@ -31,7 +32,9 @@ class Message {
     const encoding = readHeader(this.head, 'content-encoding');
     const decoded = encoding === undefined ? undefined : this.#options.decompress?.(this.#body, encoding);
     const head = this.head.split('\r\n').slice(1).join('\n');
-    return { head, ...keptContent(shownBytes(decoded ?? this.#body), this.length) };
+    const protobuf = showProtobuf(readHeader(this.head, 'content-type') ?? '', this.#body);
+    const body = protobuf ?? shownBytes(decoded ?? this.#body, decoded?.length ?? this.length);
+    return { head, ...keptContent(body, this.length) };
   }
 }
 

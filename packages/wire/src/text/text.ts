@@ -65,7 +65,7 @@ class TextReader implements ProtocolReader {
 }
 
 function contentOf(bytes: string): CallContent {
-  return keptContent(shownBytes(bytes.slice(0, MAX_KEPT_BYTES)), bytes.length);
+  return keptContent(shownBytes(bytes.slice(0, MAX_KEPT_BYTES), bytes.length), bytes.length);
 }
 
 function describeRequest(bytes: string): ShownRequest {

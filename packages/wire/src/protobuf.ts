@@ -1,0 +1,63 @@
+/** Shows Protocol Buffers without their schema. Only the strings of a message mean something without it. */
+import { decodeUtf8, isText, readUnsigned } from './bytes.ts';
+
+/** Before each message of gRPC: whether it is compressed, and its length. */
+const GRPC_PREFIX_BYTES = 5;
+const MAX_DEPTH = 20;
+const WIRE_TYPE = { varint: 0, fixed64: 1, lengthDelimited: 2, fixed32: 5 };
+
+/** Returns such as `(protobuf: "jobs/7", "app2")`, or undefined for another content type or an invalid body. */
+export function showProtobuf(contentType: string, body: string): string | undefined {
+  const isGrpc = /^application\/grpc(?:\+proto)?(?:;|$)/.test(contentType);
+  if (body === '' || !(isGrpc || /^application\/(?:x-)?protobuf\b/.test(contentType))) return undefined;
+  const messages = (isGrpc ? splitMessages(body) : [body]).map((message) => findStrings(message, 0));
+  if (messages.length === 0 || messages.includes(undefined)) return undefined;
+  const strings = [...new Set(messages.flat())].map((text) => JSON.stringify(text));
+  return strings.length === 0 ? `(${body.length} bytes of protobuf)` : `(protobuf: ${strings.join(', ')})`;
+}
+
+/** Returns the complete messages of gRPC, up to the first one that is compressed. */
+function splitMessages(body: string): string[] {
+  const messages: string[] = [];
+  for (let at = 0; body[at] === '\0';) {
+    const start = at + GRPC_PREFIX_BYTES;
+    at = start + readUnsigned(body, at + 1, 4);
+    if (at <= body.length) messages.push(body.slice(start, at));
+  }
+  return messages;
+}
+
+/** Returns the strings of a message and of the messages in it, or undefined if the bytes are no message. */
+function findStrings(message: string, depth: number): string[] | undefined {
+  const strings: string[] = [];
+  let at = 0;
+  const readVarint = (): number => {
+    let value = 0;
+    for (let scale = 1, byte = 128; byte >= 128; scale *= 128) {
+      byte = message.charCodeAt(at++);
+      value += (byte % 128) * scale;
+    }
+    return value;
+  };
+  while (at < message.length) {
+    const tag = readVarint();
+    const type = tag % 8;
+    if (tag < 8) return undefined;
+    if (type === WIRE_TYPE.varint) readVarint();
+    else if (type === WIRE_TYPE.fixed64) at += 8;
+    else if (type === WIRE_TYPE.fixed32) at += 4;
+    else if (type === WIRE_TYPE.lengthDelimited) {
+      const length = readVarint();
+      for (const text of stringsOfField(message.slice(at, at + length), depth)) strings.push(text);
+      at += length;
+    } else return undefined;
+  }
+  return at === message.length ? strings : undefined;
+}
+
+/** A string, bytes and a message have the same wire type. The tags of a message's first fields are not printable. */
+function stringsOfField(bytes: string, depth: number): string[] {
+  const texts = bytes !== '' && isText(bytes) ? [decodeUtf8(bytes)] : [];
+  if (depth === MAX_DEPTH || (texts.length > 0 && bytes[0]! >= ' ')) return texts;
+  return findStrings(bytes, depth + 1) ?? texts;
+}
