@@ -99,7 +99,7 @@ describe('an unhandled rejection', () => {
     );
   });
 
-  it('does not name the request that has opened the connection of a later message', async () => {
+  it('names its unawaited call, and not the request that has opened the connection of a later message', async () => {
     const app = `import http from 'node:http'; import net from 'node:net';
       http.createServer((_, response) => {
         const handle = async () => { throw new Error('bad message'); };
@@ -111,7 +111,7 @@ describe('an unhandled rejection', () => {
     const client = `import http from 'node:http'; http.get('http://app/a', (reply) => reply.resume()); ${STAY}`;
     const story = (await storyOf({ app, feed, client })).join('\n');
     expect(story).toContain('bad message');
-    expect(story).not.toContain('goes back to');
+    expect(story).toContain('a rejection that goes back to a call that nothing awaits (app.mjs:4)');
   });
 
   it('names its request, and tells that call among many others', SLOW, async () => {

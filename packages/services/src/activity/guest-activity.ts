@@ -20,6 +20,7 @@ import type { IncomingRequest } from '../rules/incoming-requests.ts';
 import type { WatchedProcess } from '../rules/watched-process.ts';
 import { FileRecorder } from './file-recorder.ts';
 import {
+  creatorOf,
   currentContext,
   endEventOfOrigins,
   enterRequest,
@@ -305,16 +306,19 @@ export class GuestActivity {
 /** The error only has the place at which it was made, such as a pool. The handler is missing where the work has begun. */
 function explainRejection(promise: Promise<unknown>): ExitCause {
   const { request, timer: set } = triggerOf(promise);
+  const creator = creatorOf(promise);
+  const call = creator ?? set?.call;
   const triggers = [
     ...(request === undefined ? [] : [`the request ${request.record.route}`]),
     ...(set === undefined
       ? []
       : [`${set.timer.isInterval ? 'an interval' : 'a timer'} of ${formatDuration(set.timer.delayMicros)}`]),
+    ...(creator === undefined ? [] : ['a call that nothing awaits']),
   ];
   const origin = triggers.length === 0 ? '' : ` that goes back to ${triggers.join(' and ')}`;
   return {
     reason: `nothing handles a rejection${origin}`,
-    ...(set && { place: placeOfCall(set.call) }),
+    ...(call && { place: placeOfCall(call) }),
     ...(request && { request: request.id }),
   };
 }

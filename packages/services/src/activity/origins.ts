@@ -183,6 +183,12 @@ export function triggerOf(resource: object): Trigger {
   return contexts.get(resource)?.trigger ?? {};
 }
 
+/** Returns the line of the user's code that has got a promise from a call, if it is known. */
+export function creatorOf(promise: Promise<unknown>): NodeJS.CallSite | undefined {
+  const { origin, isOnStack } = contexts.get(promise) ?? {};
+  return isOnStack === true ? origin!.calls[0] : undefined;
+}
+
 /**
  * An async function creates its promise in its first line. A query that it returns starts in the context of that promise,
  * and so belongs to the line that has called the function.

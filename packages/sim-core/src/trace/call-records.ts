@@ -55,7 +55,7 @@ export interface OwnExit {
   readonly code: number;
   /** Such as `it calls process.exit`. Missing if it is not known. */
   readonly reason?: string;
-  /** The line that has called `process.exit`, or has set the timer that an unhandled rejection goes back to. */
+  /** The line that has called `process.exit`. For an unhandled rejection: that of its call, or else of its timer. */
   readonly place?: SourcePlace | undefined;
   /** The id of the request that an unhandled rejection goes back to. */
   readonly request?: string;
