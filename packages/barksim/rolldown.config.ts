@@ -217,7 +217,10 @@ const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDepende
  */
 const SHARED_CHUNKS = [
   // `barksim --help` and the module hooks of the debugger need no more of the engine.
-  { name: 'faults', test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format|built-in-sources)\.js$/ },
+  {
+    name: 'faults',
+    test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format|built-in-sources)\.js$/,
+  },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
 ];

@@ -1,5 +1,14 @@
-import { expect, it } from 'vitest';
-import { findFaultDefinition, readLogRecord, SeededStreams, type Fault } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import {
+  findFaultDefinition,
+  readLogRecord,
+  SeededStreams,
+  type Fault,
+  type Focus,
+  type ReportedViolation,
+  type TraceFact,
+} from '@barksim/sim-core';
+import { aboutQuery } from '@barksim/wire';
 import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
 import { inWords } from '../src/model/run-event.ts';
@@ -7,7 +16,7 @@ import { explainFault } from '../src/rendering/fault-text.ts';
 import { excerpt } from '../src/story/services/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
 import { findFirstDifference } from '../src/story/services/first-difference.ts';
-import { tellServices } from '../src/story/services/service-story.ts';
+import { tellServices, type ServiceRun, type ServiceStory } from '../src/story/services/service-story.ts';
 import { tellLife } from '../src/story/services/tell-lives.ts';
 
 /** Events are 30 ms apart. */
@@ -16,7 +25,9 @@ const at = (eventIndex: number): Moment => ({ eventIndex, atMicros: eventIndex *
 /** A call of `worker` to `queue`. Without a reply, it still waits. */
 function call(start: number, title: string, reply?: string, end = start + 1): CallFact {
   const ended =
-    reply === undefined ? {} : { end: { ...at(end), outcome: '200', isFailed: false, reply: { body: reply } } };
+    reply === undefined
+      ? {}
+      : { end: { ...at(end), outcome: '200', statusCode: 200, isFailed: false, reply: { body: reply } } };
   const kind = title.replaceAll(/\w*\d/g, '*');
   const common = { node: 'worker', arrival: at(start) };
   const made: RunCall = {
@@ -27,6 +38,8 @@ function call(start: number, title: string, reply?: string, end = start + 1): Ca
     target: 'queue',
     title,
     kind,
+    replies: 'status',
+    isRead: title.startsWith('GET '),
     request: { body: '' },
     start: at(start),
   };
@@ -53,23 +66,154 @@ const fault = (index: number, kind: 'pause' | 'kill', seconds = 1): Fact => ({
 const others = (first: number): Fact[] =>
   Array.from({ length: 30 }, (_, n) => call(first + 2 * n, `GET /users/${first + n}`, ''));
 
-function storyOf(
-  seen: string,
-  facts: readonly Fact[],
-  { isShrunk = true, healthyCalls = undefined as RunCall[] | undefined } = {},
-): string[] {
-  const violation = { property: 'p', expected: 'e', seen, nodes: [], ...at(1000) };
-  const run = {
-    facts,
-    violation,
-    isShrunk,
-    healthyCalls,
+function tell(seen: string, facts: readonly Fact[], run: Partial<ServiceRun> = {}): ServiceStory {
+  return tellServices({
+    facts: facts.toSorted((a, b) => a.at.order - b.at.order),
+    violation: violationWith(seen),
+    isShrunk: true,
+    healthyCalls: undefined,
     nodeNames: ['worker', 'queue'],
     tester: undefined,
     activity: { calls: [], output: [], crashes: [], exits: [] },
-  };
-  return tellServices(run).lines.map((line) => `#${line.eventIndex} ${inWords(line)}`);
+    ...run,
+  });
 }
+
+function violationWith(seen: string, ...about: TraceFact[]): ReportedViolation {
+  return { property: 'p', expected: 'e', seen, nodes: [], about, ...at(1000) };
+}
+
+function storyOf(...args: Parameters<typeof tell>): string[] {
+  return tell(...args).lines.map((line) => `#${line.eventIndex} ${inWords(line)}`);
+}
+
+/** A call of `queue` to `store` for the request that starts at `parent`. Its line is its start. */
+function inner(parent: number, start: number, title: string, reply = ''): CallFact {
+  const fact = call(start, title, reply);
+  const place = { file: 'queue.js', line: start };
+  return { ...fact, node: 'queue', call: { ...fact.call, node: 'queue', target: 'store', parent: `${parent}`, place } };
+}
+
+/** A statement of a transaction of `queue`. It touches the row of its `id = N`. */
+function statement(index: number, transaction: number, sql: string): Fact {
+  const [, table] = /(?:from|update) (\w+)/.exec(sql) ?? [];
+  const known = [...sql.matchAll(/id = (\d)/g)].map(([, id]) => ({ column: 'id', values: [id!] }));
+  const action = sql.startsWith('update') ? 'change' : 'read';
+  const access = { action, known, assigned: [], given: [], isUnconditional: false } as const;
+  const step = {
+    type: 'statement',
+    session: { client: 'queue', transaction },
+    batch: { id: `${index}`, sql },
+    result: '',
+    accesses: table === undefined ? [] : [{ ...access, table }],
+    isFailed: false,
+    hasEffect: true,
+    tookMicros: 0,
+  } as const;
+  return { kind: 'statement', node: 'db', at: at(index), step };
+}
+
+describe('the chain of causes', () => {
+  it('leads from a reply to its read, to the last write of that key, and to the request of that write', () => {
+    const facts = [
+      call(1, 'POST /rename', '', 5),
+      inner(1, 2, 'PUT /names/ann'),
+      call(11, 'POST /other', '', 15),
+      inner(11, 12, 'PUT /names/bob'),
+      ...others(100),
+      call(990, 'GET /greeting', 'hello', 1000),
+      inner(990, 992, 'GET /names/ann', 'nobody'),
+    ];
+    const story = storyOf('wrong greeting', facts).join('\n');
+    expect(story).toMatch(/POST \/rename.*PUT \/names\/ann.*GET \/greeting.*GET \/names\/ann/s);
+    expect(story).not.toMatch(/bob|other|users/);
+  });
+
+  it('keeps the nearest causes of a long chain', () => {
+    const writes = Array.from({ length: 100 }, (_, n) => call(2 * n + 1, `PUT /jobs/job1/step${n}`, ''));
+    const story = storyOf('job1 is wrong', writes);
+    expect(story.length).toBeLessThan(25);
+    expect(story.at(-1)).toContain('step99');
+  });
+
+  it('has the output of the nodes that the violation names', () => {
+    const elected = (index: number, node: string): Fact => ({ kind: 'output', at: at(index), node, text: 'elected' });
+    const nodeNames = ['app1', 'app2', 'app3'];
+    const facts = [...nodeNames.map((node, n) => elected(n + 1, node)), call(999, 'PUT /ping', '')];
+    const story = storyOf('the leaders are [app2,app3]', facts, { nodeNames });
+    expect(story.filter((line) => line.includes('elected'))).toEqual(['#2 app2: elected', '#3 app3: elected']);
+  });
+
+  it('has the last writers of a checked table, if the violation leads to nothing else', () => {
+    const facts = [statement(1, 1, 'update account where id = 1'), statement(2, 2, 'update job where id = 1')];
+    const violation = violationWith('a row', aboutQuery('select * from account'));
+    expect(storyOf('', facts, { violation })).toEqual(['#1 db: transaction 1 of queue: update account where id = 1']);
+  });
+
+  it('has of a long transaction its start, its end, and each statement on a checked table once', () => {
+    const reads = [1, 1, 2].map((id) => `select * from account where id = ${id}`);
+    const sqls = ['begin', ...Array<string>(12).fill('select * from cart'), ...reads, 'update account', 'commit'];
+    const violation = violationWith('a row', aboutQuery('select * from account'));
+    const facts = sqls.map((sql, n) => statement(n, 1, sql));
+    const story = storyOf('', facts, { violation });
+    expect(story.map((line) => line.split(' ')[0])).toEqual(['#0', '#14', '#15', '#16', '#17']);
+    expect(story[0]).toContain('13 of its statements are left out');
+  });
+});
+
+describe('the focus', () => {
+  const redeem = (start: number, read: number, write: number): Fact[] => [
+    call(start, 'POST /redeem/gift7', '', write + 3),
+    inner(start, read - 2, 'GET /domains/shop'),
+    inner(start, read, 'GET /coupons/gift7', 'unused'),
+    inner(start, write, 'PUT /coupons/gift7'),
+  ];
+  const focusAt = (line: number): Focus => ({ eventIndex: line, node: 'queue', place: { file: 'queue.js', line } });
+
+  it('of a race is its later read, and the story marks both reads', () => {
+    const facts = [...redeem(1, 10, 30), ...redeem(2, 20, 40)];
+    expect(tell('gift7 is used twice', facts)).toMatchObject({ focus: focusAt(20), rival: focusAt(10) });
+    expect(storyOf('gift7 is used twice', facts).filter((line) => line.includes('stale read'))).toEqual([
+      expect.stringMatching(/^#10 .*GET \/coupons.*misses the write at #40/),
+      expect.stringMatching(/^#20 .*GET \/coupons.*misses the write at #30/),
+    ]);
+  });
+
+  it('has no rival if one request reads after the other has written', () => {
+    expect(tell('gift7 is used twice', [...redeem(1, 10, 15), ...redeem(2, 20, 40)]).rival).toBeUndefined();
+  });
+
+  it('is the call that has failed, and not a later one', () => {
+    const sent = inner(1, 2, 'PUT /events/job1');
+    const failed = { ...sent, call: { ...sent.call, end: { ...at(3), outcome: 'ECONNRESET', isFailed: true } } };
+    const facts = [call(1, 'POST /jobs/job1', '', 9), failed, inner(1, 5, 'PUT /jobs/job1')];
+    expect(tell('job1 has no event', facts).focus).toEqual(focusAt(2));
+  });
+
+  it('is never in the node of the checks', () => {
+    expect(tell('job1', [inner(0, 2, 'PUT /jobs/job1')], { tester: 'queue' }).focus).toBeUndefined();
+  });
+
+  it('comes with overlap lines that name no read of unwritten data', () => {
+    const withLateRead = (start: number, read: number): Fact[] => [
+      ...redeem(start, read, read + 20),
+      inner(start, read + 2, 'GET /domains/shop'),
+    ];
+    const violation = violationWith('differs', { type: 'race', startMicros: 0 } as TraceFact);
+    const { overlap } = tell('', [...withLateRead(1, 10), ...withLateRead(2, 20)], { violation, tester: 'worker' });
+    expect(overlap!.slice(0, 2)).toEqual([
+      'the first: GET /coupons/* (queue.js:10)',
+      'the second: GET /coupons/* (queue.js:20)',
+    ]);
+  });
+});
+
+it('never cuts a reply before the end of its error', () => {
+  const error = '"error":{"code":500,"err_code":10012,"description":"consumer requires a deliver policy"}';
+  const reply = `MSG _INBOX.${'X'.repeat(80)} 1 180\r\n{"type":"consumer_create_response",${error},"more":1}`;
+  expect(excerpt(reply, 100)).toMatch(/^MSG _INBOX\.X+…/);
+  expect(excerpt(reply, 100)).toContain(`${error}…`);
+});
 
 it('follows an identifier of the violation, and the identifiers that it leads to', () => {
   const facts = [
@@ -158,7 +302,7 @@ it('never cuts a line number', () => {
 it('tells polling in one line', () => {
   const polls = Array.from({ length: 40 }, (_, n) => call(2 * n + 1, 'GET /jobs/job1', 'leased'));
   expect(storyOf('job1 is not done', polls)).toEqual([
-    '#1 worker calls queue: GET /jobs/job1 -> 200 leased [again 39 times until 2.370000s]',
+    '#79 worker calls queue: GET /jobs/job1 -> 200 leased [also 39 times before, since 0.030000s]',
   ]);
 });
 

@@ -163,7 +163,7 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
   const faultCount = facts.filter(({ kind }) => kind === 'fault').length;
   // Among many faults, the first difference is rarely the cause.
   const compares = faultCount > 0 && (isShrunk || faultCount === 1);
-  const { lines, followed, overlap } = tellServices({
+  const { lines, values, ...marks } = tellServices({
     facts,
     activity,
     endMicros: timeline.endMicros,
@@ -178,8 +178,8 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
     lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
     // The story tells crashes, and a client that has finished is not worth a line.
     involved: [...nodes.names.keys()].filter((id) => narration.ending.isUp[id]),
-    shorten: (state) => excerpt(state, STATE_WIDTH, followed),
-    ...(overlap && { overlap }),
+    shorten: (state) => excerpt(state, STATE_WIDTH, values),
+    ...marks,
   };
 }
 

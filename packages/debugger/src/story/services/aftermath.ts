@@ -2,19 +2,19 @@
 import { formatMicros, readLogRecord, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';
 import { excerpt } from './excerpts.ts';
-import { isCall, type Fact } from './facts.ts';
+import type { CallFact } from './facts.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
 
 const OUTPUT_WIDTH = 160;
 
 /** Returns one line, or none if the last try of the ending call is like the one that the story tells. */
 export function describeAftermath(
-  ending: readonly Fact[],
+  ending: readonly CallFact[],
   { calls, output }: RunActivity,
   { eventIndex }: ReportedViolation,
   wanted: readonly string[],
 ): string[] {
-  const first = ending.findLast(isCall)?.call;
+  const first = ending.at(-1)?.call;
   if (first?.end === undefined) return [];
   const { node, target, title } = first;
   const tries = calls.filter(

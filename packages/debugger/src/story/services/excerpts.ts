@@ -12,10 +12,22 @@ const BROKEN_CHARACTER = '\uFFFD';
 const MAX_SCRIPT_WORDS = 3;
 const SCRIPT_WORD_WIDTH = 40;
 
-/** Returns one line of about `width` characters. It shows the first of `wanted` that the text contains. */
+/** The field `error` of JSON, with a text or an object. */
+const ERROR_FIELD = /"error"\s*:\s*(?:\{(?:"(?:[^"\\]|\\.)*"|[^"}])*\}?|"(?:[^"\\]|\\.)+"?)/;
+const ERROR_WIDTH = 240;
+
+/**
+ * Returns one line of about `width` characters. It shows the first of `wanted` that the text contains.
+ * An `error` of JSON has a width of its own.
+ */
 export function excerpt(text: string, width: number, wanted: readonly string[] = []): string {
   const line = inOneLine(text.trim());
   if (line.length <= width) return line;
+  const error = ERROR_FIELD.exec(line);
+  if (error !== null && error.index + error[0].length > width / 2) {
+    const rest = cutAround(line.slice(error.index), 0, Math.min(error[0].length, ERROR_WIDTH));
+    return excerpt(line.slice(0, error.index), width / 2, wanted) + rest;
+  }
   const found =
     [BROKEN_CHARACTER, ...wanted].map((word) => indexOfWord(line, inOneLine(word))).find((index) => index >= 0) ?? 0;
   return cutAround(line, found < width / 2 ? 0 : found, width);

@@ -11,6 +11,7 @@ import {
   type FaultDefinition,
   type LostWritesFact,
   type ProgramEndFact,
+  type ReportedViolation,
   type SourcePlace,
   type TimelineEvent,
   type TraceLine,
@@ -28,7 +29,14 @@ import type {
 import { identityOf, textsOf } from '../../model/gist.ts';
 import type { NodeSentence } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
-import { factOf, firstLineOf, isProblemOf, sessionFactOf } from '../../model/trace-facts.ts';
+import {
+  factOf,
+  firstLineOf,
+  isProblemOf,
+  sessionFactOf,
+  transactionsOf,
+  type TransactionKey,
+} from '../../model/trace-facts.ts';
 import { listExits, type ToldExit } from '../exits.ts';
 import { withOwnPlaces } from './own-places.ts';
 
@@ -105,6 +113,18 @@ export interface TextFact extends FactBase {
 }
 
 export type Fact = CallFact | FaultFact | LifeFact | StatementFact | TextFact;
+
+/** A run at its violation. */
+export interface FactsOfRun {
+  /** In order. */
+  readonly facts: readonly Fact[];
+  readonly violation: ReportedViolation;
+  readonly nodeNames: readonly string[];
+  /** The node that runs the workload and its checks. */
+  readonly tester: string | undefined;
+  /** Also has what happens after the violation, if the run has waited for a deadline to hold. */
+  readonly activity: RunActivity;
+}
 
 /** Number of events before the violation that a story covers. Recording them takes less than a second. */
 export const MAX_EVENTS = 10_000;
@@ -320,6 +340,32 @@ export function isFileCall(fact: Fact): boolean {
   return isCall(fact) && fact.call.file !== undefined;
 }
 
+export function hasFailed(fact: Fact): boolean {
+  if (fact.kind === 'statement') return fact.step.type === 'statement' && fact.step.isFailed;
+  return isCall(fact) && fact.end !== undefined && fact.call.end!.isFailed;
+}
+
+/** Whether a call or a statement has failed, or a fault has aimed at it. */
+export function hasMetTrouble(fact: Fact): boolean {
+  return hasFailed(fact) || callOf(fact)?.fault !== undefined;
+}
+
+/** Whether a fact tells an error that nothing catches, or that fails a step of the workload. */
+export function isUncaught(fact: Fact): boolean {
+  return 'problem' in fact && fact.problem !== undefined;
+}
+
+/** Returns the call of a fact, or the one that has sent its statement. */
+export function callOf(fact: Fact): RunCall | undefined {
+  return isCall(fact) ? fact.call : fact.kind === 'statement' ? fact.sentAs : undefined;
+}
+
+/** Returns the explicit transaction that a fact belongs to. */
+export function transactionOf(fact: Fact): TransactionKey | undefined {
+  const isInOne = fact.kind === 'statement' && fact.step.session.transaction !== undefined;
+  return isInOne ? transactionsOf(fact.step)[0] : undefined;
+}
+
 export function isFault(fact: Fact): fact is FaultFact {
   return fact.kind === 'fault';
 }
@@ -349,6 +395,13 @@ const patterns = new WeakMap<Fact, string>();
 export function patternOf(fact: Fact): string {
   if (!patterns.has(fact)) patterns.set(fact, JSON.stringify(contentOf(fact)));
   return patterns.get(fact)!;
+}
+
+/** Returns for each fact all equal ones, in their order. */
+export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]> {
+  const groups = new Map<string, Fact[]>(facts.map((fact) => [patternOf(fact), []]));
+  for (const fact of facts) groups.get(patternOf(fact))!.push(fact);
+  return new Map(facts.map((fact) => [fact, groups.get(patternOf(fact))!]));
 }
 
 function contentOf(fact: Fact): unknown {

@@ -5,9 +5,9 @@ import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, UUID } from './excerpts.ts';
 import { FREE_ORIGINS, isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from './facts.ts';
-import type { Identifiers } from './identifiers.ts';
 import { withOwnPlaces } from './own-places.ts';
 import { describeReply, describeRequest } from './tell-calls.ts';
+import { valuesIn } from './values.ts';
 
 const REPLY_WIDTH = 60;
 /** Times of day as in ISO 8601, SQL and HTTP, and the seconds, milliseconds or microseconds since 1970. */
@@ -81,11 +81,7 @@ function compare(
   wanted: readonly string[],
 ): Difference | undefined {
   if (fact === undefined)
-    return {
-      atMicros: usual.start.atMicros,
-      ...describeMissing(usual, wanted),
-      omittedBy: usual.node,
-    };
+    return { atMicros: usual.start.atMicros, ...describeMissing(usual, wanted), omittedBy: usual.node };
   if (usual.end === undefined) return undefined;
   const { end } = fact.call;
   const statusOf = ({ status, outcome }: NonNullable<RunCall['end']>): string => normalize(status ?? outcome)!;
@@ -104,18 +100,17 @@ function compare(
   };
 }
 
-/** Describes the first call about the subject that the run without faults makes, and this run never does. */
+/** Describes the first call with a value of the violation that only the run without faults makes. */
 export function describeOmission(
   facts: readonly Fact[],
   healthy: readonly RunCall[],
-  identifiers: Pick<Identifiers, 'followed' | 'namesSubject'>,
+  values: readonly string[],
 ): EventSentence | undefined {
   const normalize = normalizerOf(facts, healthy);
   const made = new Set(facts.filter(isNetworkCall).map(({ call }) => normalize(call.title)));
-  const omitted = healthy.find(
-    ({ file, title }) => file === undefined && !made.has(normalize(title)) && identifiers.namesSubject(title),
-  );
-  return omitted && describeMissing(omitted, identifiers.followed);
+  const hasValue = ({ title }: RunCall): boolean => valuesIn(title).some((value) => values.includes(value));
+  const omitted = healthy.find((call) => !call.file && !made.has(normalize(call.title)) && hasValue(call));
+  return omitted && describeMissing(omitted, values);
 }
 
 function describeMissing(call: RunCall, wanted: readonly string[]): EventSentence {

@@ -1,7 +1,9 @@
 /** Finds the calls at which the two requests of a race take turns. */
-import { textAt, type ReportedViolation } from '@barksim/sim-core';
+import { textAt } from '@barksim/sim-core';
 import { startOfRace } from '../../model/trace-facts.ts';
-import { isCall, placeOf, type CallFact, type Fact } from './facts.ts';
+import { touchSameData } from './accesses.ts';
+import type { Causes } from './causes.ts';
+import { isCall, placeOf, type CallFact, type FactsOfRun } from './facts.ts';
 
 const MAX_TURNS = 4;
 const NAMES = ['the first', 'the second'];
@@ -22,18 +24,19 @@ interface Turn {
 }
 
 /** Returns undefined unless the violation is about a race. */
-export function findOverlap(
-  facts: readonly Fact[],
-  violation: ReportedViolation,
-  tester?: string,
-): Overlap | undefined {
+export function findOverlap({ facts, violation, tester }: FactsOfRun, causes: Causes): Overlap | undefined {
   const startMicros = startOfRace(violation);
   if (startMicros === undefined) return undefined;
   const calls = facts.filter(isCall).filter(({ at, call }) => at.atMicros >= startMicros && call.isHandshake !== true);
   const requests = calls.filter(({ node }) => node === tester).slice(0, NAMES.length);
   const held = calls.find(({ call }) => call.fault !== undefined);
   const made = calls.filter((fact) => fact.node !== tester && (fact === held || !OF_SESSION.test(fact.call.kind)));
-  const turns = listTurns(made, requests, held)
+  const writes = made.filter(({ call }) => call.isRead !== true);
+  // A read of data that nobody writes is no part of the race.
+  const racing = made.filter(
+    (fact) => fact === held || writes.includes(fact) || writes.some((write) => touchSameData(fact, write)),
+  );
+  const turns = listTurns(racing, requests, causes)
     .slice(0, MAX_TURNS)
     .map((turn) => ({ ...turn, calls: chooseCalls(turn.calls, held) }));
   return {
@@ -43,14 +46,13 @@ export function findOverlap(
 }
 
 /** Groups the calls of the requests, in the order in which they take effect. */
-function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], held: CallFact | undefined): Turn[] {
-  const byId = new Map(calls.map((fact) => [fact.call.id, fact]));
-  const ownerOf = ({ call: { parent = '' } }: CallFact): number =>
-    byId.has(parent) ? ownerOf(byId.get(parent)!) : requests.findIndex(({ call }) => call.id === parent);
-  // A draft knows no parents, and neither does a run with a proxy. While the first is held, the second makes the calls.
+function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], causes: Causes): Turn[] {
+  const ownerOf = (fact: CallFact | undefined): number =>
+    fact === undefined ? -1 : Math.max(requests.indexOf(fact), ownerOf(causes.requestOf(fact)));
+  // Behind a proxy, no call leads back to a request. While the first is held, the second makes the calls.
   const latestAt = ({ at }: CallFact): number =>
     requests.findLastIndex((each) => each.at.order < at.order && at.order < (each.end?.order ?? Infinity));
-  const findOwner = held !== undefined && ownerOf(held) < 0 ? latestAt : ownerOf;
+  const findOwner = calls.some((fact) => ownerOf(fact) >= 0) ? ownerOf : latestAt;
   const orderOf = ({ arrival, at }: CallFact): number => (arrival ?? at).order;
   const turns: Turn[] = [];
   for (const fact of calls.toSorted((left, right) => orderOf(left) - orderOf(right))) {

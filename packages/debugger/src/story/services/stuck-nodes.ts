@@ -17,14 +17,14 @@ export interface Symptoms {
   readonly violation: ReportedViolation;
   readonly facts: readonly Fact[];
   /** The calls that still wait, and what the violation is a reaction to. */
-  readonly ending: readonly Fact[];
+  readonly ending: readonly CallFact[];
   readonly difference: Difference | undefined;
 }
 
 /** Returns the calls of the ending that their target has got, and has neither answered nor lost in a crash. */
 export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
   const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
-  return ending.filter(isCall).filter(({ arrival, end, call, isIdle }) => {
+  return ending.filter(({ arrival, end, call, isIdle }) => {
     if (isIdle || arrival === undefined || arrival.eventIndex === violation.eventIndex) return false;
     // A stream may stay open on purpose.
     const isStream = call.partialReply !== undefined && !isNamedBy(violation, call);

@@ -1,0 +1,304 @@
+/** The edges of a story: for each fact, the facts from which it follows. */
+import type { RunCall } from '../../model/run-activity.ts';
+import { queriedNamesOf, startOfRace, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
+import { nameOf } from '../../rendering/file-text.ts';
+import { isRead, isWrite, listChanges, tablesOf, touchSameData } from './accesses.ts';
+import {
+  callOf,
+  hasFailed,
+  hasMetTrouble,
+  isCall,
+  isFault,
+  isFileCall,
+  isLife,
+  isNetworkCall,
+  isUncaught,
+  lostFilesOf,
+  patternOf,
+  transactionOf,
+  type CallFact,
+  type Fact,
+  type FactsOfRun,
+  type LifeFact,
+  type StatementFact,
+} from './facts.ts';
+import { familyOf, FaultEffects } from './fault-effects.ts';
+import { carries, findReportedValues } from './values.ts';
+
+/** Facts of one kind, the nearest first, such as the writes of a row before a read. Each is a step further away. */
+export type Trail = readonly Fact[];
+
+/** Of a longer transaction, only some statements are causes of the others. */
+const SHORT_TRANSACTION = 12;
+
+export class Causes {
+  /** The facts that a story can tell, in order. */
+  readonly facts: readonly Fact[];
+  /** The values that the violation reports. */
+  readonly values: readonly string[];
+  readonly effects: FaultEffects;
+  readonly #calls: ReadonlyMap<string, CallFact>;
+  readonly #parents: ReadonlyMap<string, CallFact>;
+  readonly #transactions = new Map<string | undefined, StatementFact[]>();
+  readonly #checked: readonly string[];
+
+  constructor(run: FactsOfRun) {
+    const { facts, violation } = run;
+    this.values = findReportedValues(violation, run.nodeNames);
+    this.effects = new FaultEffects(run);
+    this.#calls = new Map(facts.filter(isCall).map((fact) => [fact.call.id, fact]));
+    this.#parents = findParents(this.#calls);
+    this.#checked = queriedNamesOf(violation);
+    for (const fact of facts)
+      if (fact.kind === 'statement' && transactionOf(fact) !== undefined)
+        this.#transactions.set(transactionOf(fact), [...this.transactionWith(fact), fact]);
+    // Facts before the race of a violation do not explain it. Nor does a third transaction without its values.
+    const racing = transactionsNamedBy(violation);
+    const isBystander = (steps: readonly Fact[]): boolean =>
+      racing.length > 1 && !steps.some((step) => racing.includes(transactionOf(step)!) || this.#hasValue(step));
+    const bystanders = new Set<Fact>([...this.#transactions.values()].filter(isBystander).flat());
+    const startMicros = startOfRace(violation) ?? 0;
+    this.facts = withoutExecuted(facts).filter((fact) => fact.at.atMicros >= startMicros && !bystanders.has(fact));
+  }
+
+  /** Returns the fact that tells a call, if there is one. It may be its statement. */
+  toldAs(call: RunCall | undefined): Fact[] {
+    return call === undefined ? [] : this.facts.filter((fact) => callOf(fact) === call).slice(-1);
+  }
+
+  /** Returns the request for which a call or a statement is made. */
+  requestOf(fact: Fact): CallFact | undefined {
+    return this.#parents.get(callOf(fact)?.id ?? '');
+  }
+
+  /** Returns the steps of the explicit transaction of a fact. */
+  transactionWith(fact: Fact): readonly StatementFact[] {
+    return this.#transactions.get(transactionOf(fact)) ?? [];
+  }
+
+  /** Returns the facts that come with this one: its faults with their ends, and both ends of its transaction. */
+  partsOf(fact: Fact): Fact[] {
+    const call = this.#calls.get(callOf(fact)?.id ?? '');
+    const steps = this.transactionWith(fact);
+    const outages = this.effects.outages.filter(({ facts }) => facts.includes(fact));
+    return [
+      ...(call === undefined ? [] : this.effects.metBy(call)),
+      ...steps.slice(0, 1),
+      ...steps.slice(-1),
+      ...outages.slice(0, fact.kind === 'fault' ? Infinity : 1).flatMap(({ facts }) => facts),
+    ];
+  }
+
+  of(fact: Fact): Trail[] {
+    switch (fact.kind) {
+      case 'call':
+        return [...this.#ofRequest(fact), ...this.#ofAccess(fact)];
+      case 'statement':
+        return [...this.#ofStatement(fact), ...this.#ofAccess(fact)];
+      case 'life':
+        return this.#ofLife(fact);
+      case 'fault':
+        // The sentence of the fault names a file call itself.
+        return [this.toldAs(this.effects.aims.get(fact)?.call).filter((aim) => !isFileCall(aim))];
+      default:
+        return [this.#triggersOf(fact), ...(isUncaught(fact) ? this.memoryOf(fact.node, fact.at.order) : [])];
+    }
+  }
+
+  /** Returns the history of the memory of a process: its output, calls, clock and start, and the requests to it. */
+  memoryOf(node: string, order = Infinity): Trail[] {
+    const requests = this.lifeOf(node, order).filter((fact) => isNetworkCall(fact) && fact.call.target === node);
+    const isOfClock = (fact: Fact): boolean =>
+      isFault(fact) && familyOf(fact) === 'clocks' && (fact.targets.length === 0 || fact.targets.includes(node));
+    return [
+      ...this.#workOf(node, order),
+      requests.filter((fact) => callOf(fact)!.fault !== undefined),
+      requests.filter(isWrite),
+      this.#before(order).filter(isOfClock),
+    ];
+  }
+
+  /** Returns the facts of all nodes since the last restart of this one, the nearest first. */
+  lifeOf(node: string, order = Infinity): Fact[] {
+    const earlier = this.#before(order);
+    const restart = earlier.findIndex((fact) => fact.node === node && isLife(fact) && fact.change.type === 'restart');
+    // The event of a restart has the first steps of the process.
+    return earlier.filter(({ at }) => at.eventIndex >= (earlier[restart]?.at.eventIndex ?? 0));
+  }
+
+  #workOf(node: string, order: number): Trail[] {
+    const life = this.lifeOf(node, order);
+    const calls = life.filter((fact) => callOf(fact)?.node === node && !isFileCall(fact) && !isBackground(fact));
+    return [
+      life.filter((fact) => fact.node === node && isRemark(fact)),
+      calls.filter(hasMetTrouble),
+      calls,
+      this.effects.outages.findLast((outage) => outage.node === node && outage.from < order)?.facts.slice(-1) ?? [],
+    ];
+  }
+
+  /** A reply follows from the calls of its handler. Without any, it follows from the memory of its node. */
+  #ofRequest(fact: CallFact): Trail[] {
+    const { call, arrival, end } = fact;
+    if (isFileCall(fact)) return [];
+    if (call.end?.outcome === 'ECONNREFUSED' && this.effects.metBy(fact).length === 0)
+      return this.memoryOf(call.target, fact.at.order);
+    if (arrival === undefined) return [];
+    if (call.replies === 'unknown') {
+      // Nothing says which request these bytes reply to.
+      const earlier = this.lifeOf(call.node, fact.at.order).filter(
+        (each) => callOf(each)?.node === call.node && callOf(each)!.target === call.target,
+      );
+      return [earlier.slice(0, 1), earlier.filter(hasMetTrouble)];
+    }
+    const isAnswered = end !== undefined && call.end!.statusCode !== undefined;
+    const calls = this.#before(Infinity)
+      .filter((each) => this.requestOf(each) === fact && !isBackground(each))
+      .filter((each) => !isFileCall(each) || isRead(each) || (isAnswered && hasFailed(each)));
+    const trails = [calls.filter(hasFailed), calls.filter(isWrite), calls.filter((each) => !isWrite(each))];
+    if (!isAnswered) return trails;
+    const isOutput = (each: Fact): boolean =>
+      each.node === call.target && each.at.order >= arrival.order && isRemark(each);
+    if (hasFailed(fact)) trails.push(this.#before(end.order).filter(isOutput).slice(0, 1));
+    if (calls.length > 0 || !(hasFailed(fact) || isRead(fact))) return trails;
+    // The writes of its path explain a read better than all other requests.
+    if (isRead(fact) && this.#writesBefore(fact).length > 0) return this.#workOf(call.target, arrival.order);
+    return [...trails, ...this.memoryOf(call.target, arrival.order)];
+  }
+
+  /**
+   * A call follows from its request. A read follows from the last writes of its data, and a write from the reads of its
+   * caller at the same server. The next outage of that server may undo the write.
+   */
+  #ofAccess(fact: CallFact | StatementFact): Trail[] {
+    const request = this.requestOf(fact);
+    const trails: Trail[] = [request ? [request] : []];
+    if (isRead(fact)) {
+      const writes = this.#writesBefore(fact);
+      return [writes, writes.filter(hasMetTrouble), ...trails];
+    }
+    if (!isWrite(fact) || transactionOf(fact) !== undefined) return trails;
+    const { node, target } = callOf(fact) ?? {};
+    const reads = this.#before(fact.at.order).filter(
+      (each) =>
+        isRead(each) &&
+        this.requestOf(each) === request &&
+        callOf(each)?.node === node &&
+        callOf(each)?.target === target,
+    );
+    const outage = this.effects.outages.find((each) => each.node === target && each.from >= fact.at.eventIndex);
+    return [reads.slice(0, request ? Infinity : 1), ...trails, outage?.facts.slice(0, 1) ?? []];
+  }
+
+  #writesBefore(read: Fact): Fact[] {
+    const earlier = this.#before(isCall(read) ? (read.end ?? read.at).order : read.at.order);
+    if (!isCall(read) || read.call.file === undefined) {
+      const writes = earlier.filter((each) => isWrite(each) && touchSameData(read, each));
+      // Of a list, only the items of the violation matter.
+      const ofValues = writes.filter((write) => this.#hasValue(write));
+      return ofValues.length > 0 ? ofValues : writes;
+    }
+    const { path } = read.call.file;
+    const changes = new Set<Fact>(listChanges(this.facts, read.node, path));
+    const isLoss = (each: Fact): boolean =>
+      each.kind === 'life' && each.node === read.node && lostFilesOf(each).some((file) => nameOf(file.path) === path);
+    return earlier.filter((each) => changes.has(each) || isLoss(each));
+  }
+
+  /**
+   * A statement follows from the holders of its lock, and from its transaction. Of a long one, only the statements
+   * count that wait or fail, or that touch a table of the check or a row of a concurrent transaction.
+   */
+  #ofStatement(fact: StatementFact): Trail[] {
+    const holders = transactionsOf(fact.step).flatMap((key) => this.#transactions.get(key)?.slice(-1) ?? []);
+    const steps = this.transactionWith(fact);
+    if (steps.length <= SHORT_TRANSACTION) return [...steps, ...holders].map((step) => [step]);
+    const [first, last] = [steps[0]!.at.order, steps.at(-1)!.at.order];
+    const concurrent = [...this.#transactions.values()]
+      .filter((other) => other !== steps && other[0]!.at.order < last && other.at(-1)!.at.order > first)
+      .flat();
+    const counting = steps.filter(
+      (each) =>
+        each.step.type !== 'statement' ||
+        hasFailed(each) ||
+        tablesOf(each).some(({ table }) => this.#checked.includes(table)) ||
+        concurrent.some((other) => touchSameData(each, other)),
+    );
+    // Of equal statements, the last one stands for all.
+    const distinct = new Map(counting.map((step) => [patternOf(step), step]));
+    return [...distinct.values(), ...holders].toReversed().map((step) => [step]);
+  }
+
+  /** A loss follows from the last changes of its files. An exit follows from what its node was doing. */
+  #ofLife(fact: LifeFact): Trail[] {
+    const { node, at, change } = fact;
+    const earlier = this.#before(at.order);
+    if (change.type !== 'own-exit')
+      return lostFilesOf(fact)
+        .slice(0, 1)
+        .map(({ path }) => listChanges(earlier, node, nameOf(path)));
+    const request = this.#calls.get(change.request ?? '');
+    const errors = this.facts.filter((each) => each.at.eventIndex === at.eventIndex && isUncaught(each));
+    return [errors, request ? [request] : [], this.#triggersOf(fact)];
+  }
+
+  /** Returns the calls that reach a node or end there in the event of a fact, or else its last failed call. */
+  #triggersOf({ node, at }: Fact): Fact[] {
+    const earlier = this.#before(at.eventIndex + 1);
+    const isNow = (moment?: { readonly eventIndex: number }): boolean => moment?.eventIndex === at.eventIndex;
+    const triggers = earlier.filter((fact) => {
+      const sent = this.#calls.get(callOf(fact)?.id ?? '');
+      if (sent === undefined || (isFileCall(sent) && !isRead(sent))) return false;
+      return (sent.node === node && isNow(sent.end)) || (sent.call.target === node && isNow(sent.arrival));
+    });
+    if (triggers.length > 0) return triggers;
+    return earlier.filter((fact) => isNetworkCall(fact) && fact.node === node && hasFailed(fact)).slice(0, 1);
+  }
+
+  #hasValue(fact: Fact): boolean {
+    return this.values.some((value) => carries(fact, value));
+  }
+
+  /** Returns the facts before a moment, the nearest first. */
+  #before(order: number): Fact[] {
+    return this.facts.filter(({ at }) => at.order < order).reverse();
+  }
+}
+
+/** A database tells its statements itself. The call of its client only remains if that gets no result. */
+function withoutExecuted(facts: readonly Fact[]): Fact[] {
+  const statements = facts.filter((fact) => fact.kind === 'statement');
+  const databases = new Set(statements.map(({ node }) => node));
+  const executed = new Map(statements.map((fact) => [`${fact.sentAs?.start.eventIndex} ${fact.sentAs?.batch}`, fact]));
+  return facts.filter((fact) => {
+    if (!isCall(fact) || !databases.has(fact.call.target)) return true;
+    const statement = executed.get(`${fact.at.eventIndex} ${fact.call.batch}`);
+    return statement === undefined ? hasFailed(fact) || !fact.end : hasFailed(fact) && !hasFailed(statement);
+  });
+}
+
+/** Whether a fact is a note of barksim, or output that is no routine log record. */
+export function isRemark(fact: Fact): boolean {
+  return (fact.kind === 'output' || fact.kind === 'note') && fact.isRoutine !== true;
+}
+
+/** Whether a call only sets up a connection, or waits for data. */
+function isBackground(fact: Fact): boolean {
+  return isCall(fact) && !hasFailed(fact) && (fact.isIdle || fact.call.isHandshake === true);
+}
+
+/** Returns the request of each call, by id. A call of unknown origin belongs to the newest open one of its node. */
+function findParents(calls: ReadonlyMap<string, CallFact>): Map<string, CallFact> {
+  const parents = new Map<string, CallFact>();
+  let open: CallFact[] = [];
+  for (const fact of calls.values()) {
+    const { at, call } = fact;
+    open = open.filter(({ end, orphaned }) => ((end ?? orphaned)?.order ?? Infinity) > at.order);
+    const isHandled = ({ arrival, call: { target } }: CallFact): boolean =>
+      target === call.node && arrival !== undefined && arrival.order < at.order;
+    const parent = call.place || call.parent ? calls.get(call.parent ?? '') : open.findLast(isHandled);
+    if (parent !== undefined) parents.set(call.id, parent);
+    if (call.replies === 'status') open.push(fact);
+  }
+  return parents;
+}

@@ -1,0 +1,127 @@
+/** Links calls to the faults and outages that they have met. */
+import { findFaultDefinition, SECOND, type FaultDefinition, type Micros } from '@barksim/sim-core';
+import {
+  hasFailed,
+  isCall,
+  isFault,
+  isLife,
+  type CallFact,
+  type Fact,
+  type FaultFact,
+  type FactsOfRun,
+} from './facts.ts';
+
+const SLOW_MICROS = SECOND / 2;
+
+/** The time in which a node is down. */
+export interface Outage {
+  readonly node: string;
+  /** The events of its start and its end. */
+  readonly from: number;
+  readonly to: number;
+  /** Its fault, the exit, what the files have lost, and the restart. */
+  readonly facts: readonly Fact[];
+}
+
+export class FaultEffects {
+  /** In order. */
+  readonly outages: readonly Outage[];
+  /** The call that each `call-fault` affects. */
+  readonly aims: ReadonlyMap<Fact, CallFact>;
+  readonly #faults: readonly FaultFact[];
+  readonly #endMicros: Micros;
+  readonly #nodeNames: readonly string[];
+
+  constructor({ facts, activity: { crashes }, violation, nodeNames }: FactsOfRun) {
+    this.#nodeNames = nodeNames;
+    this.#faults = facts.filter(isFault);
+    this.aims = findAims(this.#faults, facts.filter(isCall));
+    this.#endMicros = violation.atMicros;
+    const lives = facts.filter(isLife);
+    const exits = lives.filter(({ change }) => change.type !== 'restart').map(({ node, at }) => ({ node, ...at }));
+    const starts = new Map([...crashes, ...exits].map((start) => [`${start.eventIndex} ${start.node}`, start]));
+    this.outages = [...starts.values()]
+      .sort((a, b) => a.eventIndex - b.eventIndex)
+      .map(({ node, eventIndex: from }) => {
+        const own = lives.filter((life) => life.node === node && life.at.eventIndex >= from);
+        const ending = own.filter(({ at, change }) => at.eventIndex === from && change.type !== 'restart');
+        const restart = own.find(({ at, change }) => change.type === 'restart' && at.eventIndex > from);
+        const earlier = this.#faults.filter(({ at, targets }) => at.eventIndex <= from && targets.includes(node));
+        const atOnce = earlier.filter(({ at }) => at.eventIndex === from);
+        // A fault such as a deploy ends a process some time after its start.
+        const isUnexplained = atOnce.length === 0 && !ending.some(({ change }) => change.type === 'own-exit');
+        const causes = isUnexplained ? earlier.filter((fault) => familyOf(fault) === 'processes').slice(-1) : atOnce;
+        const to = restart?.at.eventIndex ?? Infinity;
+        return { node, from, to, facts: [...causes, ...ending, ...(restart ? [restart] : [])] };
+      });
+  }
+
+  /** Returns the faults that aim at a call. If it fails or is slow, also the faults and outages that are in its way. */
+  metBy(fact: CallFact): Fact[] {
+    const { call, at, end, orphaned } = fact;
+    const aimed = this.#faults.filter((fault) => this.aims.get(fault) === fact);
+    const last = end ?? orphaned ?? { eventIndex: Infinity, atMicros: this.#endMicros };
+    const isSlow = !fact.isIdle && last.atMicros - at.atMicros > SLOW_MICROS;
+    if (!hasFailed(fact) && !isSlow && orphaned === undefined) return aimed;
+    const begun = this.#faults.filter((fault) => fault.at.eventIndex <= last.eventIndex);
+    const breaking = begun.filter(({ broken = [] }) =>
+      broken.some(({ calls, lastRequest }) => lastRequest === call.id || calls.includes(call.id)),
+    );
+    const outages = this.outages.filter(({ node, from, to }) =>
+      node === call.target
+        ? from <= last.eventIndex && to >= at.eventIndex
+        : node === call.node && from === last.eventIndex,
+    );
+    const known = [...aimed, ...breaking, ...outages.slice(0, 1).flatMap(({ facts }) => facts)];
+    // A stream is slow on purpose, and an error in a quick reply is the decision of the server.
+    const isIntended = call.partialReply !== undefined || (!isSlow && call.end?.statusCode !== undefined);
+    if (known.length > 0 || isIntended) return known;
+    return begun.filter((fault) => isInWay(fault, fact, this.#nodeNames)).slice(-1);
+  }
+}
+
+/** A `call-fault` names only the kind of its call. Of several in progress, it affects the oldest one first. */
+function findAims(faults: readonly FaultFact[], calls: readonly CallFact[]): Map<Fact, CallFact> {
+  const affected = calls.filter(({ call }) => call.fault !== undefined);
+  const aims = new Map<Fact, CallFact>();
+  const taken = new Set<CallFact>();
+  for (const fact of faults) {
+    const { at, node, fault } = fact;
+    if (fault.type !== 'call-fault') continue;
+    const begun = affected.filter(
+      ({ call }) => call.node === node && call.kind === fault.kind && call.start.eventIndex <= at.eventIndex,
+    );
+    const isOpen = ({ end, orphaned }: CallFact): boolean =>
+      ((end ?? orphaned)?.eventIndex ?? Infinity) >= at.eventIndex;
+    const aim = begun.find((each) => isOpen(each) && !taken.has(each)) ?? begun.at(-1);
+    if (aim === undefined) continue;
+    aims.set(fact, aim);
+    taken.add(aim);
+  }
+  return aims;
+}
+
+function definitionOf({ fault }: FaultFact): FaultDefinition | undefined {
+  return fault.type === 'planned' ? (fault.definition ?? findFaultDefinition(fault.plan.kind)) : undefined;
+}
+
+export function familyOf(fact: FaultFact): FaultDefinition['family'] | undefined {
+  return definitionOf(fact)?.family;
+}
+
+export function untilOf({ fault }: FaultFact): Micros {
+  return (fault.type === 'planned' && 'until' in fault.plan ? fault.plan.until : undefined) ?? Infinity;
+}
+
+/** Whether a planned fault has not ended at the start of a call, and affects its nodes, their link or their disk. */
+function isInWay(fact: FaultFact, { at, call }: CallFact, nodeNames: readonly string[]): boolean {
+  const { fault, targets } = fact;
+  const { family, cuts } = definitionOf(fact) ?? {};
+  if (fault.type !== 'planned' || family === 'clocks' || (family === 'disks') !== (call.file !== undefined))
+    return false;
+  if (untilOf(fact) <= at.atMicros) return false;
+  if (family !== 'partitions')
+    return targets.length === 0 || targets.includes(call.node) || targets.includes(call.target);
+  const [from, to] = [nodeNames.indexOf(call.node), nodeNames.indexOf(call.target)];
+  return cuts!(fault.plan, { from, to }) || cuts!(fault.plan, { from: to, to: from });
+}

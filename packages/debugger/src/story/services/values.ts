@@ -1,0 +1,72 @@
+/** Finds the facts that carry a value, such as the id `job1`. A story follows the values of its violation. */
+import type { ReportedViolation } from '@barksim/sim-core';
+import { nameOf } from '../../rendering/file-text.ts';
+import { excerptChange } from './excerpts.ts';
+import { isCall, lostFilesOf, type CallFact, type Fact } from './facts.ts';
+
+const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
+/** In the texts of a program: the frames of stack traces, durations, the keys of JSON, and statuses. */
+const NO_VALUE =
+  /(?<![^()\s])[^()\s]+\.[cm]?[jt]sx?(?::\d+)+|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b/g;
+
+/** Numbers of three or more digits, and names with a digit. Other words may be anywhere by chance. */
+export const isIdentifier = (word: string): boolean => word.length >= 3 && /\d/.test(word);
+
+export function wordsIn(text: string): string[] {
+  return text.replaceAll(NO_VALUE, ' ').match(WORD) ?? [];
+}
+
+export function valuesIn(text: string): string[] {
+  return [...new Set(wordsIn(text).filter(isIdentifier))];
+}
+
+/** Returns the identifiers of a violation. Without any, and without a subject such as a query, returns its numbers. */
+export function findReportedValues({ seen, about = [] }: ReportedViolation, nodeNames: readonly string[]): string[] {
+  const identifiers = valuesIn(seen).filter((value) => !nodeNames.includes(value));
+  if (identifiers.length > 0 || about.length > 0) return identifiers;
+  return [...new Set(wordsIn(seen).filter((word) => /^\d+$/.test(word)))];
+}
+
+export function carries(fact: Fact, value: string): boolean {
+  return has(sentBy(fact), value) || has(resultOf(fact), value);
+}
+
+export function sends(fact: Fact, value: string): boolean {
+  return has(sentBy(fact), value);
+}
+
+/** Returns the values that a reply is the first to have, such as a token. */
+export function valuesBegunBy(fact: CallFact, facts: readonly Fact[]): string[] {
+  const earlier = facts.filter((other) => isCall(other) && other.at.order < fact.at.order);
+  return valuesIn(resultOf(fact)).filter(
+    (value) => !sends(fact, value) && !earlier.some((other) => carries(other, value)),
+  );
+}
+
+function has(text: string, value: string): boolean {
+  return text.includes(value) && wordsIn(text).includes(value);
+}
+
+function sentBy(fact: Fact): string {
+  switch (fact.kind) {
+    case 'call': {
+      const { title, request, dataStart } = fact.call;
+      return dataStart === undefined ? `${title} ${request.body}` : request.body.slice(dataStart);
+    }
+    case 'statement':
+      return 'batch' in fact.step ? (fact.step.batch?.sql ?? '') : '';
+    case 'life':
+      return lostFilesOf(fact)
+        .flatMap((file) => [nameOf(file.path), ...excerptChange(file)])
+        .join(' ');
+    case 'fault':
+      return '';
+    default:
+      return fact.text;
+  }
+}
+
+function resultOf(fact: Fact): string {
+  if (isCall(fact)) return (fact.end && fact.call.end!.reply?.body) ?? '';
+  return fact.kind === 'statement' && fact.step.type === 'statement' ? fact.step.result : '';
+}
