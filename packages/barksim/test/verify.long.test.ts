@@ -31,7 +31,7 @@ describe('barksim fuzz --verify', () => {
 
   it.each([
     ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0$/, 3],
-    ['a scenario uses a real file', 'odd/endless', /^ContractError: .*writeFileSync.*expected host\.disk/, 3],
+    ['a scenario uses a real file', 'odd/endless', /^ContractError: .*writeFileSync.*expected node\.disk/, 3],
     ['a seed never ends', 'odd/spinning', / 2 s of .*odd-catalog\.mjs:\d+\)/, 4],
   ])('stops if %s, and names the cause', async (_what, scenario, message, status) => {
     const ended = await barksim(['fuzz', scenario, '--verify', '--seed-time', '2s', '--json'], { main: ODD_MAIN });

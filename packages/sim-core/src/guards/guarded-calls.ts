@@ -14,15 +14,15 @@ export interface GuardedCall {
   readonly isValue?: boolean;
 }
 
-const VIRTUAL_TIME = 'host.clock.wall() or host.clock.monotonic()';
-const VIRTUAL_TIMER = 'host.after()';
-const SEEDED = 'host.random';
+const VIRTUAL_TIME = 'node.clock.wall() or node.clock.monotonic()';
+const VIRTUAL_TIMER = 'node.after()';
+const SEEDED = 'node.random';
 const SYNCHRONOUS = 'handlers that finish before they return';
 const AN_OPTION = "the node's options";
 const NO_LOCALE = 'strings compared with < and >, and formatted without a locale';
 const NO_GARBAGE = 'ordinary references: when garbage is collected differs between runs';
 const ONE_THREAD = 'plain objects: a run has one thread';
-const A_MESSAGE = 'host.send() to a node that simulates the service';
+const A_MESSAGE = 'node.send() to a node that simulates the service';
 const INTEGERS = 'integers and tables: the last bits of the result differ between JavaScript engines';
 
 function calls(owner: readonly string[], keys: readonly string[], instead: string): GuardedCall[] {
@@ -95,8 +95,8 @@ export const GUARDED_MODULES: readonly (readonly [name: string, instead: string]
   ['crypto', SEEDED],
   ['timers', VIRTUAL_TIMER],
   ['timers/promises', VIRTUAL_TIMER],
-  ['fs', 'host.disk'],
-  ['fs/promises', 'host.disk'],
+  ['fs', 'node.disk'],
+  ['fs/promises', 'node.disk'],
   ['os', AN_OPTION],
   ['child_process', A_MESSAGE],
   ['worker_threads', ONE_THREAD],
