@@ -3,13 +3,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';
-import { beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeEach, expect, it } from 'vitest';
 import { installPackages } from './support/install-packages.ts';
+import { closeBrowser, openPage } from './support/open-page.ts';
 import { inShell, workingDirectory } from './support/spawn-barksim.ts';
 
 const TRANSCRIPT = fileURLToPath(new URL('golden/learners-journey.txt', import.meta.url));
 
 beforeEach(installPackages);
+afterAll(closeBrowser);
 
 it('leads from the first exercise to the next ones', async () => {
   const transcript: string[] = [];
@@ -28,6 +30,16 @@ it('leads from the first exercise to the next ones', async () => {
   }
   learn('list');
   await expect(transcript.join('\n')).toMatchFileSnapshot(TRANSCRIPT);
+});
+
+it('a failed check offers a command that writes its page', async (context) => {
+  inShell('node node_modules/.bin/barksim learn');
+  const { stdout } = inShell('node node_modules/.bin/barksim learn');
+  const [, command] = /^View: +npx (.*) --open$/m.exec(stdout)!;
+  const file = inShell(`node node_modules/.bin/${command}`).stdout.trim();
+  const page = await openPage(context, path.join(workingDirectory(), file));
+  await page.getByRole('listbox', { name: 'Events' }).waitFor();
+  expect(await page.locator('h1').innerText()).toContain('each client hears its own words');
 });
 
 it('goes on after a chosen exercise', () => {

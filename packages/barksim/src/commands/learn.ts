@@ -8,6 +8,7 @@ import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
 import { loadScenarioFile } from '../config/scenario-files.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asSeed } from '../input/option-values.ts';
+import { quoted } from '../output/command-lines.ts';
 import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, type Terminal } from '../output/terminal.ts';
@@ -127,6 +128,7 @@ async function testExercise(terminal: Terminal, progress: Progress): Promise<Exi
       scenario,
       options: TEST_OPTIONS,
       howToRepeat: () => `${terminal.commandName} learn`,
+      howToOpen: (failure: string) => howToOpen(terminal, failure),
       replaysFailures: false,
     };
     try {
@@ -152,6 +154,10 @@ async function testExercise(terminal: Terminal, progress: Progress): Promise<Exi
   if (next === undefined) print(terminal, 'This was the last exercise.');
   else writeExercise(terminal, next);
   return EXIT.pass;
+}
+
+function howToOpen({ commandName }: Terminal, file: string): string {
+  return `View:   ${commandName} view ${quoted(file)} --open\nDebug:  ${commandName} debug ${quoted(file)}`;
 }
 
 function writeExercise(terminal: Terminal, exercise: Exercise): void {

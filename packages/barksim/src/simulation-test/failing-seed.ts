@@ -33,11 +33,11 @@ export async function describeFailingSeed(test: SimulationTest, failure: Failure
 
 /** Returns the command that opens the smallest failure. If it cannot be written, returns the reason. */
 export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Failure): string {
-  const { scenario, replaysFailures = true } = test;
+  const { scenario, replaysFailures = true, howToOpen = (file) => debugLine(scenario, file) } = test;
   const directory = test.options.failures;
   try {
     const file = writeFailureFile(directory, failure);
-    const lines = [debugLine(scenario, shrunk === undefined ? file : writeShrunkFailure(file, shrunk))];
+    const lines = [howToOpen(shrunk === undefined ? file : writeShrunkFailure(file, shrunk))];
     if (shrunk !== undefined) lines.unshift(...howToShrinkFurther(scenario, file, shrunk));
     // A planted bug is never fixed.
     if (shrunk !== undefined && replaysFailures && failure.options.bug === null)

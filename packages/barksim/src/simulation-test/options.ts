@@ -49,6 +49,8 @@ export interface SimulationTest {
   readonly options: SimulationOptions & { readonly failures: string };
   /** Tells the user how to run this test again with one seed. */
   readonly howToRepeat: (seed: string) => string;
+  /** Tells the user how to look at a failure file. Default: the command that debugs it. */
+  readonly howToOpen?: (file: string) => string;
   /** Whether the test starts with the failures that it has found earlier. Default: true. */
   readonly replaysFailures?: boolean;
 }
