@@ -3,7 +3,7 @@
  * the learner has to find. Lines that start with `//|` are what the learner gets there instead.
  */
 const HOLE = /^( *)\/\/ HOLE (\d+)(.*)\n([^]*?)^ *\/\/ END \2$/gm;
-const GIVEN = /^( *)\/\/\| /;
+const GIVEN = /^( *)\/\/\|(?: |$)/;
 
 /** Returns the solution with other text in its holes. */
 function fill(solution: string, textOf: (number: string, text: string) => string): string {

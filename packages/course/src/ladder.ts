@@ -149,7 +149,7 @@ export const LADDER: readonly Exercise[] = [
     hints: [
       'Hole 1: a committed entry is in the logs of a majority. Each winner needs the vote of one of these nodes. Compare the last terms first. Only if they are the same, compare the lengths.',
       'Holes 2 and 3: `termAt(log, before)` must be `termBefore`. Then leave entries alone that have the right term already. Remove entries only from the first one with another term.',
-      'Hole 4: `known` never shrinks, and grows only if `isSame`. The next guess is `length`, but never less than `known`.',
+      'Hole 4: `known` may grow only if `isSame`. The next guess is `length`, but never less than `known`.',
     ],
     afterwards:
       'You have built the log of Raft (Ongaro and Ousterhout, 2014). etcd, Consul and CockroachDB copy their data with such logs. Whoever executes the same commands in the same order has the same data.',
@@ -201,5 +201,18 @@ export const LADDER: readonly Exercise[] = [
     ],
     afterwards:
       'You have built a replicated state machine (Lamport, 1978; Schneider, 1990), and with it a file system that survives each of its machines. The master of GFS was a single process. HDFS keeps the log of its master on a majority of several machines, so that another master can take over.',
+  },
+  {
+    name: 'leaderless-store',
+    title: 'A store without a leader',
+    file: 'server.ts',
+    hints: [
+      'A server has two jobs. It keeps copies, and replies to whoever asks. And it works on the requests of clients, several at once. For each client, remember the request, its round, the newest copy so far, and who has replied.',
+      'Put the client and the id of its request into each message between servers, and give the replies of the two rounds different types. Then you can ignore late replies. A timer repeats the question of the current round.',
+      'A version can be a count, one more than the highest that you have heard of. Two writes may choose the same count, even on one server. Add the client and the id of the request, and compare them if the counts are equal.',
+      'A reply in round 2 is a promise, so it needs `node.sendWhenDurable`. And a `put` that arrives twice must not get a second version. Remember the last id of each client, as in "Calls that survive a crash".',
+    ],
+    afterwards:
+      'You have designed a whole node, for the protocol of Attiya, Bar-Noy and Dolev (1995), with several writers as in Lynch and Shvartsman (1997). Cassandra reads and writes with majorities too, and its read repair is your second round.',
   },
 ];

@@ -24,8 +24,19 @@ export function wrongSolutionsOf(exercise: Exercise): WrongSolution[] {
   return fs.readdirSync(new URL(`${exercise.name}/wrong`, EXERCISES)).map((file) => {
     const mistake = readExerciseFile(exercise, `wrong/${file}`);
     const violates = /VIOLATES (.*)/.exec(mistake)![1]!;
-    return { name: path.basename(file, '.ts'), text: withHolesOf(solution, mistake), violates };
+    return { name: path.basename(file, '.ts'), text: withLinesOf(withHolesOf(solution, mistake), mistake), violates };
   });
+}
+
+/** Replaces single lines, for a hole that is a whole program. */
+function withLinesOf(solution: string, mistake: string): string {
+  let text = solution;
+  for (const [, line, replacement] of mistake.matchAll(/^\/\/ INSTEAD OF (.*)\n([^]*?)^\/\/ END$/gm)) {
+    const parts = text.split(`${line}\n`);
+    if (parts.length !== 2) throw new Error(`expected one line "${line}" in the solution, found ${parts.length - 1}`);
+    text = parts.join(replacement);
+  }
+  return text;
 }
 
 /** Returns the scenarios of an exercise, with `text` as the learner's file. */

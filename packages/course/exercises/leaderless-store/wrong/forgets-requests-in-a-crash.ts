@@ -1,0 +1,4 @@
+// VIOLATES linearizable
+// INSTEAD OF diskOf(node).write({ copies, lastIds });
+diskOf(node).write({ copies, lastIds: {} });
+// END
