@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { exercisePrograms, LADDER, readExerciseFile, skeletonOf, solutionOf } from '@barksim/course';
+import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled, sized, SLOW } from '../../../test-kit.ts';
 import { findFailingSeed, loadAttempt, wrongSolutionsOf } from './support/course-attempts.ts';
@@ -25,6 +26,16 @@ describe.each(sampled(LADDER, 1))('$name', (exercise) => {
   it('the solution passes', () => {
     const scenarios = loadAttempt(exercise, solutionOf(file));
     expect(findFailingSeed(scenarios, { seedCount: sized(10, 300) })?.property).toBeUndefined();
+  });
+
+  it('its text names each check, and each rule of Raft that a wrong solution violates', () => {
+    const checks = loadAttempt(exercise, solutionOf(file))
+      .flatMap((scenario) => Object.keys(runSeed(scenario, '1').tested.checks))
+      .filter((name) => !name.startsWith('raft/'));
+    expect(checks).not.toEqual([]);
+    const names = [...checks, ...wrongSolutionsOf(exercise).map(({ violates }) => violates)];
+    const rules = /^## What must hold$[^#]*/m.exec(readExerciseFile(exercise, 'README.md'))![0];
+    expect(names.filter((name) => !rules.includes(name))).toEqual([]);
   });
 
   it('the file that the learner starts with fails', () => {

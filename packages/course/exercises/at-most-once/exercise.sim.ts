@@ -48,10 +48,15 @@ export const withoutFaults = defineScenario({
       return messages <= 2 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;
     }),
     eventually('the server remembers one number for each client', ({ server }) => {
-      const remembered = Object.values(server.state).map((value) =>
-        typeof value === 'object' ? Object.keys(value).length : 0,
-      );
-      return Math.max(...remembered) <= 2 || `server remembers ${Math.max(...remembered)} numbers, for two clients`;
+      const count = countValues(server.state) - 1;
+      return count <= 2 || `server remembers ${count} values besides its counter, for two clients`;
     }),
   ],
 });
+
+/** Counts the values in objects, arrays, maps and sets, at any depth. */
+function countValues(data: unknown): number {
+  if (typeof data !== 'object' || data === null) return 1;
+  const parts = data instanceof Map || data instanceof Set ? [...data.values()] : Object.values(data);
+  return parts.reduce((count: number, part) => count + countValues(part), 0);
+}

@@ -1,4 +1,4 @@
-/** Three clients talk to the server. Each waits for its echo before it says the next thing. */
+/** Three clients say ten texts to the server. Each waits for its echo before it says the next thing. */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 import { server, type Message } from './server.ts';
 
@@ -18,7 +18,7 @@ const client = program({
   on: {
     echo(state, { text }, _from, node) {
       state.heard = text;
-      node.after(node.random.int(1, 20) * MILLISECOND, 'speak');
+      if (state.count < 10) node.after(node.random.int(1, 20) * MILLISECOND, 'speak');
     },
   },
 });
@@ -33,12 +33,18 @@ export default defineScenario({
       const wrong = client.find(({ state }) => state.heard !== null && state.heard !== state.said);
       return wrong === undefined || `${wrong.name} has said '${wrong.state.said}', and hears '${wrong.state.heard}'`;
     }),
+    always('the server thinks for 5 ms', (_nodes, { node, view, memory }) => {
+      if (view.handledFrom < 0) return undefined;
+      // When the texts without an echo have reached the server, oldest first.
+      const times: number[] = memory.get('times') ?? [];
+      memory.set('times', times);
+      if ((view.handled as Message).type === 'say') return void times.push(view.nowMicros);
+      const millis = (view.nowMicros - (times.shift() ?? 0)) / MILLISECOND;
+      return millis >= 5 || `${node!.name} hears an echo, but server has had at most ${millis} ms to think`;
+    }),
     eventually('each text has an echo', ({ client }) => {
-      const waiting = client.find(({ state }) => state.count < 10);
-      return (
-        waiting === undefined ||
-        `${waiting.name} has said only ${waiting.state.count} texts in a second, and waits for an echo`
-      );
+      const waiting = client.find(({ state }) => state.heard === null);
+      return waiting === undefined || `${waiting.name} still waits for the echo of '${waiting.state.said}'`;
     }),
   ],
 });

@@ -1,16 +1,32 @@
-/** Five nodes elect a leader, while some of them crash, pause or cannot reach the others. */
-import { always, defineScenario, eventually, SECOND } from 'barksim';
+/** Five nodes elect a leader, while some of them crash, pause or cannot reach the others. Some messages come twice. */
+import { always, defineScenario, eventually, SECOND, type Fault } from 'barksim';
 import { raftKit } from 'barksim/raft';
-import { server } from './election.ts';
+import { server, type Message } from './election.ts';
+
+/** In the first second, many messages are late enough to arrive in another term. */
+const lateMessages: Fault = { kind: 'reorder', ppm: 300_000, windowMicros: 400_000, at: 0, until: SECOND };
 
 export default defineScenario({
   name: 'election',
   duration: '4s',
   nodes: { node: [5, server] },
-  faults: ['crash', 'partition', 'isolation', 'pause', 'loss'],
+  network: { duplicatePpm: 50_000, duplicateSpreadMicros: 200_000 },
+  faults: ['crash', 'partition', 'isolation', 'pause', 'loss', lateMessages],
   // Checks that a term has one leader, and that a majority has elected it.
   checks: [
     raftKit({ group: 'node', view: ({ term, role }) => ({ term, role }) }),
+    always('nobody votes in a term that it has left', (_nodes, { node, view, memory }) => {
+      if (view.handledFrom < 0) return undefined;
+      const { type, term } = view.handled as Message;
+      if (type === 'heartbeat') return undefined;
+      const [from, to] = [view.nameOf(view.handledFrom), node!.name];
+      if (type === 'voteForMe') {
+        if (node!.state.term <= term) memory.set(`${to} may vote for ${from} in ${term}`, true);
+        return undefined;
+      }
+      const mayVote = memory.has(`${from} may vote for ${to} in ${term}`);
+      return mayVote || `${from} has voted for ${to} in term ${term}, although it was in a later term`;
+    }),
     eventually('there is a leader again', ({ node }) => {
       const hasLeader = node.some(
         ({ state }) => state.role === 'leader' && node.every((other) => other.state.term === state.term),

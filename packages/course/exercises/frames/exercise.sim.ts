@@ -4,7 +4,17 @@ import { frameOf, receiver, type Message } from './frames.ts';
 
 const TEXTS = ['hello', 'how are you?', '', '3 dogs', 'dear Anna,\nwoof!\n\nyours, Rex', `w${'o'.repeat(100)}f`];
 
-const shown = (text = ''): string => JSON.stringify(text.length < 40 ? text : `${text.slice(0, 40)}...`);
+/** The hard texts come late: the longest one, and one with a frame in it, and so with each character that ends a frame. */
+function drawText({ random, clock }: Node): string {
+  if (clock.monotonic() < 150 * MILLISECOND) return random.pick(TEXTS);
+  return random.pick([...TEXTS, `w${'o'.repeat(9_997)}f`, `I wrote ${frameOf('woof')} before`]);
+}
+
+function shown(text = ''): string {
+  return text.length < 40
+    ? JSON.stringify(text)
+    : `${JSON.stringify(text.slice(0, 20))}... (${text.length} characters)`;
+}
 
 const sender = program({
   start(node: Node<Message>) {
@@ -14,7 +24,7 @@ const sender = program({
   },
   timers: {
     write(state, node) {
-      const text = node.random.pick(TEXTS);
+      const text = drawText(node);
       state.texts.push(text);
       state.frame = frameOf(text);
       state.stream += state.frame;
@@ -33,7 +43,7 @@ const sender = program({
 
 export default defineScenario({
   name: 'frames',
-  duration: '400ms',
+  duration: '500ms',
   nodes: { sender, receiver },
   faults: [],
   network: { fifo: true },

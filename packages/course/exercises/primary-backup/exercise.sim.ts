@@ -47,11 +47,11 @@ const nodes = { monitor, server: [2, server], client: [2, client] } as const;
 const network = { fifo: true };
 
 /** The last fault ends at 1.2 s. */
-const served = eventually('clients are served when all faults are over', (_nodes, { history }) => {
+const served = eventually('clients are served when all faults are over', (_nodes, { history, view }) => {
   const late = history.operations.find(
     ({ outcome, invokedAtMicros: at }) => outcome !== 'ok' && at > 1_200 * MILLISECOND && at < 1_700 * MILLISECOND,
   );
-  return late === undefined || `request ${late.id} has waited for more than 300 ms`;
+  return late === undefined || `${view.nameOf(late.client)} has got no answer to request ${late.id}`;
 });
 
 export default defineScenario({

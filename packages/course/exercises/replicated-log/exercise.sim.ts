@@ -1,5 +1,5 @@
 /** A client sends commands to five nodes, while some of them crash, pause or cannot reach the others. */
-import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
+import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeView } from 'barksim';
 import { raftKit } from 'barksim/raft';
 import type { Entry } from './log.ts';
 import { server, type Message } from './raft.ts';
@@ -18,32 +18,45 @@ const client = program({
 
 const nodes = { node: [5, server], client } as const;
 
+const checks = [
+  // Checks the safety properties of Raft, and lets many faults affect the leader.
+  raftKit({
+    group: 'node',
+    view: ({ term, role, log, committed, followers }) => ({
+      term,
+      role,
+      log,
+      commitIndex: committed,
+      matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
+    }),
+  }),
+  eventually<{ node: NodeView[]; client: NodeView }>('all nodes commit new commands', ({ node, client }) => {
+    const isNew = ({ command }: Entry): boolean =>
+      Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 300;
+    const old = node.find(({ isUp, state }) => isUp && !state.log.slice(0, state.committed).some(isNew));
+    return old === undefined || `${old.name} has not committed any command of the last 0.3 s`;
+  }),
+];
+
 export default defineScenario({
   name: 'replicated-log',
   duration: '2s',
   nodes,
   network: { duplicatePpm: 20_000, duplicateSpreadMicros: 60_000 },
   faults: { kinds: ['crash', 'partition', 'isolation', 'pause', 'loss'], on: ['node'] },
-  // Checks the safety properties of Raft, and lets many faults affect the leader.
-  checks: [
-    raftKit({
-      group: 'node',
-      view: ({ term, role, log, committed, followers }) => ({
-        term,
-        role,
-        log,
-        commitIndex: committed,
-        matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
-      }),
-      followsFigure2: true,
-    }),
-    eventually('all nodes commit new commands', ({ node, client }) => {
-      const isNew = ({ command }: Entry): boolean =>
-        Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 300;
-      const old = node.find(({ state }) => !state.log.slice(0, state.committed).some(isNew));
-      return old === undefined || `${old.name} has not committed any command of the last 0.3 s`;
-    }),
+  checks,
+});
+
+/** A leader collects commands while it is cut off. When it is back, two others die. The remaining three must agree. */
+export const withThreeLeft = defineScenario({
+  name: 'replicated-log-with-three-left',
+  duration: '1800ms',
+  nodes,
+  faults: [
+    { kind: 'isolation', nodes: ['leader'], except: ['client'], at: 300 * MILLISECOND, until: 600 * MILLISECOND },
+    { kind: 'crash', nodes: ['leader', 'best-follower'], at: 600 * MILLISECOND },
   ],
+  checks,
 });
 
 /** Without faults, no entry must travel more often than needed. */

@@ -1,5 +1,5 @@
 /** Clients use the file system, while masters crash, and cannot reach each other. One of them never comes back. */
-import { defineScenario, eventually, linearizable, MILLISECOND } from 'barksim';
+import { always, defineScenario, eventually, linearizable, MILLISECOND } from 'barksim';
 import { setModel } from 'barksim/protocols';
 import { chunkServer } from './barkfs.ts';
 import { client } from './client.ts';
@@ -15,12 +15,29 @@ export default defineScenario({
     roles: { leader: ({ master }) => master.find(({ isUp, state }) => isUp && state.role === 'leader') },
   },
   checks: [
-    eventually('each request is in the log once', ({ master }) => {
-      const requests = master[0]!.state.log.flatMap(({ command }) =>
-        command === null ? [] : [`request ${command.request.id} of client ${command.client}`],
-      );
-      const repeated = requests.find((request, at) => requests.indexOf(request) !== at);
-      return repeated === undefined || `${repeated} is in the log more than once`;
+    always('all masters come to the same result', ({ master }, { node, memory }) => {
+      const { name, state } = master.find((each) => each === node) ?? {};
+      if (state === undefined) return undefined;
+      for (const file of ['cats', 'dogs']) {
+        const { version = 0, leased = 0, leaseEndMicros = 0 } = state.files[file] ?? {};
+        const result = `version ${version} and lease ${leased} until ${leaseEndMicros / MILLISECOND} ms`;
+        const moment = `after entry ${state.executed}, '${file}'`;
+        if (!memory.has(moment)) memory.set(moment, { name, result });
+        const first = memory.get(moment);
+        if (first.result !== result)
+          return `${moment} has ${result} on ${name}, but had ${first.result} on ${first.name}`;
+      }
+      return undefined;
+    }),
+    eventually('each request is in the log once', ({ master }, { view }) => {
+      for (const { name, state } of master) {
+        const requests = state.log.flatMap(({ command }) =>
+          command === null ? [] : [`request ${command.request.id} of ${view.nameOf(command.client)}`],
+        );
+        const repeated = requests.find((request, at) => requests.indexOf(request) !== at);
+        if (repeated) return `${repeated} is in the log of ${name} more than once`;
+      }
+      return undefined;
     }),
     eventually('each client gets an answer', ({ client }, { history }) => {
       const open = history.operations.find(

@@ -77,6 +77,17 @@ export default defineScenario({
       memory.set(job, node.name);
       return other === undefined || `${node.name} gets ${job}, but ${other} has had it before`;
     }),
+    always('each answer is true', (_nodes, { node, view, memory }) => {
+      if (view.handledFrom < 0) return undefined;
+      const { type, job } = view.handled as Message;
+      const facts: string[] = [...(memory.get(job) ?? []), `${node!.name} ${type}`];
+      memory.set(job, facts);
+      const answers = facts.filter((fact) => fact.startsWith('client'));
+      const worker = facts.find((fact) => fact.startsWith('worker'));
+      if (answers.length > 1) return `client gets a second answer to ${job}`;
+      if (answers[0] === 'client busy') return worker === undefined || `pool has refused ${job}, and a worker gets it`;
+      return answers.length === 0 || facts.includes('pool done') || `client hears that ${job} is done, and it is not`;
+    }),
     always('each answer comes within 100 ms', ({ client }) => {
       const { job, millis } = client.state.last;
       return millis < 100 || `client has waited ${millis} ms for an answer to ${job}`;

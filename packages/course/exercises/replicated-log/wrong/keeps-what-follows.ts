@@ -1,4 +1,4 @@
-// VIOLATES raft/match-index
+// VIOLATES raft/committed-on-quorum
 // HOLE 3
 log[before + at] = entry;
 // END 3

@@ -1,4 +1,4 @@
-// VIOLATES linearizable
+// VIOLATES all masters come to the same result
 // HOLE 1
 const isKnown = state.log.some(({ command }) => command?.client === client && command.request.id === request.id);
 if (isKnown) return;

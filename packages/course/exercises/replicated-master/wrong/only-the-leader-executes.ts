@@ -1,4 +1,4 @@
-// VIOLATES linearizable
+// VIOLATES all masters come to the same result
 // HOLE 2
 if (state.role !== 'leader') return;
 const answer = handle(state.files, request, client, atMicros);

@@ -1,0 +1,3 @@
+// VIOLATES no number is left out
+// HOLE 2
+// END 2
