@@ -32,7 +32,7 @@ it('leads from the first exercise to the next ones', async () => {
   await expect(transcript.join('\n')).toMatchFileSnapshot(TRANSCRIPT);
 });
 
-it('a failed check offers a command that writes its page', async (context) => {
+it('a failed check offers a command that writes its page, even outside of a project', async (context) => {
   inShell('node node_modules/.bin/barksim learn');
   const { stdout } = inShell('node node_modules/.bin/barksim learn');
   const [, command] = /^View: +npx (.*) --open$/m.exec(stdout)!;

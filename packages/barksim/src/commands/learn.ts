@@ -122,13 +122,14 @@ async function testExercise(terminal: Terminal, progress: Progress): Promise<Exi
     return EXIT.pass;
   }
   print(terminal, `${headingOf(terminal, exercise)}\n`);
-  const { scenarios } = await loadScenarioFile(path.resolve(directory, 'exercise.sim.ts'), path.resolve(directory));
+  const scenarioFile = path.join(directory, 'exercise.sim.ts');
+  const { scenarios } = await loadScenarioFile(path.resolve(scenarioFile), path.resolve(directory));
   for (const scenario of scenarios) {
     const test = {
       scenario,
       options: TEST_OPTIONS,
       howToRepeat: () => `${terminal.commandName} learn`,
-      howToOpen: (failure: string) => howToOpen(terminal, failure),
+      howToOpen: (failure: string) => howToOpen(terminal, failure, scenarioFile),
       replaysFailures: false,
     };
     try {
@@ -156,8 +157,10 @@ async function testExercise(terminal: Terminal, progress: Progress): Promise<Exi
   return EXIT.pass;
 }
 
-function howToOpen({ commandName }: Terminal, file: string): string {
-  return `View:   ${commandName} view ${quoted(file)} --open\nDebug:  ${commandName} debug ${quoted(file)}`;
+/** The commands name the scenario's file, because the learner may have no project, or one that leaves it out. */
+function howToOpen({ commandName }: Terminal, failureFile: string, scenarioFile: string): string {
+  const files = `${quoted(failureFile)} --scenario ${quoted(scenarioFile)}`;
+  return `View:   ${commandName} view ${files} --open\nDebug:  ${commandName} debug ${files}`;
 }
 
 function writeExercise(terminal: Terminal, exercise: Exercise): void {
