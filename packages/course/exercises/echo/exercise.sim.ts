@@ -1,4 +1,4 @@
-/** Three clients say ten texts to the server. Each waits for its echo before it says the next thing. */
+/** Three clients talk to the server. Each waits for its echo before it says the next thing. */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 import { server, type Message } from './server.ts';
 
@@ -18,7 +18,7 @@ const client = program({
   on: {
     echo(state, { text }, _from, node) {
       state.heard = text;
-      if (state.count < 10) node.after(node.random.int(1, 20) * MILLISECOND, 'speak');
+      node.after(node.random.int(1, 20) * MILLISECOND, 'speak');
     },
   },
 });
@@ -43,8 +43,11 @@ export default defineScenario({
       return millis >= 5 || `${node!.name} hears an echo, but server has had at most ${millis} ms to think`;
     }),
     eventually('each text has an echo', ({ client }) => {
-      const waiting = client.find(({ state }) => state.heard === null);
-      return waiting === undefined || `${waiting.name} still waits for the echo of '${waiting.state.said}'`;
+      const waiting = client.find(({ state }) => state.count < 10);
+      return (
+        waiting === undefined ||
+        `${waiting.name} has said only ${waiting.state.count} texts in a second, and waits for an echo`
+      );
     }),
   ],
 });

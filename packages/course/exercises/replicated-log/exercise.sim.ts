@@ -30,7 +30,7 @@ const checks = [
       matchIndex: [0, 1, 2, 3, 4].map((node) => followers[node]?.known),
     }),
   }),
-  eventually<{ node: NodeView[]; client: NodeView }>('all nodes commit new commands', ({ node, client }) => {
+  eventually<{ node: readonly NodeView[]; client: NodeView }>('all nodes commit new commands', ({ node, client }) => {
     const isNew = ({ command }: Entry): boolean =>
       Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 300;
     const old = node.find(({ isUp, state }) => isUp && !state.log.slice(0, state.committed).some(isNew));
