@@ -14,7 +14,9 @@ describe('why', () => {
         '  #356  1.949883s  n2  timer tell',
         'the events that last changed what its handler read',
         "  #343  1.899880s  n1 <- n3  rumor  { text: 'n3-18' }",
-        '       rumors, heardFrom',
+        '       rumors.length',
+        "  #336  1.850532s  n1 <- n2  rumor  { text: 'n2-19' }",
+        '       heardFrom[1]',
       ].join('\n'),
     );
   });

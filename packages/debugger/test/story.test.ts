@@ -1,5 +1,6 @@
+import fs from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario } from '@barksim/sim-core';
+import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario, type SourcePlace } from '@barksim/sim-core';
 import { PlainNarrator } from '../src/model/plain-narrator.ts';
 import { storyInLines } from '../src/report/story-text.ts';
 import { withStory } from '../src/story/tell-story.ts';
@@ -11,6 +12,10 @@ const relay = relayScenario(19);
 function storyOf(scenario: Scenario): string[] {
   const report = runSeed(scenario, '0');
   return storyInLines(withStory(scenario, failureOf(scenario, report)!).story!);
+}
+
+function lineAt({ file, line }: SourcePlace): string {
+  return fs.readFileSync(file, 'utf8').split('\n')[line - 1]!;
 }
 
 /** Keeps a value in memory only. */
@@ -76,7 +81,7 @@ function relayWith(narrator: Narrator): Scenario {
 describe('the story of a failure', () => {
   it('tells operations, faults and lost values of a system that it does not know', () => {
     expect(storyOf(forgetful)).toEqual([
-      '#2 server handles write { value: 7 } from client: value changes from 0 to 7',
+      '#2 server handles write { value: 7 } from client: value changes from 0 to 7; sends answer { value: 7 } to client',
       '#3 client: write 7 -> 7',
       '#5 server handles read from client, and sends answer { value: 7 } to client',
       '#6 client: read -> 7',
@@ -88,13 +93,19 @@ describe('the story of a failure', () => {
     ]);
   });
 
+  it('points at the line that wrote what a restart has lost, and not at the innocent read', () => {
+    const { focus } = withStory(forgetful, failureOf(forgetful, runSeed(forgetful, '0'))!).story!;
+    expect(focus).toMatchObject({ eventIndex: 2, node: 'server' });
+    expect(lineAt(focus!.place!)).toContain('state.value = message.value');
+  });
+
   it('tells which messages were lost', () => {
     const narrator: Narrator = {
       event: ({ node, lines }) =>
         lines.some(({ kind }) => kind === 'drop') ? [{ text: `${node} tries in vain`, importance: 3 }] : [],
     };
     expect(storyOf(relayWith(narrator))).toContainEqual(
-      expect.stringContaining('n3 tries in vain [lost: rumor to n1]'),
+      expect.stringContaining("n3 tries in vain [lost: rumor { text: 'n3-10' } to n1]"),
     );
   });
 
@@ -107,7 +118,7 @@ describe('the story of a failure', () => {
       node: ({ rumors }) => `knows ${rumors.length} rumors`,
     };
     const story = storyOf(relayWith(narrator));
-    expect(story).toContain('#179 n2 learns rumor 17 [17 times like this since #4]');
+    expect(story).toContain('#198 n2 learns rumor 20');
     expect(story).toContain('n2: knows 20 rumors');
   });
 
@@ -161,6 +172,75 @@ describe('the story of a state machine without a narrator', () => {
     onTestFinished(() => reworded.mockRestore());
     expect(scenarios.map(choiceOf)).toEqual(usual);
     expect(reworded).toHaveBeenCalled();
+  });
+});
+
+describe('the chain of a story', () => {
+  /** The client writes once, and pings 500 times before it reads. `store` is the mistake. */
+  function storyAfterPings(store: Pick<AnyProgram, 'start' | 'onMessage'>): string[] {
+    const messageTypes = [...server.messageTypes, 'ping'];
+    const pinger: AnyProgram = {
+      ...client,
+      messageTypes,
+      timerTypes: ['write', 'read', 'ping'],
+      start(host) {
+        host.after(10_000, { type: 'write' });
+        for (let count = 0; count < 500; count += 1) host.after(20_000 + 100 * count, { type: 'ping' });
+        host.after(100_000, { type: 'read' });
+        return { operation: 0 };
+      },
+      onTimer: (state, timer, host) =>
+        timer.type === 'ping' ? host.send(0, timer) : client.onTimer(state, timer, host),
+    };
+    const nodes = [
+      { name: 'server', program: { ...server, messageTypes, ...store }, options: {} },
+      { name: 'client', program: pinger, options: {} },
+    ];
+    return storyOf({
+      ...forgetful,
+      draw: () => ({ settings: {}, faults: [] }),
+      build: (plan) => ({ ...forgetful.build(plan), nodes }),
+    });
+  }
+
+  it('leads through a value of a Map to its writer, a thousand events earlier', () => {
+    const story = storyAfterPings({
+      start: () => ({ values: new Map(), pings: 0 }),
+      onMessage(state, { type, value }, from, host) {
+        if (type === 'write') state.values.set('x', value + 1);
+        if (type === 'ping') state.pings += 1;
+        else host.send(from, { type: 'answer', value: value ?? state.values.get('x') });
+      },
+    });
+    expect(story).toContainEqual(
+      expect.stringContaining('#2 server handles write { value: 7 } from client: values.x is 8'),
+    );
+  });
+
+  it('leads through a cell on the disk to its writer', () => {
+    const story = storyAfterPings({
+      start: () => ({ pings: 0 }),
+      onMessage(state, { type, value }, from, host) {
+        if (type === 'write') host.disk.cell('x').write(value + 1);
+        if (type === 'ping') state.pings += 1;
+        else host.send(from, { type: 'answer', value: value ?? host.disk.cell('x').read() });
+      },
+    });
+    expect(story).toContainEqual(expect.stringContaining('#2 server handles write { value: 7 }'));
+  });
+
+  it('tells what differs between a log and its shorter copy, and nothing that is equal', () => {
+    const story = storyAfterPings({
+      start: () => ({ log: [0, 1, 7].map((id) => ({ entry: { request: { id } } })) }),
+      onMessage(state, { type }, from, host) {
+        if (type === 'ping') return;
+        host.send(from, { type: 'answer', value: state.log.at(-1).entry.request.id });
+        if (type === 'write') state.log = structuredClone(state.log.slice(0, 2));
+      },
+    });
+    expect(story).toContainEqual(
+      expect.stringContaining('from client: log[2] is gone (it was { entry: { request: { id: 7 } } }); sends'),
+    );
   });
 });
 

@@ -5,7 +5,6 @@ import type { RunNodes } from './run-nodes.ts';
 
 /** Texts that start with this many equal words are alike, such as `commits entry`. */
 const WORDS_OF_KIND = 2;
-const NUMBER = /(?<![\w-])[\d.]+s?(?!\w)/g;
 const TIME = /\d+\.\d+s/g;
 
 /** Returns the sentence without the node at its start. */
@@ -33,24 +32,14 @@ export function gistOfSent(
   return { kind: `send ${texts[0]?.split(' ', 1)}`, nodes: sent.map(({ to }) => to!), texts };
 }
 
-/** Returns the nodes that a sentence and its remarks name, except for those within its texts. */
-export function nodesOf({ node, gist, lost }: NodeSentence): string[] {
-  return [node, ...(gist.nodes ?? []), ...(lost?.nodes ?? [])];
-}
-
 /** Returns what a sentence and its remarks quote. */
 export function textsOf({ gist, lost }: NodeSentence): string[] {
   return [...(gist.texts ?? []), ...(lost?.texts ?? [])];
 }
 
 /** Equal for sentences that say the same, each about its own node. */
-export function identityOf({ gist, lost, arrival, transactions }: NodeSentence): string {
-  return JSON.stringify([gist, lost, arrival, transactions]);
-}
-
-/** Equal for sentences of a node that differ only in numbers and remarks. */
-export function patternOf({ node, gist: { kind, nodes, texts = [] } }: NodeSentence): string {
-  return JSON.stringify([node, nodes, [kind, ...texts].map((text) => text.replace(NUMBER, '#'))]);
+export function identityOf({ gist, lost, arrival }: NodeSentence): string {
+  return JSON.stringify([gist, lost, arrival]);
 }
 
 /** Equal for sentences of a node that differ only in the times that they quote. */

@@ -14,11 +14,15 @@ export class Narration {
   readonly ending: Ending;
   /** The sentences about all events, in order. */
   readonly sentences: readonly NodeSentence[];
+  /** The nodes that record operations. */
+  readonly clients: ReadonlySet<string | undefined>;
+  readonly fates = new MessageFates();
+  readonly #byEvent: ReadonlyMap<number, readonly NodeSentence[]>;
+  readonly #byNode = new Map<string | undefined, readonly NodeSentence[]>();
   readonly #nodes: RunNodes;
   /** Tell notes and operations, and changes of the state if the scenario has no narrator. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
   readonly #calls: ReadonlyMap<number, readonly CallSentence[]>;
-  readonly #fates = new MessageFates();
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
   readonly #memory = new Map<unknown, unknown>();
@@ -27,27 +31,46 @@ export class Narration {
   constructor(model: RunModel, { events, firstStates, ending }: RecordedRun) {
     const { nodes, violation } = model;
     const lines = events.flatMap((event) => event.lines);
-    const clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
+    this.clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
     const hasNarrators = nodes.names.some((name) => nodes.narratorOf(name).event !== undefined);
     this.#plain = new Map(
-      nodes.names.map((name) => [name, new PlainNarrator(!hasNarrators && !clients.has(name), nodes.narratorOf(name))]),
+      nodes.names.map((name) => [
+        name,
+        new PlainNarrator(!hasNarrators && !this.clients.has(name), nodes.narratorOf(name)),
+      ]),
     );
     this.#nodes = nodes;
     this.#calls = groupByEvent(model.activity.calls.flatMap(describeCall));
-    for (const event of events) this.#fates.add(event);
+    for (const event of events) this.fates.add(event);
     this.#states = new Map(firstStates);
     this.ending = ending;
     this.events = events;
     this.sentences = events.flatMap((event) =>
       event.index === violation?.eventIndex ? orElse([], () => this.#tell(event)) : this.#tell(event),
     );
+    this.#byEvent = groupByEvent(this.sentences);
+  }
+
+  /** Returns undefined for an event outside of the narrated part. */
+  eventAt(index: number): RecordedEvent | undefined {
+    return this.events[index - (this.events[0]?.index ?? 0)];
+  }
+
+  sentencesIn(eventIndex: number): readonly NodeSentence[] {
+    return this.#byEvent.get(eventIndex) ?? [];
+  }
+
+  sentencesAbout(node: string | undefined): readonly NodeSentence[] {
+    const known = this.#byNode.get(node) ?? this.sentences.filter((sentence) => sentence.node === node);
+    this.#byNode.set(node, known);
+    return known;
   }
 
   #tell(event: RecordedEvent): NodeSentence[] {
     const { index: eventIndex, atMicros } = event;
     const nodes = this.#nodes;
     const stateOf = (name: string): unknown => this.#states.get(name);
-    const losses = this.#fates.lostIn(eventIndex).filter((line) => !nodes.isRoutine(line));
+    const losses = this.fates.lostIn(eventIndex).filter((line) => !nodes.isRoutine(line));
     return event.changes.flatMap((change) => {
       const { node } = change;
       this.#states.set(node, change.after);
@@ -66,9 +89,10 @@ export class Narration {
       const lostGist = gistOfSent(nodes, node, losses);
       // A message that waits for a sync is sent later than its reason is told.
       const tellsOnlyLoss = lost !== '' && sentences.length === 0;
-      if (tellsOnlyLoss) sentences.push({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1 });
+      if (tellsOnlyLoss)
+        sentences.push({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true });
       // A process reads the segments of a stream in order, however they arrive.
-      const arrival = nodes.narratorOf(node).piece === undefined ? this.#fates.describeArrival(eventIndex) : '';
+      const arrival = nodes.narratorOf(node).piece === undefined ? this.fates.describeArrival(eventIndex) : '';
       const loss = tellsOnlyLoss ? 'lost' : `lost: ${lost}`;
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
       return sentences.map((sentence, place) => ({
@@ -89,7 +113,7 @@ export class Narration {
   describeEvents(sentences: readonly PlacedSentence[] = this.sentences): TracedEvent[] {
     const byEvent = groupByEvent(sentences);
     return this.events.map((event) => ({
-      ...withLosses(this.#nodes, this.#fates, toRunEvent(this.#nodes, event, byEvent.get(event.index))),
+      ...withLosses(this.#nodes, this.fates, toRunEvent(this.#nodes, event, byEvent.get(event.index))),
       header: event.header,
       lines: event.lines,
     }));

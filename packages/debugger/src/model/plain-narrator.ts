@@ -10,8 +10,10 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import type { SessionFact } from '@barksim/wire';
+import { formatPath } from '../rendering/paths.ts';
 import { callFaultInWords } from './describe-event.ts';
-import { gistOfCallFault, gistOfText } from './gist.ts';
+import { gistOfCallFault, gistOfText, predicateOf } from './gist.ts';
+import { listMessages } from './run-nodes.ts';
 import {
   changesBetween,
   describeOperand,
@@ -20,18 +22,16 @@ import {
   isWorthTelling,
   type ValueDifference,
 } from './short-texts.ts';
-import { factOf, firstLineOf, sessionFactOf, transactionsOf, type TransactionKey } from './trace-facts.ts';
+import { factOf, firstLineOf, sessionFactOf } from './trace-facts.ts';
 
 const MAX_CHANGES = 3;
-/** Longer messages are not shown. Their effect tells more. */
-const MAX_CONTENT_LENGTH = 24;
 
 export interface PlainSentence extends SentenceWithGist {
   /** Whether a narrator of the scenario has said it, about another event than the boot of its node. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
-  /** As `transactionsOf` returns them. */
-  readonly transactions?: readonly TransactionKey[];
+  /** Whether it only lists the changes and messages of a handler. */
+  readonly isPlain?: boolean;
   /** The operation that the sentence is about. */
   readonly startOf?: OperationId;
   readonly endOf?: OperationId;
@@ -136,14 +136,13 @@ function describeNote(node: string, note: TraceLine): PlainSentence {
   if (fault !== undefined)
     return { text: callFaultInWords(node, fault), gist: gistOfCallFault(node, fault), importance: 2, isFault: true };
   const step = sessionFactOf(note);
-  const transactions = transactionsOf(step);
   const words = firstLineOf(String(note.data));
   const placed = factOf(note, 'placed-note');
   const gist = step ? gistOfSession(step) : { ...gistOfText('note', placed?.text ?? words), detail: placed?.place };
-  return { text: `${node}: ${words}`, gist, importance: 2, ...(transactions.length > 0 && { transactions }) };
+  return { text: `${node}: ${words}`, gist, importance: 2 };
 }
 
-export function gistOfSession(step: SessionFact): Gist {
+function gistOfSession(step: SessionFact): Gist {
   const sessions = [step.session, ...('holders' in step ? step.holders : [])];
   const sql = 'batch' in step ? (step.batch?.sql ?? '') : '';
   const result = step.type === 'statement' ? step.result : step.type === 'session-end' ? (step.error ?? '') : '';
@@ -151,49 +150,56 @@ export function gistOfSession(step: SessionFact): Gist {
   return { kind, nodes: sessions.map(({ client }) => client), texts: [sql, result] };
 }
 
-function describeHandler({ header, node, hasBooted, before, after, lines }: NarratedEvent): PlainSentence[] {
+function describeHandler(event: NarratedEvent): PlainSentence[] {
+  const { header, node, hasBooted, before, after, lines } = event;
+  const sent = lines.filter((line) => line.kind === 'send' && line.from === node && line.to !== node);
   const changes = toldChanges(before, after);
-  const shown = changes.slice(0, MAX_CHANGES);
-  const texts = shown.map(describeChange);
-  const values = shown.flatMap(nameValues);
-  const leftOut = changes.length - MAX_CHANGES;
-  if (leftOut > 0) texts.push(leftOut === 1 ? 'one more change' : `${leftOut} more changes`);
-  if (hasBooted) {
-    const hasLost = texts.length > 0;
-    const text = `${node} restarts${hasLost ? `: ${texts.join(', ')}` : ''}`;
-    return [{ text, gist: { kind: 'restart', texts: values, detail: changes.length }, importance: hasLost ? 3 : 2 }];
-  }
-  const senders = header.kind === 'message' ? [header.from!] : [];
-  const name = header.kind === 'message' ? describeMessage(header) : (header.type ?? header.kind);
-  const handles = `${node} handles ${[name, ...senders].join(' from ')}`;
-  const kind = `handle ${header.type ?? header.kind}`;
-  if (changes.length > 0) {
-    const gist = { kind, nodes: senders, texts: [name, ...values], detail: changes.length };
-    return [{ text: `${handles}: ${texts.join(', ')}`, gist, importance: 2 }];
-  }
-  const sent = lines.find((line) => line.kind === 'send' && line.to !== node);
-  if (sent === undefined) return [];
-  const gist = { kind, nodes: [...senders, sent.to!], texts: [name, describeMessage(sent)] };
-  return [{ text: `${handles}, and sends ${describeMessage(sent)} to ${sent.to}`, gist, importance: 0 }];
+  if (!hasBooted && changes.length + sent.length === 0) return [];
+  const text = describeHandling(event, changes, sent);
+  const kind = hasBooted ? 'restart' : `handle ${header.type ?? header.kind}`;
+  const importance = hasBooted ? 3 : changes.length > 0 ? 2 : 0;
+  return [{ text, gist: { kind, texts: [predicateOf({ node, text })] }, importance, isPlain: true }];
 }
 
-/** Names the old and the new value as a check would, such as `term 2` and `term 3`. */
-function nameValues({ path, before, after }: ValueDifference): string[] {
-  return (before === undefined ? [after] : [before, after]).map((value) => `${path} ${describeValue(value)}`);
+/**
+ * Such as `n1 handles ping from n2: count changes from 0 to 1; sends pong to n2`. Tells only the first changes. `sent`
+ * has the lines of the messages.
+ */
+export function describeHandling(
+  { header, node, hasBooted }: Pick<NarratedEvent, 'header' | 'node' | 'hasBooted'>,
+  changes: readonly ValueDifference[],
+  sent: readonly TraceLine[],
+  nameMessage: (line: TraceLine) => string = describeMessage,
+): string {
+  const told = changes.slice(0, MAX_CHANGES).map(describeChange);
+  const leftOut = changes.length - told.length;
+  if (leftOut > 0) told.push(leftOut === 1 ? 'one more change' : `${leftOut} more changes`);
+  const cause = hasBooted ? 'restarts' : describeTrigger(header, nameMessage);
+  const sends = sent.length === 0 ? '' : `sends ${listMessages(sent, nameMessage)}`;
+  if (told.length === 0) return `${node} ${cause}${sends && `, and ${sends}`}`;
+  return `${node} ${cause}: ${told.join(', ')}${sends && `; ${sends}`}`;
 }
 
-function toldChanges(before: unknown, after: unknown): ValueDifference[] {
-  return changesBetween(before, after).filter(isWorthTelling);
+function describeTrigger(header: TraceLine, nameMessage: (line: TraceLine) => string): string {
+  const { kind, type, from } = header;
+  if (kind === 'message') return `handles ${nameMessage(header)} from ${from}`;
+  return kind === 'timer' ? `handles its timer ${type}` : 'ends a sync';
 }
 
-function describeMessage({ type, data }: TraceLine): string {
+export function toldChanges(before: unknown, after: unknown): ValueDifference[] {
+  return changesBetween(before, after).filter(({ path }) => isWorthTelling({ path: formatPath(path) }));
+}
+
+/** The type of a message, and its other fields. */
+export function describeMessage({ type, data }: TraceLine): string {
   const { type: _type, ...content } = data as { readonly type: string };
-  const text = describeValue(content);
-  return Object.keys(content).length === 0 || text.length > MAX_CONTENT_LENGTH ? String(type) : `${type} ${text}`;
+  return Object.keys(content).length === 0 ? String(type) : `${type} ${describeValue(content)}`;
 }
 
 function describeChange({ path, before, after }: ValueDifference): string {
-  return before === undefined
-    ? `${path} is ${describeValue(after)}`
-    : `${path} changes from ${describeValue(before)} to ${describeValue(after)}`;
+  const [name, old, now] = [formatPath(path), describeValue(before), describeValue(after)];
+  if (before === undefined) return `${name} is ${now}`;
+  if (after === undefined) return `${name} is gone (it was ${old})`;
+  // Long values are cut, and may differ only beyond the cut.
+  return old === now ? `${name} changes` : `${name} changes from ${old} to ${now}`;
 }

@@ -34,12 +34,19 @@ export interface Ending {
   readonly mask: <Value>(value: Value) => Value;
 }
 
-/** Executes the run once. `activity` gets all of that execution. */
+export interface RecordingOptions {
+  /** Gets all of the execution. */
+  readonly activity?: ActivityRecorder | undefined;
+  /** Whether the events come with what their handlers have read. */
+  readonly withAccesses?: boolean;
+}
+
+/** Executes the run once. */
 export function recordEvents(
   timeline: Timeline,
   first: number,
   last: number,
-  activity?: ActivityRecorder,
+  { activity, withAccesses = false }: RecordingOptions = {},
 ): RecordedRun {
   let firstStates = new Map<string, unknown>();
   let ending = timeline.hasCheckpoints ? loadEnding(timeline, last) : undefined;
@@ -50,7 +57,11 @@ export function recordEvents(
   };
   // A run that fails at boot has only event 0.
   const events = timeline
-    .eventsBetween(Math.min(first, last), last, true, { onWorld, listener: activity })
+    .eventsBetween(Math.min(first, last), last, true, {
+      onWorld,
+      listener: activity,
+      ...(withAccesses && { accesses: {} }),
+    })
     .filter(({ index }) => index >= first);
   const bootStates = findBootStates(events, ending!.states);
   const states = new Map(firstStates);

@@ -18,7 +18,7 @@ import {
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
 import { ActivityRecorder } from './record-activity.ts';
-import { recordEvents, type RecordedRun } from './recorded-events.ts';
+import { recordEvents, type RecordedRun, type RecordingOptions } from './recorded-events.ts';
 import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
@@ -104,14 +104,14 @@ export class RunModel {
   }
 
   /** Tells the events from `first` to `last`. Throws what a narrator throws. */
-  narrate(first: number, last: number): Narration {
-    return new Narration(this, this.#record(Math.max(1, first), last));
+  narrate(first: number, last: number, options?: Pick<RecordingOptions, 'withAccesses'>): Narration {
+    return new Narration(this, this.#record(Math.max(1, first), last, options));
   }
 
   /** The first recording also records the activity. */
-  #record(first: number, last: number): RecordedRun {
+  #record(first: number, last: number, options?: RecordingOptions): RecordedRun {
     const recorder = this.#activity ? undefined : new ActivityRecorder(this.violation, this.#wantsOrigin);
-    const recorded = recordEvents(this.timeline, first, last, recorder);
+    const recorded = recordEvents(this.timeline, first, last, { ...options, activity: recorder });
     this.#activity ??= recorder!.finish();
     return recorded;
   }

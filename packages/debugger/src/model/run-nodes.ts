@@ -47,19 +47,15 @@ export class RunNodes {
   }
 
   /** Names the message of a `send` or `message` line, such as `vote request of term 2`. Prefers the sender's words. */
-  nameMessage({ from, node, type, data }: TraceLine): string {
-    return this.narratorOf(from).message?.(data) ?? this.narratorOf(node).message?.(data) ?? type!;
+  nameMessage(line: TraceLine, otherwise = ({ type }: TraceLine): string => type!): string {
+    const { from, node, data } = line;
+    return this.narratorOf(from).message?.(data) ?? this.narratorOf(node).message?.(data) ?? otherwise(line);
   }
 
   /** Lists the messages that a node sent among the lines, such as `vote to n1, n2; entry 3 to n1`. May be empty. */
   listSent(node: string | undefined, lines: readonly TraceLine[]): string {
-    const receivers = new Map<string, string[]>();
-    for (const line of lines) {
-      if (line.kind !== 'send' || line.from !== node) continue;
-      const name = this.nameMessage(line);
-      receivers.set(name, [...(receivers.get(name) ?? []), line.to!]);
-    }
-    return [...receivers].map(([name, nodes]) => `${name} to ${nodes.join(', ')}`).join('; ');
+    const sent = lines.filter(({ kind, from }) => kind === 'send' && from === node);
+    return listMessages(sent, (line) => this.nameMessage(line));
   }
 
   /** Whether an event is about a connection or the event loop, and not about the program, such as a TCP handshake. */
@@ -71,6 +67,16 @@ export class RunNodes {
   isRoutine({ from, data }: TraceLine): boolean {
     return this.narratorOf(from).isRoutine?.(data) === true;
   }
+}
+
+/** Such as `vote to n1, n2; entry 3 to n1`. */
+export function listMessages(sent: readonly TraceLine[], nameMessage: (line: TraceLine) => string): string {
+  const receivers = new Map<string, Set<string>>();
+  for (const line of sent) {
+    const name = nameMessage(line);
+    receivers.set(name, (receivers.get(name) ?? new Set()).add(line.to!));
+  }
+  return [...receivers].map(([name, nodes]) => `${name} to ${[...nodes].join(', ')}`).join('; ');
 }
 
 /** Returns a function that describes the messages and timers of a failed run in the words of their nodes. */

@@ -1,5 +1,6 @@
 /** Values, operations and changes of a state as short text. Operations look like those in explanations of checkers. */
 import { inspect } from 'node:util';
+import type { StatePath } from '@barksim/sim-core/internal';
 import { shortened } from '../rendering/values.ts';
 
 const MAX_LENGTH = 60;
@@ -27,24 +28,34 @@ export function describeOperation(operation: unknown): string {
 }
 
 export interface ValueDifference {
-  readonly path: string;
+  readonly path: StatePath;
   readonly before: unknown;
   readonly after: unknown;
 }
 
-const MAX_DEPTH = 3;
 /** A key that a program writes as a number. */
 const INDEX = /^(0|[1-9]\d{0,14})$/;
 
-/** Returns the values that differ, such as `leader`, `values["x"]` or `replicas[1].version`. */
-export function changesBetween(before: unknown, after: unknown, path = '', depth = 0): ValueDifference[] {
+/** Returns the smallest parts that differ, such as `leader`, `values["x"]` or `replicas[1].version`. */
+export function changesBetween(before: unknown, after: unknown, path: StatePath = []): ValueDifference[] {
   if (Object.is(before, after)) return [];
   const [left, right] = [entriesOf(before), entriesOf(after)];
-  if (left === undefined || right === undefined || depth === MAX_DEPTH) return [{ path, before, after }];
-  return [...new Set([...left.keys(), ...right.keys()])].flatMap((key) => {
-    const step = depth === 0 ? key : depth === 1 || typeof key !== 'string' ? `[${describeValue(key)}]` : `.${key}`;
-    return changesBetween(left.get(key), right.get(key), `${path}${step}`, depth + 1);
-  });
+  if (left === undefined || right === undefined) return isSameValue(before, after) ? [] : [{ path, before, after }];
+  return [...new Set([...left.keys(), ...right.keys()])].flatMap((key) =>
+    changesBetween(left.get(key), right.get(key), [...path, key as StatePath[number]]),
+  );
+}
+
+/** Compares plain data by its content. Fast for states that share their unchanged parts. */
+export function isSameValue(one: unknown, other: unknown): boolean {
+  if (Object.is(one, other)) return true;
+  if (one instanceof Set && other instanceof Set) return isSameValue([...one], [...other]);
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length && one.every((item, at) => isSameValue(item, other[at]));
+  const [left, right] = [entriesOf(one), entriesOf(other)];
+  if (left === undefined || left.size !== right?.size) return false;
+  for (const [key, value] of left) if (!right.has(key) || !isSameValue(value, right.get(key))) return false;
+  return true;
 }
 
 /** Whether a change matters to a reader. Ids of timers change all the time, and mean nothing. */

@@ -1,10 +1,17 @@
 /** Formats the story of a failure. */
-import { formatMicros, type Story } from '@barksim/sim-core';
+import { formatMicros, type Focus, type Story } from '@barksim/sim-core';
 import type { Style } from '../rendering/palette.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 
-/** Returns the events, with index and time, and the nodes below them. */
-export function formatStory({ lines, nodes }: Story, style: Style, width: number): string[] {
+/** Such as `event 22 on server, at sim/server.ts:41`. The story must have a focus. */
+export function describeFocus({ focus, rival }: Story): string {
+  const name = ({ eventIndex, node, place }: Focus): string =>
+    `event ${eventIndex} on ${node}${place === undefined ? '' : `, at ${place.file}:${place.line}`}`;
+  return name(focus!) + (rival === undefined ? '' : `; it races with ${name(rival)}`);
+}
+
+/** Returns the events, with index and time, and the nodes below them. An arrow marks the events to look at. */
+export function formatStory({ lines, nodes, focus, rival }: Story, style: Style, width: number): string[] {
   const indexWidth = Math.max(0, ...lines.map(({ eventIndex }) => String(eventIndex).length)) + 1;
   const timeWidth = Math.max(0, ...lines.map(({ atMicros }) => formatMicros(atMicros).length));
   const nameWidth = Math.max(0, ...nodes.map(({ name }) => name.length));
@@ -14,9 +21,13 @@ export function formatStory({ lines, nodes }: Story, style: Style, width: number
   };
   return [
     style.strong('What happened'),
-    ...lines.map(({ eventIndex, atMicros, text }) =>
-      row(`  ${`#${eventIndex}`.padStart(indexWidth)}  ${formatMicros(atMicros).padStart(timeWidth)}  `, text),
-    ),
+    ...lines.map(({ eventIndex, atMicros, text }) => {
+      const mark = [focus, rival].some((each) => each?.eventIndex === eventIndex) ? '>' : ' ';
+      return row(
+        `${mark} ${`#${eventIndex}`.padStart(indexWidth)}  ${formatMicros(atMicros).padStart(timeWidth)}  `,
+        text,
+      );
+    }),
     ...(nodes.length === 0 ? [] : ['', style.strong('The nodes then')]),
     ...nodes.map(({ name, text }) => row(`  ${name.padEnd(nameWidth)}  `, text)),
   ];

@@ -5,7 +5,7 @@ import { formatTraceLines } from '../rendering/trace-lines.ts';
 import { printable, withPrintableTexts } from '../rendering/printable.ts';
 import { nameRun } from './run-name.ts';
 import { describeStarvation } from './starvation-text.ts';
-import { formatStory } from './story-text.ts';
+import { describeFocus, formatStory } from './story-text.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 
 export interface ReportOptions {
@@ -51,6 +51,7 @@ export function describeFailure(
     ...(violation.title === undefined ? [] : [`  ${'title'.padEnd(LABEL_WIDTH)}${violation.title}`]),
     ...(violation.harm === undefined ? [] : [labelled('harm', HARMS[violation.harm].description, width)]),
     labelled('at', at, width),
+    ...(story?.focus === undefined ? [] : [labelled('look at', describeFocus(story), width)]),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),
     labelled('run', `${nameRun(failure)}, fingerprint ${failure.fingerprint}`, width),
     ...(failure.foundIn === undefined ? [] : [labelled('size', describeSize(failure, failure.foundIn), width)]),

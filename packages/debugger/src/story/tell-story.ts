@@ -1,25 +1,10 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
-import {
-  DivergenceError,
-  type Failure,
-  type ReportedViolation,
-  type Scenario,
-  type Story,
-  type TimelineEvent,
-} from '@barksim/sim-core';
-import { describeInGeneral } from '../model/describe-event.ts';
-import { gistOfSent } from '../model/gist.ts';
+import { DivergenceError, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
 import type { Narration } from '../model/narration.ts';
-import { inWords, type NodeSentence, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
+import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
-import type { RunNodes } from '../model/run-nodes.ts';
-import { transactionsNamedBy } from '../model/trace-facts.ts';
-import { chooseSentences, subjectsOf, subjectsOfSentence } from './choose-sentences.ts';
-import { describeCrashLosses } from './crash-losses.ts';
-import { describeCallFaults, describeFaults, describeInterventions } from './describe-faults.ts';
-import { describeSilence } from './describe-silence.ts';
-import { describeExit, listExits } from './exits.ts';
-import { keepOrder, mergeSentences, type MergedSentence } from './merge-sentences.ts';
+import { describeInterventions } from './describe-faults.ts';
+import { tellOfProtocol, type FailedRun } from './protocols/protocol-story.ts';
 import { excerpt } from './services/excerpts.ts';
 import { listFacts, MAX_EVENTS } from './services/facts.ts';
 import { findHealthyCalls } from './services/first-difference.ts';
@@ -83,13 +68,11 @@ export interface ToldStory {
   chosenEvents(): TracedEvent[];
 }
 
-type StorySentence = PlacedSentence & Pick<MergedSentence, 'members'>;
-
 /** The run must have a violation. Throws what a narrator throws. */
 export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: StoryOptions = {}): ToldStory {
   const { eventIndex } = model.violation!;
-  const narration = model.narrate(eventIndex - maxEvents, eventIndex);
-  const tell = isAboutServices(model, narration) ? tellOfServices : tellOfProtocol;
+  const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: model.timeline.hasCheckpoints });
+  const tell: (run: FailedRun) => Telling = isAboutServices(model, narration) ? tellOfServices : tellOfProtocol;
   const {
     lines,
     involved,
@@ -111,11 +94,10 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
     ...(focus && { focus }),
     ...(rival && { rival }),
   };
-  const sentences = lines.flatMap((line): readonly PlacedSentence[] => line.members ?? [line]);
   return {
     story,
     narration,
-    chosenEvents: () => narration.describeEvents(sentences).filter(({ isMinor }) => !isMinor),
+    chosenEvents: () => narration.describeEvents(lines).filter(({ isMinor }) => !isMinor),
   };
 }
 
@@ -133,15 +115,8 @@ function toStoryLine(line: PlacedSentence): PlacedSentence {
   };
 }
 
-/** A run at its violation. */
-interface FailedRun {
-  readonly model: RunModel;
-  readonly narration: Narration;
-  readonly isShrunk: boolean;
-}
-
 interface Telling extends Pick<Story, 'overlap' | 'focus' | 'rival'> {
-  readonly lines: readonly StorySentence[];
+  readonly lines: readonly PlacedSentence[];
   /** The ids of the nodes whose states are told. */
   readonly involved: readonly number[];
   readonly shorten?: (state: string) => string;
@@ -181,75 +156,4 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
     shorten: (state) => excerpt(state, STATE_WIDTH, values),
     ...marks,
   };
-}
-
-function tellOfProtocol({ model, narration, isShrunk }: FailedRun): Telling {
-  const { timeline, nodes } = model;
-  const { plan } = timeline;
-  const work = timeline.scenario.extension?.work;
-  const nodeNames = nodes.names;
-  const violation = model.violation!;
-  const { eventIndex, atMicros, expected, seen, evidence } = violation;
-  const { events } = narration;
-  const merged = mergeSentences(narration.sentences, eventIndex);
-  const last = events.at(-1);
-  const isDeadline = last?.header.kind === 'deadline' || last?.header.kind === 'liveness';
-  const chosen = chooseSentences(merged, {
-    violation: `${expected} ${seen}`,
-    nodeNames,
-    evidence,
-    isDeadline,
-    transactions: transactionsNamedBy(violation),
-    stepIds: work?.itemsOf(plan).map((item) => work.idOf(item)) ?? [],
-  });
-  // A check at the end of the run is not related to the last event.
-  if (last?.atMicros === atMicros && chosen.at(-1)?.eventIndex !== eventIndex) {
-    const ending = merged.filter((event) => event.eventIndex === eventIndex);
-    if (ending.length > 0) chosen.push(...ending);
-    else if (last.header.node !== undefined) chosen.push(describeLast(nodes, last));
-  }
-
-  const named = new Set([
-    ...subjectsOf(`${expected} ${seen}`, nodeNames),
-    ...chosen.flatMap((sentence) => [...subjectsOfSentence(sentence, nodeNames)]),
-  ]);
-  const involved = nodeNames.flatMap((name, id) => (named.has(name) || violation.nodes.includes(name) ? [id] : []));
-  const toldMicros = chosen.map((sentence) => sentence.atMicros);
-  // A shrunk failure needs all its faults. A single fault is worth a line, even if it has long ended.
-  const tellsAll = isShrunk || plan.faults.length === 1;
-  const statuses = tellsAll ? narration.ending.faults : narration.ending.effectiveFaults;
-  const faults = [
-    ...describeFaults(statuses, nodes, events, tellsAll ? undefined : { nodes: involved, toldMicros }),
-    ...describeCallFaults(
-      events,
-      chosen.map(({ gist }) => gist),
-    ),
-    ...describeInterventions(plan.interventions ?? [], events),
-  ];
-  const losses = describeCrashLosses(
-    events,
-    model.activity,
-    involved.map((id) => nodeNames[id]!),
-  );
-  const exits = listExits(model.activity, eventIndex)
-    .filter(({ isEssential }) => isEssential)
-    .map((exit) => ({ eventIndex: exit.eventIndex, atMicros: exit.atMicros, ...describeExit(exit) }));
-  const running = involved.filter((id) => narration.ending.isUp[id]).map((id) => nodeNames[id] as string);
-  const silence = isDeadline ? describeSilence(events, running, atMicros) : [];
-  const ending = silence.map((text) => ({ eventIndex, atMicros, text }));
-  const latest = chosen.at(-1);
-  return {
-    lines: keepOrder<StorySentence>([...faults, ...chosen, ...losses, ...exits, ...ending]),
-    involved,
-    ...(latest && { focus: { eventIndex: latest.eventIndex, node: latest.node } }),
-  };
-}
-
-/** Describes the event of a node about which no narrator has a sentence. */
-function describeLast(nodes: RunNodes, event: TimelineEvent): NodeSentence {
-  const { index: eventIndex, atMicros, header, lines } = event;
-  const sent = gistOfSent(nodes, header.node, lines);
-  const [senders, names] = header.kind === 'message' ? [[header.from!], [nodes.nameMessage(header)]] : [[], []];
-  const gist = { kind: header.kind, nodes: [...senders, ...sent.nodes], texts: [...names, ...sent.texts] };
-  return { ...describeInGeneral(nodes, event), node: header.node!, eventIndex, atMicros, importance: 0, gist };
 }

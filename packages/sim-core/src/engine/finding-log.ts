@@ -8,7 +8,7 @@ import {
   type Remark,
   type RuleFinding,
 } from '../properties/findings.ts';
-import { IGNORED, type Harm, type Harms } from '../properties/harm.ts';
+import { IGNORED, type BrokenRule, type Harm, type Harms } from '../properties/harm.ts';
 import type { Violation } from '../properties/observer.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
 import type { WorldSpec } from './world-spec.ts';
@@ -32,7 +32,7 @@ export class FindingLog {
   readonly #options: FindingOptions;
   readonly #harms: Harms;
   readonly #onlyHarm: WorldSpec['onlyHarm'];
-  #firstIgnored: string | undefined;
+  #firstIgnored: { readonly rule: string; readonly eventIndexes: number[] } | undefined;
 
   constructor(
     world: World,
@@ -59,10 +59,11 @@ export class FindingLog {
   /** Counts the first broken rule of a run that checks only harm. Later ones may only follow from it. */
   ignore(rule: string): void {
     if (this.#firstIgnored === undefined) this.#world.sometimes(IGNORED + rule);
-    this.#firstIgnored ??= rule;
+    this.#firstIgnored ??= { rule, eventIndexes: [] };
+    if (rule === this.#firstIgnored.rule) this.#firstIgnored.eventIndexes.push(this.#world.eventCount);
   }
 
-  get firstIgnored(): string | undefined {
+  get firstIgnored(): BrokenRule | undefined {
     return this.#firstIgnored;
   }
 

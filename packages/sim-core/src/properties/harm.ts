@@ -20,5 +20,11 @@ export type Harm = keyof typeof HARMS;
 /** The properties whose violation is harm, by name. */
 export type Harms = Readonly<Record<string, Harm>>;
 
+/** A rule that a run has ignored, and the events that broke it. */
+export interface BrokenRule {
+  readonly rule: string;
+  readonly eventIndexes: readonly number[];
+}
+
 /** Starts the coverage of the first rule that an observer has reported in a run that checks only harm. */
 export const IGNORED = 'ignored/';

@@ -3,10 +3,11 @@ import type { SimNode } from '../engine/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
 import type { NodeId } from '../ids.ts';
+import { AccessRecorder } from './access-recorder.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { shownState } from './inspection.ts';
-import { ReadRecorder } from './read-recorder.ts';
 import { lookUp, type StatePath } from './state-path.ts';
+import { StateWatcher } from './state-watcher.ts';
 import type { Timeline } from './timeline.ts';
 
 export interface Explanation {
@@ -66,17 +67,43 @@ function findReads(timeline: Timeline, index: number): StateWrite[] | undefined 
   if (!timeline.hasCheckpoints) return undefined;
   if (index === 0) return [];
   const world = timeline.worldAt(index - 1);
-  const recorder = new ReadRecorder();
-  world.runner = recorder;
+  const recorder = new AccessRecorder(world);
+  world.runThroughImmer(recorder);
   timeline.advance(world, index);
   const { node } = world.queue;
   world.dispose();
-  const { paths } = recorder;
+  const paths = recorder.take().reads;
   const writes = new Map<number, StatePath[]>();
   for (const [position, write] of findLastWrites(timeline, node, paths, index - 1, index - READS_SEARCH).entries()) {
     writes.set(write, [...(writes.get(write) ?? []), paths[position] as StatePath]);
   }
   return [...writes].sort(([a], [b]) => b - a).map(([write, written]) => ({ index: write, paths: written }));
+}
+
+/**
+ * Returns the values that the checks read from the states of nodes, after the event of a violation or at its deadline.
+ * A check that remembers a state from an earlier event is not seen. Only for runs with checkpoints.
+ */
+export function findCheckedValues(timeline: Timeline, index: number): Map<NodeId, StatePath[]> {
+  const world = timeline.checkedWorldAt(index - 1);
+  const watchers = new Map<NodeId, StateWatcher>();
+  const { view } = world;
+  const stateOf = view.stateOf.bind(view);
+  view.stateOf = (node) => {
+    // The first violation is the one to explain.
+    if (world.firstViolation !== null) return stateOf(node);
+    if (!watchers.has(node)) watchers.set(node, new StateWatcher(stateOf(node)));
+    return watchers.get(node)!.state;
+  };
+  try {
+    timeline.advance(world, index);
+    if (index === timeline.totalEvents) world.finish();
+  } catch {
+    // A check may refuse a Proxy, as `structuredClone` does. It has read something by then.
+  } finally {
+    world.dispose();
+  }
+  return new Map([...watchers].map(([node, watcher]) => [node, watcher.stop()]));
 }
 
 /**

@@ -14,6 +14,7 @@ import { WorldSource } from '../build-world.ts';
 import type { ActivityOptions } from '../engine/activity-tracer.ts';
 import { ImmerRunner, type StateChange } from '../engine/immer-runner.ts';
 import type { World, WorldOptions } from '../engine/world.ts';
+import type { BrokenRule } from '../properties/harm.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { execute, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run-seed.ts';
 import type { RunOptions } from '../run.ts';
@@ -21,6 +22,7 @@ import type { Plan, Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { ACTIVITY_KINDS, EVENT_KINDS, groupByEvent } from '../trace/tracer.ts';
+import { AccessRecorder, type Accesses, type AccessListener } from './access-recorder.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { loadWorld } from './checkpoint.ts';
@@ -47,6 +49,8 @@ export interface ExecutionWatcher {
   readonly onWorld?: (world: World) => void;
   /** Gets the trace of the whole run. */
   readonly listener?: ActivityListener | undefined;
+  /** If it is set, the events come with their accesses. That takes about twice as long. */
+  readonly accesses?: AccessListener | undefined;
 }
 
 export interface TimelineEvent {
@@ -61,6 +65,8 @@ export interface TimelineEvent {
   readonly change: StateChange | undefined;
   /** `eventAt` knows it only in runs without checkpoints. `explainEvent` finds it in all runs. */
   readonly cause?: Cause | undefined;
+  /** Only if `eventsBetween` is asked for them. */
+  readonly accesses?: Accesses;
 }
 
 /** The run is nondeterministic: executing an event again gave another result. */
@@ -95,6 +101,8 @@ export class Timeline {
   readonly totalEvents: number;
   readonly endMicros: Micros;
   readonly violation: ReportedViolation | undefined;
+  /** In a run that checks only harm: the first rule that it has ignored. */
+  readonly brokenRule: BrokenRule | undefined;
   readonly fingerprint: string;
   readonly #source: WorldSource;
   /** The violation that ended the run, or null if the run ended at its time. */
@@ -143,6 +151,7 @@ export class Timeline {
       this.endMicros = world.nowMicros;
       const [violation] = world.findings.violations;
       this.violation = violation && reportViolation(world, violation);
+      this.brokenRule = world.findings.firstIgnored;
       this.fingerprint = world.fingerprint.toString();
     } finally {
       world.dispose();
@@ -191,6 +200,15 @@ export class Timeline {
       world.dispose();
       throw error;
     }
+  }
+
+  /** Like `worldAt`, but the world checks the properties. Only for runs with checkpoints, and before their violation. */
+  checkedWorldAt(index: number): World {
+    const world = this.#source.create({ countsOccurrences: true });
+    const checkpoint = this.#checkpoints!.findLast(({ eventCount }) => eventCount <= index)!;
+    loadWorld(world, checkpoint);
+    this.advance(world, index);
+    return world;
   }
 
   /** Executes the same seed with another plan, for a listener. Checks no properties. */
@@ -306,7 +324,7 @@ export class Timeline {
     first: number,
     last: number,
     findsCauses = !this.hasCheckpoints,
-    { onWorld, listener }: ExecutionWatcher = {},
+    { onWorld, listener, accesses }: ExecutionWatcher = {},
   ): TimelineEvent[] {
     this.#check(first);
     const events: TimelineEvent[] = [];
@@ -332,7 +350,8 @@ export class Timeline {
       let eventLines: TraceLine[] = first === 0 ? lines : [];
       if (first === 0) events.push(startEvent(eventLines));
       const end = Math.min(last, this.totalEvents);
-      const runner = new ImmerRunner(true);
+      const recorder = accesses && new AccessRecorder(world, accesses);
+      const runner = recorder ?? new ImmerRunner(true);
       world.runThroughImmer(runner);
       execute(world, () => {
         // Execute one more event than needed. Messages dropped between two events are lines of the earlier event.
@@ -353,6 +372,7 @@ export class Timeline {
             lines: eventLines,
             change: runner.lastChange,
             ...(findsCauses && { cause }),
+            ...(recorder && { accesses: recorder.take() }),
           });
         }
       });

@@ -35,7 +35,7 @@ export function describeLog(event: RaftEvent): Fact | undefined {
   while (same > oldest && termAt(before, same) !== termAt(after, same)) same -= 1;
   const added = last > same ? `adds ${describeAdded(event, same + 1)}` : undefined;
   if (previousLast > same) {
-    const removed = `removes ${entries(same + 1, previousLast)} of term ${termAt(before, previousLast)}`;
+    const removed = `removes ${entriesWithTerm(before, same + 1, previousLast)}`;
     const why = header.type === 'append-entries' ? `, because ${header.from} sends ${describeSent(event)}` : '';
     return { text: added === undefined ? `${removed}${why}` : `${removed}${why}, and ${added}`, importance: 3 };
   }
@@ -52,6 +52,13 @@ export function describeSnapshot({ before, after }: RaftEvent): Fact | undefined
   const { snapshotIndex } = after;
   if (snapshotIndex <= before.snapshotIndex || snapshotIndex > lastLogIndex(before)) return undefined;
   return { text: `takes a snapshot up to entry ${snapshotIndex}`, importance: 1 };
+}
+
+/** Such as `entries 3 to 5 of term 2`, or `entries 1 to 5, the last of term 2`. */
+function entriesWithTerm(state: RaftState, first: number, last: number): string {
+  const term = termAt(state, last);
+  const isOneTerm = first === last || (first >= state.baseIndex && termAt(state, first) === term);
+  return `${entries(first, last)}${isOneTerm ? '' : ', the last'} of term ${term}`;
 }
 
 /** Such as `entry 4 after entry 3 (term 1)`. */
@@ -84,7 +91,7 @@ function describeRejection(event: RaftEvent): Fact | undefined {
 /** Includes the content of a single entry. */
 function describeAdded({ after, nodeNames }: RaftEvent, first: number): string {
   const last = lastLogIndex(after);
-  const text = `${entries(first, last)} of term ${lastLogTerm(after)}`;
+  const text = entriesWithTerm(after, first, last);
   const entry = after.log.at(-1) as LogEntry;
   const { client, command } = entry;
   if (first < last || command === null) return text;
@@ -110,7 +117,7 @@ export function describeCommit(event: RaftEvent): Fact | undefined {
     return { text: `lowers its commit index from ${before.commitIndex} to ${commitIndex}${cause}`, importance: 3 };
   }
   if (commitIndex === before.commitIndex) return undefined;
-  const what = `commits ${entries(before.commitIndex + 1, commitIndex)} of term ${termAt(after, commitIndex)}`;
+  const what = `commits ${entriesWithTerm(after, before.commitIndex + 1, commitIndex)}`;
   if (after.role !== 'leader') {
     const { leaderCommit = commitIndex } = (header.data ?? {}) as Partial<AppendEntries>;
     const early = leaderCommit < commitIndex ? `; ${header.from} has committed up to ${leaderCommit}` : '';

@@ -1,11 +1,11 @@
 /** Tells the writes that crashes have lost, in the story of a protocol. */
 import type { TimelineEvent } from '@barksim/sim-core';
-import type { RunActivity } from '../model/run-activity.ts';
-import type { PlacedSentence } from '../model/run-event.ts';
-import { factOf } from '../model/trace-facts.ts';
-import { describeLostWrites } from '../rendering/lost-writes.ts';
-import { readCrash } from './services/facts.ts';
-import { tellLife } from './services/tell-lives.ts';
+import type { RunActivity } from '../../model/run-activity.ts';
+import type { PlacedSentence } from '../../model/run-event.ts';
+import { factOf } from '../../model/trace-facts.ts';
+import { describeLostWrites } from '../../rendering/lost-writes.ts';
+import { readCrash } from '../services/facts.ts';
+import { tellLife } from '../services/tell-lives.ts';
 
 const MAX_NODES = 3;
 

@@ -1,0 +1,3 @@
+import { runsOfZoo, testStories } from './support/wrong-events.ts';
+
+testStories('BarkFS', runsOfZoo('barkfs'));

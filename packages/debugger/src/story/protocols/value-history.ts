@@ -1,0 +1,63 @@
+/** Finds the event that last changed a value in the state of a node, or a log, cell or file on its disk. */
+import { lookUp, type StatePath } from '@barksim/sim-core/internal';
+import type { NodeChange, RecordedEvent } from '../../model/recorded-events.ts';
+import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
+
+/** The events that change a value, in order. Those of its parts are found when they are needed. */
+interface Changes {
+  readonly changes: readonly { readonly index: number; readonly before: unknown; readonly after: unknown }[];
+  readonly parts: Map<StatePath[number], Changes>;
+}
+
+export class ValueHistory {
+  readonly #states = new Map<string, Changes & { readonly changes: Array<NodeChange & { index: number }> }>();
+  readonly #diskWrites = new Map<string, number[]>();
+
+  constructor(events: readonly RecordedEvent[]) {
+    for (const { index, changes, accesses } of events) {
+      for (const change of changes) {
+        if (!this.#states.has(change.node)) this.#states.set(change.node, { changes: [], parts: new Map() });
+        if (change.before !== change.after) this.#states.get(change.node)!.changes.push({ ...change, index });
+      }
+      for (const name of accesses?.diskWrites ?? []) {
+        if (!this.#diskWrites.has(name)) this.#diskWrites.set(name, []);
+        this.#diskWrites.get(name)!.push(index);
+      }
+    }
+  }
+
+  /** Returns the last event before `end` that changed the value. A restart that restores it has not changed it. */
+  lastChange(node: string, path: StatePath, end: number): number | undefined {
+    const state = this.#states.get(node);
+    return state && path.reduce(changesOfPart, state).changes.findLast(({ index }) => index < end)?.index;
+  }
+
+  /** `name` is as in `Accesses`. */
+  lastDiskWrite(name: string, end: number): number | undefined {
+    return this.#diskWrites.get(name)?.findLast((index) => index < end);
+  }
+}
+
+function changesOfPart({ changes, parts }: Changes, step: StatePath[number]): Changes {
+  const partOf = (value: unknown): unknown => {
+    const found = lookUp(value, [step]);
+    return found.found ? found.value : undefined;
+  };
+  if (!parts.has(step)) {
+    const ofPart = changes.map(({ index, before, after }) => ({ index, before: partOf(before), after: partOf(after) }));
+    parts.set(step, { changes: ofPart.filter(({ before, after }) => !isSameValue(before, after)), parts: new Map() });
+  }
+  return parts.get(step)!;
+}
+
+/** Whether one value is the other, or a part of it. A change of an item also changes the length of its array. */
+export function overlaps(one: StatePath, other: StatePath): boolean {
+  const steps = one.slice(0, other.length);
+  return steps.every((step, at) => step === other[at] || step === 'length' || other[at] === 'length');
+}
+
+/** Returns the fields of its node's state that the handler of an event has changed, in alphabetical order. */
+export function changedFields({ change }: RecordedEvent): string[] {
+  const fields = new Set(change?.patches.map(({ path }) => String(path[0])));
+  return [...fields].filter((path) => isWorthTelling({ path })).sort();
+}

@@ -1,0 +1,65 @@
+/**
+ * Follows the values that clients have written through the states of the nodes. A value that is missing has no last
+ * writer to walk back to, so this finds where it was stored, and where it vanished.
+ */
+import type { StatePath } from '@barksim/sim-core/internal';
+import type { Narration } from '../../model/narration.ts';
+import type { Link } from './causes.ts';
+
+/** Smaller numbers, such as indexes and terms, are all over a state. */
+const MIN_NUMBER = 1_000;
+
+/**
+ * Returns the events in which a node gets or loses a value of the operations that end in the given events. Follows only
+ * values that a single operation has written.
+ */
+export function followWrittenValues(narration: Narration, eventIndexes: readonly (number | undefined)[]): Link[] {
+  const dataOf = (kind: string, events = narration.events): any[] =>
+    events.flatMap(({ lines }) => lines.filter((line) => line.kind === kind).map(({ data }) => data));
+  const written = new Map<number, unknown[]>(
+    dataOf('invoke').map(({ id, operation }) => [id, leavesOf(operation?.value)]),
+  );
+  const all = [...written.values()].flat();
+  const ended = dataOf(
+    'return',
+    narration.events.filter(({ index }) => eventIndexes.includes(index)),
+  );
+  // A read that returns many values is not about any one of them.
+  const values = ended.flatMap(({ id, result }) => [...(written.get(id) ?? []), result]);
+  const isUnique = (value: unknown): boolean =>
+    (typeof value === 'string' || Number(value) >= MIN_NUMBER) && all.filter((each) => each === value).length === 1;
+  return [...new Set(values)].filter(isUnique).flatMap((value) => followValue(narration, value));
+}
+
+function followValue({ events, clients }: Narration, wanted: unknown): Link[] {
+  // The states of a node share their unchanged parts.
+  const paths = new WeakMap<object, StatePath | undefined>();
+  const pathIn = (value: unknown): StatePath | undefined => {
+    if (typeof value !== 'object' || value === null) return value === wanted ? [] : undefined;
+    if (!paths.has(value)) {
+      const found = partsOf(value).find(([, part]) => pathIn(part) !== undefined);
+      paths.set(value, found && [found[0], ...pathIn(found[1])!]);
+    }
+    return paths.get(value);
+  };
+  const holders = new Set<string>();
+  return events.flatMap(({ index, changes }) =>
+    changes.flatMap(({ node, before, after }): Link | [] => {
+      if (before === after || clients.has(node)) return [];
+      const [old, now] = [pathIn(before), pathIn(after)];
+      if ((old === undefined) === (now === undefined)) return [];
+      if (now === undefined) holders.delete(node);
+      else holders.add(node);
+      return { index, value: { node, path: (now ?? old)! }, ...(holders.size === 0 && { losesLastCopy: true }) };
+    }),
+  );
+}
+
+function partsOf(value: object): [StatePath[number], unknown][] {
+  if (value instanceof Map) return [...value];
+  return value instanceof Set || Array.isArray(value) ? [...[...value].entries()] : Object.entries(value);
+}
+
+function leavesOf(value: unknown): unknown[] {
+  return typeof value === 'object' && value !== null ? partsOf(value).flatMap(([, part]) => leavesOf(part)) : [value];
+}

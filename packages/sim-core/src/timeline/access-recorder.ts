@@ -1,0 +1,128 @@
+/**
+ * Runs handlers through Immer, and records what each event takes from earlier ones: values of the state, data on the
+ * disk, and what has awaited a sync. Only state machines are followed.
+ */
+import { isDraft } from 'immer';
+import { NOTIFICATION } from '../engine/awaiting-sync-queue.ts';
+import { ImmerRunner } from '../engine/immer-runner.ts';
+import type { SimNode } from '../engine/sim-node.ts';
+import type { World } from '../engine/world.ts';
+import type { Typed } from '../ids.ts';
+import type { TraceLine } from '../trace/trace-line.ts';
+import type { StatePath } from './state-path.ts';
+import { StateWatcher, type WatchOptions } from './state-watcher.ts';
+
+export interface Accesses {
+  /** The values of the state that the handler has read. */
+  readonly reads: readonly StatePath[];
+  /** The logs, cells and files that the event has read and written, such as `n1 cell vote`. */
+  readonly diskReads: ReadonlySet<string>;
+  readonly diskWrites: ReadonlySet<string>;
+  /** The messages that the handler has sent with `sendWhenDurable`, and that await a sync. */
+  readonly awaitingSync: readonly TraceLine[];
+  /** For a sync: the events that have asked to be notified of it. */
+  readonly notified: readonly number[];
+}
+
+/** Called while the code that makes the access is on the stack. */
+export interface AccessListener {
+  readonly onState?: WatchOptions['onAccess'];
+  /** For a message that awaits a sync, this is earlier than its line in the trace. */
+  readonly onAwaitingSync?: (message: Typed) => void;
+  readonly onDiskWrite?: () => void;
+}
+
+const DISK_METHODS = {
+  log: { reads: ['get'], writes: ['append', 'rewrite', 'truncateFrom', 'compactTo'] },
+  cell: { reads: ['read'], writes: ['write', 'remove'] },
+  file: { reads: ['read', 'readPayload'], writes: ['write', 'truncate', 'remove'] },
+} as const;
+
+export class AccessRecorder extends ImmerRunner {
+  readonly #world: World;
+  readonly #listener: AccessListener;
+  #accesses = noAccesses();
+  /** The event that has asked for each notification. */
+  readonly #askers = new WeakMap<Typed, number>();
+
+  constructor(world: World, listener: AccessListener = {}) {
+    super(true);
+    this.#world = world;
+    this.#listener = listener;
+    for (const node of world.nodes) {
+      if (!node.nodeKind.canCheckpoint) continue;
+      this.#listenToDisk(node);
+      this.#listenToSyncs(node);
+    }
+  }
+
+  /** Returns the accesses since the last call. */
+  take(): Accesses {
+    const taken = this.#accesses;
+    this.#accesses = noAccesses();
+    return taken;
+  }
+
+  override run(state: unknown, recipe: (draft: any) => void): unknown {
+    return super.run(state, (draft) => {
+      const watcher = new StateWatcher(draft, { isPartOfState: isDraft, onAccess: this.#listener.onState });
+      try {
+        recipe(watcher.state);
+      } finally {
+        this.#accesses.reads.push(...watcher.stop());
+      }
+    });
+  }
+
+  #listenToDisk({ name: node, disk }: SimNode): void {
+    const known = new WeakSet<object>();
+    for (const [kind, { reads, writes }] of Object.entries(DISK_METHODS)) {
+      afterCall(disk, kind, (stored: { readonly name: string }) => {
+        if (known.has(stored)) return;
+        known.add(stored);
+        const name = `${node} ${kind} ${stored.name}`;
+        for (const method of reads) afterCall(stored, method, () => this.#accesses.diskReads.add(name));
+        for (const method of writes) {
+          afterCall(stored, method, () => {
+            this.#accesses.diskWrites.add(name);
+            this.#listener.onDiskWrite?.();
+          });
+        }
+      });
+    }
+  }
+
+  #listenToSyncs({ name: from, awaitingSync }: SimNode): void {
+    const world = this.#world;
+    afterCall(awaitingSync, 'add', (_result, [, to, , data]: Parameters<typeof awaitingSync.add>) => {
+      const { eventCount: i, nowMicros: atMicros, nodes } = world;
+      if (to === NOTIFICATION) return void this.#askers.set(data, i);
+      this.#accesses.awaitingSync.push({ i, atMicros, kind: 'send', from, to: nodes[to]!.name, type: data.type, data });
+      this.#listener.onAwaitingSync?.(data);
+    });
+    afterCall(awaitingSync, 'take', (item: ReturnType<typeof awaitingSync.take>) => {
+      const asker = item?.to === NOTIFICATION ? this.#askers.get(item.payload) : undefined;
+      if (asker !== undefined) this.#accesses.notified.push(asker);
+    });
+  }
+}
+
+function noAccesses() {
+  return {
+    reads: [] as StatePath[],
+    diskReads: new Set<string>(),
+    diskWrites: new Set<string>(),
+    awaitingSync: [] as TraceLine[],
+    notified: [] as number[],
+  };
+}
+
+/** Replaces a method of one object, so that the engine needs no hooks on its hot path. */
+function afterCall(owner: any, method: string, listener: (result: any, args: any) => unknown): void {
+  const original = owner[method].bind(owner);
+  owner[method] = (...args: unknown[]): unknown => {
+    const result = original(...args);
+    listener(result, args);
+    return result;
+  };
+}
