@@ -141,6 +141,14 @@ describe('the shrinker', () => {
     expect(plan.faults.length).toBeLessThan(faults.length);
   });
 
+  it.for([200_000, 1_200_000])('adds only a few interventions, also with a budget of %i', SLOW, async (maxEvents) => {
+    // Each of the many links that it could silence saves events.
+    const faults = Array.from({ length: 20 }, (_, position) => crash(1, 100 + 10 * position, 105 + 10 * position));
+    const scenario = scenarioOf({ settings: { size: 16 }, faults }, { late: (view) => view.nowMicros >= 20_000 });
+    const { plan } = (await shrinkFailure(scenario, find(scenario), { maxEvents }))!;
+    expect(plan.interventions?.length ?? 0).toBeLessThanOrEqual(6);
+  });
+
   it('loses no messages if the scenario never does', async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
     const plan = { settings: { size: 4 }, faults: [crash(1, 100, 200)] };

@@ -2,12 +2,12 @@
 import { formatDuration, type Failure } from '@barksim/sim-core';
 
 export type NamedRun = Pick<Failure, 'scenario' | 'failingSeed' | 'foundIn'> & {
-  readonly events?: number;
+  readonly violation?: Pick<Failure['violation'], 'eventIndex'>;
   readonly options: Pick<Failure['options'], 'bug' | 'strict'>;
 };
 
 /** Such as `counter, seed 19 with --until 20s, bug R1 planted`, or `counter, shrunk from seed 19`. */
-export function nameRun({ scenario, failingSeed, foundIn, events, options: { bug, strict } }: NamedRun): string {
+export function nameRun({ scenario, failingSeed, foundIn, violation, options: { bug, strict } }: NamedRun): string {
   const parts = [scenario];
   if (failingSeed !== undefined) {
     const { seed, untilMicros, liveness, onlyHarm } = failingSeed;
@@ -18,7 +18,7 @@ export function nameRun({ scenario, failingSeed, foundIn, events, options: { bug
       ...(strict ? ['--strict'] : []),
     ];
     const needs = flags.length === 0 ? '' : ` with ${flags.join(' ')}`;
-    const hasShrunk = foundIn !== undefined && foundIn.events !== events;
+    const hasShrunk = foundIn !== undefined && foundIn.events !== violation?.eventIndex;
     parts.push(`${hasShrunk ? 'shrunk from ' : ''}seed ${seed}${needs}`);
   }
   if (bug !== null) parts.push(`bug ${bug} planted`);

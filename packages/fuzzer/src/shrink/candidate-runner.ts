@@ -110,8 +110,8 @@ export class CandidateRunner {
     // A run that was stopped early may violate properties that must only hold at its end.
     if (!this.#isWanted(violation) || violation.eventIndex >= maxEvents) return undefined;
     const { faultsFired, affectedCalls } = report as RunReport;
-    const { eventIndex: events, atMicros } = violation;
-    return { seed, plan: simplestPlan(report as RunReport), faultsFired, affectedCalls, events, atMicros };
+    const { eventIndex: events, atMicros, seen } = violation;
+    return { seed, plan: simplestPlan(report as RunReport), faultsFired, affectedCalls, events, atMicros, seen };
   }
 
   #isWanted(violation: ReportedViolation | undefined): violation is ReportedViolation {

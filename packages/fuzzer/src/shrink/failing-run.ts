@@ -13,6 +13,9 @@ import {
 /** A fault makes a run as hard to read as this many events do. */
 export const EVENTS_PER_FAULT = 20;
 
+/** A result has at most this many interventions more than the run that was found. A reader must follow each. */
+const MAX_ADDED_INTERVENTIONS = 6;
+
 /** A run that may violate the property. */
 export interface Candidate {
   readonly seed: string;
@@ -35,6 +38,8 @@ export interface FailingRun {
   readonly events: number;
   /** Virtual time of the violation. */
   readonly atMicros: Micros;
+  /** The message of the violation. */
+  readonly seen: string;
 }
 
 /**
@@ -63,6 +68,11 @@ export type StartStage = (start: FailingRun, context: StageContext) => Stage;
 /** Returns how hard a run of state machines is to read, in events. */
 export function sizeOf({ events, plan }: FailingRun): number {
   return events + EVENTS_PER_FAULT * countFaults(plan);
+}
+
+/** Returns how many more interventions a run may get. Negative if it has too many to be a result. */
+export function interventionsLeft({ plan }: FailingRun, found: FailingRun): number {
+  return MAX_ADDED_INTERVENTIONS + (found.plan.interventions?.length ?? 0) - (plan.interventions?.length ?? 0);
 }
 
 /** Returns the run with a simpler plan. By default, it may need slightly more events to fail. */

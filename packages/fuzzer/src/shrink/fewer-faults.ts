@@ -1,7 +1,14 @@
 /** Removes the faults that a failure does not need, and makes the others shorter and smaller. */
 import { fieldsOf, nodeKindOf, type Fault, type Micros } from '@barksim/sim-core';
 import { timesOf } from './earlier-times.ts';
-import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
+import {
+  changePlan,
+  firstFailing,
+  type Candidate,
+  type FailingRun,
+  type Stage,
+  type StageContext,
+} from './failing-run.ts';
 
 const SHORTEST_FAULT_MICROS = 1_000;
 const LATER_MICROS = [200_000, 1_000_000];
@@ -22,17 +29,40 @@ export function* removeFaults(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Tries each fault alone, and then its variants. The other faults may only have decided what it hits. */
+/** Keeps only the most frequent kind of fault. If that does not fail, removes each kind, the rarest first. */
+export function* removeKinds(start: FailingRun): Stage {
+  const countOf = (kind: string): number => start.plan.faults.filter((fault) => fault.kind === kind).length;
+  const kinds = [...new Set(start.plan.faults.map(({ kind }) => kind))].sort((a, b) => countOf(a) - countOf(b));
+  // With one fault of each kind, `removeFaults` does the same in fewer runs.
+  if (kinds.length < 2 || kinds.length === start.plan.faults.length) return start;
+  const withFaults = (run: FailingRun, keeps: (fault: Fault) => boolean): Candidate =>
+    changePlan(run, { faults: run.plan.faults.filter(keeps) });
+  const alone = yield withFaults(start, ({ kind }) => kind === kinds.at(-1));
+  if (alone !== undefined) return alone;
+  let smallest = start;
+  for (const removed of kinds) smallest = (yield withFaults(smallest, ({ kind }) => kind !== removed)) ?? smallest;
+  return smallest;
+}
+
+/** Tries each fault alone, also on each of its nodes, and then its variants. The other faults may only have decided what it hits. */
 export function* keepOneFault(start: FailingRun): Stage {
   if (start.plan.faults.length < 2) return start;
-  const variants = start.plan.faults.toReversed().map((fault) => [fault, ...variantsOf(fault)]);
-  for (let position = 0; variants.some((each) => position < each.length); position += 1) {
-    for (const fault of variants.flatMap((each) => each[position] ?? [])) {
-      const failing = yield changePlan(start, { faults: [fault] });
-      if (failing !== undefined) return failing;
-    }
-  }
-  return start;
+  const faults = start.plan.faults.toReversed();
+  const variants = faults.map(variantsOf);
+  const inTurn = Array.from({ length: Math.max(...variants.map(({ length }) => length)) }, (_, position) =>
+    variants.flatMap((each) => each[position] ?? []),
+  );
+  const candidates = [...faults, ...faults.flatMap(onSingleNodes), ...inTurn.flat()];
+  return yield* firstFailing(
+    start,
+    candidates.map((fault) => changePlan(start, { faults: [fault] })),
+  );
+}
+
+/** A fault that hits all nodes alike may hide what it does to one of them. */
+function onSingleNodes(fault: Fault): Fault[] {
+  if (!('nodes' in fault) || fault.nodes === undefined || fault.nodes.length < 2) return [];
+  return fault.nodes.map((node) => ({ ...fault, nodes: [node] }));
 }
 
 /** Returns the fault on later or more calls, or with a later start. */

@@ -3,6 +3,7 @@ import type { Intervention, Plan, TraceLine } from '@barksim/sim-core';
 import {
   changePlan,
   EVENTS_PER_FAULT,
+  interventionsLeft,
   type Candidate,
   type FailingRun,
   type Stage,
@@ -12,8 +13,11 @@ import {
 /** Reasons of drops that depend on random numbers. */
 const RANDOM_LOSSES = ['lost', 'burst', 'corrupted'];
 
+/** An intervention must save this share of the events, so that the few that a result may have go to large gains. */
+const LEAST_SAVING = 0.05;
+
 /** Silences whole nodes, then links, then one type of message on a link. */
-export function* silenceLinks(start: FailingRun, { scenario, trace }: StageContext): Stage {
+export function* silenceLinks(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   if (scenario.losesMessages === false) return start;
   let smallest = start;
   const groupings: ((sent: SentMessage) => string[])[] = [
@@ -22,19 +26,21 @@ export function* silenceLinks(start: FailingRun, { scenario, trace }: StageConte
     ({ from, to, type }) => [`${from}>${to} ${type} *`],
   ];
   for (const namesOf of groupings) {
-    for (const on of new Set(sentMessages(trace(smallest)).flatMap(namesOf)))
-      smallest = (yield without(smallest, [{ on, action: 'drop' }])) ?? smallest;
+    for (const on of new Set(sentMessages(trace(smallest)).flatMap(namesOf))) {
+      if (interventionsLeft(smallest, found) <= 0) return smallest;
+      smallest = (yield without(smallest, { on, action: 'drop' })) ?? smallest;
+    }
   }
   return smallest;
 }
 
 /** Loses single messages and skips single operations, from the start of the run to its end. */
-export function* dropMessages(start: FailingRun, { scenario, trace }: StageContext): Stage {
+export function* dropMessages(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   const { losesMessages = true } = scenario;
   let smallest = start;
   let all = interventionsOn(trace(smallest), losesMessages);
-  for (let position = 0; position < all.length; position += 1) {
-    const failing = yield without(smallest, [all[position]!]);
+  for (let position = 0; position < all.length && interventionsLeft(smallest, found) > 0; position += 1) {
+    const failing = yield without(smallest, all[position]!);
     if (failing === undefined) continue;
     smallest = failing;
     all = interventionsOn(trace(smallest), losesMessages);
@@ -42,23 +48,24 @@ export function* dropMessages(start: FailingRun, { scenario, trace }: StageConte
   return smallest;
 }
 
-/** Delivers each message again that was lost, unless the run then needs many more events. */
+/** Delivers lost messages again, unless the run then needs many more events: halves, quarters, …, single ones. */
 export function* restoreMessages(start: FailingRun): Stage {
   let smallest = start;
-  for (const restored of start.plan.interventions ?? []) {
-    const interventions = smallest.plan.interventions?.filter((intervention) => intervention !== restored) ?? [];
-    smallest = (yield changePlan(smallest, { interventions }, smallest.events + EVENTS_PER_FAULT)) ?? smallest;
+  for (let size = Math.ceil((start.plan.interventions?.length ?? 0) / 2); size >= 1; size >>= 1) {
+    const all = smallest.plan.interventions ?? [];
+    for (let end = all.length; end > 0; end -= size) {
+      const restored = all.slice(Math.max(0, end - size), end);
+      const interventions = smallest.plan.interventions?.filter((each) => !restored.includes(each)) ?? [];
+      smallest = (yield changePlan(smallest, { interventions }, smallest.events + EVENTS_PER_FAULT)) ?? smallest;
+    }
   }
   return smallest;
 }
 
-/** Each intervention must save as many events as it costs the reader. */
-function without(smallest: FailingRun, removed: readonly Intervention[]): Candidate {
-  return changePlan(
-    smallest,
-    addInterventions(smallest.plan, removed),
-    smallest.events - EVENTS_PER_FAULT * removed.length,
-  );
+/** An intervention must save at least as many events as it costs the reader. */
+function without(smallest: FailingRun, added: Intervention): Candidate {
+  const saving = Math.max(EVENTS_PER_FAULT, Math.ceil(LEAST_SAVING * smallest.events));
+  return changePlan(smallest, addInterventions(smallest.plan, [added]), smallest.events - saving);
 }
 
 interface SentMessage {

@@ -3,13 +3,13 @@
  * simpler settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget,
  * unless the time limit ends the search.
  *
- * Two rules hold for all stages. The result has no more events than the failure, and no more faults. If no fault has
- * started before the violation, the result has none.
+ * These rules hold for all stages, also if the budget ends the search. The result has no more faults than the failure,
+ * and only a few more interventions. If no fault has started before the violation, the result has none.
  */
 import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
 import { CandidateRunner } from './candidate-runner.ts';
-import { sizeOf, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
+import { interventionsLeft, sizeOf, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 import { SEEDS } from './other-seeds.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
 
@@ -40,6 +40,12 @@ export interface ShrinkProgress {
   readonly maxEvents: number;
 }
 
+/** The smallest run after this number of rounds. */
+interface RoundResult {
+  readonly run: FailingRun;
+  readonly rounds: number;
+}
+
 /** Pauses after every run. `next(true)` ends the search. */
 type Steps<Result> = Generator<ShrinkProgress, Result, boolean | undefined>;
 
@@ -66,7 +72,6 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   const stopAtMillis = readOwnTime() + limitMillis;
   const runner = new CandidateRunner(scenario, failure, strategy, options.seedLimitMillis ?? SEED_LIMIT_MILLIS);
   const found = runner.runOriginal();
-  const { events: foundEvents } = failure.foundIn ?? failure;
   if (found === undefined) return undefined;
   const { maxEvents = Math.max(strategy.maxEvents, strategy.leastRuns * runner.events) } = options;
   let lastSeed = SEEDS;
@@ -78,8 +83,9 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   let isTimedOut = false;
 
   const mayHaveFaults = hasFaults(found);
-  const foundIndex = found.events;
   const maxFaults = countFaults(found.plan);
+
+  const isReadable = (run: FailingRun): boolean => interventionsLeft(run, found) >= 0;
 
   /** Runs a candidate, unless it breaks a rule. */
   function attempt(candidate: Candidate): FailingRun | undefined {
@@ -87,13 +93,10 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     const addsFaults = candidate.plan === undefined || countFaults(candidate.plan) > countFaults(smallest.plan);
     if (addsFaults && !mayHaveFaults) return undefined;
     if (candidate.maxEvents <= 0 || (candidate.plan?.interventions?.length ?? 0) > maxFaults) return undefined;
-    const allowed = strategy.maxEventsOf(candidate, smallest);
-    // A recording can only get shorter after it has left its schedule, with any number of events.
-    const limit = allowed === Infinity ? allowed : Math.min(allowed, Math.max(foundIndex, smallest.events) + 1);
     const failing = runner.run({
       ...candidate,
       plan: candidate.plan && withoutDrawn(candidate.plan),
-      maxEvents: limit,
+      maxEvents: strategy.maxEventsOf(candidate, smallest, context.found),
     });
     if (failing === undefined || (!mayHaveFaults && hasFaults(failing))) return undefined;
     const allowedRun = countFaults(failing.plan) <= maxFaults ? failing : withoutLateFaults(failing);
@@ -112,7 +115,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     while (step.done !== true && runner.events < lastEvents) {
       const failing = attempt(step.value);
       smallest = failing ?? smallest;
-      if (strategy.isBetter(smallest, best)) best = smallest;
+      if (isReadable(smallest) && strategy.isBetter(smallest, best)) best = smallest;
       const { runs, events } = runner;
       const isStopped = yield { smallestEvents: smallest.events, runs, events, maxEvents };
       isTimedOut = readOwnTime() >= stopAtMillis;
@@ -121,6 +124,7 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
       step = stage.next(failing);
     }
     if (step.done === true) smallest = step.value;
+    else if (!isReadable(smallest)) smallest = best;
   }
 
   function* runRound(round: Round): Steps<void> {
@@ -131,27 +135,47 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     }
   }
 
-  let confirmed: { readonly run: FailingRun; readonly failure?: Failure | undefined } = { run: found };
-  for (const round of strategy.rounds) {
-    for (;;) {
-      yield* runRound(round);
-      if (isOver) smallest = best;
-      if (smallest === confirmed.run) break;
-      const shrunk = runner.confirm(smallest);
-      if (shrunk !== undefined) {
-        // The events after the violation count too, such as those of overtime. The next round may still save some.
-        confirmed = { run: smallest, failure: shrunk.events <= failure.events ? shrunk : confirmed.failure };
-        break;
-      }
-      // The system was only slow to recover.
-      smallest = best = confirmed.run;
-      if (!runner.waitLonger()) break;
+  let confirmed: RoundResult & { readonly failure?: Failure } = { run: found, rounds: 0 };
+  let unconfirmed: RoundResult[] = [];
+
+  /** Confirms the latest result that lasts for the whole patience. Returns whether that is the last one. */
+  function confirmLatest(): boolean {
+    const results = unconfirmed.toReversed();
+    unconfirmed = [];
+    for (const result of results) {
+      const shrunk = runner.confirm(result.run);
+      if (shrunk === undefined) continue;
+      confirmed = { ...result, failure: shrunk };
+      return result === results[0];
     }
+    return results.length === 0;
+  }
+
+  for (let rounds = 0; rounds < strategy.rounds.length;) {
+    yield* runRound(strategy.rounds[rounds]!);
+    rounds = isOver ? strategy.rounds.length : rounds + 1;
+    if (isOver) smallest = best;
+    if (smallest !== (unconfirmed.at(-1) ?? confirmed).run) unconfirmed.push({ run: smallest, rounds });
+    // A violation like the confirmed one is likely to last too, so only the final result needs the long wait.
+    if (rounds < strategy.rounds.length && failsAlike(smallest, confirmed.run)) continue;
+    if (confirmLatest()) continue;
+    // The system was only slow to recover.
+    smallest = best = confirmed.run;
+    if (runner.waitLonger()) rounds = confirmed.rounds;
   }
   const shrunk = confirmed.failure ?? runner.confirm(found);
   const isAtLimit = isTimedOut || runner.events >= maxEvents;
-  const foundIn = { events: foundEvents, ...(isAtLimit && { maxEvents }), ...(isTimedOut ? { isTimedOut } : {}) };
+  const foundIn = {
+    events: failure.foundIn?.events ?? failure.violation.eventIndex,
+    ...(isAtLimit && { maxEvents }),
+    ...(isTimedOut ? { isTimedOut } : {}),
+  };
   return shrunk && { ...shrunk, foundIn };
+}
+
+/** Whether the messages of two violations differ only in their numbers. This steers the search, and decides no result. */
+function failsAlike(run: FailingRun, other: FailingRun): boolean {
+  return run.seen.replaceAll(/\d+/g, '') === other.seen.replaceAll(/\d+/g, '');
 }
 
 /** Whether a fault has started before the violation. Interventions, such as lost messages, are faults too. */

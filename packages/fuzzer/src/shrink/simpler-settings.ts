@@ -1,7 +1,7 @@
 /** Applies the simplifications that the scenario offers. */
 import { nodeNamesOf, type Intervention, type Plan, type Scenario, type Simplification } from '@barksim/sim-core';
-import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
-import { addInterventions, lostMessages } from './fewer-messages.ts';
+import { changePlan, interventionsLeft, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
+import { addInterventions, lostMessages, restoreMessages } from './fewer-messages.ts';
 import { renumberNodes } from './renumber-nodes.ts';
 
 export function* simplifySettings(start: FailingRun, { scenario }: StageContext): Stage {
@@ -9,7 +9,7 @@ export function* simplifySettings(start: FailingRun, { scenario }: StageContext)
 }
 
 /** Like `simplifySettings`, but may turn messages that were lost by chance into interventions. */
-export function* simplifySettingsWithLosses(start: FailingRun, { scenario, trace }: StageContext): Stage {
+export function* simplifySettingsWithLosses(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   // Each is kept at most once, because two of them may undo each other.
   const left = new Set(scenario.simplifications);
   let smallest = start;
@@ -19,7 +19,10 @@ export function* simplifySettingsWithLosses(start: FailingRun, { scenario, trace
     const lost = lostMessages(trace(smallest));
     const next = lost.length === 0 ? smallest : yield* simplify(smallest, scenario, left, lost);
     if (next === smallest) return smallest;
-    smallest = next;
+    const fewer = interventionsLeft(next, found) < 0 ? yield* restoreMessages(next) : next;
+    // A lossy network is easier to read than a long list of losses.
+    if (interventionsLeft(fewer, found) < 0) return smallest;
+    smallest = fewer;
   }
 }
 

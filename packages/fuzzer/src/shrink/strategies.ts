@@ -14,7 +14,7 @@ import {
 import { startEarlier } from './earlier-times.ts';
 import { changePlan, sizeOf, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
 import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
-import { keepOneFault, keepPower, removeFaults, simplifyFaults } from './fewer-faults.ts';
+import { keepOneFault, keepPower, removeFaults, removeKinds, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
 import { overlapWork, removeSortsOfWork, removeWork } from './less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
@@ -27,7 +27,7 @@ import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
 export type Round = (start: FailingRun) => Generator<StartStage, void, FailingRun>;
 
 export interface Strategy {
-  /** The result of each round is confirmed with the full patience of the property. */
+  /** The result of a round may be confirmed with the full patience of the property. That of the last one always is. */
   readonly rounds: readonly Round[];
   /** The patience of the property in the search. The next one applies after a result that was not confirmed. */
   readonly patiencesMicros: readonly Micros[];
@@ -43,8 +43,8 @@ export interface Strategy {
   readonly skipsRepeats: boolean;
   /** Returns the part of the budget that a run has used. `report` is undefined if the run has thrown an error. */
   costOf(report: RunReport | undefined, maxEvents: number): number;
-  /** Returns the number of events within which a candidate must fail. */
-  maxEventsOf(candidate: Candidate, smallest: FailingRun): number;
+  /** Returns the number of events within which a candidate must fail. `found` is the run that the search started with. */
+  maxEventsOf(candidate: Candidate, smallest: FailingRun, found: FailingRun): number;
   /** Whether a run that has counted is a better result than an earlier one. A step to it may make a run larger. */
   isBetter(run: FailingRun, best: FailingRun): boolean;
 }
@@ -68,6 +68,7 @@ const EVENTS_PER_RUN = 1_000;
 const REPEATED_STAGES: readonly StartStage[] = [
   removeInputs,
   shortenPauses,
+  removeKinds,
   removeFaults,
   removeWork,
   simplifySettingsWithLosses,
@@ -103,7 +104,9 @@ const FEWEST_EVENTS: Strategy = {
   skipsRepeats: false,
   // Only a run that is likely to count has more than `maxEvents`: it is in overtime.
   costOf: (report, maxEvents) => Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN,
-  maxEventsOf: ({ maxEvents }) => maxEvents,
+  // A recording can only get shorter after it has left its schedule, with any number of events.
+  maxEventsOf: ({ maxEvents }, smallest, found) =>
+    maxEvents === Infinity ? maxEvents : Math.min(maxEvents, Math.max(found.events, smallest.events) + 1),
   isBetter: (run, best) => sizeOf(run) <= sizeOf(best),
 };
 
@@ -117,8 +120,8 @@ const EVENTS_PER_BROKEN_RUN = 200;
 const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {
-      for (const stage of [removeAllFaults, removeTriggers, removeUnused, aimByTime, removeSortsOfWork]) yield stage;
-      for (const stage of [overlapWork, removeFaults, keepOneFault, restoreMessages]) yield stage;
+      for (const stage of [removeAllFaults, removeTriggers, removeUnused, aimByTime, removeKinds]) yield stage;
+      for (const stage of [removeSortsOfWork, overlapWork, removeFaults, keepOneFault, restoreMessages]) yield stage;
     },
     function* (start) {
       for (
@@ -145,8 +148,12 @@ const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
     return nodes.reduce((sum, { boots }) => sum + boots * EVENTS_PER_BOOT, report.events + report.extraWork);
   },
   // A simpler plan may need many more events, for example because a node that was down now works.
-  maxEventsOf: ({ plan, maxEvents }, smallest) =>
-    isSimpler(plan!, smallest.plan, work) ? 3 * smallest.events + 300 : maxEvents,
+  maxEventsOf({ plan, maxEvents }, smallest, found) {
+    const allowed = isSimpler(plan!, smallest.plan, work) ? 3 * smallest.events + 300 : maxEvents;
+    // Only fewer faults are worth a run that is longer than the one that was found.
+    const isWorthMore = countFaults(plan!) < countFaults(found.plan);
+    return Math.min(allowed, isWorthMore ? 3 * found.events + 300 : found.events + 1);
+  },
   isBetter: () => true,
 });
 

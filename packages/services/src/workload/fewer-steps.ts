@@ -17,7 +17,7 @@ export const STEPS: PlannedWork<PlannedStep> = {
     let steps = all;
     for (const name of new Set(all.map((step) => step.name))) {
       const fewer = steps.filter((step) => step.name !== name);
-      if (fewer.length > 0 && (yield fewer)) steps = fewer;
+      if (yield fewer) steps = fewer;
     }
   },
 
