@@ -64,6 +64,7 @@ export {
   locateCall,
   locateCaller,
   locateError,
+  locateOwnError,
   ownerOfCall,
   messageOfError,
   partsOfError,
@@ -73,5 +74,5 @@ export {
 } from './source-positions.ts';
 export { keepSourceMaps } from './loader/compile-module.ts';
 export { trackStops } from './loader/stopping-modules.ts';
-export { adviseErrorListener } from './node-internals/error-events.ts';
+export { adviseErrorListener, emitterOfError } from './node-internals/error-events.ts';
 export { isOfPromiseHooks, isOfWritableStreams } from './node-internals/ticks.ts';

@@ -231,6 +231,12 @@ export function locateError(stack: string): string | undefined {
   return describeFrame(findCaller(stack), (text) => text);
 }
 
+/** Like `locateError`, but never names a line of a package. */
+export function locateOwnError(stack: string): string | undefined {
+  const frame = findCaller(stack);
+  return frame === undefined || isInPackage(frame.file) ? undefined : describeFrame(frame, (text) => text);
+}
+
 /** Prefers frames outside of packages. */
 function findCaller(stack: string): Frame | undefined {
   const frames = programFrames(stack);

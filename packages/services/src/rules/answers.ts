@@ -2,7 +2,7 @@
 import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
 import { adviseLongLived, LONG_WAIT_MICROS, type IncomingRequest } from './incoming-requests.ts';
 import { IDLE } from './resources.ts';
-import { aboutCall, adviseTimeout, describeCall, findWaitingCalls } from './stuck-calls.ts';
+import { aboutCall, adviseTimeout, CALLS_END, describeCall, findWaitingCalls, subjectOfWait } from './stuck-calls.ts';
 import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
@@ -50,7 +50,8 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
       : `It waits for ${kinds.length > 1 ? `one of the calls ${kinds.join(', ')}` : `its call ${describeCall(waiting)}`}. ${adviseTimeout(waiting)}`;
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
   const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];
-  return { subject: `does not answer ${route}`, seen, about, sinceMicros: receivedMicros };
+  const cause = waiting && { rule: CALLS_END.rule, subject: subjectOfWait(waiting) };
+  return { subject: `does not answer ${route}`, seen, about, cause, sinceMicros: receivedMicros };
 }
 
 /** A wait for a pool makes no call, so only the open connections hint at it. Returns a sentence, or an empty string. */

@@ -75,12 +75,13 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         .flatMap((watched) => (watched.options.isOn(rule) ? find(watched, surroundings) : []))
         // Otherwise, new requests would keep the run going.
         .filter(({ sinceMicros }) => sinceMicros <= run.durationMicros + aheadMicros);
-      return suspicions.map(({ subject, seen, about, sinceMicros, isWarning = false }) => ({
+      return suspicions.map(({ subject, seen, about, cause, sinceMicros, isWarning = false }) => ({
         rule,
         expected,
         subject: `${group} ${subject}`,
         seen: `${view.nameOf(node)} ${seen}`,
         about,
+        cause: cause && { ...cause, subject: `${group} ${cause.subject}` },
         isWarning,
         node,
         dueMicros: isWarning

@@ -1,5 +1,12 @@
 /** Decides whether the end of a process is a violation. */
-import { adviseErrorListener, locateError, UNSETTLED_AWAIT, type Guest } from '@barksim/processes';
+import {
+  adviseErrorListener,
+  emitterOfError,
+  locateError,
+  locateOwnError,
+  UNSETTLED_AWAIT,
+  type Guest,
+} from '@barksim/processes';
 import { ALLOWED_ERROR } from '@barksim/sim-core';
 import { reportAssertion } from './assertions.ts';
 import { titleOfError } from './error-title.ts';
@@ -67,11 +74,13 @@ function describeError(
   { error, thrown, description }: NonNullable<Guest['uncaught']>,
   mask: Guest['mask'],
 ): Description {
-  const place = error instanceof Error ? locateError(String(error.stack)) : undefined;
-  return {
-    subject: `throws ${titleOfError(thrown, mask)}${inFile(place)}`,
-    seen: description + adviseErrorListener(thrown),
-  };
+  const stack = error instanceof Error ? String(error.stack) : '';
+  const seen = description + adviseErrorListener(thrown);
+  const emitter = emitterOfError(thrown);
+  if (emitter === undefined)
+    return { subject: `throws ${titleOfError(thrown, mask)}${inFile(locateError(stack))}`, seen };
+  // One listener ends all errors of an emitter, whatever their messages, and wherever in its package they arise.
+  return { subject: `has no listener for 'error' of ${emitter}${inFile(locateOwnError(stack))}`, seen };
 }
 
 function describeExit({ guest, lastOutput }: WatchedProcess): Description {

@@ -80,11 +80,17 @@ function describeWait(
   const isCertain = needsReply(call) && (call.protocol.replies === 'status' || !callHistory.hasTimedOut(call));
   const waited = formatMicros(clock.eventMicros - sinceOf(waiting));
   return {
-    subject: `${isCertain ? 'waits' : 'may wait'} forever for ${call.kind}`,
+    subject: subjectOfWait(waiting, isCertain),
     seen: `has waited ${waited} for its call ${describeCall(waiting)}. ${reason}. ${adviseTimeout(waiting)}`,
     about: aboutCall(waiting),
     isWarning: !isCertain,
   };
+}
+
+/** The client of a database has one timeout for all its calls. With HTTP, each call has its own. */
+export function subjectOfWait({ call: { protocol, kind } }: WaitingCall, isCertain = true): string {
+  const awaited = protocol.replies === 'each' ? `its ${protocol.name} server` : kind;
+  return `${isCertain ? 'waits' : 'may wait'} forever for ${awaited}`;
 }
 
 /** Whether the protocol says that more is to come. */

@@ -1,6 +1,6 @@
 /** The findings of the built-in rules at the end of a run. */
 import type { TcpConnection } from '@barksim/processes';
-import { SECOND, type Micros, type TraceFact } from '@barksim/sim-core';
+import { SECOND, type Micros, type Suspicion, type TraceFact } from '@barksim/sim-core';
 import type { WatchedProcess } from './watched-process.ts';
 
 /** A warning waits this long. It exceeds the usual timeouts of 60 s, and Fastify's 72 s. */
@@ -13,6 +13,8 @@ export interface ProcessSuspicion {
   /** Follows the name of the node: what it does, where, and what to do about it. */
   readonly seen: string;
   readonly about?: readonly TraceFact[];
+  /** See `Suspicion.cause`. Its subject follows the name of the group. */
+  readonly cause?: Suspicion['cause'];
   /** On the clock of the node. */
   readonly sinceMicros: Micros;
   /** Whether a correct program may do this too. */

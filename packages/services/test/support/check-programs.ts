@@ -1,5 +1,12 @@
 import { defineScenario, type Duration } from '@barksim/authoring';
-import { callFromEventLoop, learnAndDraw, runSeed, type DisabledRule, type Fault } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  learnAndDraw,
+  runSeed,
+  type DisabledRule,
+  type Fault,
+  type RunReport,
+} from '@barksim/sim-core';
 import type { ProcessOptions } from '../../src/index.ts';
 import { processOf } from './run-programs.ts';
 
@@ -20,19 +27,17 @@ export interface CheckOptions {
   /** Makes the rules compare the run with one without faults. */
   readonly isRehearsed?: boolean;
   readonly disable?: readonly DisabledRule[];
+  readonly accept?: Readonly<Record<string, string>>;
   readonly recoversWithin?: Duration;
   /** For all programs. */
   readonly options?: ProcessOptions;
 }
 
-/**
- * Runs each program on a node of its own, with the built-in rules. Line 1 of each file has the functions above.
- * Returns the first violation, or else the first warning, or else `pass`. The text has file names instead of paths.
- */
-export async function verdictOf(
+/** Runs each program on a node of its own, with the built-in rules. Line 1 of each file has the functions above. */
+export function reportOf(
   programs: Readonly<Record<string, string>>,
-  { faults = [], disable = [], isRehearsed = false, recoversWithin, options }: CheckOptions = {},
-): Promise<string> {
+  { faults = [], disable = [], accept = {}, isRehearsed = false, recoversWithin, options }: CheckOptions = {},
+): Promise<RunReport> {
   const nodes = Object.fromEntries(
     Object.entries(programs).map(([name, text]) => [name, processOf(name, `${PRELUDE}\n${text}`, options)]),
   );
@@ -40,13 +45,18 @@ export async function verdictOf(
     name: 'checks',
     nodes,
     faults: isRehearsed ? ['kill'] : [],
-    rules: { disable },
+    rules: { disable, accept },
     ...(recoversWithin && { recoversWithin }),
   });
+  return callFromEventLoop(() => runSeed(scenario, '1', { plan: { ...learnAndDraw(scenario, '1'), faults } }));
+}
+
+/** Returns the first violation, or else the first warning, or else `pass`. The text has file names instead of paths. */
+export async function verdictOf(programs: Readonly<Record<string, string>>, options?: CheckOptions): Promise<string> {
   const {
     violations: [violation],
     remarks: [warning] = [],
-  } = await callFromEventLoop(() => runSeed(scenario, '1', { plan: { ...learnAndDraw(scenario, '1'), faults } }));
+  } = await reportOf(programs, options);
   const withoutPaths = (text: string): string => text.replaceAll(/\([^\s()]*\//g, '(');
   if (violation !== undefined) return withoutPaths(`${violation.property}: ${violation.seen}`);
   return warning === undefined ? 'pass' : withoutPaths(`warning ${warning.title.split(':')[0]}: ${warning.seen}`);

@@ -98,8 +98,13 @@ export class FindingLog {
     return this.#failing.has(title) || this.remarks.has(this.#entryFor(title));
   }
 
+  /** Whether a finding with this title has failed the run. */
+  hasFailed(title: string): boolean {
+    return this.#failing.has(title);
+  }
+
   /** Returns the title without credentials. */
-  titleOf(finding: RuleFinding): string {
+  titleOf(finding: Pick<RuleFinding, 'rule' | 'subject'>): string {
     return this.#world.secrets.mask(titleOfFinding(finding));
   }
 

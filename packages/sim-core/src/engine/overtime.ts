@@ -171,7 +171,7 @@ export class Overtime {
     this.#suspected = new Map();
     for (const found of endRules.suspect(view)) {
       const title = findings.titleOf(found);
-      if (findings.has(title) || this.#suspected.has(title)) continue;
+      if (findings.has(title) || this.#suspected.has(title) || this.#isExplained(found)) continue;
       const { at = findings.markEvent(), suspicion: last = found } = before.get(title) ?? {};
       // The timer that has postponed it is gone once it fires, but its effects still need their time.
       const suspicion = { ...found, dueMicros: Math.max(found.dueMicros, last.dueMicros) };
@@ -184,6 +184,15 @@ export class Overtime {
     for (const name of endRules.names)
       if (tally.checks.get(name) === 0 && !open.some(({ rule }) => rule === name)) tally.countCheck(name);
     return open.map(({ dueMicros }) => Math.min(dueMicros, nowMicros + pauseAfter(nowMicros - endRules.atMicros)));
+  }
+
+  /** Whether its cause fails the run, now or when it is due. If the cause goes away, the suspicion counts again. */
+  #isExplained({ cause }: Suspicion): boolean {
+    if (cause === undefined) return false;
+    const { findings } = this.#world;
+    const title = findings.titleOf(cause);
+    const open = this.#suspected.get(title);
+    return open === undefined ? findings.hasFailed(title) : findings.wouldFail(open.suspicion);
   }
 
   /** Whether a deadline has held when its patience ended. Another one, with more patience, keeps the run going. */

@@ -30,6 +30,8 @@ export interface Suspicion extends RuleFinding {
   readonly node: NodeId;
   /** In virtual time. */
   readonly dueMicros: Micros;
+  /** A finding of an earlier rule that would explain this one. If it fails the run, it is reported alone. */
+  readonly cause?: Pick<RuleFinding, 'rule' | 'subject'> | undefined;
 }
 
 /** The built-in rules that judge the end of a run. */
@@ -57,7 +59,7 @@ export interface FindingPolicy {
 }
 
 /** Returns the name of the rule, a colon, and the subject. */
-export function titleOfFinding({ rule, subject }: RuleFinding): string {
+export function titleOfFinding({ rule, subject }: Pick<RuleFinding, 'rule' | 'subject'>): string {
   return `${rule}: ${subject}`;
 }
 
