@@ -106,9 +106,9 @@ it('names each step of slow work on standard error', () => {
   expect([...new Set(progress!.match(/(?<=^writing the page: run as found, )[^,]+/gm))]).toEqual([
     'loading',
     'running',
-    'telling the story',
+    'finding the cause',
     'listing events',
-    'recording states',
+    'reading variables',
   ]);
 });
 

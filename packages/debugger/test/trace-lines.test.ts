@@ -29,10 +29,12 @@ describe('formatTraceLines', () => {
       { ...at, kind: 'boot', node: 'n3' },
     ];
     expect(
-      formatTraceLines(lines, { style: PLAIN, width: 80, nodeNames: ['n1', 'n2', 'n3'] }).map((line) => line.slice(17)),
+      formatTraceLines(lines, { style: PLAIN, width: 120, nodeNames: ['n1', 'n2', 'n3'] }).map((line) =>
+        line.slice(17),
+      ),
     ).toEqual([
-      'fault crash  until 2.000000s, nodes n3',
-      'heal loss  ppm 7, from all others, to leader',
+      'fault crash  nodes n3, until 2.000000s',
+      'heal loss  from all others, to leader (probability that a message is lost: 0.0007 %)',
       'fault partition  groups {n1 n2} {n3}',
       'n2  sync ends',
       '  n3  boots',
@@ -78,7 +80,7 @@ describe('formatTraceLines', () => {
       'n1 -> n2  Vote  blocked: the link is clogged, or the message is late',
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
-      'fault partial-partition  pairs {n1 n2} {n2 n3}, hold true',
+      'fault partial-partition  pairs {n1 n2} {n2 n3} (messages are delivered after the...',
       'heal bridge-partition  bridge n2, groups {n1} {n3}',
     ]);
   });

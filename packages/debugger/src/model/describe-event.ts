@@ -84,7 +84,7 @@ function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): 
   if (kind === 'start') return 'start: all nodes have booted';
   if (kind === 'fault') return faultInWords(data as Fault, nodes.names, nodes.definitionOf(data as Fault));
   if (kind === 'heal') return `Fault ${type} ends`;
-  return kind === 'deadline' ? `The deadline of ${type} passes` : `${kind} ${type}`;
+  return kind === 'deadline' ? `barksim looks at ${type}` : `${kind} ${type}`;
 }
 
 /** Such as `Fault crash: nodes n1, until 1.500000s`. */

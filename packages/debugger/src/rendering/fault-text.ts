@@ -4,24 +4,38 @@ import {
   formatMicros,
   MILLISECOND,
   SECOND,
+  type DelayShape,
   type Fault,
   type FaultDefinition,
   type FaultField,
   type FieldType,
 } from '@barksim/sim-core';
 
-const TYPES_WITH_NODES: readonly (FieldType | undefined)[] = ['target', 'targets', 'groups', 'pairs'];
+const TYPES_WITH_NODES: readonly FieldType[] = ['target', 'targets', 'groups', 'pairs'];
 
-/** Omits the kind and the start, which the event of the fault has. `show` formats values that are not nodes or times. */
+/**
+ * Such as `to n2, until 2.000000s (extra delay of each message: 126ms)`. Omits defaults, and the kind and the start, which
+ * the event of the fault has. `show` formats the values of fields that have no definition.
+ */
 export function describeFault(fault: Fault, nodeNames: readonly string[], show: (value: unknown) => string): string {
-  const types = new Map(fieldsOf(fault).map(({ name, type }) => [name, type]));
-  return Object.entries(fault)
-    .filter(([field]) => field !== 'kind' && field !== 'at')
-    .map(([field, value]) => {
-      if (field === 'until') return `until ${formatMicros(value as number)}`;
-      return `${field} ${TYPES_WITH_NODES.includes(types.get(field)) ? describeTargets(value, nodeNames) : show(value)}`;
-    })
-    .join(', ');
+  const fields = new Map(fieldsOf(fault).map((field) => [field.name, field]));
+  const [parts, details]: [string[], string[]] = [[], []];
+  for (const [name, value] of Object.entries(fault)) {
+    const field = fields.get(name);
+    if (['kind', 'at', 'until'].includes(name) || value === field?.default) continue;
+    if (field === undefined) parts.push(describeOtherField(name, value, show));
+    else if (TYPES_WITH_NODES.includes(field.type)) parts.push(`${name} ${describeTargets(value, nodeNames)}`);
+    else details.push(explainField(field, value));
+  }
+  if ('until' in fault && fault.until !== undefined) parts.push(`until ${formatMicros(fault.until)}`);
+  if (parts.length === 0 || details.length === 0) return parts.join(', ') + details.join('; ');
+  return `${parts.join(', ')} (${details.join('; ')})`;
+}
+
+/** The kinds that an extension adds have no definition here, but the names of their fields have units. */
+function describeOtherField(name: string, value: unknown, show: (value: unknown) => string): string {
+  if (name.endsWith('Micros')) return `${name.slice(0, -'Micros'.length)} ${describeLength(Number(value))}`;
+  return name === 'ppm' ? `probability ${describeShare(Number(value))}` : `${name} ${show(value)}`;
 }
 
 /** The word before the nodes of a field. Other fields with nodes keep their names. */
@@ -51,11 +65,24 @@ export function explainFault(
 function explainField({ name, type, description: meaning }: FaultField, value: unknown): string {
   if (name === 'othersJoin') return `any other node is in group ${Number(value) + 1}`;
   if (type === 'flag') return value === true ? meaning : `whether ${meaning}: no`;
-  if (type.endsWith('ppm')) return `${meaning}: ${Number(value) / 10_000} %`;
+  if (type.endsWith('ppm')) return `${meaning}: ${describeShare(Number(value))}`;
   if (type.endsWith('micros')) return `${meaning}: ${describeLength(Number(value))}`;
+  if (type === 'delay') return `${meaning}: ${describeDelay(value as DelayShape)}`;
+  if (type === 'texts') return `${meaning}: ${(value as string[]).join(', ')}`;
   if (name.startsWith('bytes') || name.endsWith('Bytes'))
     return `${meaning}: ${Number(value)} bytes${name.endsWith('PerSecond') ? ' per second' : ''}`;
   return `${meaning}: ${typeof value === 'string' ? value : JSON.stringify(value)}`;
+}
+
+function describeDelay(delay: DelayShape): string {
+  if (delay.kind === 'constant') return describeLength(delay.micros);
+  const [least, most] =
+    delay.kind === 'bimodal' ? [delay.fastMinMicros, delay.slowMaxMicros] : [delay.minMicros, delay.maxMicros];
+  return `${describeLength(least)} to ${describeLength(most)}, ${delay.kind}`;
+}
+
+function describeShare(ppm: number): string {
+  return `${ppm / 10_000} %`;
 }
 
 /** Keeps three digits. */

@@ -49,8 +49,8 @@ export function describeInterventions(
     return {
       eventIndex: index,
       atMicros,
-      text: `Fault ${action}: ${names.slice(0, limit).join('; ')}${more}`,
       ...(last !== first && { remarks: [`the last one is lost at #${last!.index}`] }),
+      text: `Fault ${action === 'skip' ? 'drop' : action}: ${names.slice(0, limit).join('; ')}${more}`,
       isFault: true,
     };
   });
@@ -59,7 +59,12 @@ export function describeInterventions(
 /** Such as `every fin from n1 to n2` for `n1>n2 fin *`. */
 function targetInWords(on: string): string {
   const [, from, to, type, occurrence] = /^([^\s>]+)(?:>(\S+))? (?:(.+) )?(\S+)$/.exec(on)!;
-  const what = occurrence === '*' ? `every ${type ?? 'message'}` : `${type} number ${occurrence!.slice(1)}`;
+  const what = occurrence === '*' ? `every ${type ?? 'message'}` : `the ${ordinal(occurrence!.slice(1))} ${type}`;
+  if (to === undefined && type === 'operation') return `all messages for ${what} of ${from}`;
   if (to !== undefined) return `${what} from ${from} to ${to}`;
   return occurrence === '*' ? `${what} from and to ${from}` : `${what} of ${from}`;
+}
+
+function ordinal(digits: string): string {
+  return digits + ((digits.at(-2) !== '1' && ['st', 'nd', 'rd'][Number(digits.at(-1)) - 1]) || 'th');
 }

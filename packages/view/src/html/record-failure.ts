@@ -14,7 +14,7 @@ const MAX_DETAILS = 2_000;
 const LATER_EVENTS = 1_000;
 
 /** Each step executes the run at least once. */
-export const RECORDING_STEPS = ['running', 'telling the story', 'listing events', 'recording states'] as const;
+export const RECORDING_STEPS = ['running', 'finding the cause', 'listing events', 'reading variables'] as const;
 
 /** Call this from the event loop if the scenario has processes. `onStep` is called before each step. */
 export function recordFailure(
@@ -28,14 +28,14 @@ export function recordFailure(
   });
   if (!isRunOf(failure, timeline)) return { fingerprint: timeline.fingerprint };
   const model = new RunModel(timeline);
-  onStep('telling the story');
+  onStep('finding the cause');
   const story = model.violation && [
     ...storyOf(storyModelOf(model, failure), failure).lines,
     ...describeOmission(timeline, failure),
   ];
   onStep('listing events');
   const run = recordOverview(model, story);
-  onStep('recording states');
+  onStep('reading variables');
   const details = describeEventsFrom(model, Math.max(0, timeline.totalEvents + 1 - MAX_DETAILS));
   const world = timeline.worldAt(run.violation?.eventIndex ?? timeline.totalEvents);
   const places = listPlaces(run);
