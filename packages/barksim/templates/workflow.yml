@@ -1,10 +1,12 @@
-# A pull request runs the same seeds every time, and the saved failures, so it fails only for its own change.
-# That change can still lead a seed to a bug that was there before.
+# A pull request or a push runs the same seeds every time, and the saved failures, so it fails only for its own
+# change. That change can still lead a seed to a bug that was there before.
 # Each night searches with seeds that no earlier run has used.
 name: barksim
 
 on:
   pull_request:
+  push:
+    branches: [main, master]
   schedule:
     - cron: '0 3 * * *'
   workflow_dispatch:
@@ -19,6 +21,7 @@ defaults:
 jobs:
   fuzz:
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -33,12 +36,12 @@ jobs:
           node-version: 24
       - run: npm ci
       - name: Saved failures and fixed seeds
-        if: github.event_name == 'pull_request'
+        if: github.event_name == 'pull_request' || github.event_name == 'push'
         run: npx barksim fuzz "$SCENARIO" --seeds 100 --out barksim-failures --reporter github
       - name: Saved failures and new seeds
-        if: github.event_name != 'pull_request'
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: npx barksim fuzz "$SCENARIO" --seeds "${GITHUB_RUN_NUMBER}000000..${GITHUB_RUN_NUMBER}999999" --time 30m --out barksim-failures --reporter github
-      # To run a failure again, download its file and pass it to `barksim replay`.
+      # The job summary has a command for each failure. These files have the smaller runs, and their pages.
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

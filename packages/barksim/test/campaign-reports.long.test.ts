@@ -81,7 +81,7 @@ describe('reporters', () => {
     expect(testsuite).toMatchObject({ name: 'raft/steady', tests: '2', failures: '1', errors: '0' });
     const [campaign, property] = testsuite.testcase;
     expect(campaign).not.toHaveProperty('failure');
-    expect(property.failure['#text']).toMatch(/^Violation raft\/.*Replay: .* replay barksim-failures\//s);
+    expect(property.failure['#text']).toMatch(/^Violation raft\/.*Reproduce: .* run raft\/steady --seed 0 --bug E3$/s);
   });
 
   it('report a seed that cannot run as an error of the campaign', async () => {

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
+import { FAILURE_FORMAT, formatVersionedFile } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../test-kit.ts';
 import { findChangedSources } from '../src/input/changed-sources.ts';
 
@@ -16,4 +17,16 @@ it('leaves out the files of other scenarios, unless the scenario imports them', 
     'base.sim.ts',
     'sim/own.sim.ts',
   ]);
+});
+
+it('leaves out failure files, in any folder', () => {
+  const before = process.cwd();
+  process.chdir(temporaryFolder('sources-'));
+  onTestFinished(() => process.chdir(before));
+  fs.mkdirSync('out');
+  for (const file of ['a.json', 'b.json', 'out/c.json'])
+    fs.writeFileSync(file, formatVersionedFile(FAILURE_FORMAT, {}));
+  fs.writeFileSync('settings.json', '{}');
+  fs.utimesSync('a.json', 1, 1);
+  expect(findChangedSources('a.json')).toEqual(['settings.json']);
 });

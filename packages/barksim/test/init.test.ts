@@ -114,9 +114,9 @@ describe('init', () => {
     await barksim(['fuzz', 'counter', '--bail', '--workers', '1']);
     fs.writeFileSync(at('sim/counter.sim.ts'), COUNTER);
     const workflow = read('.github/workflows/barksim.yml');
-    const [pullRequest, night] = ['==', '!='].map(
-      (test) =>
-        new RegExp(`event_name ${test} 'pull_request'\\n +run: npx barksim (.*) --reporter github`).exec(workflow)![1]!,
+    const [pullRequest, night] = ['pull_request', 'schedule'].map(
+      (event) =>
+        new RegExp(`event_name == '${event}'.*\\n +run: npx barksim (.*) --reporter github`).exec(workflow)![1]!,
     ) as [string, string];
     const run = (line: string, number: number): any =>
       JSON.parse(inShell(`SCENARIO=counter GITHUB_RUN_NUMBER=${number}; $BARKSIM ${line} --workers 1 --json`).stdout);

@@ -37,6 +37,7 @@ import { EarlyReport } from '../output/early-report.ts';
 import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
 import { createProgress, withProgress, withRunProgress } from '../output/progress.ts';
 import { printError, printHarnessError, printProblem } from '../output/terminal.ts';
+import { currentCommit } from '../repository/commit.ts';
 import { runCampaign } from '../runs.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
@@ -149,14 +150,16 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const reports = new CampaignReports(terminal, args);
   checkOutDirectory(plan.out);
   if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
+  const commit = currentCommit();
   const files = new Map<string, string>();
+  const early = new EarlyReport(terminal, scenario.name, options);
   let recorded: RecordedFailure[];
   let result: CampaignResult;
   try {
     warnOfUnshrunk(plan);
     await warnOfUnknownScenarios(catalog, plan);
     recorded = await withRunProgress(terminal, 'replaying saved failures', () => replayRecorded(plan));
-    result = await runPlan(plan, files);
+    result = await runPlan(plan, files, early);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
     if (error instanceof UsageError) throw error;
@@ -179,6 +182,8 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     files,
     smallFiles,
     harm,
+    told: terminal.isOneStream ? early.told : undefined,
+    commit,
     options,
     workers: plan.workers,
   };
@@ -246,25 +251,27 @@ async function replayRecorded({
     );
     if (replay.divergence !== undefined) throw new Error(`nondeterminism: ${replay.divergence.summary}`);
     const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
-    recorded.push({ file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
+    recorded.push({ recordedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
   }
   return recorded;
 }
 
 /** Runs the campaign. Saves each failure as soon as it is found, so that an interruption loses none. */
-function runPlan(plan: FuzzPlan, files: Map<string, string>): Promise<CampaignResult> {
+function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport): Promise<CampaignResult> {
   const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
   const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
-  const early = new EarlyReport(terminal, scenario.name, plan.options);
+  const progress = createProgress(terminal, { seeds: seeds.count, timeBudgetMillis });
+  const reportsAtOnce = args.bail === true && !args.shrink;
   const save = (found: CampaignFailure): void => {
     const file = found.failure && saveFailure(terminal, plan.out, found.failure);
+    const story = reportsAtOnce ? undefined : found.failure && early.tell(found.failure, file);
+    if (story !== undefined) progress.print(story);
     if (file === undefined) return;
     files.set(keyOfFailure(found), file);
     early.addFile(found.title, file);
     plan.leaveSummary(early.summarize());
   };
-  const progress = createProgress(terminal, { seeds: seeds.count, timeBudgetMillis });
   const onFewerWorkers = (count: number): void => {
     plan.workers = count;
     progress.print(`barksim: going on with ${counted(count, 'worker')}, because more may not fit into memory`);

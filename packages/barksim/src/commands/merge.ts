@@ -11,6 +11,7 @@ import {
 } from '@barksim/fuzzer';
 import { findRecordedScenario } from '../catalog.ts';
 import type { CampaignReport } from '../output/campaign-report.ts';
+import { currentCommit } from '../repository/commit.ts';
 import { UsageError } from '../usage-error.ts';
 import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
 import { defineCommand } from './command.ts';
@@ -37,6 +38,7 @@ export const mergeCommand = defineCommand({
       ...merged,
       result,
       recorded: [],
+      commit: result.failures.find(({ failure }) => failure?.commit)?.failure?.commit ?? currentCommit(),
       options: campaign.options,
     });
   },

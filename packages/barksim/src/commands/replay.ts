@@ -18,6 +18,7 @@ import { describeReplay, outcomeOf, replayAsJson } from '../output/replay-text.t
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { replayAndSearch, type Limiter } from '../replay-and-search.ts';
+import { currentCommit } from '../repository/commit.ts';
 import { UsageError } from '../usage-error.ts';
 import { defineCommand, refuseOptions } from './command.ts';
 import { runLimited } from './limited-run.ts';
@@ -98,7 +99,7 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
     .finally(() => narration?.print(terminal, { scenario, seed: failure.seed, options: replayOptions(failure) }));
   const directory = args.out ?? path.dirname(file);
   const other = similar && { failure: similar.failure, file: saveFailure(terminal, directory, similar.failure) };
-  const report = { recorded: failure, file, replay: replayed, other };
+  const report = { recorded: failure, file, replay: replayed, commit: currentCommit(), other };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
   else
     print(

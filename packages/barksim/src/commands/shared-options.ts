@@ -17,7 +17,10 @@ export const OUT_OPTION = {
   defaultDescription: `sim/failures, or ${DEFAULT_OUT_DIRECTORY} for built-in scenarios`,
 } as const;
 
-export const DETAILS_OPTION = { type: 'boolean', describe: 'Also print the tables of faults and coverage' } as const;
+export const DETAILS_OPTION = {
+  type: 'boolean',
+  describe: 'Also print the tables of nodes, checks, faults and coverage',
+} as const;
 
 export const COVERAGE_OPTION = {
   type: 'boolean',

@@ -12,6 +12,7 @@ import { checkOutDirectory, describeFileError } from '../output/out-directory.ts
 import { createShrinkProgress, withProgress } from '../output/progress.ts';
 import { describeGone, describeUnchecked } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
+import { withCommit } from '../repository/commit.ts';
 import { replayFailure, shrinkFailure } from '../runs.ts';
 import { defineCommand } from './command.ts';
 import { untilInterrupted } from './interruption.ts';
@@ -86,7 +87,7 @@ export function shrinkWithProgress(
 /** Writes the file beside the original one. If this fails, prints a message and returns undefined. */
 export function saveShrunk(terminal: Terminal, original: string, shrunk: Failure): string | undefined {
   try {
-    return writeShrunkFailure(original, shrunk);
+    return writeShrunkFailure(original, withCommit(shrunk));
   } catch (error) {
     printError(terminal, printable(`barksim: cannot write a file beside ${original}: ${describeFileError(error)}`));
     return undefined;

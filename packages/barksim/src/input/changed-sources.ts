@@ -13,17 +13,15 @@ const SCENARIO_FILE = /\.sim\.\w+$/;
  */
 export function findChangedSources(failureFile: string, definedAt = ''): string[] {
   const savedAt = modifiedAt(failureFile);
-  const isFailure = (file: string): boolean =>
-    file.endsWith('.json') && path.relative(path.dirname(failureFile), path.dirname(file)) === '';
   const files = globSync('**/*.{js,mjs,cjs,jsx,ts,mts,cts,tsx,sql,json}', {
     ignore: '**/node_modules',
     followSymbolicLinks: false,
   });
   const others = listOtherScenarios(files, definedAt);
   return files
-    .filter((file) => !isFailure(file) && !others.includes(file))
+    .filter((file) => !others.includes(file))
     .map((file) => ({ file, at: modifiedAt(file) }))
-    .filter(({ at }) => at > savedAt + SLACK_MILLIS)
+    .filter(({ file, at }) => at > savedAt + SLACK_MILLIS && !isWrittenByBarksim(file))
     .sort((one, other) => other.at - one.at)
     .map(({ file }) => file);
 }
@@ -36,6 +34,11 @@ function listOtherScenarios(files: readonly string[], definedAt: string): string
   if (own.length === 0) return [];
   const source = own.map((file) => fs.readFileSync(file, 'utf8')).join('\n');
   return scenarios.filter((file) => !own.includes(file) && !source.includes(path.parse(file).name));
+}
+
+/** Failure files and the results of shards start with the name of their format. */
+function isWrittenByBarksim(file: string): boolean {
+  return file.endsWith('.json') && /^\{\s*"format": "barksim-/.test(fs.readFileSync(file, 'utf8'));
 }
 
 function modifiedAt(file: string): number {

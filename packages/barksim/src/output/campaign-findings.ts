@@ -5,12 +5,12 @@ import { HARMS, titleOf, type Failure } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
-  reproduceLine,
   type CampaignReport,
   type FailureGroup,
   type RecordedFailure,
 } from './campaign-report.ts';
 import { brokenSeedLine, replayLine, runLine } from './command-lines.ts';
+import { atCommit } from './commit-text.ts';
 import { harmLine } from './harm-text.ts';
 import { counted, grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
@@ -21,9 +21,9 @@ export interface CampaignFinding {
   readonly name: string;
   /** One line. */
   readonly summary: string;
-  /** Several lines, with a command that reproduces the finding. */
+  /** Several lines. They do not have the command. */
   readonly details: string;
-  /** Reproduces the finding without its failure file, which may be on another machine. */
+  /** Reproduces the finding in another clone, without a failure file of this campaign. */
   readonly command: string | undefined;
   /** The story of the violation, in sentences. */
   readonly story?: readonly string[];
@@ -35,8 +35,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   const { scenario, broken, nondeterministic, undecided, seedsRun } = result;
   const findings: CampaignFinding[] = [];
   const add = (kind: CampaignFinding['kind'], name: string, what: string, why: string, command?: string): void => {
-    const details = command === undefined ? why : `${why}\n\nReproduce: ${command}`;
-    findings.push({ kind, name, summary: printable(`${what}: ${why}`), details, command });
+    findings.push({ kind, name, summary: printable(`${what}: ${why}`), details: why, command });
   };
   const [different] = nondeterministic;
   if (different !== undefined) {
@@ -53,7 +52,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
     const { violation: found } = harm.failure;
     const command = harmLine(terminal, report, harm);
     const summary = printable(`${HARMS[found.harm!].verdict}: ${found.seen}`);
-    const details = describeFailure(harm.failure, command);
+    const details = describeFailure(harm.failure, undefined);
     findings.push({ kind: 'violation', name: found.property, summary, details, command, ...storyOf(harm.failure) });
   }
   if (broken !== undefined) {
@@ -72,15 +71,18 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
     const command = runLine(terminal, scenario, open.seed, options);
     add('inconclusive', 'inconclusive', what, open.reasons.join('\n'), command);
   }
-  return findings;
+  return findings.map(({ command, ...others }) => ({
+    ...others,
+    command: command && atCommit(report.commit, command),
+  }));
 }
 
-function recurrence(terminal: Terminal, { file, failure }: RecordedFailure): CampaignFinding[] {
+function recurrence(terminal: Terminal, { recordedFile: file, failure }: RecordedFailure): CampaignFinding[] {
   if (failure === undefined) return [];
   const { expected, seen } = failure.violation;
   const command = replayLine(terminal, file);
   const summary = printable(`the failure in ${file} is not fixed: expected ${expected}; seen ${seen}`);
-  const details = describeFailure(failure, command);
+  const details = describeFailure(failure, undefined);
   return [{ kind: 'violation', name: titleOf(failure.violation), summary, details, command, ...storyOf(failure) }];
 }
 
@@ -93,14 +95,13 @@ function violation(terminal: Terminal, report: CampaignReport, failures: Failure
   });
   const count = `${grouped(countFailedSeeds(failures))} of ${counted(seedsRun, 'seed')} failed`;
   // A nondeterministic seed may not fail again.
-  if (failure === undefined)
-    return { kind: 'violation', name: title, summary: count, details: `Reproduce: ${command}`, command };
+  if (failure === undefined) return { kind: 'violation', name: title, summary: count, details: count, command };
   const { expected, seen } = failure.violation;
   return {
     kind: 'violation',
     name: title,
     summary: printable(`${count}: expected ${expected}; seen ${seen}`),
-    details: describeFailure(failure, reproduceLine(terminal, report, failures[0])),
+    details: describeFailure(failure, undefined),
     command,
     ...storyOf(failure),
   };

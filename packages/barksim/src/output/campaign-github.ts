@@ -8,6 +8,7 @@ import { maskPrivateValues } from '@barksim/wire';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReport, CampaignReporter } from './campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';
+import { describeCommit } from './commit-text.ts';
 import { describeFileError } from './out-directory.ts';
 import { printError, type Terminal } from './terminal.ts';
 
@@ -19,11 +20,13 @@ export const githubReporter: CampaignReporter = {
   report(report, terminal) {
     const findings = findingsOf(terminal, report);
     writeSummary(terminal, summaryOf(terminal, report, findings));
+    const commit = report.commit === undefined ? [] : [`Found at ${describeCommit(report.commit)}.`];
     return findings
       .slice(0, MAX_ANNOTATIONS)
       .map(({ name, summary, story = [], command }) => {
         const reproduce = command === undefined ? [] : [`Reproduce: ${command}`];
-        return annotation(`${report.result.scenario}: ${name}`, [summary, ...story, ...reproduce].join('\n'));
+        const lines = [summary, ...story, ...commit, ...reproduce];
+        return annotation(`${report.result.scenario}: ${name}`, lines.join('\n'));
       })
       .join('\n');
   },
@@ -53,9 +56,10 @@ function writeSummary(terminal: Terminal, markdown: string): void {
 function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonly CampaignFinding[]): string {
   const uncovered = report.uncovered.length === 0 ? [] : [`Not covered: ${report.uncovered.join(', ')}`];
   const figures = [describeTotals({ ...terminal, style: PLAIN }, report), ...uncovered].join('\n');
-  const sections = findings.map(({ name, summary, details }) => {
+  const sections = findings.map(({ name, summary, details, command }) => {
     const title = `<b>${escapeMarkup(name)}</b>: ${escapeMarkup(summary)}`;
-    return `<details><summary>${title}</summary>\n\n${preformatted(details)}\n\n</details>`;
+    const folded = `<details><summary>${title}</summary>\n\n${preformatted(details)}\n\n</details>`;
+    return command === undefined ? folded : `${folded}\n\n${preformatted(command)}`;
   });
   const title = `### barksim: ${report.result.scenario}`;
   return `${[title, preformatted(figures), ...sections].join('\n\n')}\n\n`;

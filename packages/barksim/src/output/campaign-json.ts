@@ -15,6 +15,7 @@ export const jsonReporter: CampaignReporter = {
     return JSON.stringify({
       scenario: result.scenario,
       bug: options.bug ?? null,
+      commit: report.commit ?? null,
       verdict: verdictOf(result),
       seedsRun: result.seedsRun,
       recorded: recorded.map(({ file, failure }) => ({ file, property: failure?.violation.property ?? null })),

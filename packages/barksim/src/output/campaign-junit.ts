@@ -54,8 +54,9 @@ function testSuites(
   ].join('\n');
 }
 
-function problem({ kind, name, summary, details }: CampaignFinding): string {
+function problem({ kind, name, summary, details, command }: CampaignFinding): string {
+  const text = command === undefined ? details : `${details}\n\nReproduce: ${command}`;
   const element = kind === 'error' ? 'error' : 'failure';
   const attributes = `type="${escapeMarkup(name)}" message="${escapeMarkup(summary)}"`;
-  return `      <${element} ${attributes}>${escapeMarkup(details)}</${element}>`;
+  return `      <${element} ${attributes}>${escapeMarkup(text)}</${element}>`;
 }

@@ -1,13 +1,15 @@
 /** The result of a campaign, and the interface of the formats that report it. */
 import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
-import { NO_FAULTS, type Failure, type PlantedBug } from '@barksim/sim-core';
+import { NO_FAULTS, type Commit, type Failure, type PlantedBug } from '@barksim/sim-core';
 import type { CodeCoverageReport } from './code-coverage.ts';
 import { replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 
 /** A recorded failure that ran before the campaign. */
 export interface RecordedFailure {
-  /** The file to replay. */
+  /** The file in the project. */
+  readonly recordedFile: string;
+  /** The file to replay. It is a new one if only a similar run fails. */
   readonly file: string;
   /** Undefined if the failure does not occur any more. */
   readonly failure: Failure | undefined;
@@ -38,6 +40,10 @@ export interface CampaignReport {
   readonly smallFiles: ReadonlyMap<string, string>;
   /** Undefined if there was no search. */
   readonly harm?: HarmReport | undefined;
+  /** The failure whose story is on the screen already. */
+  readonly told?: Failure | undefined;
+  /** That of the code which has run. */
+  readonly commit: Commit | undefined;
   readonly options: SeedOptions;
   readonly bug: PlantedBug | undefined;
   readonly workers: number;
@@ -47,7 +53,7 @@ export interface CampaignReport {
   readonly unseen: readonly string[];
   /** Undefined without `--coverage`. */
   readonly codeCoverage: CodeCoverageReport | undefined;
-  /** Whether the text has the tables of faults and coverage. */
+  /** Whether the text has the tables of nodes, checks, faults and coverage. */
   readonly showsDetails: boolean;
 }
 

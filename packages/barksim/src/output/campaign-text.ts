@@ -1,7 +1,8 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, type CampaignResult } from '@barksim/fuzzer';
-import { IGNORED, titleOf } from '@barksim/sim-core';
+import { countFaults, IGNORED, titleOf, type Failure } from '@barksim/sim-core';
+import { findingsOf } from './campaign-findings.ts';
 import {
   failuresByTitle,
   gapsLine,
@@ -12,10 +13,11 @@ import {
 } from './campaign-report.ts';
 import { describeCodeCoverage } from './code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkFurtherLines } from './command-lines.ts';
+import { describeCommit } from './commit-text.ts';
 import { describeDivergence } from './divergence-text.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
 import { describeHarm } from './harm-text.ts';
-import { counted, grouped, rate, span } from './numbers.ts';
+import { counted, grouped, span } from './numbers.ts';
 import { describeRemarks } from './remarks-text.ts';
 import { alignedRows, coverageTable } from './tables.ts';
 import { splitAtQuotes, type Terminal } from './terminal.ts';
@@ -23,6 +25,8 @@ import { describeFirstRun, describeGaps, describeSerialRuns, describeTested } fr
 import { describeUnexpected } from './unexpected-text.ts';
 
 export const SHOWN_PER_TITLE = 3;
+/** A run with as many faults is worth a second story only with less than this share of the events. */
+const SMALLER_SHARE = 0.9;
 
 export const textReporter: CampaignReporter = {
   isDocument: false,
@@ -42,6 +46,7 @@ export const textReporter: CampaignReporter = {
       describeUnexpected(terminal, bug, result.failures),
       inconclusiveSeeds(terminal, report),
       diagnosis(terminal, result),
+      commandsForOthers(terminal, report),
     ];
     return sections.filter((section) => section !== '').join('\n\n');
   },
@@ -54,7 +59,7 @@ function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
   return [
-    hasFailed && !showsDetails ? '' : describeTested(terminal, result),
+    hasFailed && !showsDetails ? '' : describeTested(terminal, result, showsDetails),
     describeSerialRuns(terminal, result.tested),
     ...(showsDetails ? details(terminal, result) : []),
     isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
@@ -78,16 +83,16 @@ function gaps(terminal: Terminal, report: CampaignReport): string[] {
 }
 
 /** The verdict and the figures of a campaign. */
-export function describeTotals({ style }: Terminal, { result, options, workers }: CampaignReport): string {
+export function describeTotals({ style }: Terminal, report: CampaignReport): string {
+  const { result, options, workers, commit, showsDetails } = report;
   const verdict = describeVerdict(style, result);
   const bug = options.bug === undefined ? '' : ` with bug ${options.bug} planted`;
-  const seconds = Math.max(result.wallMillis, 1) / 1_000;
-  const rates = `: ${rate(result.events / seconds)} events/s, ${rate(result.seedsRun / seconds)} seeds/s`;
   return [
     `${style.strong(result.scenario)}${bug}: ${verdict}${result.endedBy === 'interrupted' ? style.bad(' (interrupted)') : ''}`,
     `  ${counted(result.events, 'event')}, ${span(result.simulatedMicros)} of virtual time`,
-    `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}${result.seedsRun === 0 ? '' : rates}`,
-    `  fingerprint ${result.fingerprint}`,
+    `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}`,
+    ...(commit === undefined ? [] : [`  at ${describeCommit(commit)}`]),
+    ...(showsDetails ? [`  fingerprint of all seeds together: ${result.fingerprint}`] : []),
     ...(options.onlyHarm === true ? [describeIgnored(result)] : []),
     ...(result.verifiedSeeds === 0
       ? []
@@ -123,10 +128,40 @@ function firstFailure(terminal: Terminal, report: CampaignReport): string {
     .find(({ failure }) => failure !== undefined);
   if (first?.failure === undefined) return '';
   const file = report.files.get(keyOfFailure(first));
+  const { told } = report;
+  const command = reproduceLine(terminal, report, first);
   return [
-    describeFailure(first.failure, reproduceLine(terminal, report, first), terminal),
+    told !== undefined && isNearlyEqual(first.failure, told)
+      ? referToStory(terminal, first.failure, command)
+      : describeFailure(first.failure, command, terminal),
     ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, first.failure)),
   ].join('\n');
+}
+
+function isNearlyEqual(failure: Failure, told: Failure): boolean {
+  return (
+    failure.failingSeed?.seed === told.seed &&
+    titleOf(failure.violation) === titleOf(told.violation) &&
+    countFaults(failure.plan) === countFaults(told.plan) &&
+    failure.violation.eventIndex >= SMALLER_SHARE * told.violation.eventIndex
+  );
+}
+
+function referToStory({ style }: Terminal, { violation, foundIn }: Failure, command: string): string {
+  return [
+    `${style.bad('Violation')} ${style.strong(printable(titleOf(violation)))}`,
+    `  Its story is above.${foundIn === undefined ? '' : ' Shrinking has found no run that is much smaller.'}`,
+    `${style.strong('Replay:')} ${command}`,
+  ].join('\n');
+}
+
+/** These lines come last, where the reader of a log looks first. */
+function commandsForOthers(terminal: Terminal, report: CampaignReport): string {
+  const violations = findingsOf(terminal, report).filter(({ kind }) => kind === 'violation');
+  const commands = new Set(violations.map(({ command }) => `  ${command}`));
+  if (commands.size === 0) return '';
+  const changes = report.commit?.isDirty === true ? ', with your uncommitted changes' : '';
+  return [terminal.style.strong(`To reproduce on another machine${changes}:`), ...commands].join('\n');
 }
 
 function recordedFailures({ style }: Terminal, { recorded }: CampaignReport): string {

@@ -1,7 +1,8 @@
-/** Reports the violations of a campaign ahead of their stories and shrinking, which may take minutes. */
-import { printable, wrapped } from '@barksim/debugger';
+/** Reports the violations of a campaign, and the story of the first one, ahead of shrinking, which may take minutes. */
+import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
-import { runLine } from './command-lines.ts';
+import type { Failure } from '@barksim/sim-core';
+import { replayLine, runLine } from './command-lines.ts';
 import { counted } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -13,6 +14,7 @@ export class EarlyReport {
   readonly #violations = new Map<string, string>();
   readonly #files = new Map<string, string>();
   #seedsRun = 0;
+  #told: Failure | undefined;
 
   constructor(terminal: Terminal, scenario: string, options: SeedOptions) {
     this.#terminal = terminal;
@@ -32,6 +34,21 @@ export class EarlyReport {
     ].join('\n');
     this.#violations.set(title, text);
     return text;
+  }
+
+  /** The failure whose story `tell` has returned. */
+  get told(): Failure | undefined {
+    return this.#told;
+  }
+
+  /** Returns the story to print now, or undefined if a failure has been told already. */
+  tell(failure: Failure, file: string | undefined): string | undefined {
+    if (this.#told !== undefined) return undefined;
+    this.#told = failure;
+    const terminal = this.#terminal;
+    const options = { style: terminal.errorStyle, width: terminal.width, showsFingerprint: false };
+    const report = describeFailure(failure, file && replayLine(terminal, file), options);
+    return `\n${report}\n\nThat's the run as barksim found it. The final report follows.\n`;
   }
 
   addFile(title: string, file: string): void {

@@ -24,7 +24,7 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
   const saved = smallFile ?? file;
   const command = saved === undefined ? harmLine(terminal, report, found) : replayLine(terminal, saved);
   const verdict = style.bad(`${HARMS[failure.violation.harm!].verdict}.`);
-  return `${verdict} This run ignores the rules, and goes on until the harm is done:\n\n${describeFailure(failure, command, terminal)}`;
+  return `${verdict} This run ignores the rules, and goes on until the harm is done:\n\n${describeFailure(failure, command, { ...terminal, showsFingerprint: false })}`;
 }
 
 /** Returns the command that runs the harm again, as it was found. */

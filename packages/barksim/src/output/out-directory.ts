@@ -5,6 +5,7 @@ import path from 'node:path';
 import { printable } from '@barksim/debugger';
 import { makeDirectory, temporaryName, writeFailureFile } from '@barksim/fuzzer';
 import type { Failure } from '@barksim/sim-core';
+import { withCommit } from '../repository/commit.ts';
 import { UsageError } from '../usage-error.ts';
 import { printError, type Terminal } from './terminal.ts';
 
@@ -43,7 +44,7 @@ export function checkWritable(option: string, file: string): void {
  */
 export function saveFailure(terminal: Terminal, directory: string, failure: Failure): string | undefined {
   try {
-    const file = writeFailureFile(directory, failure);
+    const file = writeFailureFile(directory, withCommit(failure));
     const warning = describeCredentials(failure, file);
     if (warning !== undefined && !warnedTerminals.has(terminal)) {
       warnedTerminals.add(terminal);

@@ -9,7 +9,7 @@ import { printable } from '@barksim/debugger';
 import type { CampaignProgress, HarmProgress, ShrinkProgress } from '@barksim/fuzzer';
 import { formatMicros, listenToHeartbeat, type Heartbeat } from '@barksim/sim-core';
 import { listenToPreparations } from '@barksim/sim-core/internal';
-import { counted, grouped, rate } from './numbers.ts';
+import { counted, grouped } from './numbers.ts';
 import { printError, type Terminal } from './terminal.ts';
 
 const FIRST_LINE_AFTER_MILLIS = 2_000;
@@ -36,10 +36,6 @@ interface Stage {
   readonly fraction?: number;
   readonly done: string;
   readonly found?: string;
-  /** Missing for work that has no rate. */
-  readonly events?: number;
-  /** The unit of the rate. Default: events. */
-  readonly unit?: string;
 }
 
 interface TimedStage extends Stage {
@@ -51,7 +47,6 @@ export function createProgress(terminal: Terminal, goal: ProgressGoal): Progress
     fraction: fractionDone(progress, goal),
     done: seedsOf(progress, goal),
     found: counted(progress.failures, 'failure'),
-    ...(progress.events > 0 && { events: progress.events }),
   });
   return display(terminal, stageOf({ seedsRun: 0, failures: 0, events: 0, wallMillis: 0 }), stageOf);
 }
@@ -71,18 +66,16 @@ export function withRunProgress<Result>(
 export function createShrinkProgress(terminal: Terminal): ProgressDisplay<ShrinkProgress> {
   return display(terminal, { done: 'shrinking' }, ({ smallestEvents, runs, events, maxEvents }) => ({
     fraction: Math.min(1, events / maxEvents),
-    done: `shrinking: ${counted(smallestEvents, 'event')}`,
-    found: counted(runs, 'run'),
-    events,
+    done: `shrinking: down to ${counted(smallestEvents, 'event')}`,
+    found: `${counted(runs, 'run')} tried`,
   }));
 }
 
 export function createHarmProgress(terminal: Terminal): ProgressDisplay<HarmProgress> {
-  return display(terminal, { done: 'looking for harm' }, ({ runs, maxRuns, events }) => ({
+  return display(terminal, { done: 'looking for harm' }, ({ runs, maxRuns }) => ({
     fraction: runs / maxRuns,
     done: 'looking for harm',
     found: counted(runs, 'run'),
-    events,
   }));
 }
 
@@ -91,8 +84,6 @@ export function createSearchProgress(terminal: Terminal, maxStates: number): Pro
     fraction: Math.min(1, Math.max(states / maxStates, searched / states)),
     done: counted(states, 'state'),
     found: `event ${depth}`,
-    events: states,
-    unit: 'states',
   }));
 }
 
@@ -163,8 +154,7 @@ function display<Progress>(
   };
 }
 
-/** The position takes the place of the rate, which does not count the run yet. */
-function withPosition({ events: _events, found, ...stage }: Stage, { events, atMicros, awaited }: Heartbeat): Stage {
+function withPosition({ found, ...stage }: Stage, { events, atMicros, awaited }: Heartbeat): Stage {
   const position = `event ${grouped(events)} at ${formatMicros(atMicros)}`;
   const waiting = awaited === undefined ? [] : `waiting for ${printable(awaited)}`;
   return { ...stage, found: [found ?? [], position, waiting].flat().join(', ') };
@@ -174,7 +164,7 @@ function withPosition({ events: _events, found, ...stage }: Stage, { events, atM
 function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
   const bar = new SingleBar({
     stream: terminal.errors,
-    format: '  {bar} {percentage}%  {done}  {found}  {rate}  {left}',
+    format: '  {bar} {percentage}%  {done}  {found}  {left}',
     barsize: Math.max(6, Math.min(30, (terminal.errors.columns ?? 80) - 74)),
     barCompleteChar: '#',
     barIncompleteChar: '.',
@@ -190,7 +180,7 @@ function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
     update(stage) {
       const { fraction = 0, done, found = '', wallMillis } = stage;
       const value = Math.floor(fraction * 1_000);
-      const texts = { done, found, rate: rateOf(stage) ?? '', left: timeLeft(fraction, wallMillis) };
+      const texts = { done, found, left: timeLeft(fraction, wallMillis) };
       if (isStarted) bar.update(value, texts);
       else bar.start(1_000, value, texts);
       isStarted = true;
@@ -213,15 +203,11 @@ function progressLines(terminal: Terminal): ProgressDisplay<TimedStage> {
       const { done, found = [], wallMillis } = stage;
       if (wallMillis < nextLineAt) return;
       nextLineAt = wallMillis + LINE_EVERY_MILLIS;
-      printError(terminal, [done, found, rateOf(stage) ?? [], `${Math.round(wallMillis / 1_000)}s`].flat().join(', '));
+      printError(terminal, [done, found, `${Math.round(wallMillis / 1_000)}s`].flat().join(', '));
     },
     print: (text) => printError(terminal, text),
     end() {},
   };
-}
-
-function rateOf({ events, unit = 'events', wallMillis }: TimedStage): string | undefined {
-  return events === undefined ? undefined : `${rate((1_000 * events) / wallMillis)} ${unit}/s`;
 }
 
 function fractionDone(progress: CampaignProgress, goal: ProgressGoal): number {

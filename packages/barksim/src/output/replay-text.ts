@@ -1,8 +1,9 @@
 /** Describes the replay of a failure, as text and as JSON. */
 import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
 import { OTHER_SEEDS, type Replay, type ReplayOutcome } from '@barksim/fuzzer';
-import { coversTitle, titleOf, type Failure } from '@barksim/sim-core';
+import { coversTitle, titleOf, type Commit, type Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
+import { checkoutLine, describeCommit } from './commit-text.ts';
 import { grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -10,6 +11,8 @@ export interface ReplayReport {
   readonly recorded: Failure;
   readonly file: string;
   readonly replay: Replay;
+  /** That of the code which has run now. */
+  readonly commit: Commit | undefined;
   /** The same violation in a similar run, which was searched because the recorded one is gone. */
   readonly other: { readonly failure: Failure; readonly file: string | undefined } | undefined;
 }
@@ -25,11 +28,29 @@ export function describeReplay(
   const { replay, file, other } = report;
   const shown = other?.failure ?? replay.failure;
   const sentences = `${verdictOf(report)}${describeRepeats(replay)}${describeUnmatched(replay)}`;
-  const verdict = wrapped(printable(sentences), terminal.width);
-  if (shown === undefined) return terminal.style.strong(verdict);
+  const verdict = [
+    terminal.style.strong(wrapped(printable(sentences), terminal.width)),
+    ...describeOtherCode(terminal, report),
+  ].join('\n');
+  if (shown === undefined) return verdict;
   // Without a file of its own, replaying the given one finds the other seed again.
   const command = replayLine(terminal, other?.file ?? file);
-  return `${describeFailure(shown, command, terminal)}\n\n${terminal.style.strong(verdict)}`;
+  return `${describeFailure(shown, command, terminal)}\n\n${verdict}`;
+}
+
+/** Says so if the code is at another commit than the file. Uncommitted changes matter only if the run has changed. */
+function describeOtherCode(
+  { width }: Terminal,
+  { recorded: { commit: saved }, commit, replay }: ReplayReport,
+): string[] {
+  if (saved === undefined) return [];
+  const isOther = commit !== undefined && commit.hash !== saved.hash;
+  if (!isOther && (replay.isSameRun || (commit !== undefined && !saved.isDirty))) return [];
+  const here = isOther ? `, and this code is at ${describeCommit(commit)}` : '';
+  const sentence = wrapped(`The file was saved at ${describeCommit(saved)}${here}.`, width);
+  return isOther && !replay.isSameRun && !saved.isDirty
+    ? [sentence, `To get that code: ${checkoutLine(saved)}`]
+    : [sentence];
 }
 
 /** Says why the failure ran more than once, if it did not simply repeat. */
@@ -98,7 +119,8 @@ export function replayAsJson(replayReport: ReplayReport, wallMillis: number): ob
     seed: recorded.failingSeed?.seed ?? null,
     bug: recorded.options.bug,
     outcome: outcomeOf(replayReport),
-    recorded: { ...recorded.violation, fingerprint: recorded.fingerprint },
+    recorded: { ...recorded.violation, fingerprint: recorded.fingerprint, commit: recorded.commit ?? null },
+    commit: replayReport.commit ?? null,
     violations,
     story: story === undefined ? null : storyInLines(story),
     inconclusive,

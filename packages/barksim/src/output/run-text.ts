@@ -36,7 +36,7 @@ export function describeRun(
     `  fingerprint ${fingerprint}${strict ? ' (strict)' : ''}`,
     ...(gaps.length === 0 ? [] : ['', describeGaps(terminal, gaps)]),
     '',
-    describeTested(terminal, report),
+    describeTested(terminal, report, showsDetails),
     ...describeRemarks(terminal, report.remarks).flatMap((text) => ['', text]),
     ...(showsDetails ? ['', style.strong('Coverage'), coverageTable(coverage, width)] : []),
   ].join('\n');

@@ -28,9 +28,33 @@ interface Result {
   readonly coverage: Counts;
 }
 
-/** Returns boots and requests by node, how often each check ran, and the number of faults. */
-export function describeTested({ style, width }: Terminal, { tested, coverage }: Result): string {
-  const { nodes, checks, steps = {}, unexercised = {} } = tested;
+/** Returns the numbers of nodes, checks and faults, and what limits a pass. `showsTables` gives each node and check. */
+export function describeTested({ style, width }: Terminal, { tested, coverage }: Result, showsTables: boolean): string {
+  const { nodes, checks, unexercised = {} } = tested;
+  const nodeCount = Object.values(nodes).flatMap((members) => Object.keys(members)).length;
+  const idleChecks = Object.fromEntries(Object.entries(checks).filter(([, count]) => count === 0));
+  const checkCount = Object.keys(checks).length - Object.keys(idleChecks).length;
+  const counts = `${counted(nodeCount, 'node')}, ${counted(checkCount, 'check')}, ${describeFaults(coverage)}`;
+  const notes = [
+    ...describeNames('checks that have not run', '', idleChecks),
+    ...describeRecoveries(coverage),
+    // A program that catches a refusal runs without the feature that needs the call.
+    ...describeNames('not simulated, and refused', REFUSED, coverage),
+    ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
+    ...describeNames('routes that nothing has exercised', '', unexercised),
+    ...describeAllowedErrors(coverage),
+  ];
+  return [
+    `${style.strong('Tested')}${showsTables ? '' : style.faint(' (--details has the tables)')}`,
+    ...[counts, ...notes].map((line) => wrapped(line, width, '  ', '    ')),
+    ...[...(showsTables ? tablesOf(tested) : []), ...describeUnknownSteps({ style, width }, tested)].map(
+      (text) => `\n${text}`,
+    ),
+  ].join('\n');
+}
+
+/** Returns boots and requests by node, the outcomes of steps, and how often each check ran. */
+function tablesOf({ nodes, checks, steps = {} }: Tested): string[] {
   const nodeRows = Object.entries(nodes).flatMap(([group, members]) => {
     const named = Object.entries(members).sort(byName);
     if (named.length <= MAX_LISTED_NODES) return named.flatMap(([name, activity]) => rowsOf(name, activity));
@@ -42,25 +66,11 @@ export function describeTested({ style, width }: Terminal, { tested, coverage }:
   const stepRows = Object.entries(steps)
     .sort(byName)
     .map(([step, { outcomes = {} }]) => [printable(step), describeOutcomes(outcomes)]);
-  const notes = [
-    describeFaults(coverage),
-    ...describeRecoveries(coverage),
-    // A program that catches a refusal runs without the feature that needs the call.
-    ...describeNames('not simulated, and refused', REFUSED, coverage),
-    ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
-    ...describeNames('routes that nothing has exercised', '', unexercised),
-    ...describeAllowedErrors(coverage),
-  ];
   return [
-    style.strong('Tested'),
     alignedRows([['node', 'boots', 'requests'], ...nodeRows], [1]),
-    '',
-    ...(stepRows.length === 0 ? [] : [alignedRows([['step', 'outcomes'], ...stepRows]), '']),
-    checkRows.length === 0 ? '  no checks' : alignedRows([['check', 'times'], ...checkRows], [1]),
-    '',
-    ...notes.map((line) => wrapped(line, width, '  ', '    ')),
-    ...describeUnknownSteps({ style, width }, tested).flatMap((text) => ['', text]),
-  ].join('\n');
+    ...(stepRows.length === 0 ? [] : [alignedRows([['step', 'outcomes'], ...stepRows])]),
+    ...(checkRows.length === 0 ? [] : [alignedRows([['check', 'times'], ...checkRows], [1])]),
+  ];
 }
 
 /** Returns how many trials of the option `serialRuns` have run, and what they cannot see. Empty without trials. */

@@ -6,6 +6,7 @@ import { maskPrivateValues } from '@barksim/wire';
 import { ignoreTimeout } from '../harness-error.ts';
 import { largerBudgetFor, quoted } from '../output/command-lines.ts';
 import { describeCredentials, describeFileError } from '../output/out-directory.ts';
+import { withCommit } from '../repository/commit.ts';
 import { shrinkFailure } from '../runs.ts';
 import type { SimulationTest } from './options.ts';
 
@@ -36,8 +37,8 @@ export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Fai
   const { scenario, replaysFailures = true, howToOpen = (file) => debugLine(scenario, file) } = test;
   const directory = test.options.failures;
   try {
-    const file = writeFailureFile(directory, failure);
-    const lines = [howToOpen(shrunk === undefined ? file : writeShrunkFailure(file, shrunk))];
+    const file = writeFailureFile(directory, withCommit(failure));
+    const lines = [howToOpen(shrunk === undefined ? file : writeShrunkFailure(file, withCommit(shrunk)))];
     if (shrunk !== undefined) lines.unshift(...howToShrinkFurther(scenario, file, shrunk));
     // A planted bug is never fixed.
     if (shrunk !== undefined && replaysFailures && failure.options.bug === null)

@@ -1,5 +1,5 @@
 /** Describes a failure: the violated property, its story, and the command that reproduces it. */
-import { countFaults, formatMicros, HARMS, type Failure } from '@barksim/sim-core';
+import { countFaults, formatMicros, HARMS, SECOND, type Failure } from '@barksim/sim-core';
 import { PLAIN, type Style } from '../rendering/palette.ts';
 import { formatTraceLines } from '../rendering/trace-lines.ts';
 import { printable, withPrintableTexts } from '../rendering/printable.ts';
@@ -15,6 +15,8 @@ export interface ReportOptions {
   readonly width?: number;
   /** Number of events to show, with all their details. Default: 8 if the failure has no story, otherwise none. */
   readonly events?: number | undefined;
+  /** Default: true. An output with several runs has it only for the main one. */
+  readonly showsFingerprint?: boolean;
   /** Describes a message or timer of a node in these events. Default: its fields. */
   readonly describe?: ((payload: unknown, node: string) => string | undefined) | undefined;
 }
@@ -39,7 +41,7 @@ export function describeFailure(
   const failure = withPrintableTexts(given);
   const { violation, story } = failure;
   const { style = PLAIN, width = DEFAULT_WIDTH, events = story === undefined ? DEFAULT_EVENTS : 0 } = options;
-  const at = `event ${violation.eventIndex}, at ${formatMicros(violation.atMicros)} of virtual time`;
+  const fingerprint = options.showsFingerprint === false ? '' : `, fingerprint ${failure.fingerprint}`;
   const lines = [
     `${style.bad('Violation')} ${style.strong(violation.property)}`,
     ...(violation.expected === violation.property ? [] : [labelled('expected', violation.expected, width)]),
@@ -50,10 +52,10 @@ export function describeFailure(
     ...(story?.overlap ?? []).map((line, place) => labelled(place === 0 ? 'overlap' : '', line, width)),
     ...(violation.title === undefined ? [] : [`  ${'title'.padEnd(LABEL_WIDTH)}${violation.title}`]),
     ...(violation.harm === undefined ? [] : [labelled('harm', HARMS[violation.harm].description, width)]),
-    labelled('at', at, width),
+    labelled('at', describeMoment(failure), width),
     ...(story?.focus === undefined ? [] : [labelled('look at', describeFocus(story), width)]),
     ...(violation.nodes.length === 0 ? [] : [labelled('nodes', violation.nodes.join(', '), width)]),
-    labelled('run', `${nameRun(failure)}, fingerprint ${failure.fingerprint}`, width),
+    labelled('run', nameRun(failure) + fingerprint, width),
     ...(failure.foundIn === undefined ? [] : [labelled('size', describeSize(failure, failure.foundIn), width)]),
     ...starvationLines(failure, style, width),
     ...(story === undefined ? [] : ['', ...formatStory(story, style, width)]),
@@ -72,9 +74,20 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
   ];
 }
 
-function describeSize({ events, plan }: Failure, found: NonNullable<Failure['foundIn']>): string {
+/** A check that never holds counts from its first miss, and its message tells the time of the later wait. */
+function describeMoment({ violation: { eventIndex, atMicros }, simulatedMicros }: Failure): string {
+  const moment = `event ${eventIndex}, at ${formatMicros(atMicros)} of virtual time`;
+  const laterSeconds = Math.floor((simulatedMicros - atMicros) / SECOND);
+  return laterSeconds > 0 ? `${moment}; the run goes on for ${laterSeconds}s more` : moment;
+}
+
+/** Counts the events up to the violation, as the shrinker does. */
+function describeSize(
+  { violation: { eventIndex: events }, plan }: Failure,
+  found: NonNullable<Failure['foundIn']>,
+): string {
   const faults = countFaults(plan);
-  const size = `${events} events, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking`;
+  const size = `${events} ${events === 1 ? 'event' : 'events'}, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
   return found.maxEvents === undefined ? size : `${size}, which used up its budget`;
 }

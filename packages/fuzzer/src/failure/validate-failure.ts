@@ -71,6 +71,12 @@ const anyFault: JsonCheck = (value, where) => {
   return (isAdded ? fields({ at: count }, {}, anything) : faultProblem)(value, where);
 };
 
+/** Reports put it into a command line. */
+const commitHash: JsonCheck = (value, where) =>
+  typeof value === 'string' && /^[\da-f]{40,64}$/.test(value)
+    ? undefined
+    : `${where} is not the hash of a commit; expected 40 to 64 hexadecimal digits`;
+
 const failure = fields(
   {
     format: text,
@@ -88,6 +94,7 @@ const failure = fields(
   },
   {
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse, onlyHarm: trueOrFalse }),
+    commit: fields({ hash: commitHash, isDirty: trueOrFalse }),
     foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse }),
     isCheckListed: trueOrFalse,
     tapesWithCredentials: listOf(text),

@@ -17,6 +17,8 @@ export interface Failure {
    * not come from a seed, as for a recording or a branch.
    */
   readonly failingSeed?: SeedRun;
+  /** The commit at which the file was saved. Missing outside of a Git repository. */
+  readonly commit?: Commit;
   readonly options: FailureOptions;
   /** Indexed by node. Faults refer to nodes by index. */
   readonly nodeNames: readonly string[];
@@ -31,8 +33,8 @@ export interface Failure {
   readonly isCheckListed?: boolean;
   readonly events: number;
   /**
-   * The run before shrinking. If a limit has ended the search, `maxEvents` is its budget. `isTimedOut` is true for the
-   * time limit.
+   * The run before shrinking, with its `events` up to the violation. If a limit has ended the search, `maxEvents` is its
+   * budget. `isTimedOut` is true for the time limit.
    */
   readonly foundIn?: { readonly events: number; readonly maxEvents?: number; readonly isTimedOut?: boolean };
   readonly simulatedMicros: Micros;
@@ -44,6 +46,13 @@ export interface Failure {
   readonly story?: Story;
   /** Undelivered messages, timers that did not fire, and cycles, if a healed core did not converge. */
   readonly starvation?: Starvation;
+}
+
+/** A commit of Git. */
+export interface Commit {
+  readonly hash: string;
+  /** Whether tracked files had changes that were not committed. */
+  readonly isDirty: boolean;
 }
 
 export interface FailureOptions {
