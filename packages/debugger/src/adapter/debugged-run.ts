@@ -273,15 +273,8 @@ export class DebuggedRun {
 
   /** Goes to a line of the event, if it runs one. */
   async #goTo(event: number, reason: string, line: 'first' | 'last' = 'last'): Promise<Arrival> {
-    const isInside = event > 0 && event <= this.#cursor.end;
-    if (!isInside || !(await this.#hasLines())) {
-      this.#cursor.moveTo(event);
-      return { reason };
-    }
-    await this.#lines.goToEvent(event, line);
-    // The last line may be that of a check, which follows the node's own code within the same event.
-    const before = (await this.#lines.stack()).find(({ link }) => link === 'message');
-    if (line === 'last' && before?.event === event) await this.#lines.goToStop(before.index);
+    if (event > 0 && event <= this.#cursor.end && (await this.#hasLines())) await this.#lines.goToEvent(event, line);
+    else this.#cursor.moveTo(event);
     return { reason };
   }
 

@@ -72,7 +72,7 @@ class Recorder {
   #listenTo(world: World): (line: TraceLine) => void {
     this.#world = world;
     // The code that builds the world has no stops.
-    this.#tracker.listener = (call, line) => this.#addStop(call, line);
+    this.#tracker.listener = { world, onStop: (call, line) => this.#addStop(call, line) };
     for (const node of world.nodes) this.#listenToHost(node);
     return (line) => this.#trace(line);
   }

@@ -36,9 +36,8 @@ export class Replayer {
     let world: World | undefined;
     let [event, stop] = [-1, 0];
     let failure: unknown;
-    const listener: StopTracker['listener'] = (_call, line) => {
-      if (world === undefined) return;
-      if (world.eventCount !== event) [event, stop] = [world.eventCount, recording.startOf(world.eventCount)];
+    const onStop = ({ eventCount }: World, line: number): void => {
+      if (eventCount !== event) [event, stop] = [eventCount, recording.startOf(eventCount)];
       if (stop++ !== wanted || line !== recording.lines.at(wanted)) return;
       const here = wanted;
       tracker.isFrozen = true;
@@ -56,11 +55,13 @@ export class Replayer {
       }
       tracker.isFrozen = false;
     };
+    const listenTo = (created: World): void => {
+      world = created;
+      tracker.listener = { world, onStop: (_call, line) => onStop(created, line) };
+    };
     try {
-      const start = timeline.hasCheckpoints ? eventOf(first) - 1 : 0;
-      if (eventOf(first) > 0) world = timeline.worldAt(start);
-      tracker.listener = listener;
-      world ??= timeline.worldAt(0, (created) => ((world = created), () => {}));
+      if (eventOf(first) > 0) listenTo(timeline.worldAt(timeline.hasCheckpoints ? eventOf(first) - 1 : 0));
+      world ??= timeline.worldAt(0, (created) => (listenTo(created), () => {}));
       while (wanted !== undefined && world.eventCount < eventOf(wanted)) {
         client.onEvent(world.eventCount, eventOf(wanted));
         timeline.advance(world, Math.min(world.eventCount + EVENTS_AT_ONCE, eventOf(wanted)));

@@ -19,9 +19,15 @@ export interface StoppingModule {
   readonly imports: Readonly<Record<string, string>>;
 }
 
+/** Gets the stops of one execution. */
+export interface StopListener {
+  /** Outside of handlers, the code belongs to the scenario: to a check, a view, a role or a narrator. It has no stops. */
+  readonly world: { readonly isInHandler: boolean };
+  onStop(call: TrackedCall, line: number): void;
+}
+
 export class StopTracker {
-  /** Gets each stop. */
-  listener: ((call: TrackedCall, line: number) => void) | undefined;
+  listener: StopListener | undefined;
   /** While it is set, the tracker changes nothing. V8 would take that for a side effect of an expression. */
   isFrozen = false;
   /** The innermost call on the stack. */
@@ -62,7 +68,7 @@ export class StopTracker {
   reach(call: TrackedCall | undefined, line: number): void {
     if (call === undefined || this.isFrozen) return;
     this.resume(call, undefined);
-    this.listener?.(call, line);
+    if (this.listener?.world.isInHandler === true) this.listener.onStop(call, line);
   }
 
   leave<Value>(call: TrackedCall | undefined, value?: Value): Value | undefined {
