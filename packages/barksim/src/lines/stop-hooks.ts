@@ -5,7 +5,7 @@
 import fs from 'node:fs';
 import type { LoadFnOutput, LoadHookContext } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { addLineStops, followMaps, readSourceMap, type Locate } from '@barksim/processes/line-stops';
+import { addLineStops, followMaps, readSourceMap, type CompiledNames, type Locate } from '@barksim/processes/line-stops';
 import { BUILT_IN_SOURCE, findBuiltInSource } from '@barksim/sim-core/built-in-sources';
 
 const BUNDLE = new URL('.', import.meta.url).href;
@@ -26,7 +26,10 @@ export function load(
     const code = typeof source === 'string' ? source : new TextDecoder().decode(source as Uint8Array);
     const locate = isBundled ? locateBuiltIn(fileURLToPath(url), code) : locateOwn(fileURLToPath(url), code);
     if (locate === undefined) return module;
-    return { ...module, source: addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: false }) };
+    const renamed = isBundled ? findRenamed(code, locate) : undefined;
+    const compiledNamesOf = (file: string): CompiledNames => renamed?.get(file) ?? {};
+    const options = { sourceType: format, locate, stopsAtTopLevel: false, compiledNamesOf } as const;
+    return { ...module, source: addLineStops(code, options) };
   };
   return loaded instanceof Promise ? loaded.then(change) : change(loaded);
 }
@@ -42,4 +45,16 @@ function locateBuiltIn(file: string, code: string): Locate | undefined {
   if (sources === undefined) return undefined;
   const files = new Map([...sources.files].map(([name, mapped]) => [name, findBuiltInSource(mapped)!]));
   return followMaps({ ...sources, files });
+}
+
+/** The bundler turns `onTimer` into `onTimer$1` if two modules have that name. Returns those names, by source file. */
+function findRenamed(code: string, locate: Locate): Map<string, CompiledNames> {
+  const renamed = new Map<string, CompiledNames>();
+  for (const [line, text] of code.split('\n').entries()) {
+    for (const { 0: compiled, 1: name, index } of text.matchAll(/\b(\w+)\$\d+\b/g)) {
+      const file = locate(line, index)?.file;
+      if (file !== undefined) renamed.set(file, { ...renamed.get(file), [name!]: compiled });
+    }
+  }
+  return renamed;
 }

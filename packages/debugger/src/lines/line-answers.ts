@@ -89,6 +89,10 @@ export class LineAnswers implements Answers {
     return [...this.#run.tracker.statements.keys()];
   }
 
+  *reaches(file: string, line: number): Answer<boolean> {
+    return this.#breakpoints.check(file, { line: this.#breakpoints.bind(file, line) }).hits > 0;
+  }
+
   *setBreakpoints(...operands: Parameters<LineRequests['setBreakpoints']>): Answer<LineBreakpoint[]> {
     return this.#breakpoints.set(...operands);
   }
@@ -228,12 +232,12 @@ export class LineAnswers implements Answers {
   /** V8 also suspects plain reads, such as `response.status`. After those, too, the next request gets a new execution. */
   #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string): unknown {
     const { file } = depth === 0 ? this.#recording.functionOf(stop) : this.#recording.stack(stop)[depth]!;
-    const imports = this.#run.tracker.imports.get(file) ?? {};
+    const names = this.#run.tracker.compiledNames.get(file) ?? {};
     try {
-      return pause.evaluate(depth, expression, imports, true);
+      return pause.evaluate(depth, expression, names, true);
     } catch (error) {
       if (!(error instanceof EvaluationError && error.hasSideEffects && this.#run.isIsolated)) throw error;
-      return pause.evaluate(depth, expression, imports, false);
+      return pause.evaluate(depth, expression, names, false);
     }
   }
 

@@ -28,10 +28,10 @@ export class LineBreakpoints {
     const old = [...(this.#byFile.get(file) ?? [])];
     const breakpoints = requests.map((request): LineBreakpoint => {
       const { condition, logMessage, nodes } = request;
-      const bound = { line: this.#findLine(file, request.line) ?? request.line, condition, logMessage, nodes };
+      const bound = { line: this.bind(file, request.line), condition, logMessage, nodes };
       const at = old.findIndex((each) => keyOf(each) === keyOf(bound));
       const id = at < 0 ? (this.#count += 1) : old.splice(at, 1)[0]!.id;
-      return { ...bound, id, file, ...this.#check(file, bound) };
+      return { ...bound, id, file, ...this.check(file, bound) };
     });
     this.#byFile.set(file, breakpoints);
     this.#byLine = new Map();
@@ -48,6 +48,11 @@ export class LineBreakpoints {
     return candidates.filter((each) => each.file === file && isOnNode(each, node));
   }
 
+  /** Returns the line at which a breakpoint on this line stops. */
+  bind(file: string, line: number): number {
+    return this.#findLine(file, line) ?? line;
+  }
+
   /** Returns the line itself, that of the statement which it continues, or that of the next statement. */
   #findLine(file: string, line: number): number | undefined {
     const statements = [...(this.#statements.get(file) ?? [])].sort(([one], [other]) => one - other);
@@ -56,7 +61,8 @@ export class LineBreakpoints {
     return around !== undefined && (next ?? Infinity) > around[1] ? around[0] : next;
   }
 
-  #check(file: string, request: BreakpointRequest): Pick<LineBreakpoint, 'hits' | 'problem'> {
+  /** The line of the request must be bound. */
+  check(file: string, request: BreakpointRequest): Pick<LineBreakpoint, 'hits' | 'problem'> {
     const { line, nodes = [] } = request;
     const problem = this.#checkFile(file, line) ?? this.#checkNodes(nodes) ?? checkExpressions(request);
     if (problem !== undefined) return { hits: 0, problem };

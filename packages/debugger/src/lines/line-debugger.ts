@@ -96,6 +96,11 @@ export class LineDebugger {
     return this.#request('files');
   }
 
+  /** Whether a breakpoint on this line would ever stop the run. */
+  reaches(file: string, line: number): Promise<boolean> {
+    return this.#request('reaches', file, line);
+  }
+
   /** Replaces the breakpoints of a file, which is an absolute path. Returns one for each request. */
   async setBreakpoints(path: string, requests: readonly BreakpointRequest[]): Promise<LineBreakpoint[]> {
     const file = fs.existsSync(path) ? fs.realpathSync(path) : path;

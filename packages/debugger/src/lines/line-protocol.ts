@@ -29,6 +29,7 @@ export interface Arrival extends MoveResult {
 /** `LineDebugger` explains them. */
 export interface LineRequests {
   files(): string[];
+  reaches(file: string, line: number): boolean;
   setBreakpoints(file: string, requests: readonly BreakpointRequest[]): LineBreakpoint[];
   step(from: Position, kind: StepKind, direction: Direction): Arrival;
   resume(from: Position, direction: Direction, limitEvent: number): Arrival;

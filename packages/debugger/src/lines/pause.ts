@@ -2,6 +2,7 @@
 import { Session, type Debugger, type Runtime } from 'node:inspector';
 import vm from 'node:vm';
 import { LineError, type LineScope } from './line-types.ts';
+import type { CompiledNames } from './stop-tracker.ts';
 
 /** A variable that passes values between the inspector and this code. It is no property of the global object. */
 const SLOT = '__barksim_slot__';
@@ -135,13 +136,15 @@ export class Pause {
     return scopes;
   }
 
-  /** `imports` has the compiled expressions for imported names. Throws EvaluationError. */
-  evaluate(depth: number, expression: string, imports: Readonly<Record<string, string>>, isPure: boolean): unknown {
+  /** Throws EvaluationError. */
+  evaluate(depth: number, expression: string, compiled: CompiledNames, isPure: boolean): unknown {
     const { callFrameId } = this.#frameAt(depth);
-    const isVariable = (name: string): boolean => [...this.scopes(depth).values()].some((scope) => scope.has(name));
+    // In a bundle, a variable of the module with such a name belongs to another file.
+    const isVariable = (name: string): boolean =>
+      [...this.scopes(depth)].some(([scope, variables]) => scope !== 'Module' && variables.has(name));
     const words = [...new Set(expression.match(/[\w$]+/g))];
-    const names = words.filter((word) => Object.hasOwn(imports, word) && !isVariable(word));
-    const values = names.map((name) => imports[name]).join();
+    const names = words.filter((word) => Object.hasOwn(compiled, word) && !isVariable(word));
+    const values = names.map((name) => compiled[name]).join();
     this.isSpoiled ||= !isPure;
     const { result, exceptionDetails } = this.inspector.post<Debugger.EvaluateOnCallFrameReturnType>(
       'Debugger.evaluateOnCallFrame',

@@ -16,8 +16,11 @@ export interface TrackedCall {
 
 export interface StoppingModule {
   readonly statements: Readonly<Record<string, readonly (readonly [first: number, last: number])[]>>;
-  readonly imports: Readonly<Record<string, string>>;
+  readonly compiledNames: Readonly<Record<string, CompiledNames>>;
 }
+
+/** The expressions that a compiler or a bundler has written for the names of a module. */
+export type CompiledNames = Readonly<Record<string, string>>;
 
 /** Gets the stops of one execution. */
 export interface StopListener {
@@ -34,7 +37,8 @@ export class StopTracker {
   current: TrackedCall | undefined;
   /** The first and last lines of the statements, by file. */
   readonly statements = new Map<string, Map<number, number>>();
-  readonly imports = new Map<string, StoppingModule['imports']>();
+  /** By file. */
+  readonly compiledNames = new Map<string, CompiledNames>();
   readonly #isHidden: () => boolean;
 
   /** `isHidden` tells whether barksim itself is calling the user's code, such as a function of `expose`. */
@@ -42,12 +46,12 @@ export class StopTracker {
     this.#isHidden = isHidden;
   }
 
-  addModule({ statements, imports }: StoppingModule): void {
+  addModule({ statements, compiledNames }: StoppingModule): void {
     for (const [file, ranges] of Object.entries(statements)) {
       const known = this.statements.get(file) ?? new Map<number, number>();
       for (const [first, last] of ranges) known.set(first, Math.max(last, known.get(first) ?? 0));
       this.statements.set(file, known);
-      this.imports.set(file, { ...this.imports.get(file), ...imports });
+      this.compiledNames.set(file, { ...this.compiledNames.get(file), ...compiledNames[file] });
     }
   }
 

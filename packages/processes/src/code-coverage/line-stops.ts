@@ -32,9 +32,12 @@ export interface StopTracker<Call = any> {
 export interface StoppingModule {
   /** By absolute path: the first and last line of each statement with a stop, from 1. */
   readonly statements: Readonly<Record<string, readonly (readonly [first: number, last: number])[]>>;
-  /** The expressions that the compiler has written for imported names, by name. */
-  readonly imports: Readonly<Record<string, string>>;
+  /** By absolute path. */
+  readonly compiledNames: Readonly<Record<string, CompiledNames>>;
 }
+
+/** The expressions that a compiler or a bundler has written for the names of a module, such as imported ones. */
+export type CompiledNames = Readonly<Record<string, string>>;
 
 export interface StopOptions {
   readonly sourceType: 'module' | 'commonjs';
@@ -42,7 +45,7 @@ export interface StopOptions {
   readonly locate: Locate;
   /** Whether the top level runs during a run. */
   readonly stopsAtTopLevel: boolean;
-  readonly imports?: StoppingModule['imports'];
+  readonly compiledNamesOf?: (file: string) => CompiledNames;
 }
 
 type Body = FunctionNode | Program;
@@ -102,10 +105,15 @@ class StopWriter {
     }
     for (const [body, file] of files) if (file !== undefined) this.#addCall(body as Body, file);
     if (this.#wraps.length === 0) return this.#code;
-    const module: StoppingModule = { statements: this.#statements, imports: this.#options.imports ?? {} };
+    const names = Object.keys(this.#statements).map((file) => [file, this.#compiledNamesOf(file)]);
+    const module: StoppingModule = { statements: this.#statements, compiledNames: Object.fromEntries(names) };
     const start = startOf(program);
     this.#wrap({ start, end: start }, `;${TRACKER}.addModule(${literalOf(module)});`);
     return applyWraps(this.#code, this.#wraps);
+  }
+
+  #compiledNamesOf(file: string): CompiledNames {
+    return this.#options.compiledNamesOf?.(file) ?? {};
   }
 
   #bodyAround(node: AnyNode): AnyNode {
@@ -186,7 +194,8 @@ class StopWriter {
   }
 
   #addCall(body: Body, file: string): void {
-    const name = body.type === 'Program' ? '(top level)' : this.#nameOf(body as AnyNode);
+    const compiled = body.type === 'Program' ? '(top level)' : this.#nameOf(body as AnyNode);
+    const [name = compiled] = Object.entries(this.#compiledNamesOf(file)).find(([, each]) => each === compiled) ?? [];
     const enter = `const ${CALL}=${TRACKER}.enter(${literalOf(file)},${literalOf(name)});`;
     const leave = `${TRACKER}.leave(${CALL})`;
     if (body.type === 'Program') {

@@ -38,7 +38,8 @@ export function withStops(code: string, { file, text, maps, format }: Module): s
     const place = relative(line, column);
     return place && { ...place, file: path.resolve(PROJECT_DIRECTORY, place.file) };
   };
-  return addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: true, imports: findImports(text, code) });
+  const imports = findImports(text, code);
+  return addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: true, compiledNamesOf: () => imports });
 }
 
 /** Returns the expression that the compiler has made of each imported name. */

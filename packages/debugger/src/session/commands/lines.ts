@@ -118,7 +118,7 @@ const setBreakpoint: Command = {
   details: [
     'After the line may follow, in this order: `on NODE,NODE`, `if CONDITION` and `log MESSAGE`.',
     'With `log`, the run does not stop. It prints the message, with the value of each {expression}.',
-    'The end of the path is enough for the file.',
+    'The end of the path is enough for the file. If several files match, the one that runs the line counts.',
   ],
   examples: ['break raft.mjs:71', 'break raft.mjs:71 on n1,n2 if term > 3', 'break shop.ts:16 log stock is {stock}'],
   async run(context, words, typed) {
@@ -128,7 +128,7 @@ const setBreakpoint: Command = {
     const [, name, line, nodes, condition, logMessage] = BREAK.exec(typed) ?? [];
     if (name === undefined || Number(line) < 1)
       throw new CommandError('invalid breakpoint; usage: break FILE:LINE [on NODE,NODE] [if CONDITION] [log MESSAGE]');
-    const file = await findFile(context, name);
+    const file = await findFile(context, name, Number(line));
     const others = lines.breakpoints.filter((each) => each.file === file);
     const request = { line: Number(line), nodes: nodes?.split(/\s*,\s*/), condition, logMessage };
     const added = (await lines.setBreakpoints(file, [...others, request])).at(-1)!;
@@ -138,11 +138,13 @@ const setBreakpoint: Command = {
   },
 };
 
-/** Returns the file with this path, or the only one with stops whose path ends this way. */
-async function findFile({ lines }: CommandContext, name: string): Promise<string> {
+/** Returns the file with this path, or the one whose path ends this way. Of several, the one that runs the line. */
+async function findFile({ lines }: CommandContext, name: string, line: number): Promise<string> {
   if (fs.existsSync(name)) return fs.realpathSync(name);
   const files = await lines.files();
-  const [found, ...others] = files.filter((file) => file.endsWith(path.sep + path.normalize(name)));
+  const named = files.filter((file) => file.endsWith(path.sep + path.normalize(name)));
+  const isReached = await Promise.all(named.map((file) => lines.reaches(file, line)));
+  const [found, ...others] = isReached.includes(true) ? named.filter((_file, at) => isReached[at]) : named;
   if (found !== undefined && others.length === 0) return found;
   const candidates = (found === undefined ? files : [found, ...others]).map(nameOf);
   const expected = `${candidates.slice(0, 8).join(', ')}${candidates.length > 8 ? ', …' : ''}` || 'a file of a node';
