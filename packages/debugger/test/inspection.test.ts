@@ -1,3 +1,4 @@
+import type { Plan } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { DebugTarget } from '../src/index.ts';
 import { answerTo } from './support/debug-script.ts';
@@ -98,6 +99,24 @@ describe('the other commands', () => {
     expect(answer).toMatch(/active +crash +at 0\.450000s, until 0\.650000s, nodes n2/);
     expect(answer).toMatch(/to come +partition +at 0\.900000s, until 1\.100000s, groups \{n1\} \{n3\}/);
     expect(await answerTo(target, 'next heal', 'faults')).toMatch(/over +crash/);
+  });
+
+  it('show lost and delayed messages, the faults of triggers, and any number of faults', async () => {
+    const plan: Plan = {
+      settings: {},
+      faults: [{ kind: 'call-fault', at: 1_500_000, until: 1_600_000, nodes: [2], action: 'delay', durationMicros: 9 }],
+      triggers: [{ when: 'changes:nextRumor', nodes: [1], rareMicros: 2_000_000, fault: { kind: 'pause', nodes: ['it'] } }],
+      interventions: [
+        { on: 'n1>n3 *', action: 'drop' },
+        ...Array.from({ length: 70 }, (_, at) => ({ on: `n1>n2 rumor #${at + 1}`, action: 'delay', delayMicros: 5 }) as const),
+      ],
+    };
+    const answer = await answerTo({ ...target, plan }, 'goto 1s', 'faults');
+    expect(answer).toMatch(/to come +call-fault +at 1\.500000s/);
+    expect(answer).toMatch(/active +pause +at [\d.]+s, nodes n2/);
+    expect(answer).toMatch(/active +drop +n1>n3 \*/);
+    expect(answer).toMatch(/over +delay +n1>n2 rumor #1, by 0\.000005s/);
+    expect(answer).toMatch(/to come +delay +n1>n2 rumor #70/);
   });
 
   it('show the operations of clients', async () => {

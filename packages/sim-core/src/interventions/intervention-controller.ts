@@ -55,6 +55,11 @@ export class InterventionController {
     return this.#interventions.length === 0;
   }
 
+  /** Whether interventions no longer have an effect. */
+  get hasEnded(): boolean {
+    return this.#world.nowMicros >= this.#endMicros;
+  }
+
   #add(intervention: Intervention): void {
     const { on } = intervention;
     const end = on.lastIndexOf(' ');

@@ -3,6 +3,7 @@ import {
   didYouMean,
   faultStatuses,
   formatMicros,
+  interventionStatuses,
   lookUp,
   messagesInFlight,
   messagesWaiting,
@@ -10,6 +11,7 @@ import {
   nodeStatuses,
   pendingTimers,
   shownState,
+  type Intervention,
   type StatePath,
 } from '@barksim/sim-core/internal';
 import type { DebugNode } from '../../cursor/debug-cursor.ts';
@@ -18,6 +20,7 @@ import { inColumns } from '../../rendering/columns.ts';
 import { describeDisk, RECORDS_SHOWN } from '../../cursor/disk-text.ts';
 import { describeFault } from '../../rendering/fault-text.ts';
 import { formatPath, parsePath, stepsFrom } from '../../rendering/paths.ts';
+import { printable } from '../../rendering/printable.ts';
 import { describeEffect, describeEvent, showPayload } from '../../rendering/trace-lines.ts';
 import { inFull, inOneLine } from '../../rendering/values.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
@@ -252,21 +255,34 @@ const faults: Command = {
   maxWords: 0,
   group: 'inspection',
   summary: 'show all faults of the run and their status',
-  details: ['A role such as leader is replaced by a node when the fault starts.'],
+  details: [
+    'A role such as leader is replaced by a node when the fault starts.',
+    'Faults without a time affect single messages, timers or operations: #3 is the third one, and * stands for all.',
+  ],
   examples: ['faults'],
-  run({ cursor, style }) {
-    const all = faultStatuses(cursor.world);
-    if (all.length === 0) return ['This run has no faults.'];
+  run({ cursor: { world, timeline }, style }) {
     const show = (value: unknown): string => inOneLine(value, style.width - OTHER_COLUMNS_WIDTH);
-    return cutRows(
-      all.map(({ fault, status }) => [
-        status === 'active' ? style.palette.bad(status) : style.palette.faint(status),
-        style.palette.type(fault.kind),
-        [`at ${formatMicros(fault.at)}`, describeFault(fault, style.nodeNames, show)].filter(Boolean).join(', '),
-      ]),
-    );
+    const row = (status: string, kind: string, ...details: string[]): string[] => [
+      status === 'active' ? style.palette.bad(status) : style.palette.faint(status),
+      style.palette.type(kind),
+      details.filter(Boolean).join(', '),
+    ];
+    const rows = [
+      ...faultStatuses(world).map(({ fault, status }) =>
+        row(status, fault.kind, `at ${formatMicros(fault.at)}`, describeFault(fault, style.nodeNames, show)),
+      ),
+      ...interventionStatuses(world, timeline.plan.interventions).map(({ intervention, status }) =>
+        row(status, intervention.action, printable(intervention.on), describeTiming(intervention)),
+      ),
+    ];
+    return rows.length === 0 ? ['This run has no faults.'] : inColumns(rows);
   },
 };
+
+function describeTiming(intervention: Intervention): string {
+  if (intervention.action === 'delay') return `by ${formatMicros(intervention.delayMicros)}`;
+  return intervention.action === 'at' ? formatMicros(intervention.atMicros) : '';
+}
 
 export const disk: Command = {
   names: ['disk', 'd'],
