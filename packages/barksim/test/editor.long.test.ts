@@ -34,14 +34,16 @@ async function saveFailure(scenario: string, guide: string): Promise<string> {
   return `sim/failures/${failureFilesIn('sim/failures')[0]}`;
 }
 
-/** Sets a breakpoint, opens the failure without a launch.json, and goes back to the breakpoint. */
+/** Sets a breakpoint, opens the failure without a launch.json, and goes back from its violation to the breakpoint. */
 async function reverseTo(editor: RealEditor, failure: string, file: string, line: number): Promise<string> {
   await editor.openFile(file, line);
   await editor.run('Debug: Toggle Breakpoint');
   await editor.openFile(failure);
   await editor.find('.codelens-decoration a', 'Debug this failure').click();
   await editor.find('.exception-widget', 'expected:').waitFor();
-  await editor.takeScreenshot(`${path.basename(file)}-violation`);
+  await editor.takeScreenshot(`${path.basename(file)}-first-stop`);
+  await editor.evaluate('violation');
+  await editor.awaitStop(/^#\d+ /);
   await editor.find('.action-label[aria-label^="Reverse"]').click();
   return editor.awaitStop(new RegExp(`${path.basename(file)}\\s*${line}:1`));
 }

@@ -1,5 +1,5 @@
 /** The run to debug. */
-import type { Failure, Micros, Plan, ReportedViolation, RunOptions, Scenario } from '@barksim/sim-core';
+import type { Failure, Micros, Plan, ReportedViolation, RunOptions, Scenario, Story } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
 import { nameRun } from './report/run-name.ts';
 
@@ -24,6 +24,8 @@ export interface DebugTarget {
   readonly untilMicros?: Micros;
   /** The violation in the failure file. The session prints a warning if the run has another one. */
   readonly recorded?: ReportedViolation;
+  /** The story in the failure file. The session opens at its focus. */
+  readonly story?: Story;
   /** The source files that were modified after the failure file. The session names them. */
   readonly changedSources?: readonly string[];
   /** Set if the shrinker made the run from another one. */
@@ -41,6 +43,7 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
     plan: failure.plan,
     untilMicros,
     recorded: failure.violation,
+    ...(failure.story !== undefined && { story: failure.story }),
     ...(failure.foundIn !== undefined && { foundIn: failure.foundIn }),
     ...(bug === null ? {} : { bug }),
   };

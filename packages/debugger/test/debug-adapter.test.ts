@@ -41,7 +41,8 @@ describe('the debug adapter', () => {
     await editor.request('setFunctionBreakpoints', { breakpoints: [{ name: 'n2 crash' }, { name: 'n2 crahs' }] });
     await editor.request('reverseContinue', { threadId });
     await editor.event('stopped');
-    await editor.request('threads');
+    const [crash] = (await editor.request('stackTrace', { threadId, levels: 1 })).stackFrames;
+    await editor.request('variables', (await editor.request('scopes', { frameId: crash.id })).scopes.at(-1));
     await editor.request('setBreakpoints', {
       source: { sourceReference: 1 },
       breakpoints: [{ line: 110 }, { line: 999 }],

@@ -105,10 +105,15 @@ describe('the other commands', () => {
     const plan: Plan = {
       settings: {},
       faults: [{ kind: 'call-fault', at: 1_500_000, until: 1_600_000, nodes: [2], action: 'delay', durationMicros: 9 }],
-      triggers: [{ when: 'changes:nextRumor', nodes: [1], rareMicros: 2_000_000, fault: { kind: 'pause', nodes: ['it'] } }],
+      triggers: [
+        { when: 'changes:nextRumor', nodes: [1], rareMicros: 2_000_000, fault: { kind: 'pause', nodes: ['it'] } },
+      ],
       interventions: [
         { on: 'n1>n3 *', action: 'drop' },
-        ...Array.from({ length: 70 }, (_, at) => ({ on: `n1>n2 rumor #${at + 1}`, action: 'delay', delayMicros: 5 }) as const),
+        ...Array.from(
+          { length: 70 },
+          (_, at) => ({ on: `n1>n2 rumor #${at + 1}`, action: 'delay', delayMicros: 5 }) as const,
+        ),
       ],
     };
     const answer = await answerTo({ ...target, plan }, 'goto 1s', 'faults');

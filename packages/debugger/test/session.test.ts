@@ -7,16 +7,16 @@ import { answerTo, runScript } from './support/debug-script.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const target: DebugTarget = { scenario: relayScenario(25), seed: '7' };
+/** It opens at its start. */
+const passing: DebugTarget = { scenario: relayScenario(Infinity), seed: '7' };
 
 describe('a script', () => {
   it('prints a transcript of commands and answers', async () => {
-    const { transcript, status } = await runScript(target, ['goto 12', 'state n3 asked', 'quit', 'never reached']);
+    const { transcript, status } = await runScript(passing, ['goto 12', 'state n3 asked', 'quit', 'never reached']);
     expect(transcript).toBe(
       [
-        'test/relay, seed 7: 263 events.',
-        'VIOLATION of relay/modest on n2 (event 263, 1.500731s)',
-        '       expected  at most 25 rumors',
-        '       seen      26 rumors',
+        'test/relay, seed 7: 365 events.',
+        'No property was violated in this run.',
         '#0  start: all nodes have booted',
         '(0) goto 12',
         '#12  0.101576s  n3 <- n2  thanks  { count: 1 }',
@@ -31,13 +31,13 @@ describe('a script', () => {
   });
 
   it('may have empty lines and comments, and needs no quit', async () => {
-    const { status, transcript } = await runScript(target, ['', '# a comment', 'step  # and another']);
+    const { status, transcript } = await runScript(passing, ['', '# a comment', 'step  # and another']);
     expect(status).toBe(0);
     expect(transcript).toMatch(/#1 /);
   });
 
   it('continues after an invalid command, and exits with status 2', async () => {
-    const { status, transcript } = await runScript(target, ['stpe', 'step']);
+    const { status, transcript } = await runScript(passing, ['stpe', 'step']);
     expect(transcript).toContain("(0) stpe\nerror: unknown command 'stpe'; did you mean step?\n(0) step\n#1 ");
     expect(status).toBe(2);
   });
@@ -60,7 +60,7 @@ describe('a session on a terminal', () => {
     const input = new PassThrough();
     const output = new PassThrough();
     const shown = text(output);
-    const session = startDebugSession({ target, input, output, hasColor: false, isTerminal: true });
+    const session = startDebugSession({ target: passing, input, output, hasColor: false, isTerminal: true });
     for (const key of keys) {
       input.write(key);
       await new Promise((resolve) => setImmediate(resolve));
@@ -145,7 +145,7 @@ describe('a failure file', () => {
 
   it('is debugged as the same run', async () => {
     const { transcript } = await runScript(targetOfFailure(target.scenario, failure), ['violation']);
-    expect(transcript).toContain('(0) violation\n#263');
+    expect(transcript).toContain(') violation\n#263');
     expect(transcript).not.toContain('differs from the failure file');
   });
 

@@ -5,7 +5,13 @@
 import fs from 'node:fs';
 import type { LoadFnOutput, LoadHookContext } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { addLineStops, followMaps, readSourceMap, type CompiledNames, type Locate } from '@barksim/processes/line-stops';
+import {
+  addLineStops,
+  followMaps,
+  readSourceMap,
+  type CompiledNames,
+  type Locate,
+} from '@barksim/processes/line-stops';
 import { BUILT_IN_SOURCE, findBuiltInSource } from '@barksim/sim-core/built-in-sources';
 
 const BUNDLE = new URL('.', import.meta.url).href;

@@ -12,8 +12,6 @@ import { barksim, workingDirectory } from './spawn-barksim.ts';
 
 const SCREENSHOTS = fileURLToPath(new URL('../../.test-results/editor', import.meta.url));
 const TIMEOUT_MILLIS = 240_000;
-/** The call stacks of all nodes fit on this number of pages. */
-const MAX_PAGES = 15;
 
 const SETTINGS = {
   'workbench.startupEditor': 'none',
@@ -97,19 +95,10 @@ export class RealEditor {
     await this.page.keyboard.press('Enter');
   }
 
-  /** Waits until the top frame has this text. Returns its whole text, with the file and the line. */
+  /** Waits until the top frame is in view, and has this text. Returns its whole text, with the file and the line. */
   async awaitStop(text: RegExp): Promise<string> {
-    const list = this.find('.debug-call-stack .monaco-list');
-    const deadline = performance.now() + TIMEOUT_MILLIS;
-    for (let turn = 0; performance.now() < deadline; turn += 1) {
-      const frames = await list.locator('.stack-frame').allTextContents();
-      // Only the top frame names its event.
-      const top = frames.find((frame) => /, event \d+, [\d.]+s\)/.test(frame) && text.test(frame));
-      if (top !== undefined) return top;
-      // The list has only the rows that are in view, and the frames of another node may fill it.
-      await list.press(turn % MAX_PAGES === 0 ? 'Home' : 'PageDown', { delay: 200 });
-    }
-    throw new Error(`the debugger has not stopped at ${String(text)}`);
+    const top = this.find('.debug-call-stack .monaco-list-row[data-index="0"] .stack-frame', text);
+    return (await top.textContent())!;
   }
 
   /** Returns the answer of the debug console. */

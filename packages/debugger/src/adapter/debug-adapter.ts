@@ -1,7 +1,8 @@
 /**
  * Lets editors step through a run, with the Debug Adapter Protocol.
  *
- * - Nodes are threads. The last thread has the events without a node, such as faults.
+ * - One thread follows the position from node to node. With more threads, an editor would move its focus to a stopped
+ *   one during a slow step. The nodes are a scope.
  * - The stack has the lines that have led to the current one, also on other nodes. Below them are the events.
  * - The source of the events is a text with a line for each.
  */

@@ -2,7 +2,7 @@
  * Answers the requests of an editor about a run. Reading an event may execute the run, which is not possible in a
  * microtask. After an `await`, such code therefore goes through `callFromEventLoop`.
  */
-import { callFromEventLoop, findCause, nodeStatuses, shownState } from '@barksim/sim-core/internal';
+import { callFromEventLoop, findCause, nodeStatuses, shownState, type World } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
@@ -15,6 +15,7 @@ import { PLAIN } from '../rendering/palette.ts';
 import { formatPath, listPaths } from '../rendering/paths.ts';
 import { parseCriterion } from '../session/commands/navigation.ts';
 import type { DebugSession } from '../session/debug-session.ts';
+import { openAtFocus } from '../session/open-at-focus.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 import { Breakpoints, type Stop } from './breakpoints.ts';
@@ -31,6 +32,7 @@ const WIDTH = 120;
 const MAX_FRAMES = 20;
 /** Reference of the source `RunDocument`. */
 const DOCUMENT = 1;
+const THREAD = 1;
 
 /** Gets the arguments of a request, and returns the body of the response. */
 type Handler = (request: any) => object | void | Promise<object | void>;
@@ -39,6 +41,10 @@ type Handler = (request: any) => object | void | Promise<object | void>;
 interface Arrival {
   readonly reason: string;
   readonly hitBreakpointIds?: readonly number[];
+  /** Explains the first stop. */
+  readonly text?: string;
+  /** Whether the stop is at the focus, which comes before the violation. */
+  readonly isFocus?: boolean;
 }
 
 /** Gets the arguments of a request, and moves the cursor. */
@@ -53,6 +59,7 @@ interface StepArguments {
 const STEP_KINDS: readonly string[] = ['over', 'into', 'out', 'message', 'event', 'request'];
 
 export class DebuggedRun {
+  readonly #target: DebugTarget;
   readonly #cursor: DebugCursor;
   readonly #session: DebugSession;
   readonly #lines: LineDebugger;
@@ -65,12 +72,15 @@ export class DebuggedRun {
   /** Undefined until the line debugger has told whether the run has code of the user. */
   #isByLine: boolean | undefined;
   #isAtViolation = false;
+  /** The `text` of the last stop. */
+  #explanation: string | undefined;
   #requestsInProgress = 0;
   /** Ends when the moves so far have ended. */
   #moved: Promise<void> = Promise.resolve();
 
   constructor(target: DebugTarget, stream: ProtocolStream) {
     const { cursor, session, lines } = openSession(target, false, () => WIDTH);
+    this.#target = target;
     this.#cursor = cursor;
     this.#session = session;
     this.#lines = lines;
@@ -115,13 +125,7 @@ export class DebuggedRun {
   }
 
   readonly #moves: Readonly<Record<string, Move>> = {
-    configurationDone: async () => {
-      const { violation } = this.#cursor.timeline;
-      if (violation === undefined) return { reason: 'entry' };
-      // The run is there even if the user cancels the search for the line.
-      this.#cursor.moveTo(violation.eventIndex);
-      return this.#goTo(violation.eventIndex, 'exception');
-    },
+    configurationDone: () => this.#open(),
     next: () => this.#step({ kind: 'over', direction: 'forward' }),
     stepBack: () => this.#step({ kind: 'over', direction: 'back' }),
     stepIn: () => this.#step({ kind: 'into', direction: 'forward' }),
@@ -143,11 +147,12 @@ export class DebuggedRun {
     cancel: ({ progressId }: DebugProtocol.CancelArguments) => {
       if (progressId !== undefined) this.#lines.cancel();
     },
-    threads: () => ({ threads: this.#listThreads() }),
+    threads: () => ({ threads: [{ id: THREAD, name: this.#cursor.timeline.scenario.name }] }),
     stackTrace: (request: DebugProtocol.StackTraceArguments) => this.#describeStack(request),
     scopes: async ({ frameId }: DebugProtocol.ScopesArguments) => {
       const frame = this.#lineView.findFrame(frameId);
-      if (frame === undefined) return { scopes: this.#describeScopes(frameId - 1) };
+      const nodes = { name: 'Nodes', variablesReference: this.#addNodes(frame?.event ?? frameId - 1), expensive: true };
+      if (frame === undefined) return { scopes: [...this.#describeScopes(frameId - 1), nodes] };
       const parts = this.#variables.add(() =>
         this.#describeScopes(frame.event).map(({ name, variablesReference }) => ({
           name,
@@ -156,11 +161,12 @@ export class DebuggedRun {
         })),
       );
       const event = { name: `Event ${frame.event}`, variablesReference: parts, expensive: true };
-      return { scopes: [...(await this.#lineView.describeScopes(frame)), event] };
+      return { scopes: [...(await this.#lineView.describeScopes(frame)), event, nodes] };
     },
     variables: async ({ variablesReference }: DebugProtocol.VariablesArguments) => ({
       variables:
-        (await this.#lineView.describeVariables(variablesReference)) ?? this.#variables.childrenOf(variablesReference),
+        (await this.#lineView.describeVariables(variablesReference)) ??
+        (await callFromEventLoop(() => this.#variables.childrenOf(variablesReference))),
     }),
     source: () => ({ content: this.#document.text }),
     gotoTargets: ({ source, line }: DebugProtocol.GotoTargetsArguments) => ({
@@ -203,7 +209,8 @@ export class DebuggedRun {
       const { violation } = this.#cursor.timeline;
       if (violation === undefined) return { exceptionId: 'none', breakMode: 'always' };
       const { property, expected, seen } = violation;
-      return { exceptionId: property, description: `expected: ${expected}\nseen: ${seen}`, breakMode: 'always' };
+      const description = [`expected: ${expected}`, `seen: ${seen}`, this.#explanation ?? []].flat().join('\n');
+      return { exceptionId: property, description, breakMode: 'always' };
     },
 
     evaluate: (request: DebugProtocol.EvaluateArguments) => this.#evaluate(request),
@@ -243,13 +250,14 @@ export class DebuggedRun {
     await callFromEventLoop(() => this.#reportStop(arrival));
   }
 
-  #reportStop(arrival: Arrival): void {
+  #reportStop({ isFocus = false, ...arrival }: Arrival): void {
     this.#variables.clear();
     this.#lineView.clear();
     const { position, end, stop, event, timeline } = this.#cursor;
-    const isAtViolation =
-      timeline.violation?.eventIndex === position && (stop === undefined || arrival.reason === 'exception');
+    const isAfterLines = stop === undefined || (arrival.reason === 'exception' && !isFocus);
+    const isAtViolation = timeline.violation?.eventIndex === position && isAfterLines;
     this.#isAtViolation = isAtViolation;
+    this.#explanation = arrival.text;
     const edge =
       position === 0 ? 'start of the run' : position === end && !isAtViolation ? 'end of the run' : undefined;
     const moment = describeMoment(stop ?? { node: event.header.node, event: position, atMicros: event.atMicros });
@@ -257,7 +265,7 @@ export class DebuggedRun {
       ...arrival,
       ...(isAtViolation && { reason: 'exception' }),
       description: (stop === undefined ? edge : undefined) ?? moment,
-      threadId: this.#currentThread,
+      threadId: THREAD,
       allThreadsStopped: true,
     });
   }
@@ -269,6 +277,18 @@ export class DebuggedRun {
     }
     if (note !== undefined) this.#tell(note, reason === 'step' ? 'console' : 'important');
     return reason === 'breakpoint' ? { reason, hitBreakpointIds: breakpoints } : { reason: 'step' };
+  }
+
+  /** The reason `exception` makes an editor show the violation and the explanation below the line. */
+  async #open(): Promise<Arrival> {
+    const cursor = this.#cursor;
+    if (cursor.timeline.violation === undefined) return { reason: 'entry' };
+    // The run is at the event even if the user cancels the search for the line.
+    const text = openAtFocus(cursor, this.#target, { toViolation: 'click Continue' }).join('\n');
+    const isFocus = cursor.focus !== undefined;
+    if (await this.#hasLines()) await this.#lines.goToFocus();
+    if (cursor.stop === undefined) await this.#goTo(cursor.position, 'exception');
+    return { reason: 'exception', isFocus, ...(text !== '' && { text }) };
   }
 
   /** Goes to a line of the event, if it runs one. */
@@ -369,37 +389,16 @@ export class DebuggedRun {
     }
   }
 
-  /** Nodes count from 1. The last thread has the events without a node. */
-  #threadOf(node: string | undefined): number {
-    const { nodes } = this.#cursor.vocabulary;
-    return node === undefined ? nodes.length + 1 : nodes.indexOf(node) + 1;
-  }
-
-  get #currentThread(): number {
-    return this.#threadOf(this.#cursor.stop?.node ?? this.#cursor.event.header.node);
-  }
-
-  #listThreads(): DebugProtocol.Thread[] {
-    const nodes = nodeStatuses(this.#cursor.world).map(({ node, status }, id) => ({
-      id: id + 1,
-      name: status === 'up' ? node : `${node} (${status})`,
-    }));
-    return [...nodes, { id: nodes.length + 1, name: 'simulator' }];
-  }
-
   async #describeStack(request: DebugProtocol.StackTraceArguments): Promise<object> {
-    const { threadId } = request;
-    const node = threadId === this.#currentThread ? undefined : this.#cursor.vocabulary.nodes[threadId - 1];
-    const isByLine = this.#isByLine === true && this.#lastEventOf(threadId) !== undefined;
-    const frames = isByLine ? await this.#lineView.describeStack(node) : [];
+    const frames = this.#isByLine === true ? await this.#lineView.describeStack() : [];
     return callFromEventLoop(() => this.#addEventFrames(frames, request));
   }
 
   #addEventFrames(
     frames: DebugProtocol.StackFrame[],
-    { threadId, startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,
+    { startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,
   ): object {
-    let event = this.#lastEventOf(threadId);
+    let event: number | undefined = this.#cursor.position;
     const maxFrames = frames.length + MAX_FRAMES;
     const end = levels === 0 ? maxFrames : startFrame + levels;
     while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {
@@ -417,12 +416,6 @@ export class DebuggedRun {
     while (cause !== undefined && model.nodes.isRoutineEvent(timeline.eventAt(cause).header))
       cause = findCause(timeline, cause)?.index;
     return cause;
-  }
-
-  #lastEventOf(threadId: number): number | undefined {
-    if (threadId === this.#currentThread) return this.#cursor.position;
-    const node = this.#cursor.vocabulary.nodes[threadId - 1];
-    return node === undefined ? undefined : this.#cursor.findPrevious({ node });
   }
 
   /** The id of its frame is the index of the event plus 1. */
@@ -452,12 +445,31 @@ export class DebuggedRun {
     ];
   }
 
+  /** Adds the status and the state of each node after an event. */
+  #addNodes(event: number): number {
+    return this.#variables.add(() => {
+      const world = this.#cursor.timeline.worldAt(event);
+      const nodes = nodeStatuses(world).map(({ node, status }) => ({
+        name: node,
+        value: status,
+        variablesReference: this.#addStateIn(world, node),
+      }));
+      world.dispose();
+      return nodes;
+    });
+  }
+
   /** Adds the state of the node after an event. */
   #addState(event: number, name: string | undefined): number {
     if (name === undefined) return 0;
     const world = this.#cursor.timeline.worldAt(event);
-    const state = shownState(world.nodes.find((node) => node.name === name)!);
+    const reference = this.#addStateIn(world, name);
     world.dispose();
+    return reference;
+  }
+
+  #addStateIn({ nodes }: World, name: string): number {
+    const state = shownState(nodes.find((node) => node.name === name)!);
     return typeof state === 'object' && state !== null ? this.#variables.addValue(state, { node: name, path: [] }) : 0;
   }
 

@@ -32,8 +32,8 @@ export class LineView {
   }
 
   /** Each part of the stack that belongs to another event starts with a label. */
-  async describeStack(node?: string): Promise<DebugProtocol.StackFrame[]> {
-    const frames = await this.#lines.stack(node);
+  async describeStack(): Promise<DebugProtocol.StackFrame[]> {
+    const frames = await this.#lines.stack();
     return frames.flatMap((frame, at): DebugProtocol.StackFrame[] => {
       const add = (): number => {
         this.#frames.set((this.#lastId += 1), frame);

@@ -4,7 +4,7 @@
  *
  * The cursor prints nothing, so that other front ends than the terminal can use it.
  */
-import type { Micros, Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
+import type { Focus, Micros, Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
 import { searchCalls } from '../model/find-calls.ts';
 import { RunModel } from '../model/run-model.ts';
 import { matches, vocabularyOf, type EventCriterion, type EventVocabulary } from './event-criterion.ts';
@@ -19,7 +19,7 @@ export interface LineStop {
   readonly index: number;
   readonly event: number;
   readonly atMicros: Micros;
-  /** Undefined for code of the scenario that belongs to no node, such as a check at a deadline. */
+  /** Undefined for code that belongs to no node, such as `format` of a disk. */
   readonly node: string | undefined;
   /** An absolute path. For compiled code with a source map, that of the source. */
   readonly file: string;
@@ -40,6 +40,7 @@ export class DebugCursor {
   readonly #headers = new Map<number, TraceLine>();
   #position = 0;
   #stop: LineStop | undefined;
+  #focus: Focus | undefined;
   /** The world at the position of the last access to `world`. */
   #world: World;
 
@@ -57,6 +58,11 @@ export class DebugCursor {
   /** The line within the event. Undefined after a move to an event. */
   get stop(): LineStop | undefined {
     return this.#stop;
+  }
+
+  /** Set from `moveToFocus` until the next move. Its line has no `stop` yet, because finding that executes the run. */
+  get focus(): Focus | undefined {
+    return this.#focus;
   }
 
   /** Index of the last event of the run. */
@@ -103,11 +109,16 @@ export class DebugCursor {
   /** Goes to an event, or to the nearest end of the run if there is no such event. */
   moveTo(event: number): void {
     this.#position = Math.max(0, Math.min(event, this.end));
-    this.#stop = undefined;
+    this.#stop = this.#focus = undefined;
+  }
+
+  moveToFocus(focus: Focus): void {
+    this.moveTo(focus.eventIndex);
+    this.#focus = focus;
   }
 
   moveToStop(stop: LineStop): void {
-    this.#position = stop.event;
+    this.moveTo(stop.event);
     this.#stop = stop;
   }
 

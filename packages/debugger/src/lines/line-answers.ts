@@ -184,16 +184,19 @@ export class LineAnswers implements Answers {
     return yield* this.goToStop(end === 'first' ? first : next - 1);
   }
 
+  *goToLine(event: number, node: string, file: string, line: number): Answer<Arrival> {
+    const stop = this.#recording.findLine(event, { node, file, line: this.#breakpoints.bind(file, line) });
+    return stop < 0 ? { ...NOTHING, reason: 'limit' } : yield* this.goToStop(stop);
+  }
+
   *goToStop(stop: number): Answer<Arrival> {
     if (!(stop >= 0 && stop < this.#recording.length)) throw new LineError(`the run has no stop ${stop}`);
     yield stop;
     return { ...NOTHING, reason: 'step', stop: this.#recording.describe(stop) };
   }
 
-  *stack({ event, stop }: Position, node: string | undefined): Answer<ReturnType<LineRequests['stack']>> {
-    let top = stop ?? (node === undefined ? -1 : this.#recording.startOf(event + 1) - 1);
-    while (node !== undefined && top >= 0 && this.#recording.functionOf(top).node !== node) top -= 1;
-    return top < 0 ? [] : this.#recording.stack(top);
+  *stack(stop: number): Answer<ReturnType<LineRequests['stack']>> {
+    return this.#recording.stack(stop);
   }
 
   *scopes(frame: FrameId): Answer<LineScope[]> {

@@ -3,7 +3,7 @@
  *
  * The position is that of the cursor: `cursor.position` is the event, and `cursor.stop` the line within it. Moving the
  * cursor to an event leaves the line. From there, a step forward goes to the first line of that event, and a step back
- * to its last line.
+ * to its last line. At `cursor.focus`, the first request that needs a line goes to that of the focus.
  *
  * A thread executes the run, and starts with the first request. Requests are answered in order. They reject with
  * `LineError` for bad input, and with `CanceledError` after `cancel`.
@@ -60,6 +60,10 @@ export function describeProgress({ phase, event, lastEvent }: LineProgress): str
   return `${what} (Ctrl-C cancels)`;
 }
 
+function realPathOf(path: string): string {
+  return fs.existsSync(path) ? fs.realpathSync(path) : path;
+}
+
 export class LineDebugger {
   /** Called a few times per second during a slow request. */
   onProgress: ((progress: LineProgress) => void) | undefined;
@@ -103,7 +107,7 @@ export class LineDebugger {
 
   /** Replaces the breakpoints of a file, which is an absolute path. Returns one for each request. */
   async setBreakpoints(path: string, requests: readonly BreakpointRequest[]): Promise<LineBreakpoint[]> {
-    const file = fs.existsSync(path) ? fs.realpathSync(path) : path;
+    const file = realPathOf(path);
     const breakpoints = await this.#request('setBreakpoints', file, requests);
     this.#breakpoints.set(file, breakpoints);
     return breakpoints;
@@ -111,7 +115,10 @@ export class LineDebugger {
 
   /** Steps ignore breakpoints, so that they stay within their request. */
   step(kind: StepKind, direction: Direction): Promise<MoveResult> {
-    return this.#move(() => this.#request('step', this.#position, kind, direction));
+    return this.#move(async () => {
+      await this.#enterFocus();
+      return this.#request('step', this.#position, kind, direction);
+    });
   }
 
   /**
@@ -120,6 +127,7 @@ export class LineDebugger {
    */
   resume(direction: Direction, limitEvent?: number): Promise<MoveResult> {
     return this.#move(async () => {
+      await this.#enterFocus();
       const limit = limitEvent ?? this.#defaultLimit(direction);
       const arrival = await this.#request('resume', this.#position, direction, limit);
       if (arrival.reason === 'limit') this.#cursor.moveTo(limit);
@@ -141,12 +149,19 @@ export class LineDebugger {
     return this.#move(() => this.#request('goToStop', index));
   }
 
-  /**
-   * Returns the current line, and the lines that have led to it, also on other nodes. Empty if the cursor is at no line.
-   * With a `node`, returns the same for the last line that this node has run.
-   */
-  stack(node?: string): Promise<LineFrame[]> {
-    return this.#request('stack', this.#position, node);
+  /** Goes to the line of `cursor.focus`, if it has one that the run reaches. */
+  goToFocus(): Promise<MoveResult> {
+    return this.#move(async () => {
+      await this.#enterFocus();
+      return { reason: 'step', breakpoints: [], logs: [] };
+    });
+  }
+
+  /** Returns the current line, and the lines that have led to it, also on other nodes. Empty if the cursor is at no line. */
+  async stack(): Promise<LineFrame[]> {
+    if (this.#cursor.focus !== undefined) await this.goToFocus();
+    const { stop } = this.#cursor;
+    return stop === undefined ? [] : this.#request('stack', stop.index);
   }
 
   /** Returns the scopes of a frame that have variables, innermost first. Default: the top frame. */
@@ -192,6 +207,15 @@ export class LineDebugger {
     const { stop, position } = this.#cursor;
     if (stop === undefined) throw new LineError(`the run is after event ${position}, and at no line: step into it`);
     return { stop: stop.index, depth: 0 };
+  }
+
+  async #enterFocus(): Promise<void> {
+    const { focus } = this.#cursor;
+    if (focus?.place === undefined) return;
+    const { eventIndex, node, place } = focus;
+    const { stop } = await this.#request('goToLine', eventIndex, node, realPathOf(place.file), place.line);
+    if (stop === undefined) this.#cursor.moveTo(eventIndex);
+    else this.#cursor.moveToStop(stop);
   }
 
   #defaultLimit(direction: Direction): number {

@@ -34,8 +34,10 @@ export interface LineRequests {
   step(from: Position, kind: StepKind, direction: Direction): Arrival;
   resume(from: Position, direction: Direction, limitEvent: number): Arrival;
   goToEvent(event: number, end: 'first' | 'last'): Arrival;
+  /** `file` is an absolute path. */
+  goToLine(event: number, node: string, file: string, line: number): Arrival;
   goToStop(stop: number): Arrival;
-  stack(from: Position, node: string | undefined): LineFrame[];
+  stack(stop: number): LineFrame[];
   scopes(frame: FrameId): LineScope[];
   variables(reference: number): LineVariable[];
   evaluate(expression: string, frame: FrameId): Evaluation;

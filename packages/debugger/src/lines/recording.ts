@@ -101,6 +101,13 @@ export class Recording {
     return { index, event, atMicros: this.times[event]!, line: this.lines.at(index), ...this.functionOf(index) };
   }
 
+  /** Returns the last stop at a line in an event or before it, or -1. A pool may send a call after its line has run. */
+  findLine(event: number, place: Pick<LineStop, 'node' | 'file' | 'line'>): number {
+    let stop = this.startOf(event + 1) - 1;
+    while (stop >= 0 && !(this.lines.at(stop) === place.line && isSameLine(this.describe(stop), place))) stop -= 1;
+    return stop;
+  }
+
   /** Returns the stop at which a step ends, or -1. */
   step(stop: number, kind: StepKind, direction: Direction): number {
     if (direction === 'forward') {
@@ -241,6 +248,6 @@ export class Recording {
   }
 }
 
-function isSameLine(one: LineStop, other: LineStop): boolean {
+function isSameLine(one: LineStop, other: Pick<LineStop, 'node' | 'file' | 'line'>): boolean {
   return one.file === other.file && one.line === other.line && one.node === other.node;
 }

@@ -3,15 +3,16 @@
  *
  * Shows a row per event with a column per node. Below the rows, it shows the selected event, or the answer to a command.
  */
-import { callFromEventLoop, formatMicros } from '@barksim/sim-core';
+import { callFromEventLoop, formatMicros, type Story } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { describeProgress, type LineDebugger } from '../lines/line-debugger.ts';
 import { findMainCall } from '../model/find-calls.ts';
 import { nodesIn, summaryOf, withoutLosses, type RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
-import { describeActivity } from '../session/commands/show-position.ts';
+import { describeActivity, showFocusedLine } from '../session/commands/show-position.ts';
 import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
+import { openAtFocus } from '../session/open-at-focus.ts';
 import { openSession } from '../session/open-session.ts';
 import { storyModelOf } from '../story/services/origin-budget.ts';
 import { tellStory } from '../story/tell-story.ts';
@@ -86,6 +87,8 @@ export class RunView {
   /** Undefined if the run has no violation. */
   readonly #story: EventRows | undefined;
   readonly #storyNodes: readonly string[] = [];
+  /** Explains the position at which the screen has opened. Empty after the first move. */
+  #explanation: readonly string[];
   #rows: EventRows;
   /** Set while the screen shows calls in place of events. */
   #calls: CallList | undefined;
@@ -115,8 +118,11 @@ export class RunView {
     const { model } = cursor;
     const { violation } = model;
     this.#all = { count: cursor.end + 1, at: (row) => model.eventAt(row), rowOf: (event) => event };
+    let told: Story | undefined;
     if (violation !== undefined) {
-      const events = tellStory(storyModelOf(model, target), target).chosenEvents();
+      const { story, chosenEvents } = tellStory(storyModelOf(model, target), target);
+      const events = chosenEvents();
+      told = story;
       const rowOf = (event: number): number =>
         Math.max(
           0,
@@ -125,8 +131,9 @@ export class RunView {
       this.#story = { count: events.length, at: (row) => events[row]!, rowOf };
       this.#storyNodes = nodesIn(events, violation.nodes, model.nodes.names);
     }
+    this.#explanation = openAtFocus(cursor, target, { toViolation: 'press v', told });
     this.#rows = this.#story ?? this.#all;
-    this.#select(this.#rows.rowOf(violation?.eventIndex ?? 0));
+    this.#reveal(cursor.position);
   }
 
   press(key: Key): ViewRequest | undefined {
@@ -234,7 +241,7 @@ export class RunView {
   }
 
   #execute(command: string): ViewRequest | undefined {
-    const { position } = this.#cursor;
+    const { position, focus } = this.#cursor;
     const answer = this.#session.execute(command);
     if (answer.later !== undefined) {
       this.#progress = `${command} ...`;
@@ -244,7 +251,7 @@ export class RunView {
       );
       return undefined;
     }
-    if (this.#cursor.position === position) this.#show(answer.lines);
+    if (this.#cursor.position === position && this.#cursor.focus === focus) this.#show(answer.lines);
     else this.#goTo(this.#cursor.position);
     return answer.isEnd ? 'quit' : undefined;
   }
@@ -255,11 +262,9 @@ export class RunView {
     const { lines } = await later;
     const { position, stop } = this.#cursor;
     const locals = stop === undefined || stop === before ? undefined : await this.#session.execute('locals').later;
-    await callFromEventLoop(() => {
-      this.#calls = undefined;
-      this.#goTo(position);
-    });
-    if (stop !== undefined) this.#cursor.moveToStop(stop);
+    await callFromEventLoop(() => this.#reveal(position));
+    this.#calls = undefined;
+    this.#explanation = [];
     this.#show([...lines, ...(locals?.lines ?? [])]);
     this.#progress = undefined;
   }
@@ -277,14 +282,19 @@ export class RunView {
     const last = this.#rows.count - 1;
     this.#cursor.moveTo(this.#rows.at(Math.max(0, Math.min(row, last))).index);
     this.#calls?.selectAt(this.#cursor.position);
+    this.#explanation = [];
     this.#show(undefined);
   }
 
-  /** Goes to an event. Shows all events if it does not belong to the story. */
   #goTo(event: number | undefined): void {
     if (event === undefined) return;
-    if (this.#rows.at(this.#rows.rowOf(event)).index !== event) this.#rows = this.#all;
+    this.#reveal(event);
     this.#select(this.#rows.rowOf(event));
+  }
+
+  /** Shows all events if this one does not belong to the story. */
+  #reveal(event: number): void {
+    if (this.#rows.at(this.#rows.rowOf(event))?.index !== event) this.#rows = this.#all;
   }
 
   get #detailsHeight(): number {
@@ -342,7 +352,13 @@ export class RunView {
   }
 
   #drawDetails(height: number): string[] {
-    const all = (this.#answer ?? this.#describeEvent()).flatMap((line) => wrap(line, this.#size.columns));
+    const style = { palette: this.#palette, width: this.#size.columns };
+    const lines = this.#answer ?? [
+      ...this.#explanation,
+      ...showFocusedLine(this.#cursor, style),
+      ...this.#describeEvent(),
+    ];
+    const all = lines.flatMap((line) => wrap(line, this.#size.columns));
     this.#scrolled = Math.max(0, Math.min(this.#scrolled, all.length - height));
     const hidden = Math.max(0, all.length - this.#scrolled - height);
     const { position, event } = this.#cursor;
@@ -384,7 +400,7 @@ export class RunView {
     if (this.#prompt.isOpen) return `:${this.#prompt.text}█`;
     const { faint } = this.#palette;
     if (this.#progress !== undefined) return faint(this.#progress);
-    if (this.#cursor.stop !== undefined)
+    if ((this.#cursor.stop ?? this.#cursor.focus?.place) !== undefined)
       return faint('[ ] line  { } into  < > out  ↑↓ event  : command  ? help  q quit');
     if (this.#calls !== undefined)
       return faint('↑↓ call  ← its request  → its calls  o console  c events  ? help  q quit');

@@ -13,6 +13,7 @@ import { nameTarget, type DebugTarget } from '../target.ts';
 import { CommandError, type CommandContext } from './command.ts';
 import { COMMANDS, findCommand, quit } from './commands/command-table.ts';
 import { describeViolation, showPosition } from './commands/show-position.ts';
+import { openAtFocus } from './open-at-focus.ts';
 
 export interface CommandAnswer {
   readonly lines: readonly string[];
@@ -35,15 +36,18 @@ export class DebugSession {
     this.#context = { cursor, lines, style, storyOptions, branches: new BranchList(cursor.timeline) };
   }
 
-  /** Returns the lines to print before the first command. */
-  greet(target: DebugTarget): string[] {
-    const { totalEvents, violation } = this.#context.cursor.timeline;
+  /** Goes to the focus of a failure. Returns the lines to print before the first command. */
+  open(target: DebugTarget): string[] {
+    const { cursor } = this.#context;
+    const { totalEvents, violation } = cursor.timeline;
+    const explanation = openAtFocus(cursor, target, { toViolation: 'type violation' });
     return [
       `${printable(nameTarget(target))}: ${totalEvents} events.`,
-      ...(violation === undefined
-        ? ['No property was violated in this run.']
-        : describeViolation(violation, this.#context)),
+      ...(violation === undefined ? ['No property was violated in this run.'] : []),
+      // Without a focus, the position shows it.
+      ...(violation !== undefined && cursor.focus !== undefined ? describeViolation(violation, this.#context) : []),
       ...this.describeChanges(target),
+      ...explanation,
       ...showPosition(this.#context),
     ];
   }

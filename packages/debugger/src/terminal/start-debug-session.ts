@@ -33,9 +33,12 @@ export async function startDebugSession(options: DebugSessionOptions): Promise<n
   const { target, input, output, hasColor } = options;
   const isTerminal = options.isTerminal ?? (isTty(input) && isTty(output));
   const width = options.width ?? (isTerminal ? terminalWidth(output) : DEFAULT_WIDTH);
-  const open = () => openSession(target, hasColor, () => width);
-  const { session, lines } = isTerminal ? withOpeningProgress(output, open) : open();
-  print(output, session.greet(target));
+  const open = () => {
+    const opened = openSession(target, hasColor, () => width);
+    return { ...opened, greeting: opened.session.open(target) };
+  };
+  const { session, lines, greeting } = isTerminal ? withOpeningProgress(output, open) : open();
+  print(output, greeting);
   try {
     return isTerminal ? await runInteractively(session, lines, input, output) : await runScript(session, input, output);
   } finally {

@@ -22,9 +22,9 @@ export async function runScript(
   return { status, transcript: await transcript };
 }
 
-/** Returns the output of the last command. */
+/** Runs commands from the start of the run. Returns the output of the last one. */
 export async function answerTo(target: DebugTarget, ...commands: readonly string[]): Promise<string> {
-  const { transcript } = await runScript(target, commands);
+  const { transcript } = await runScript(target, ['goto start', ...commands]);
   const last = transcript.lastIndexOf(`) ${commands.at(-1)}\n`);
   return transcript.slice(transcript.indexOf('\n', last) + 1).trimEnd();
 }

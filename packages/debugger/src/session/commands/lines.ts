@@ -3,11 +3,18 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { formatMicros } from '@barksim/sim-core';
 import type { LineStop } from '../../cursor/debug-cursor.ts';
-import type { Direction, LineBreakpoint, LineFrame, MoveResult, StepKind } from '../../lines/line-types.ts';
+import type {
+  BreakpointRequest,
+  Direction,
+  LineBreakpoint,
+  LineFrame,
+  MoveResult,
+  StepKind,
+} from '../../lines/line-types.ts';
 import { printable } from '../../rendering/printable.ts';
 import { shortened } from '../../rendering/values.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
-import { showPosition } from './show-position.ts';
+import { listSource, showPosition } from './show-position.ts';
 
 /** The steps that `back` reverses. */
 export const LINE_STEPS = ['over', 'into', 'out'] as const;
@@ -85,15 +92,7 @@ function showMove(context: CommandContext, result: MoveResult, around = CONTEXT_
 }
 
 function showLine(context: CommandContext, stop: LineStop, around: number): string[] {
-  const { palette, width } = context.style;
-  const source = fs.existsSync(stop.file) ? fs.readFileSync(stop.file, 'utf8').split(/\r?\n/) : [];
-  const first = Math.max(1, stop.line - around);
-  const shown = source.slice(first - 1, stop.line + around).map((text, at) => {
-    const isCurrent = first + at === stop.line;
-    const numbered = `${isCurrent ? '>' : ' '}${String(first + at).padStart(5)}  ${text.replaceAll('\t', '  ')}`;
-    return (isCurrent ? palette.strong : palette.faint)(shortened(printable(numbered.trimEnd()), width));
-  });
-  return [`${describeMoment(context, stop)}  ${describePlace(stop)}`, ...shown];
+  return [`${describeMoment(context, stop)}  ${describePlace(stop)}`, ...listSource(stop, around, context.style)];
 }
 
 function describeMoment({ style: { palette } }: CommandContext, { event, atMicros, node }: LineStop): string {
@@ -118,7 +117,7 @@ const setBreakpoint: Command = {
   details: [
     'After the line may follow, in this order: `on NODE,NODE`, `if CONDITION` and `log MESSAGE`.',
     'With `log`, the run does not stop. It prints the message, with the value of each {expression}.',
-    'The end of the path is enough for the file. If several files match, the one that runs the line counts.',
+    'The end of the path is enough for the file. Each matching file that runs the line gets a breakpoint.',
   ],
   examples: ['break raft.mjs:71', 'break raft.mjs:71 on n1,n2 if term > 3', 'break shop.ts:16 log stock is {stock}'],
   async run(context, words, typed) {
@@ -128,27 +127,37 @@ const setBreakpoint: Command = {
     const [, name, line, nodes, condition, logMessage] = BREAK.exec(typed) ?? [];
     if (name === undefined || Number(line) < 1)
       throw new CommandError('invalid breakpoint; usage: break FILE:LINE [on NODE,NODE] [if CONDITION] [log MESSAGE]');
-    const file = await findFile(context, name, Number(line));
-    const others = lines.breakpoints.filter((each) => each.file === file);
     const request = { line: Number(line), nodes: nodes?.split(/\s*,\s*/), condition, logMessage };
-    const added = (await lines.setBreakpoints(file, [...others, request])).at(-1)!;
-    if (added.problem === undefined) return [describeBreakpoint(added)];
-    await lines.setBreakpoints(file, others);
-    throw new CommandError(printable(`cannot stop at ${nameOf(file)}:${line}: ${added.problem}`));
+    const added: LineBreakpoint[] = [];
+    for (const file of await findFiles(context, name, request.line))
+      added.push(await addBreakpoint(context, file, request));
+    return added.map(describeBreakpoint);
   },
 };
 
-/** Returns the file with this path, or the one whose path ends this way. Of several, the one that runs the line. */
-async function findFile({ lines }: CommandContext, name: string, line: number): Promise<string> {
-  if (fs.existsSync(name)) return fs.realpathSync(name);
+async function addBreakpoint(
+  { lines }: CommandContext,
+  file: string,
+  request: BreakpointRequest,
+): Promise<LineBreakpoint> {
+  const others = lines.breakpoints.filter((each) => each.file === file);
+  const added = (await lines.setBreakpoints(file, [...others, request])).at(-1)!;
+  if (added.problem === undefined) return added;
+  await lines.setBreakpoints(file, others);
+  throw new CommandError(printable(`cannot stop at ${nameOf(file)}:${request.line}: ${added.problem}`));
+}
+
+/** Returns the file with this path, or the one whose path ends this way. Of several, returns those that run the line. */
+async function findFiles({ lines }: CommandContext, name: string, line: number): Promise<string[]> {
+  if (fs.existsSync(name)) return [fs.realpathSync(name)];
   const files = await lines.files();
   const named = files.filter((file) => file.endsWith(path.sep + path.normalize(name)));
+  if (named.length === 1) return named;
   const isReached = await Promise.all(named.map((file) => lines.reaches(file, line)));
-  const [found, ...others] = isReached.includes(true) ? named.filter((_file, at) => isReached[at]) : named;
-  if (found !== undefined && others.length === 0) return found;
-  const candidates = (found === undefined ? files : [found, ...others]).map(nameOf);
-  const expected = `${candidates.slice(0, 8).join(', ')}${candidates.length > 8 ? ', …' : ''}` || 'a file of a node';
-  throw new CommandError(`${found === undefined ? 'unknown' : 'ambiguous'} file '${name}': expected ${expected}`);
+  if (isReached.includes(true)) return named.filter((_file, at) => isReached[at]);
+  if (named.length > 0) throw new CommandError(`no node reaches line ${line} in this run, in any file '${name}'`);
+  const expected = `${files.slice(0, 8).map(nameOf).join(', ')}${files.length > 8 ? ', …' : ''}` || 'a file of a node';
+  throw new CommandError(`unknown file '${name}': expected ${expected}`);
 }
 
 function describeBreakpoint({ id, file, line, nodes, condition, logMessage, hits }: LineBreakpoint): string {
@@ -183,11 +192,9 @@ const deleteBreakpoint: Command = {
 const LINKS = { call: '', await: 'waits since', callback: 'scheduled by', message: 'sent by' };
 
 async function readStack({ lines, cursor }: CommandContext): Promise<LineFrame[]> {
-  if (cursor.stop === undefined)
-    throw new CommandError(
-      `event ${cursor.position} has ended: type into for its first line, or back into for its last`,
-    );
-  return lines.stack();
+  const frames = await lines.stack();
+  if (frames.length > 0) return frames;
+  throw new CommandError(`event ${cursor.position} has ended: type into for its first line, or back into for its last`);
 }
 
 async function parseFrame(context: CommandContext, word: string | undefined): Promise<LineFrame> {

@@ -1,15 +1,19 @@
-import { formatMicros, type ReportedViolation, type TraceLine } from '@barksim/sim-core';
+import fs from 'node:fs';
+import { formatMicros, type ReportedViolation, type SourcePlace, type TraceLine } from '@barksim/sim-core';
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import { findSteps } from '../../model/find-calls.ts';
 import type { CrashedFile } from '../../model/run-activity.ts';
-import { describeStep, type CallStyle } from '../../calls/call-text.ts';
+import { describePlace, describeStep, type CallStyle } from '../../calls/call-text.ts';
 import { changedFields } from '../../rendering/changes.ts';
 import { describeEntryChange } from '../../rendering/file-text.ts';
 import { describeEffect, describeEvent } from '../../rendering/trace-lines.ts';
 import { printable } from '../../rendering/printable.ts';
+import { shortened } from '../../rendering/values.ts';
 import type { CommandContext } from '../command.ts';
 
 const DETAIL_LINES = 12;
+/** Number of lines of the source before and after that of the focus. */
+const AROUND_FOCUS = 2;
 
 /** Describes the current event, its effects and the fields that it changed. */
 export function showPosition(context: CommandContext): string[] {
@@ -33,8 +37,30 @@ export function showPosition(context: CommandContext): string[] {
     shown.push(palette.faint(`       changed ${changedFields(change).join(', ')} (see changed)`));
   }
   const { violation } = cursor.timeline;
-  if (violation?.eventIndex === cursor.position) shown.push(...describeViolation(violation, context));
+  if (cursor.focus !== undefined) shown.push(...showFocusedLine(cursor, style));
+  else if (violation?.eventIndex === cursor.position) shown.push(...describeViolation(violation, context));
   return shown;
+}
+
+/** Shows the source of the focus, if the cursor is there. */
+export function showFocusedLine({ focus }: DebugCursor, style: CallStyle): string[] {
+  if (focus?.place === undefined) return [];
+  const { node, place } = focus;
+  return [
+    `${style.palette.node(printable(node))} at ${describePlace(place)}`,
+    ...listSource(place, AROUND_FOCUS, style),
+  ];
+}
+
+/** Returns a line of a file, and `around` lines before and after it. */
+export function listSource({ file, line }: SourcePlace, around: number, { palette, width }: CallStyle): string[] {
+  const source = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split(/\r?\n/) : [];
+  const first = Math.max(1, line - around);
+  return source.slice(first - 1, line + around).map((text, at) => {
+    const isCurrent = first + at === line;
+    const numbered = `${isCurrent ? '>' : ' '}${String(first + at).padStart(5)}  ${text.replaceAll('\t', '  ')}`;
+    return (isCurrent ? palette.strong : palette.faint)(shortened(printable(numbered.trimEnd()), width));
+  });
 }
 
 /** Describes what happens to calls in the current event, and the files that its crashes change. */

@@ -1,0 +1,49 @@
+/** Every front end opens a failure at the focus of its story, which is the place that the report names. */
+import fs from 'node:fs';
+import type { Focus, ReportedViolation, Story } from '@barksim/sim-core';
+import { describePlace } from '../calls/call-text.ts';
+import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import { printable } from '../rendering/printable.ts';
+import { storyModelOf } from '../story/services/origin-budget.ts';
+import { storyOf } from '../story/tell-story.ts';
+import type { DebugTarget } from '../target.ts';
+
+export interface OpeningOptions {
+  /** What the user does to go to the violation, such as `press v`. */
+  readonly toViolation: string;
+  /** The story of this run, if the front end has already told it. */
+  readonly told?: Story | undefined;
+}
+
+/**
+ * Moves the cursor to the focus, or to the violation if the story has none. Returns sentences that explain the position.
+ * A run without a violation stays at its start.
+ */
+export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolation, told }: OpeningOptions): string[] {
+  const { model, timeline } = cursor;
+  const { violation } = timeline;
+  if (violation === undefined) return [];
+  const { focus, rival } = findSavedStory(target, violation) ?? told ?? storyOf(storyModelOf(model, target), target);
+  if (focus === undefined || (focus.eventIndex === violation.eventIndex && focus.place === undefined))
+    cursor.moveTo(violation.eventIndex);
+  else cursor.moveToFocus(focus);
+  const reason = `The report says to look here first. To go to the violation at event ${violation.eventIndex}, ${toViolation}.`;
+  return [
+    ...(cursor.focus === undefined ? [] : [reason]),
+    ...(rival === undefined ? [] : [`The other read of this race is at ${describeFocus(rival)}.`]),
+  ];
+}
+
+/** Returns the story of the failure file, unless its events or its lines may be others by now. */
+function findSavedStory(target: DebugTarget, violation: ReportedViolation): Story | undefined {
+  const { story, recorded, changedSources = [] } = target;
+  if (recorded?.property !== violation.property || recorded.eventIndex !== violation.eventIndex) return undefined;
+  // The path is relative to the working directory of the command that has saved the file.
+  const file = story?.focus?.place?.file;
+  const isFound = file === undefined || (fs.existsSync(file) && fs.statSync(file).isFile());
+  return changedSources.length === 0 && isFound ? story : undefined;
+}
+
+function describeFocus({ eventIndex, node, place }: Focus): string {
+  return `event ${eventIndex} on ${printable(node)}${place === undefined ? '' : `, ${describePlace(place)}`}`;
+}
