@@ -44,7 +44,7 @@ it('tells a lost update without the server, and answers queries with it', async 
   );
   expect(replay.stdout).not.toContain('open-sesame');
 
-  const input = 'continue\nquery db.accounts.find()\nquery db.getCollectionNames()\n';
+  const input = 'goto start\ncontinue\nquery db.accounts.find()\nquery db.getCollectionNames()\n';
   const { stdout } = await barksim(['debug', file, '--lines'], { input });
   expect(stdout).toContain("{ _id: 1, balance: 10, password: '***********', deposits: 2 }\n(1 document)");
   expect(stdout).toContain("name: 'accounts'");

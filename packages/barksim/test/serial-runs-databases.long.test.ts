@@ -80,7 +80,7 @@ it.for([MYSQL, MONGO])(
 
     const replay = await barksim(['replay', file], { env: { BARKSIM_MYSQL: '/missing', BARKSIM_MONGO: '/missing' } });
     expect(replay).toMatchObject({ status: 1, stdout: expect.stringContaining('data/serializable') });
-    const debug = await barksim(['debug', file, '--lines'], { input: `continue\nquery ${kind.query}\n` });
+    const debug = await barksim(['debug', file, '--lines'], { input: `goto start\ncontinue\nquery ${kind.query}\n` });
     expect(debug.stdout).toContain(kind.result);
 
     writeProject(kind, kind.correct);
