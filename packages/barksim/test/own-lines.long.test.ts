@@ -111,7 +111,14 @@ test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug,
   const planted = lineOf('scenarios/src/raft/zoo/commit.ts', 'mayCommit');
   const heartbeat = lineOf('barkfs-nodes/src/raft/program.ts', 'return onHeartbeatDue');
   const [, , , stack, , , stopped, listing, both] = answersOf('debug raft/figure-8 --bug R1 --seed 0', [
-    ...['violation', `break ${planted}`, 'reverse', 'bt', 'delete', `break ${heartbeat}`, 'reverse', 'frame'],
+    'violation',
+    `break ${planted}`,
+    'reverse',
+    'bt',
+    'delete',
+    `break ${heartbeat}`,
+    'reverse',
+    'frame',
     'break replication.ts:100',
   ]);
   expect(stack).toContain(`mayCommit (node_modules/barksim/bundle/sources/${planted})`);

@@ -9,7 +9,7 @@ import { storyOf } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
 
 export interface OpeningOptions {
-  /** What the user does to go to the violation, such as `press v`. */
+  /** The action that goes to the violation, such as `press v`. */
   readonly toViolation: string;
   /** The story of this run, if the front end has already told it. */
   readonly told?: Story | undefined;
