@@ -110,7 +110,7 @@ test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug,
 
   const planted = lineOf('scenarios/src/raft/zoo/commit.ts', 'mayCommit');
   const heartbeat = lineOf('barkfs-nodes/src/raft/program.ts', 'return onHeartbeatDue');
-  const [, , , stack, , , stopped, listing, both] = answersOf('debug raft/figure-8 --bug R1 --seed 0', [
+  const [, , , stack, , , stopped, listing, locals, both] = answersOf('debug raft/figure-8 --bug R1 --seed 0', [
     'violation',
     `break ${planted}`,
     'reverse',
@@ -119,12 +119,14 @@ test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug,
     `break ${heartbeat}`,
     'reverse',
     'frame',
+    'locals',
     'break replication.ts:100',
   ]);
   expect(stack).toContain(`mayCommit (node_modules/barksim/bundle/sources/${planted})`);
   expect(stack).toMatch(/advanceCommitIndex \(.*raft\/replication\.ts:\d+\)/);
   expect(stopped).toContain(`  onTimer (node_modules/barksim/bundle/sources/${heartbeat})`);
   expect(listing).toContain('state: RaftState');
+  expect(locals!.match(/(?<=^ {2})\S+/gm)).toEqual(['core', 'state', 'timer', 'host']);
   expect(both).toContain('raft/replication.ts:');
 
   const [, inBarkfs] = answersOf('debug barkfs/swarm --until 1s', ['next cs1 message', 'into']);

@@ -131,8 +131,11 @@ export class Pause {
           variables.set(key, readVariable(object, key));
       if (variables.size > 0) scopes.set(name, variables);
     }
+    // A function expression has its own name as a variable. The bundle turns declarations into such expressions.
+    const locals = scopes.get('Local')!;
+    if (typeof locals.get(frame.functionName) === 'function') locals.delete(frame.functionName);
     const self = this.inspector.valueOf(frame.this);
-    if (self !== undefined && self !== globalThis) scopes.get('Local')!.set('this', self);
+    if (self !== undefined && self !== globalThis) locals.set('this', self);
     return scopes;
   }
 
