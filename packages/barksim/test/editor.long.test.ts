@@ -40,7 +40,8 @@ async function reverseTo(editor: RealEditor, failure: string, file: string, line
   await editor.run('Debug: Toggle Breakpoint');
   await editor.openFile(failure);
   await editor.find('.codelens-decoration a', 'Debug this failure').click();
-  await editor.find('.exception-widget', 'expected:').waitFor();
+  await editor.awaitStop(/./);
+  await editor.find('.repl', 'expected:').waitFor();
   await editor.takeScreenshot(`${path.basename(file)}-first-stop`);
   await editor.evaluate('violation');
   await editor.awaitStop(/^#\d+ /);

@@ -60,6 +60,7 @@ describe('a failure opens at the focus of its story, and names the other read of
     await editor.request('configurationDone');
     expect((await editor.event('stopped')).description).toContain('event 33,');
     expect((await editor.request('exceptionInfo')).description).toContain(`${reason}click Continue.\n${otherRead}`);
+    expect((await editor.event('output')).output).toContain(otherRead);
     await editor.request('continue');
     expect((await editor.event('stopped')).description).toContain(`event ${violation},`);
     expect((await editor.request('exceptionInfo')).description).not.toContain(reason);

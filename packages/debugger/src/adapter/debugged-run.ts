@@ -2,7 +2,14 @@
  * Answers the requests of an editor about a run. Reading an event may execute the run, which is not possible in a
  * microtask. After an `await`, such code therefore goes through `callFromEventLoop`.
  */
-import { callFromEventLoop, findCause, nodeStatuses, shownState, type World } from '@barksim/sim-core/internal';
+import {
+  callFromEventLoop,
+  findCause,
+  nodeStatuses,
+  shownState,
+  type ReportedViolation,
+  type World,
+} from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
@@ -208,9 +215,8 @@ export class DebuggedRun {
     exceptionInfo: () => {
       const { violation } = this.#cursor.timeline;
       if (violation === undefined) return { exceptionId: 'none', breakMode: 'always' };
-      const { property, expected, seen } = violation;
-      const description = [`expected: ${expected}`, `seen: ${seen}`, this.#explanation ?? []].flat().join('\n');
-      return { exceptionId: property, description, breakMode: 'always' };
+      const description = describeViolation(violation, this.#explanation);
+      return { exceptionId: violation.property, description, breakMode: 'always' };
     },
 
     evaluate: (request: DebugProtocol.EvaluateArguments) => this.#evaluate(request),
@@ -282,10 +288,13 @@ export class DebuggedRun {
   /** The reason `exception` makes an editor show the violation and the explanation below the line. */
   async #open(): Promise<Arrival> {
     const cursor = this.#cursor;
-    if (cursor.timeline.violation === undefined) return { reason: 'entry' };
+    const { violation } = cursor.timeline;
+    if (violation === undefined) return { reason: 'entry' };
     // The run is at the event even if the user cancels the search for the line.
     const text = openAtFocus(cursor, this.#target, { toViolation: 'click Continue' }).join('\n');
     const isFocus = cursor.focus !== undefined;
+    // VS Code does not always show them in the list of events, and the first step closes them.
+    this.#tell(`Violation of ${violation.property}\n${describeViolation(violation, text)}`, 'console');
     if (await this.#hasLines()) await this.#lines.goToFocus();
     if (cursor.stop === undefined) await this.#goTo(cursor.position, 'exception');
     return { reason: 'exception', isFocus, ...(text !== '' && { text }) };
@@ -486,6 +495,10 @@ export class DebuggedRun {
       ...origins.map((index) => describe(index, 'led to it')),
     ];
   }
+}
+
+function describeViolation({ expected, seen }: ReportedViolation, explanation = ''): string {
+  return `expected: ${expected}\nseen: ${seen}\n${explanation}`.trimEnd();
 }
 
 /** Returns undefined for the document. */
