@@ -77,17 +77,15 @@ barksim(`fuzz raft/swarm --seeds 200 --out ${OUT}`, PASS, /^raft\/swarm|virtual 
 
 chapter(
   '5. Watch BarkFS keep a file',
-  'This distributed file system loses a chunk server, a master and a replica. These are the main events.',
+  'This distributed file system gets a partition, a slow clock, a crash and a corrupt replica.',
 );
-barksim(
-  `run barkfs/tour --notes --out ${OUT}`,
-  PASS,
-  /^Pass| fault |leads the|writes|counts as dead|new replica|by a checksum|has read every/,
-);
+barksim(`run barkfs/tour --notes --out ${OUT}`, PASS, /^Pass|^ +[\d.]+s /);
 
 chapter('Next steps');
 console.log(`  npm run -s barksim -- debug ${file}
                                  step through the failure of Raft
+  npm run -s barksim -- view barkfs/tour --open
+                                 watch BarkFS in a browser
   npm run -s barksim -- list     list scenarios and known bugs
   npm run pack                   use barksim in your own project
   npm test                       run the tests`);

@@ -28,12 +28,12 @@ describe('a narrated run', () => {
   it('prints faults and notes in the order of events, then the result', async () => {
     const { status, stdout } = await barksim(['run', 'barkfs/tour', '--notes']);
     const lines = stdout.split('\n');
-    const crash = lines.findIndex((line) => /fault crash {2}nodes \w+/.test(line));
-    const dead = lines.findIndex((line) => line.includes('counts as dead'));
+    const cut = lines.findIndex((line) => /fault partition /.test(line));
+    const dead = lines.findIndex((line) => /declares cs\d dead/.test(line));
     const verdict = lines.findIndex((line) => line.startsWith('Pass  barkfs/tour'));
     expect(status).toBe(0);
-    expect([crash, dead, verdict]).toEqual([crash, dead, verdict].toSorted((left, right) => left - right));
-    expect(crash).toBeGreaterThan(5);
+    expect([cut, dead, verdict]).toEqual([cut, dead, verdict].toSorted((left, right) => left - right));
+    expect(cut).toBeGreaterThan(2);
   });
 });
 

@@ -1,9 +1,10 @@
 /**
- * Narrators describe a run in words, for the story of a failure. They are optional, and are never called while fuzzing.
+ * Narrators describe a run in words, for stories, pages and `--notes`. They are optional, and are never called while fuzzing.
  *
  * Without a narrator, a story tells the notes of nodes, the operations of clients, and changes of the state.
  */
 import type { DurableView } from './disk/durable-image.ts';
+import type { Micros } from './time.ts';
 import type { TraceLine } from './trace/trace-line.ts';
 
 /** Describes the nodes of one kind. Texts name nodes as in the trace. */
@@ -17,7 +18,7 @@ export interface Narrator<State = any, Message = any> {
   /** Describes a message that is only a piece of what its sender wrote. A suspicious cut matters in every story. */
   piece?(message: Message): { readonly text: string; readonly isSuspicious: boolean } | undefined;
   /** Describes an operation that the node recorded, such as `put key 1 7`. */
-  operation?(operation: any): string;
+  operation?(operation: any, nodeNames: readonly string[]): string;
   /** Describes the result of a successful operation. */
   result?(result: any): string;
   /** Describes the state of a node in a few words, such as `leader of term 2`. */
@@ -26,6 +27,28 @@ export interface Narrator<State = any, Message = any> {
   role?(state: State): 'leader' | 'candidate' | undefined;
   /** Returns the node's copy of a replicated log, which the page draws. Also called for a node that is down. */
   replica?(state: State, disk: DurableView, nodeNames: readonly string[]): Replica | undefined;
+  /** Returns the versioned items that the node stores or manages, which the page draws. Undefined: it has no row. */
+  holdings?(state: State, holder: Holder): readonly HeldItem[] | undefined;
+}
+
+export interface Holder {
+  readonly node: string;
+  /** Its monotonic clock. Undefined while the node is down. */
+  readonly clockMicros: Micros | undefined;
+  /** Indexed by node id. */
+  readonly nodeNames: readonly string[];
+}
+
+/** A node's copy or record of an item with versions, such as a chunk of a file. Plain JSON. */
+export interface HeldItem {
+  /** The same on all nodes, such as `chunk 3`. */
+  readonly item: string;
+  readonly version: number;
+  /** The name of the node that has a valid lease on the item, as this node believes. */
+  readonly leaseHolder?: string;
+  readonly isCorrupt?: boolean;
+  /** A few characters, such as `512 B`. */
+  readonly detail?: string;
 }
 
 /** A node of a protocol with terms and a replicated log. Plain JSON. */
@@ -66,6 +89,8 @@ export interface NarratedEvent<State = any> {
   readonly nodeNames: readonly string[];
   /** Returns the state of another node at that time, to compare it with what this node assumes. */
   stateOf(node: string): any;
+  /** Returns the monotonic clock of a node at that time, or undefined if the node is down. */
+  clockMicrosOf(node: string): Micros | undefined;
   /** For sentences that depend on earlier events. All narrators of the run share it. Empty at first. */
   readonly memory: Map<any, any>;
 }
@@ -73,7 +98,7 @@ export interface NarratedEvent<State = any> {
 export interface Sentence {
   /** Starts with the name of the node, and ends without a period: `n3 votes for n1 in term 2`. */
   readonly text: string;
-  /** 3: a turning point, such as an election. 2: explains one. 1: routine. 0: only for short stories. */
+  /** 3: a turning point, such as an election, which `--notes` prints. 2: explains one. 1: routine. 0: only for short stories. */
   readonly importance: 0 | 1 | 2 | 3;
 }
 

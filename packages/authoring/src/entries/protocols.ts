@@ -29,7 +29,7 @@ export type { OnceHeader, RepliesOf, ReplyTable } from '../rpc/reply-table.ts';
 // Observers, and narrators, which tell their failures
 export type { DurableView, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
 export type { Harm, Harms } from '@barksim/sim-core';
-export type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
+export type { Holder, HeldItem, NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
 export { contradictionOf } from '../checks/history-properties.ts';
 export type { CreateObserver } from '../checks/observers.ts';
 export type { LivenessCore } from '@barksim/sim-core';

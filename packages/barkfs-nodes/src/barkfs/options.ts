@@ -76,8 +76,6 @@ export interface BarkfsOptions {
   readonly requestTimeoutMicros: Micros;
   /** How long clients retry an operation. */
   readonly operationTimeoutMicros: Micros;
-  /** Whether nodes add notes about their decisions to the trace. */
-  readonly narrate: boolean;
 }
 
 /** Tells a chunk server or a gateway on a real host that nodes were added or removed. */
@@ -128,7 +126,6 @@ const DEFAULTS: Omit<BarkfsOptions, 'masters' | 'chunkServers'> = {
   cacheTimeoutMicros: 1 * SECOND,
   requestTimeoutMicros: 400 * MILLISECOND,
   operationTimeoutMicros: 6 * SECOND,
-  narrate: false,
 };
 
 /**
@@ -169,8 +166,4 @@ export function policyOf(options: BarkfsOptions, path: string): Required<Omit<Di
 
 export function rackOf(options: BarkfsOptions, server: NodeId): number {
   return options.racks[options.chunkServers.indexOf(server)] ?? 0;
-}
-
-export function serverTitle(options: BarkfsOptions, server: NodeId): string {
-  return `cs${options.chunkServers.indexOf(server) + 1}`;
 }

@@ -39,7 +39,7 @@ const deletion = fc.tuple(server, handle).map(
 const death = server.map(
   (dead): Change =>
     (master) =>
-      void removeServer(rules, master, dead),
+      removeServer(rules, master, dead),
 );
 const newVersion = fc.tuple(chunk, fc.boolean()).map(([of, isSettled]): Change => (master) => {
   const known = master.machine.chunks.get(of);

@@ -91,12 +91,17 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const narration = args.notes === true ? new Narration() : undefined;
   const limit: Limiter = (run, work) => runLimited({ ...run, catalogUrl, limitMillis: args['seed-time'] }, work);
   const startedAt = performance.now();
+  const recorded = { scenario, seed: failure.seed, options: replayOptions(failure) };
   const seed = failure.failingSeed?.seed ?? null;
   const { replay: replayed, similar } = await withRunProgress(terminal, 'replaying', () =>
     replayAndSearch(scenario, failure, limit, { trace, narration }),
   )
+    .then((ended) => {
+      narration?.addTurningPoints(recorded);
+      return ended;
+    })
     .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
-    .finally(() => narration?.print(terminal, { scenario, seed: failure.seed, options: replayOptions(failure) }));
+    .finally(() => narration?.print(terminal, recorded));
   const directory = args.out ?? path.dirname(file);
   const other = similar && { failure: similar.failure, file: saveFailure(terminal, directory, similar.failure) };
   const report = { recorded: failure, file, replay: replayed, commit: currentCommit(), other };

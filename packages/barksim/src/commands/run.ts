@@ -122,6 +122,10 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   const work = (): RunReport =>
     runSeed(scenario, seed, { ...options, codeCoverage, ...tracingFor({ trace: plan.trace, narration }) });
   const report = await withRunProgress(terminal, 'running', () => runLimited(plan, work))
+    .then((ended) => {
+      narration?.addTurningPoints(plan);
+      return ended;
+    })
     .catch(
       asHarnessError(`cannot run ${scenario.name}, seed ${seed}`, {
         ...identity(plan),

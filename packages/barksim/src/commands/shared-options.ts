@@ -32,7 +32,7 @@ export const TRACE_OPTION = { coerce: asPath, describe: 'Write every event to th
 export const NOTES_OPTION = {
   type: 'boolean',
   conflicts: 'json',
-  describe: 'Print faults, the notes of nodes and the output of processes',
+  describe: 'Print faults, the main decisions and notes of nodes, and the output of processes',
 } as const;
 
 export const EVENTS_OPTION = {

@@ -1,6 +1,6 @@
-/** The output of `--notes`: the notes of nodes, the output of processes, and the start and end of faults. */
-import { describeTraceLine, printable, wrapped } from '@barksim/debugger';
-import { formatMicros, type RunOptions, type TraceLine } from '@barksim/sim-core';
+/** The output of `--notes`: the notes and turning points of nodes, the output of processes, and the faults. */
+import { describeTraceLine, printable, RunModel, tellTurningPoints, wrapped } from '@barksim/debugger';
+import { formatMicros, nodeKindsOf, Timeline, type RunOptions, type TraceLine } from '@barksim/sim-core';
 import { nodeNamesOf, WorldSource } from '@barksim/sim-core/internal';
 import type { RunToLimit } from '@barksim/fuzzer';
 import { print, type Terminal } from './terminal.ts';
@@ -22,6 +22,24 @@ export class Narration {
 
   clear(): void {
     this.#lines.length = 0;
+  }
+
+  /**
+   * Adds what the narrators of state machines say. Call this only if the run has ended, because it executes the run again.
+   * Processes speak for themselves.
+   */
+  addTurningPoints({ scenario, seed, options }: RunToLimit): void {
+    if (!nodeKindsOf(scenario).every(({ canCheckpoint }) => canCheckpoint)) return;
+    const { plan } = new WorldSource(scenario, seed, options);
+    try {
+      const timeline = new Timeline(scenario, seed, { ...options, plan });
+      for (const { eventIndex: i, atMicros, node, text } of tellTurningPoints(new RunModel(timeline)))
+        this.#lines.push({ i, atMicros, kind: 'note', node, data: text.slice(node.length).replace(/^:? /, '') });
+    } catch (error) {
+      // The verdict of the run matters more.
+      this.#lines.push({ i: 0, atMicros: 0, kind: 'note', data: `cannot tell the turning points: ${String(error)}` });
+    }
+    this.#lines.sort((one, other) => one.i - other.i);
   }
 
   /** Call this after the run, because a reader such as `less` could block it until its time limit. */

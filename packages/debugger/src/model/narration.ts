@@ -36,7 +36,7 @@ export class Narration {
     this.#plain = new Map(
       nodes.names.map((name) => [
         name,
-        new PlainNarrator(!hasNarrators && !this.clients.has(name), nodes.narratorOf(name)),
+        new PlainNarrator(!hasNarrators && !this.clients.has(name), nodes.narratorOf(name), nodes.names),
       ]),
     );
     this.#nodes = nodes;
@@ -70,11 +70,12 @@ export class Narration {
     const { index: eventIndex, atMicros } = event;
     const nodes = this.#nodes;
     const stateOf = (name: string): unknown => this.#states.get(name);
+    const clockMicrosOf = (name: string): number | undefined => event.clocksMicros[nodes.names.indexOf(name)];
     const losses = this.fates.lostIn(eventIndex).filter((line) => !nodes.isRoutine(line));
     return event.changes.flatMap((change) => {
       const { node } = change;
       this.#states.set(node, change.after);
-      const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, memory: this.#memory };
+      const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, clockMicrosOf, memory: this.#memory };
       const sentences: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
           // The narrators of barksim's own kinds of nodes bring a gist.

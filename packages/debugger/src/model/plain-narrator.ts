@@ -46,9 +46,9 @@ export class PlainNarrator implements Narrator {
   /** The requests that were sent during the newest operation. */
   readonly #requests = new Set<string>();
 
-  constructor(tellsState: boolean, { operation, result }: Narrator) {
+  constructor(tellsState: boolean, { operation, result }: Narrator, nodeNames: readonly string[] = []) {
     this.#tellsState = tellsState;
-    this.#describe = operation ?? describeOperation;
+    this.#describe = operation === undefined ? describeOperation : (given) => operation(given, nodeNames);
     this.#describeResult = result ?? describeOperand;
   }
 

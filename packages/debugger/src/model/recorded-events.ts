@@ -1,11 +1,13 @@
 /** The events of a part of a run, with the states of the affected nodes before and after each event. */
-import { copyData, type Timeline, type TimelineEvent } from '@barksim/sim-core';
+import { copyData, type Micros, type Timeline, type TimelineEvent } from '@barksim/sim-core';
 import { faultStatuses, type FaultStatus, type World } from '@barksim/sim-core/internal';
 import type { ActivityRecorder } from './record-activity.ts';
 
 export interface RecordedEvent extends TimelineEvent {
   /** The node of the event, even if its state has not changed, and the nodes that booted. */
   readonly changes: readonly NodeChange[];
+  /** The monotonic clock of each node after the event, by its id. Undefined for a node that is down. */
+  readonly clocksMicros: readonly (Micros | undefined)[];
 }
 
 export interface NodeChange {
@@ -50,9 +52,15 @@ export function recordEvents(
 ): RecordedRun {
   let firstStates = new Map<string, unknown>();
   let ending = timeline.hasCheckpoints ? loadEnding(timeline, last) : undefined;
+  const clocks = new Map<number, RecordedEvent['clocksMicros']>();
   const onWorld = (world: World): void => {
     activity?.onWorld(world);
     if (world.eventCount === first - 1) firstStates = statesOf(world);
+    if (world.eventCount >= first && world.eventCount <= last)
+      clocks.set(
+        world.eventCount,
+        world.nodes.map(({ id }) => clockMicrosOf(world, id)),
+      );
     if (world.eventCount === last) ending ??= endingOf(world);
   };
   // A run that fails at boot has only event 0.
@@ -76,9 +84,14 @@ export function recordEvents(
     for (const [node, after] of bootStates.get(event) ?? [])
       changes.push({ node, hasBooted: true, before: states.get(node), after });
     for (const { node, after } of changes) states.set(node, after);
-    return { ...event, changes };
+    return { ...event, changes, clocksMicros: clocks.get(event.index) ?? [] };
   });
   return { events: recorded, firstStates, ending: ending! };
+}
+
+/** Returns the monotonic clock of a node, or undefined if the node is down. */
+export function clockMicrosOf({ view }: World, node: number): Micros | undefined {
+  return view.isUp(node) ? view.monotonicClockOf(node) : undefined;
 }
 
 /** A recorded event has no changes if its handler throws. A direct run keeps those before the exception. */

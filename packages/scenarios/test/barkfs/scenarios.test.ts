@@ -7,40 +7,11 @@ import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { barkfsTour } from '../../src/barkfs/tour.ts';
 
 describe('barkfs/tour', () => {
-  it('narrates how a file survives the loss of a chunk server, of the leading master, and of a replica', () => {
-    const notes: string[] = [];
-    const report = runSeed(barkfsTour, '1', {
-      strict: true,
-      trace: (line) => {
-        if (line.kind === 'note') notes.push(String(line.data));
-      },
-    });
-    expect(report.verdict).toBe('pass');
-    const story = [
-      'creates the directory',
-      'writes 1536 bytes',
-      'is its primary',
-      'appends 5 records',
-      'reads the whole file',
-      'silent for too long and counts as dead',
-      'pulls a copy from',
-      'has a new replica on',
-      'leads the masters now',
-      'corrupt, by a checksum',
-      'reads the whole file again',
-      'has read every byte',
-    ];
-    let from = 0;
-    for (const part of story) {
-      const found = notes.findIndex((note, position) => position >= from && note.includes(part));
-      expect(found, `a note with '${part}' from note ${from} on`).toBeGreaterThanOrEqual(from);
-      from = found;
-    }
-  });
-
-  it('keeps the file for any seed', () => {
+  it('keeps the file for any seed, and every fault finds its target', () => {
     for (let seed = 0; seed < sized(5, 50); seed += 1) {
-      expect(runSeed(barkfsTour, String(seed)).violations).toEqual([]);
+      const { violations, coverage } = runSeed(barkfsTour, String(seed), { strict: seed === 0 });
+      expect(violations).toEqual([]);
+      expect(Object.keys(coverage)).toEqual(expect.arrayContaining([...barkfsTour.expectedCoverage]));
     }
   });
 });

@@ -199,11 +199,6 @@ export function markCorrupt(
   state.unreported.set(replica.handle, now);
   state.changeCount += 1;
   host.probe.sometimes('barkfs/checksum-failure-caught');
-  if (state.options.narrate) {
-    host.probe.note(
-      `found block ${block} of chunk ${replica.handle} corrupt, by a checksum, and does not use it any more`,
-    );
-  }
 }
 
 /** Returns the bytes `from..to` without verifying them. Includes changes that the file does not have yet. */

@@ -2,7 +2,6 @@
 import type { NodeId } from '@barksim/authoring';
 import { endCall, joinPayloads, onOtherLeader, postponeCall, type Call } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, ChunkReply, MasterReply } from '../messages.ts';
-import { serverTitle } from '../options.ts';
 import { changesNamespace } from './client-operations.ts';
 import type { FileClientRules } from './file-client-rules.ts';
 import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
@@ -222,9 +221,6 @@ function onReadReply(
     cacheAgeMicros: call.startedAtMicros - location.askedAt,
     servedVersion,
   });
-  if (state.options.narrate) {
-    host.probe.note(`read ${data.length} bytes of ${active.path} from ${serverTitle(state.options, server)}`);
-  }
   active.size = piece.index * state.options.chunkBytes + message.chunkLength;
   addReadData(active, data, piece.index >= location.chunkCount - 1);
 }

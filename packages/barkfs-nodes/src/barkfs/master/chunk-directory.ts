@@ -60,8 +60,8 @@ export function removeReplica(
   return known;
 }
 
-/** Removes a server and its replicas. Returns their chunks. */
-export function removeServer(rules: MasterRules, master: MasterNode, server: NodeId): ChunkHandle[] {
+/** Removes a server and its replicas. */
+export function removeServer(rules: MasterRules, master: MasterNode, server: NodeId): void {
   const { coordination: chunks, servers } = master.leading;
   const lost = Array.from(servers.get(server)?.chunks ?? []);
   servers.delete(server);
@@ -70,7 +70,6 @@ export function removeServer(rules: MasterRules, master: MasterNode, server: Nod
     coordination.replicas = coordination.replicas.filter((replica) => replica.server !== server);
     updateNeed(rules, master, handle);
   }
-  return lost;
 }
 
 /** Ends everything that the master does for a removed chunk, except that it deletes the replicas. */

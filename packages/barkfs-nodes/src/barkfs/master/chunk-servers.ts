@@ -2,10 +2,9 @@
 import type { Micros, NodeId } from '@barksim/authoring';
 import { corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
 import type { ReplicaReport, ServerReport } from '../messages.ts';
-import { serverTitle } from '../options.ts';
 import { recordReplica, removeReplica, removeServer } from './chunk-directory.ts';
 import { acceptHeldLease, extendLeases } from './leases.ts';
-import { findReplica, narrate, sendOrder } from './master-context.ts';
+import { findReplica, sendOrder } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import type { MasterHost, MasterNode } from './master-state.ts';
 
@@ -37,9 +36,6 @@ export function onRegister(
       diskIsFull: false,
       chunks: new Set(),
     });
-    const count = message.replicas.length;
-    const holdings = count === 0 ? 'no chunks' : count === 1 ? '1 chunk' : `${count} chunks`;
-    narrate(master, host, () => `${serverTitle(master.options.barkfs, server)} registered with ${holdings}`);
   }
   for (const report of message.replicas) applyReport(rules, master, server, message.sentAt, report, host);
   for (const held of message.leases) acceptHeldLease(master, server, held, host);
@@ -92,10 +88,7 @@ function applyReport(
   const sources = coordination.replicas.filter((replica) => coordination.clone?.sources.includes(replica.server));
   // The sources cannot send the whole copy. The master chooses others.
   if (corruptOnAll(sources).length > 0) coordination.clone = null;
-  if (wasCorrupt) return;
-  host.probe.sometimes('barkfs/corrupt-replica-reported');
-  const title = serverTitle(master.options.barkfs, server);
-  narrate(master, host, () => `${title} reported a corrupt replica of chunk ${handle}`);
+  if (!wasCorrupt) host.probe.sometimes('barkfs/corrupt-replica-reported');
 }
 
 /**
@@ -143,10 +136,7 @@ export function removeDeadServers(rules: MasterRules, master: MasterNode, host: 
       server,
       new Map(handles.map((handle) => [handle, findReplica(coordination.get(handle)!, server)!])),
     );
-    const lost = removeServer(rules, master, server);
+    removeServer(rules, master, server);
     host.probe.sometimes('barkfs/server-declared-dead');
-    const chunks = lost.length === 1 ? '1 chunk has' : `${lost.length} chunks have`;
-    const title = serverTitle(master.options.barkfs, server);
-    narrate(master, host, () => `${title} was silent for too long and counts as dead; ${chunks} lost a replica`);
   }
 }

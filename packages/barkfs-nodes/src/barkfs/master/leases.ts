@@ -2,8 +2,7 @@
 import type { NodeId } from '@barksim/authoring';
 import { NO_SERVER, type ChunkVersion, type HeldLeaseReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
-import { serverTitle } from '../options.ts';
-import { narrate, sendOrder } from './master-context.ts';
+import { sendOrder } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import type { ChunkCoordination, GrantedLease, MasterHost, MasterNode, VersionRound } from './master-state.ts';
 
@@ -31,12 +30,6 @@ export function grantLease(
   };
   host.probe.sometimes('barkfs/lease-granted');
   if (previous !== NO_SERVER && previous !== primary) host.probe.sometimes('barkfs/primary-changed');
-  narrate(master, host, () => {
-    const title = (server: NodeId): string => serverTitle(master.options.barkfs, server);
-    const others = round.adopted.filter((server) => server !== primary).map(title);
-    const company = others.length > 0 ? `with ${others.join(' and ')} as secondaries` : 'alone';
-    return `chunk ${coordination.handle} is now at version ${round.version}: ${title(primary)} is its primary, ${company}`;
-  });
   sendLease(master, coordination, host);
 }
 

@@ -61,7 +61,3 @@ export function sendOrder(master: MasterNode, server: NodeId, order: OrderBody, 
   const session = sessionOf(master, server);
   if (session !== undefined) host.send(server, { session, term: master.currentTerm, ...order });
 }
-
-export function narrate(master: MasterNode, host: MasterHost, text: () => string): void {
-  if (master.options.barkfs.narrate) host.probe.note(text);
-}

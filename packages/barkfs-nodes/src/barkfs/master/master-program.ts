@@ -116,7 +116,6 @@ function beginToLead(
 ): LeadingState {
   const now = host.clock.monotonic();
   host.after(options.heartbeatMicros, { type: 'tick' });
-  if (options.narrate) host.probe.note('leads the masters now. The chunk servers register with it');
   const leading = newLeadingState(metadata, options, now);
   const expiresAt = rules.earlierLeaseExpiry(now, options);
   for (const { handle, version } of metadata.chunks.values()) {

@@ -1,11 +1,10 @@
 /** Clones chunks that miss a replica, or that have one to move (docs/reference/barkfs.md, Re-replication). */
 import type { NodeId } from '@barksim/authoring';
 import type { ServerReport } from '../messages.ts';
-import { serverTitle } from '../options.ts';
 import { recordReplica } from './chunk-directory.ts';
 import { serveWaitingClients } from './chunk-requests.ts';
 import { assemblySources } from './damaged-chunks.ts';
-import { currentServers, endChecksIfIdle, narrate, sendOrder } from './master-context.ts';
+import { currentServers, endChecksIfIdle, sendOrder } from './master-context.ts';
 import type { MasterRules, ServerLoad } from './master-rules.ts';
 import type { ChunkCoordination, MasterHost, MasterNode } from './master-state.ts';
 import { moveTargets } from './moves.ts';
@@ -112,7 +111,7 @@ function replicateChunk(
   saturated: ReadonlySet<NodeId>,
   host: MasterHost,
 ): boolean {
-  const { leading, machine, options } = master;
+  const { leading, machine } = master;
   const { handle } = coordination;
   const now = host.clock.monotonic();
   if (coordination.round !== null || coordination.clone !== null || now < coordination.nextCloneAt) return false;
@@ -141,13 +140,6 @@ function replicateChunk(
   leading.moves.delete(handle);
   sendOrder(master, target, { type: 'clone-chunk', handle, version: chunk.version, sources: sources.slice() }, host);
   if (coordination.missing === 0) host.probe.sometimes('barkfs/replica-moved');
-  narrate(master, host, () => {
-    const reason =
-      coordination.missing > 0 ? `has ${current.length} of ${chunk.replicationGoal} replicas` : 'has a replica to move';
-    const from = sources.map((server) => serverTitle(options.barkfs, server)).join(' and ');
-    const what = parts.length > 0 ? 'the intact blocks' : 'a copy';
-    return `chunk ${handle} ${reason}: ${serverTitle(options.barkfs, target)} pulls ${what} from ${from}`;
-  });
   return true;
 }
 
@@ -182,7 +174,6 @@ export function onChunkCloned(
   recordReplica(rules, master, server, message, sentAt);
   host.probe.sometimes('barkfs/re-replicated');
   if (clone.sources.length > 1) host.probe.sometimes('barkfs/replica-assembled');
-  narrate(master, host, () => `chunk ${handle} has a new replica on ${serverTitle(master.options.barkfs, server)}`);
   serveWaitingClients(rules, master, coordination, host);
   endChecksIfIdle(master, coordination, host);
   replicateChunks(rules, master, host);

@@ -22,6 +22,9 @@ import {
 } from '@barksim/barkfs-nodes/barkfs';
 import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
 import { newestMetadata } from '../masters.ts';
+import { chunkServerNarrator } from '../narrators/chunk-server-narrator.ts';
+import { masterNarrator } from '../narrators/master-narrator.ts';
+import { fileClientNarrator } from '../narrators/words.ts';
 import { makeBarkfsPrograms } from '../programs.ts';
 import { GARBAGE_DELETED, RESTORE_KEEPS_DATA } from '../properties/property-names.ts';
 import { QUICK_DISK, QUIET_NETWORK } from '../settings.ts';
@@ -122,10 +125,14 @@ export const barkfsRestore: Scenario = defineScenario({
     const raft = { clusterSize: 6, spareCount: 3, preVote: true, checkQuorum: true, awaitsDurableSnapshots: true };
     const options = { ...DEFAULT_RAFT_OPTIONS, ...raft, barkfs };
     return {
-      old: group(master, { count: OLD_MASTERS.length, options }),
-      m: group(newMaster, { count: NEW_MASTERS.length, options }),
-      cs: group(chunkServer, { count: CHUNK_SERVERS.length, options: barkfs }),
-      c: group(operator, { count: 1, options: { barkfs, workload: { kind: 'script', steps: SCRIPT } } }),
+      old: group(master, { count: OLD_MASTERS.length, options, narrator: masterNarrator }),
+      m: group(newMaster, { count: NEW_MASTERS.length, options, narrator: masterNarrator }),
+      cs: group(chunkServer, { count: CHUNK_SERVERS.length, options: barkfs, narrator: chunkServerNarrator }),
+      c: group(operator, {
+        count: 1,
+        options: { barkfs, workload: { kind: 'script', steps: SCRIPT } },
+        narrator: fileClientNarrator,
+      }),
     };
   },
   network: QUIET_NETWORK,

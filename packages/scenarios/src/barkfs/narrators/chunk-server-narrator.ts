@@ -1,4 +1,4 @@
-/** Describes the events of chunk servers, for the story of a failure. */
+/** Describes the decisions of chunk servers, and the replicas that they have. */
 import {
   isCorrupt,
   NO_SESSION,
@@ -6,9 +6,9 @@ import {
   type ChunkServerState,
   type Replica,
 } from '@barksim/barkfs-nodes/barkfs';
-import type { NodeId } from '@barksim/authoring';
+import type { Micros, NodeId } from '@barksim/authoring';
 import type { NarratedEvent, Narrator } from '@barksim/authoring/protocols';
-import { listChunks, messageNames, namesOf } from './words.ts';
+import { aboutNode, chunkAt, counted, listChunks, messageNames, namesOf, type Fact } from './words.ts';
 
 type ServerEvent = NarratedEvent<ChunkServerState>;
 
@@ -16,53 +16,113 @@ export const chunkServerNarrator: Narrator<ChunkServerState, BarkfsMessage> = {
   ...messageNames,
   event(event) {
     const { node, hasBooted, lines, before, after } = event;
-    if (hasBooted) {
-      const lost = before.replicas.size - after.replicas.size;
-      return [{ text: `${node} restarts${lost > 0 ? `, and has lost ${lost} replicas` : ''}`, importance: 3 }];
-    }
-    const facts = [...new Set([...before.replicas.keys(), ...after.replicas.keys()])].flatMap((handle) =>
-      describeReplica(before.replicas.get(handle), after.replicas.get(handle), event),
-    );
-    const { lastMutation: mutation } = after;
-    if (mutation !== null && after.mutationCount > before.mutationCount) {
-      const { serial, handle, version, kind, length, offset, asPrimary } = mutation;
-      facts.push(
-        `applies mutation ${serial} of chunk ${handle} at version ${version}${asPrimary ? ' as primary' : ''}: ` +
-          `${kind} of ${length} bytes at offset ${offset}`,
-      );
-    }
-    if (after.session !== before.session)
-      facts.push(after.session === NO_SESSION ? 'is not registered any more' : 'is registered');
-    facts.push(...lines.flatMap((line) => (line.kind === 'send' ? describeReply(line, event) : [])));
-    return facts.map((fact) => ({ text: `${node} ${fact}`, importance: 2 }));
+    if (hasBooted) return aboutNode(node, [describeRestart(event)]);
+    const handles = new Set([...before.replicas.keys(), ...after.replicas.keys()]);
+    return aboutNode(node, [
+      ...[...handles].flatMap((handle) =>
+        describeReplica(before.replicas.get(handle), after.replicas.get(handle), event),
+      ),
+      ...describeMutation(event),
+      ...describeSession(event),
+      ...lines.flatMap((line) => (line.kind === 'send' ? describeReply(line, event) : [])),
+    ]);
   },
   node({ session, replicas }) {
     const held = [...replicas.values()].map(
-      ({ handle, version, serial, length, corruptBlocks }) =>
-        `chunk ${handle} at version ${version}, mutation ${serial} (${length} bytes${isCorrupt({ corruptBlocks }) ? ', corrupt' : ''})`,
+      (replica) =>
+        `${chunkAt(replica)}, mutation ${replica.serial} (${replica.length} bytes${isCorrupt(replica) ? ', corrupt' : ''})`,
     );
     return `${session === NO_SESSION ? 'not registered' : 'registered'}; ${listChunks(held)}`;
   },
+  holdings: ({ replicas }, { node, clockMicros }) =>
+    [...replicas.values()].map((replica) => ({
+      item: `chunk ${replica.handle}`,
+      version: replica.version,
+      detail: `${replica.length} B`,
+      ...(isPrimary(replica, clockMicros) && { leaseHolder: node }),
+      ...(isCorrupt(replica) && { isCorrupt: true }),
+    })),
 };
 
-function describeReplica(before: Replica | undefined, after: Replica | undefined, event: ServerEvent): string[] {
-  if (after === undefined) return [`deletes its replica of chunk ${before!.handle} at version ${before!.version}`];
-  const { handle, version, lease, corruptBlocks } = after;
-  const chunk = `chunk ${handle} at version ${version}`;
-  const clone = event.before.clones.find(({ file }) => file === after.file);
-  if (clone?.sources.length === 0) return [`creates ${chunk} as a copy of a shared chunk`];
-  if (clone !== undefined && after.file !== before?.file) return [describeCopy(after, clone.sources, event)];
-  if (before === undefined) return [`creates a replica of ${chunk}`];
-  const facts: string[] = [];
+/** Whether the server trusts its lease, by its own clock. */
+function isPrimary(replica: Replica | undefined, clockMicros: Micros | undefined): boolean {
+  const lease = replica?.lease ?? null;
+  return lease !== null && clockMicros !== undefined && clockMicros < lease.expiresAt;
+}
+
+function describeRestart({ before, after }: ServerEvent): Fact {
+  const changes = [...before.replicas.values()].flatMap(({ handle, version, serial }) => {
+    const replica = after.replicas.get(handle);
+    if (replica === undefined) return `no replica of chunk ${handle}`;
+    if (replica.version !== version) return `${chunkAt(replica)} instead of ${version}`;
+    return replica.serial === serial ? [] : `chunk ${handle} at mutation ${replica.serial} instead of ${serial}`;
+  });
+  return [3, changes.length === 0 ? 'restarts' : `restarts with changes to its replicas: ${listChunks(changes)}`];
+}
+
+function describeReplica(before: Replica | undefined, after: Replica | undefined, event: ServerEvent): Fact[] {
+  if (after === undefined) return [[3, `deletes its replica of ${chunkAt(before!)}`]];
+  const { handle, version, corruptBlocks } = after;
+  const chunk = chunkAt(after);
+  if (after.file !== before?.file) {
+    const { sources } = event.before.clones.find(({ file }) => file === after.file) ?? {};
+    if (sources === undefined) return [[2, `creates a replica of ${chunk}`]];
+    return sources.length === 0
+      ? [[2, `creates ${chunk} as a local copy`]]
+      : [[3, describeCopy(after, sources, event)]];
+  }
+  const facts: Fact[] = [];
   if (version !== before.version)
-    facts.push(`raises its replica of chunk ${handle} from version ${before.version} to ${version}`);
+    facts.push([2, `changes its replica of chunk ${handle} from version ${before.version} to ${version}`]);
   const found = corruptBlocks.filter((block) => !before.corruptBlocks.includes(block));
   if (found.length > 0)
-    facts.push(`finds ${found.length === 1 ? 'block' : 'blocks'} ${found.join(', ')} of ${chunk} corrupt`);
-  if (lease !== null && before.lease?.version !== lease.version)
-    facts.push(`becomes primary of ${chunk}, with ${namesOf(lease.secondaries, event.nodeNames) || 'no secondaries'}`);
-  if (lease === null && before.lease !== null) facts.push(`is no longer primary of ${chunk}`);
-  return facts;
+    facts.push([3, `finds ${found.length === 1 ? 'block' : 'blocks'} ${found.join(', ')} of ${chunk} corrupt`]);
+  return [...facts, ...describeLease(before, after, event)];
+}
+
+function describeLease({ lease: earlier }: Replica, replica: Replica, event: ServerEvent): Fact[] {
+  const { lease, handle } = replica;
+  if (lease === null)
+    return earlier === null ? [] : [[2, `gives up its lease of ${chunkAt({ handle, version: earlier.version })}`]];
+  const chunk = chunkAt({ handle, version: lease.version });
+  if (lease.version === earlier?.version)
+    return lease.expiresAt > earlier.expiresAt ? [[1, `extends its lease of ${chunk}`]] : [];
+  const { node, after, nodeNames, stateOf, clockMicrosOf } = event;
+  const rivals = after.options.chunkServers.flatMap((server): Fact[] => {
+    const name = nodeNames[server]!;
+    const other = (stateOf(name) as ChunkServerState | undefined)?.replicas?.get(handle);
+    if (name === node || !isPrimary(other, clockMicrosOf(name))) return [];
+    return [
+      [
+        3,
+        `is one of two primaries of chunk ${handle}: ${name} still trusts its lease of version ${other!.lease!.version}`,
+      ],
+    ];
+  });
+  return [
+    [3, `becomes primary of ${chunk}, with ${namesOf(lease.secondaries, nodeNames) || 'no secondaries'}`],
+    ...rivals,
+  ];
+}
+
+function describeMutation({ before, after }: ServerEvent): Fact[] {
+  const { lastMutation: mutation } = after;
+  if (mutation === null || after.mutationCount === before.mutationCount) return [];
+  const { serial, kind, length, offset, asPrimary } = mutation;
+  const what = `${kind} of ${counted(length, 'byte')} at offset ${offset}`;
+  return [[2, `applies mutation ${serial} of ${chunkAt(mutation)}${asPrimary ? ' as primary' : ''}: ${what}`]];
+}
+
+function describeSession({ before, after, nodeNames }: ServerEvent): Fact[] {
+  if (after.session === before.session) return [];
+  return [
+    [
+      2,
+      after.session === NO_SESSION
+        ? 'is not registered any more'
+        : `is registered with ${nodeNames[after.master.node]}`,
+    ],
+  ];
 }
 
 /** Compares the lengths, because a copy can be incomplete, and the source can change meanwhile. */
@@ -79,18 +139,28 @@ function describeCopy(
   return `copies chunk ${handle} at version ${version} from ${name}: ${size} bytes`;
 }
 
-function describeReply({ to, data }: ServerEvent['lines'][number], { after, nodeNames }: ServerEvent): string[] {
+function describeReply({ to, data }: ServerEvent['lines'][number], { after, nodeNames }: ServerEvent): Fact[] {
   const message = data as BarkfsMessage;
   switch (message.type) {
     case 'read-reply':
-      return [`sends ${to} ${message.data.length} bytes at ${message.offset} of chunk ${message.handle}`];
+      return [[2, `sends ${to} ${counted(message.data.length, 'byte')} at ${message.offset} of ${chunkAt(message)}`]];
     case 'read-refused':
-      return [`refuses the read of ${to}: its replica is ${message.reason}`];
+      return [[2, `refuses the read of ${to}: its replica is ${message.reason}`]];
+    case 'mutation-ack': {
+      if (message.applied) return [];
+      const replica = after.replicas.get(message.handle);
+      const own = replica === undefined ? 'no replica' : `version ${replica.version}, mutation ${replica.serial}`;
+      const why = message.diskIsFull ? 'its disk is full' : `it has ${own}`;
+      const isFenced = replica !== undefined && replica.version > message.version;
+      return [[isFenced ? 3 : 2, `rejects mutation ${message.serial} of ${chunkAt(message)} from ${to}; ${why}`]];
+    }
     case 'mutation-reply': {
-      const { handle, serial, outcome } = message;
-      if (outcome !== 'ok') return [`tells ${to} that its mutation of chunk ${handle} failed: ${outcome}`];
-      const secondaries = namesOf(after.replicas.get(handle)?.lease?.secondaries ?? [], nodeNames);
-      return [`confirms mutation ${serial} of chunk ${handle} to ${to}; its secondaries: ${secondaries || 'none'}`];
+      const { handle, version, serial, outcome } = message;
+      if (outcome !== 'ok') return [[2, `answers the mutation of chunk ${handle} by ${to} with "${outcome}"`]];
+      const lease = after.replicas.get(handle)?.lease;
+      const others =
+        lease?.version === version ? `; its secondaries: ${namesOf(lease.secondaries, nodeNames) || 'none'}` : '';
+      return [[2, `confirms mutation ${serial} of chunk ${handle} to ${to}${others}`]];
     }
     default:
       return [];

@@ -1,52 +1,83 @@
-/** Describes the events of the master of BarkFS, for the story of a failure. */
-import type { BarkfsMessage, MasterOperation, MasterState, NamespaceRequest } from '@barksim/barkfs-nodes/barkfs';
-import type { NarratedEvent, Narrator, Sentence } from '@barksim/authoring/protocols';
+/** Describes the decisions of the master of BarkFS, and its records of chunks. */
+import {
+  isCorrupt,
+  NO_SERVER,
+  type BarkfsMessage,
+  type ChunkCoordination,
+  type MasterOperation,
+  type MasterState,
+  type NamespaceRequest,
+} from '@barksim/barkfs-nodes/barkfs';
+import type { NarratedEvent, Narrator } from '@barksim/authoring/protocols';
 import { roleOf } from '../../raft/narrator/words.ts';
-import { listChunks, messageNames, namesOf } from './words.ts';
+import { aboutNode, chunkAt, counted, listChunks, messageNames, namesOf, type Fact } from './words.ts';
+
+type MasterEvent = NarratedEvent<MasterState>;
 
 export const masterNarrator: Narrator<MasterState, BarkfsMessage> = {
   ...messageNames,
-  event(event) {
-    const { node, hasBooted, lines, before, after } = event;
-    if (hasBooted) return [{ text: `${node} restarts`, importance: 3 }];
-    if (after.role === 'leader' && before.role !== 'leader')
-      return [{ text: `${node} becomes leader of term ${after.currentTerm}`, importance: 3 }];
-    if (after.role !== 'leader')
-      return before.role === 'leader' ? [{ text: `${node} no longer leads`, importance: 3 }] : [];
-    return [
-      // The other masters apply the same changes later.
-      ...describeNamespaceChange(event),
-      ...describeServers(event),
-      ...describeVersions(event),
-      ...lines
-        .filter(({ kind }) => kind === 'send')
-        .flatMap(({ to, data }) => describeMessage(data as BarkfsMessage, to as string, event))
-        .map((text): Sentence => ({ text: `${node} ${text}`, importance: 2 })),
-    ];
-  },
+  event: (event) => aboutNode(event.node, describeEvent(event)),
   node({ role, currentTerm, leading, machine }, nodeNames) {
-    const chunks = [...machine.chunks.values()].map(({ handle, version }) => `chunk ${handle} at version ${version}`);
     const known = leading === null ? '' : `; knows ${namesOf(leading.servers.keys(), nodeNames) || 'no chunk server'}`;
-    return `${role} of term ${currentTerm}${known}; ${listChunks(chunks)}`;
+    return `${role} of term ${currentTerm}${known}; ${listChunks([...machine.chunks.values()].map(chunkAt))}`;
   },
   role: roleOf,
+  holdings({ leading, machine }, { clockMicros, nodeNames }) {
+    if (leading === null || clockMicros === undefined) return undefined;
+    return [...machine.chunks.values()].map(({ handle, version }) => {
+      const lease = leading.coordination.get(handle)?.lease ?? null;
+      const isLeased = lease !== null && lease.primary !== NO_SERVER && clockMicros <= lease.expiresAt;
+      return { item: `chunk ${handle}`, version, ...(isLeased && { leaseHolder: nodeNames[lease.primary]! }) };
+    });
+  },
 };
 
-/** Describes the changes that the node has applied. */
-function describeNamespaceChange({ node, before, after, nodeNames }: NarratedEvent<MasterState>): Sentence[] {
+function describeEvent(event: MasterEvent): Fact[] {
+  const { hasBooted, lines, before, after } = event;
+  if (hasBooted) return [[3, 'restarts']];
+  if (after.role !== 'leader')
+    return before.role === 'leader' ? [[3, `steps down as leader of term ${before.currentTerm}`]] : [];
+  if (before.role !== 'leader') return [[3, `becomes leader of term ${after.currentTerm}`]];
+  return [
+    // The other masters apply the same changes later.
+    ...describeApplied(event),
+    ...describeServers(event),
+    ...describeChunks(event),
+    ...[...(after.leading?.coordination.values() ?? [])].flatMap((chunk) => describeCoordination(chunk, event)),
+    ...lines.flatMap(({ kind, to, data }) =>
+      kind === 'send' ? describeMessage(data as BarkfsMessage, to!, event) : [],
+    ),
+  ];
+}
+
+/** Describes the changes of files and servers that the node has applied. */
+function describeApplied({ before, after, nodeNames }: MasterEvent): Fact[] {
   const applied = after.log.slice(
     Math.max(0, before.lastApplied - after.baseIndex),
     after.lastApplied - after.baseIndex,
   );
-  return applied.flatMap(({ command }): Sentence[] => {
+  const changes = applied.flatMap(({ command }): Fact[] => {
     const operation = command as MasterOperation | null;
     if (operation?.kind !== 'namespace') return [];
     const { once, change, client } = operation;
-    const result = after.machine.replies.sessions.get(once.session)?.replies.get(once.request);
-    if (result === undefined || 'errno' in result) return [];
+    const [earlier, result] = [before, after].map(({ machine }) =>
+      machine.replies.sessions.get(once.session)?.replies.get(once.request),
+    );
+    // A retry that is in the log twice takes effect once.
+    if (result === undefined || 'errno' in result || earlier !== undefined) return [];
     const to = 'to' in change ? ` to ${change.to}` : '';
-    return [{ text: `${node} ${VERBS[change.f]} ${change.path}${to} for ${nodeNames[client]}`, importance: 3 }];
+    return [[2, `${VERBS[change.f]} ${change.path}${to} for ${nodeNames[client]}`]];
   });
+  const [drained, draining] = [before.machine.draining, after.machine.draining];
+  return [
+    ...new Map(changes.map((fact) => [fact[1], fact])).values(),
+    ...[...draining]
+      .filter((server) => !drained.has(server))
+      .map((server): Fact => [3, `starts to drain ${nodeNames[server]}`]),
+    ...[...drained]
+      .filter((server) => !draining.has(server))
+      .map((server): Fact => [3, `stops draining ${nodeNames[server]}`]),
+  ];
 }
 
 const VERBS: Readonly<Record<NamespaceRequest['f'], string>> = {
@@ -60,51 +91,118 @@ const VERBS: Readonly<Record<NamespaceRequest['f'], string>> = {
   undelete: 'restores',
 };
 
-function describeServers({ node, before, after, nodeNames }: NarratedEvent<MasterState>): Sentence[] {
-  const sentences: Sentence[] = [];
-  for (const [server, { session }] of after.leading?.servers ?? []) {
-    if (before.leading?.servers.get(server)?.session !== session)
-      sentences.push({ text: `${node} registers ${nodeNames[server]}`, importance: 2 });
+function describeServers({ before, after, nodeNames }: MasterEvent): Fact[] {
+  const facts: Fact[] = [];
+  for (const [server, { session, chunks, diskIsFull }] of after.leading?.servers ?? []) {
+    const known = before.leading?.servers.get(server);
+    if (known?.session !== session)
+      facts.push([2, `registers ${nodeNames[server]} with ${counted(chunks.size, 'replica')}`]);
+    if (diskIsFull && known?.diskIsFull !== true)
+      facts.push([3, `learns that the disk of ${nodeNames[server]} is full`]);
   }
-  for (const server of before.leading?.servers.keys() ?? []) {
+  for (const [server, { chunks }] of before.leading?.servers ?? []) {
     if (after.leading?.servers.has(server) === false)
-      sentences.push({ text: `${node} declares ${nodeNames[server]} dead`, importance: 3 });
+      facts.push([
+        3,
+        `declares ${nodeNames[server]} dead${chunks.size === 0 ? '' : `, with ${counted(chunks.size, 'replica')} on it`}`,
+      ]);
   }
-  return sentences;
+  return facts;
 }
 
-function describeVersions({ node, before, after }: NarratedEvent<MasterState>): Sentence[] {
-  return [...after.machine.chunks.values()].flatMap(({ handle, version }): Sentence[] => {
+function describeChunks({ before, after }: MasterEvent): Fact[] {
+  const changed = [...after.machine.chunks.values()].flatMap(({ handle, version }): Fact[] => {
     const previous = before.machine.chunks.get(handle);
-    if (previous === undefined) return [{ text: `${node} creates chunk ${handle}`, importance: 1 }];
-    if (previous.version === version) return [];
-    return [{ text: `${node} raises chunk ${handle} to version ${version}`, importance: 2 }];
+    if (previous === undefined) return [[1, `creates chunk ${handle}${fileOf(handle, after.machine)}`]];
+    return previous.version === version ? [] : [[2, `makes version ${version} of chunk ${handle} the current one`]];
   });
+  const removed = [...before.machine.chunks.keys()].filter((handle) => !after.machine.chunks.has(handle));
+  return [...changed, ...removed.map((handle): Fact => [2, `removes chunk ${handle} from its metadata`])];
+}
+
+/** Describes the changes of a chunk's replicas, lease, version round and repair. */
+function describeCoordination(chunk: ChunkCoordination, event: MasterEvent): Fact[] {
+  const { nodeNames } = event;
+  const { handle, round } = chunk;
+  const earlier = event.before.leading?.coordination.get(handle);
+  const facts = chunk.replicas
+    .filter(
+      (replica) =>
+        isCorrupt(replica) && !earlier?.replicas.some((each) => each.server === replica.server && isCorrupt(each)),
+    )
+    .map(({ server }): Fact => [2, `learns that the replica of chunk ${handle} on ${nodeNames[server]} is corrupt`]);
+  facts.push(...describeLease(earlier, chunk, event));
+  if (round !== null && round.version !== earlier?.round?.version) {
+    const purpose = round.purpose === 'lease' ? 'for a new lease' : 'as a fence against writes';
+    facts.push([
+      2,
+      `proposes version ${round.version} of chunk ${handle} for ${namesOf(round.servers, nodeNames)}, ${purpose}`,
+    ]);
+  }
+  return [...facts, ...describeRepair(earlier, chunk, event)];
+}
+
+function describeLease(
+  earlier: ChunkCoordination | undefined,
+  { handle, lease }: ChunkCoordination,
+  { nodeNames }: MasterEvent,
+): Fact[] {
+  const previous = earlier?.lease ?? null;
+  if (lease === null) {
+    const holder = previous === null ? undefined : nodeNames[previous.primary];
+    return holder === undefined ? [] : [[2, `counts the lease of ${holder} on chunk ${handle} as ended`]];
+  }
+  if (lease.primary === NO_SERVER) return [];
+  const [primary, chunk] = [nodeNames[lease.primary], chunkAt({ handle, version: lease.version })];
+  if (lease.version !== previous?.version) return [[2, `grants ${primary} the lease of ${chunk}`]];
+  if (lease.primary !== previous.primary) return [[2, `learns that ${primary} has the lease of ${chunk}`]];
+  return lease.expiresAt > previous.expiresAt ? [[1, `extends the lease of ${primary} on ${chunk}`]] : [];
+}
+
+function describeRepair(
+  earlier: ChunkCoordination | undefined,
+  { handle, clone, missing }: ChunkCoordination,
+  { header, nodeNames }: MasterEvent,
+): Fact[] {
+  const previous = earlier?.clone ?? null;
+  if (clone?.startedAt === previous?.startedAt && clone?.target === previous?.target) return [];
+  const facts: Fact[] = [];
+  if (previous !== null) {
+    const target = nodeNames[previous.target];
+    const report = header.kind === 'message' && header.from === target ? (header.data as BarkfsMessage) : undefined;
+    const isComplete = report?.type === 'chunk-cloned' && report.handle === handle;
+    facts.push([2, `${isComplete ? 'records' : 'stops waiting for'} the copy of chunk ${handle} on ${target}`]);
+  }
+  if (clone !== null) {
+    const why = missing > 0 ? `the chunk lacks ${counted(missing, 'replica')}` : 'a replica has to move';
+    const chunk = chunkAt({ handle, version: clone.version });
+    facts.push([
+      2,
+      `tells ${nodeNames[clone.target]} to copy ${chunk} from ${namesOf(clone.sources, nodeNames)}, because ${why}`,
+    ]);
+  }
+  return facts;
 }
 
 function describeMessage(
   message: BarkfsMessage,
   receiver: string,
-  { after: { machine, leading }, nodeNames }: NarratedEvent<MasterState>,
-): string[] {
+  { after: { machine, leading }, nodeNames }: MasterEvent,
+): Fact[] {
   switch (message.type) {
-    case 'grant-lease':
-      return [`makes ${receiver} the primary of chunk ${message.handle} at version ${message.version}`];
-    case 'clone-chunk':
-      return [
-        `tells ${receiver} to copy chunk ${message.handle} at version ${message.version} from ${namesOf(message.sources, nodeNames)}`,
-      ];
-    case 'delete-replica':
-      return [
-        `tells ${receiver} to delete its replica of chunk ${message.handle} at version ${message.version}; it knows ${otherReplicas(message.handle, receiver, leading, nodeNames)}`,
-      ];
+    case 'delete-replica': {
+      const others = otherReplicas(message.handle, receiver, leading, nodeNames);
+      return [[2, `tells ${receiver} to delete its replica of ${chunkAt(message)}; it knows ${others}`]];
+    }
     case 'chunk-found': {
-      const { handle, version, replicas } = message;
-      const places = namesOf(replicas, nodeNames) || 'no server';
-      return [`tells ${receiver} that chunk ${handle}${fileOf(handle, machine)} at version ${version} is on ${places}`];
+      const { handle, version, replicas, primary } = message;
+      const places = `${namesOf(replicas, nodeNames) || 'no server'}${primary === NO_SERVER ? '' : `, with the primary ${nodeNames[primary]}`}`;
+      return [
+        [2, `tells ${receiver} that chunk ${handle}${fileOf(handle, machine)} at version ${version} is on ${places}`],
+      ];
     }
     case 'unknown-session':
-      return [`does not know the session of ${receiver}`];
+      return [[2, `does not know the session of ${receiver}`]];
     default:
       return [];
   }

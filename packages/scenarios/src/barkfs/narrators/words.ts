@@ -1,11 +1,33 @@
 /** Names messages, files and nodes in the sentences about BarkFS. */
-import type { BarkfsMessage, ClientOperation, FileResult, NamespaceResult } from '@barksim/barkfs-nodes/barkfs';
+import type {
+  BarkfsMessage,
+  ChunkVersion,
+  ClientOperation,
+  FileResult,
+  NamespaceResult,
+} from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import type { Narrator } from '@barksim/authoring/protocols';
+import type { Narrator, Sentence } from '@barksim/authoring/protocols';
 import type { WorkloadState } from '../workload/client-program.ts';
+
+/** A sentence without the node at its start. */
+export type Fact = readonly [importance: Sentence['importance'], text: string];
 
 export function namesOf(nodes: Iterable<NodeId>, nodeNames: readonly string[]): string {
   return [...nodes].map((node) => nodeNames[node]).join(', ');
+}
+
+export function chunkAt({ handle, version }: ChunkVersion): string {
+  return `chunk ${handle} at version ${version}`;
+}
+
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+/** Turns facts into sentences about a node. */
+export function aboutNode(node: string, facts: readonly Fact[]): Sentence[] {
+  return facts.map(([importance, text]) => ({ text: `${node} ${text}`, importance }));
 }
 
 const MAX_LISTED = 3;
@@ -31,39 +53,65 @@ const IMPORTANT: readonly BarkfsMessage['type'][] = [
 
 /** The names of messages, for all nodes of BarkFS. */
 export const messageNames: Pick<Narrator<unknown, BarkfsMessage>, 'message' | 'isRoutine'> = {
-  message(message) {
-    switch (message.type) {
-      case 'register':
-        return 'registration';
-      case 'mutation':
-        return `mutation ${message.mutation.serial} of chunk ${message.mutation.handle}`;
-      case 'mutation-ack':
-        return `${message.applied ? 'ack' : 'rejection'} of mutation ${message.serial} of chunk ${message.handle}`;
-      case 'mutation-reply':
-        return `result "${message.outcome}" of mutation ${message.serial} of chunk ${message.handle}`;
-      case 'read-reply':
-        return `${message.data.length} bytes at ${message.offset} of chunk ${message.handle}`;
-      case 'chunk-cloned':
-        return `report of a complete copy of chunk ${message.handle} at version ${message.version}`;
-      case 'version-adopted':
-        return `ack of version ${message.version} of chunk ${message.handle}`;
-      case 'adopt-version':
-        return `version ${message.version} of chunk ${message.handle}`;
-      case 'namespace-result':
-        return `result ${describeResult(message.result)}`;
-      default:
-        return message.type;
-    }
-  },
+  message: nameMessage,
   isRoutine: ({ type }) => !IMPORTANT.includes(type),
 };
 
+function nameMessage(message: BarkfsMessage): string {
+  switch (message.type) {
+    case 'register':
+      return 'registration';
+    case 'find-primary':
+      return `request for the primary of ${message.path}`;
+    case 'find-locations':
+      return `request for the replicas of ${message.path}`;
+    case 'chunk-found':
+      return `location of ${chunkAt(message)}`;
+    case 'read':
+    case 'write':
+    case 'append':
+      return `${message.type} request for ${chunkAt(message)}`;
+    case 'mutation':
+      return `mutation ${message.mutation.serial} of chunk ${message.mutation.handle}`;
+    case 'mutation-ack':
+      return `${message.applied ? 'ack' : 'rejection'} of mutation ${message.serial} of chunk ${message.handle}`;
+    case 'mutation-reply':
+      return `result "${message.outcome}" of ${message.serial === 0 ? 'a mutation' : `mutation ${message.serial}`} of chunk ${message.handle}`;
+    case 'read-reply':
+      return `${message.data.length} bytes at ${message.offset} of chunk ${message.handle}`;
+    case 'adopt-version':
+      return `version ${message.version} of chunk ${message.handle}`;
+    case 'version-adopted':
+      return `ack of version ${message.version} of chunk ${message.handle}`;
+    case 'grant-lease':
+      return `lease of chunk ${message.handle}`;
+    case 'lease-held':
+      return `ack of the lease of chunk ${message.handle}`;
+    case 'clone-chunk':
+      return `order to copy chunk ${message.handle}`;
+    case 'pull-chunk':
+      return `request for a piece of chunk ${message.handle}`;
+    case 'chunk-copy':
+      return `piece of chunk ${message.handle}`;
+    case 'chunk-cloned':
+      return `report of a complete copy of ${chunkAt(message)}`;
+    case 'delete-replica':
+      return `order to delete chunk ${message.handle}`;
+    case 'replica-deleted':
+      return `ack of the deletion of chunk ${message.handle}`;
+    case 'namespace-result':
+      return `result ${describeResult(message.result)}`;
+    default:
+      return message.type;
+  }
+}
+
 export const fileClientNarrator: Narrator = {
   ...messageNames,
-  operation(operation: ClientOperation) {
-    if ('server' in operation) return `${operation.f} of node ${operation.server}`;
+  operation(operation: ClientOperation, nodeNames) {
+    if ('server' in operation) return `${operation.f} of ${nodeNames[operation.server]}`;
     if (operation.f === 'replace-master')
-      return `replacement of node ${operation.leaving} by node ${operation.joining}`;
+      return `replacement of ${nodeNames[operation.leaving]} by ${nodeNames[operation.joining]}`;
     if (operation.f === 'report') return `report "${operation.subject}"`;
     if (operation.f === 'purge-orphans') return 'purge of orphans';
     const { f, path } = operation;
@@ -85,10 +133,11 @@ export const fileClientNarrator: Narrator = {
   },
   result: describeResult,
   event({ node, header, before }) {
+    if (header.kind !== 'message') return [];
     const message = header.data as BarkfsMessage;
     if (message.type !== 'read-reply' && message.type !== 'mutation-reply') return [];
     if ((before as WorkloadState).files.caller.open.has(message.request)) return [];
-    const text = `${node} receives ${messageNames.message!(message)} from ${header.from} for an earlier request`;
+    const text = `${node} receives ${nameMessage(message)} from ${header.from} for an earlier request`;
     return [{ text, importance: 2 }];
   },
 };
