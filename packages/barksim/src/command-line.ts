@@ -65,8 +65,8 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
       load: async () => (await import('./commands/debug.ts')).debugCommand,
     },
     {
-      usage: 'view <file>',
-      summary: 'Write a failure as an HTML page, a diagram or a trace',
+      usage: 'view <target..>',
+      summary: 'Write a run as an HTML page, or a failure as a diagram or a trace',
       load: async () => (await import('./commands/view.ts')).viewCommand,
     },
     {

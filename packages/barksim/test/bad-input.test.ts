@@ -75,6 +75,11 @@ describe('a usage error prints one line', () => {
     [['fuzz', 'raft/swarm', '--workers', '0'], /^invalid --workers "0": expected an integer from 1 to 256$/],
     [['fuzz', 'raft/swarm', '--workers', 'all'], /^invalid --workers "all": expected an integer/],
     [['view', 'FILE', '--format', 'pdf'], /^invalid --format "pdf": expected one of html, jsonl, mermaid, svg, /],
+    [['view', 'failure.json', '--seed', '1'], /^--seed cannot be used with a failure file: /],
+    [
+      ['view', 'raft/steady', '--until', '1s', '--format', 'svg'],
+      /^--format svg needs a violation, and raft\/steady, seed 0 has none/,
+    ],
     [['view', 'FILE', '--all'], /^--all cannot be used with a page: add --format$/],
     [['view', 'FILE', '--format', 'svg', '--open'], /^--open needs a file: add --out /],
     [['fuzz', 'raft/swarm', '--verify', '--verify-every', '0'], /^invalid --verify-every "0": expected an integer/],

@@ -92,6 +92,7 @@ beforeEach(async (context) => {
   progress ??= writePage();
   page ??= await openPage(context, file, { viewport: { width: 1_440, height: 900 } });
   await page.getByRole('searchbox').fill('');
+  await page.getByRole('tab', { name: 'Requests' }).click();
 });
 
 const rowOf = (name: string): Locator => page.getByRole('grid', { name: 'Requests' }).getByRole('row', { name });

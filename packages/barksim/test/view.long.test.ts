@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
-import type { Failure } from '@barksim/sim-core';
+import { formatFailure, type Failure, type Focus } from '@barksim/sim-core';
 import { readTemplate } from '../src/templates.ts';
 import { closeBrowser, openPage, readContent } from './support/open-page.ts';
 import { inShell } from './support/spawn-barksim.ts';
@@ -73,7 +73,8 @@ describe('the page of a failure', () => {
     const page = await openRun(context);
     const selected = page.getByRole('option', { selected: true });
     const violating = `event-${failure.violation.eventIndex}`;
-    expect(await selected.getAttribute('id')).toBe(violating);
+    expect(await selected.getAttribute('id')).toBe(`event-${failure.story!.focus!.eventIndex}`);
+    await page.keyboard.press('v');
     await page.keyboard.press('ArrowLeft');
     expect(await selected.getAttribute('id')).not.toBe(violating);
     await page.getByRole('heading', { name: 'State of server' }).waitFor();
@@ -86,6 +87,7 @@ describe('the page of a failure', () => {
 
   it('runs the failure again without a message', async (context) => {
     const page = await openRun(context);
+    await page.keyboard.press('v');
     await page.getByRole('button', WHAT_IF_LOST).click();
     await page
       .getByRole('status')
@@ -96,6 +98,7 @@ describe('the page of a failure', () => {
 
   it('saves a changed run that also fails', async (context) => {
     const page = await openRun(context);
+    await page.keyboard.press('v');
     await page.getByRole('button', { name: 'had crashed here' }).click();
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Save as a failure file' }).click();
@@ -117,6 +120,10 @@ describe('a page whose run differs from its file', () => {
     const text = await page.locator('body').innerText();
     for (const told of [failure.violation.seen, ...failure.story!.lines.map((line) => line.text)])
       expect(text).toContain(told);
+    expect(await page.getByRole('searchbox').count(), 'controls without a run').toBe(0);
+    await page.getByRole('button', { name: 'Run as found' }).click();
+    await page.getByRole('listbox', { name: 'Events' }).waitFor();
+    expect(await page.getByRole('alert').count()).toBe(0);
   });
 });
 
@@ -167,12 +174,23 @@ export default defineScenario({
 describe('the page of a failure of Node.js processes', () => {
   let file: string;
   let shared: Page | undefined;
+  let focus: Focus;
+  let rival: Focus;
 
   beforeAll(() => {
-    file = findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1').page;
+    const found = findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1');
+    const failure = readFailureFile(found.file);
+    const eventOf = (words: string): number =>
+      failure.story!.lines.find(({ text }) => text.includes(words))!.eventIndex;
+    // The page has to follow its file, whatever the story would choose today.
+    focus = { eventIndex: eventOf('Fault'), node: 'store', place: { file: 'store.mjs', line: 13 } };
+    rival = { eventIndex: eventOf('POST /notes'), node: 'client', place: { file: 'client.mjs', line: 7 } };
+    fs.writeFileSync(found.file, formatFailure({ ...failure, story: { ...failure.story!, focus, rival } }));
+    expect(inShell(`$BARKSIM view '${found.file}'`, directory)).toMatchObject({ status: 0 });
+    file = found.page;
   });
 
-  /** Returns the page at the cause and without a search, with this pane. */
+  /** Returns the page at its focus and without a search, with this pane. */
   async function openPane(context: TestContext, name: string): Promise<{ page: Page; pane: Locator }> {
     const page = (shared ??= await openPage(context, file));
     await page.getByRole('searchbox').fill('');
@@ -184,11 +202,22 @@ describe('the page of a failure of Node.js processes', () => {
   const selectedEvent = (page: Page): Promise<string | null> =>
     page.getByRole('option', { selected: true }).locator('b').textContent();
 
-  it('opens at the fault with the damaged file, and cannot change the run', async (context) => {
-    shared = await openPage(context, file);
-    expect(await shared.getByRole('option', { selected: true }).getAttribute('class')).toContain('fault');
-    expect(await shared.getByRole('tab', { selected: true }).innerText()).toContain('Files');
+  it('opens at the focus of its file, with the line of code, and cannot change the run', async (context) => {
+    shared = await openPage(context, file, { viewport: { width: 1_366, height: 768 } });
+    expect(await selectedEvent(shared)).toBe(`#${focus.eventIndex}`);
+    expect(await shared.getByRole('option', { selected: true }).innerText()).toContain('Look here store, store.mjs:13');
+    expect(await shared.locator('aside .current').innerText()).toContain('appendFileSync');
     expect(await shared.getByRole('heading', { name: 'What if' }).count()).toBe(0);
+    expect((await shared.getByRole('listbox').boundingBox())!.height).toBeGreaterThan(768 / 2);
+  });
+
+  it('marks the rival too, with its own line', async (context) => {
+    const { page } = await openPane(context, 'Requests');
+    await page.getByRole('button', { name: `The other read #${rival.eventIndex}` }).click();
+    expect(await page.getByRole('option', { selected: true }).innerText()).toContain(
+      'The other read client, client.mjs:7',
+    );
+    expect(await page.locator('aside .current').innerText()).toContain("method: 'POST'");
   });
 
   it('lists requests with their status and duration, and formats the body of the selected one', async (context) => {

@@ -1,5 +1,7 @@
-/** Writes the pages of a failure and of a history. `page/` and `simulator/` run inside of the page of a failure. */
+/** Writes the pages of a run and of a history. `page/` and `simulator/` run inside of the page of a run. */
 export { renderHistoryPage } from './history/render-history.ts';
+export { filesOfFocus, readSources } from './html/read-sources.ts';
+export { recordRun, RECORDING_STEPS } from './html/record-run.ts';
 export { renderPage, type PageParts } from './html/render-page.ts';
-export type { FailureRun, PageContent, RunRecording } from './page/page-content.ts';
-export { recordFailure, RECORDING_STEPS } from './html/record-failure.ts';
+export type { PageContent, RunRecording, ShownRun } from './page/page-content.ts';
+export type { SavedRun } from './simulator/simulator.ts';

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { OverviewEvent, RunOverview } from '@barksim/debugger';
-import { arrangeRows, chooseEvents, describeGap, findLastAtMost, type Level } from '../src/page/rows.ts';
+import { arrangeRows, chooseEvents, describeGap, findLastAtMost, findOpening, type Level } from '../src/page/rows.ts';
 
 /** A run of eight events. Event 7 is the violation, and event 3 led to it through event 5. */
 const RUN: RunOverview = {
   nodeNames: ['n1', 'n2'],
   replicas: [],
+  holdings: [],
   splits: [],
   lastSent: [],
   events: Array.from({ length: 8 }, (_, index): OverviewEvent => {
@@ -75,5 +76,25 @@ describe('rows', () => {
 
   it('summarize the events of a gap', () => {
     expect(describeGap(RUN.events, rows[2]!)).toBe('4 events: 2 message, 2 sync');
+  });
+});
+
+describe('the part of the list at which the page opens', () => {
+  const rows = arrangeRows(
+    Array.from({ length: 100 }, () => true),
+    () => 10,
+    5,
+  );
+  const inView = (positions: readonly number[]): number[] => {
+    const top = findOpening(rows, positions, 200);
+    return positions.filter((position) => position * 10 >= top && position * 10 + 10 <= top + 200);
+  };
+
+  it('has the focus, its rival and the violation if they fit', () => {
+    expect(inView([50, 45, 64])).toEqual([50, 45, 64]);
+  });
+
+  it('gives up the violation before the rival', () => {
+    expect(inView([50, 40, 65])).toEqual([50, 40]);
   });
 });

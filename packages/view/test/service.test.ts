@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { readSources } from '../src/html/read-sources.ts';
+import { filesOfFocus, readSources } from '../src/html/read-sources.ts';
 import { callsAt, splitAtDifference } from '../src/page/service/activity.ts';
 
 describe('a formatted body', () => {
@@ -52,3 +52,11 @@ it('a page gets the code of the user, but no dependency and no settings, also no
   const sources = readSources([...files, at('link.js'), at('missing.js')], (text) => `masked ${text}`);
   expect(sources).toEqual([{ file: at('shop.ts'), text: 'masked text' }]);
 });
+
+it.each(['../other/secret.ts', 'src/../../secret.ts', '/home/secret.ts'])(
+  'a focus cannot bring %s into a page',
+  (file) => {
+    const at = (named: string) => ({ eventIndex: 1, node: 'n1', place: { file: named, line: 1 } });
+    expect(filesOfFocus({ lines: [], nodes: [], focus: at(file), rival: at('src/own.ts') })).toEqual(['src/own.ts']);
+  },
+);

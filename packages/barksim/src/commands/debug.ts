@@ -12,11 +12,10 @@ import {
   type ScreenRun,
 } from '@barksim/debugger';
 import { shrunkFileOf } from '@barksim/fuzzer';
-import { isSourceFile } from '../catalog.ts';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
 import { findChangedSources } from '../input/changed-sources.ts';
-import { readFailure } from '../input/failure-file.ts';
+import { isFailureFile, readFailure } from '../input/failure-file.ts';
 import { asSeed } from '../input/option-values.ts';
 import { isRecordingFolder, readRecording } from '../input/recording-folder.ts';
 import { lineSourceOf } from '../lines/line-source.ts';
@@ -169,9 +168,4 @@ async function findRuns(
   const small = shrunkFileOf(name);
   if (!isScreen || !fs.existsSync(small)) return [await open(name)];
   return [await open(small, ': smallest run'), await open(name, ': run as found')];
-}
-
-function isFailureFile(name: string): boolean {
-  if (isSourceFile(name)) return false;
-  return name.endsWith('.json') || fs.statSync(name, { throwIfNoEntry: false })?.isFile() === true;
 }

@@ -1,69 +1,113 @@
-/** `barksim view <file>`: writes a failure as a page that can change it, as a diagram, or for other tools. */
+/** `barksim view`: writes a run as a page that can change it, or a failure as a diagram or for other tools. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
+import path from 'node:path';
+import type { InferredOptionTypes } from 'yargs';
 import { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportOptions } from '@barksim/debugger';
 import { writeAtomically } from '@barksim/fuzzer';
-import { failureOf, originOf, replayOptions, runSeed } from '@barksim/sim-core';
+import {
+  failureOf,
+  originOf,
+  replayOptions,
+  runSeed,
+  safeFileName,
+  type Failure,
+  type RunReport,
+  type Scenario,
+} from '@barksim/sim-core';
 import type { Catalog } from '../catalog.ts';
 import { EXIT } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
-import { readFailure, type FailureWithScenario } from '../input/failure-file.ts';
-import { asPath } from '../input/option-values.ts';
-import { pageFileOf, renderFailurePage } from '../output/failure-page.ts';
+import { isFailureFile, readFailure } from '../input/failure-file.ts';
+import { asPath, asSeed } from '../input/option-values.ts';
+import { pageFileOf, renderFailurePage, renderSeedPage } from '../output/failure-page.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
-import { print, printJson } from '../output/terminal.ts';
+import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { defineCommand, refuseOptions } from './command.ts';
+import { defineCommand, refuseOptions, type CommandContext } from './command.ts';
 import { runLimited } from './limited-run.ts';
-import { SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
-import { FILE_ARGUMENT, JSON_OPTION, SEED_TIME_OPTION } from './shared-options.ts';
+import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
+import { JSON_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from './shared-options.ts';
 
 const SMALL_ENDING = '.small.json';
 
-export const viewCommand = defineCommand({
-  positionals: FILE_ARGUMENT,
-  options: {
-    format: {
-      choices: ['html', ...EXPORT_FORMATS],
-      default: 'html',
-      describe: 'A page that can change the run, a diagram, or a trace for other tools',
-    },
-    all: { type: 'boolean', describe: 'Write all events up to the violation, not only the story. Not for html' },
-    open: { type: 'boolean', describe: 'Open the written file in the browser' },
-    'seed-time': SEED_TIME_OPTION,
-    out: { coerce: asPath, describe: 'File to write', defaultDescription: 'FILE.html; other formats are printed' },
-    json: JSON_OPTION,
-    ...SCENARIO_OPTIONS,
+const OPTIONS = {
+  seed: { coerce: asSeed, describe: 'Any text or number', defaultDescription: '0' },
+  until: RUN_OPTIONS.until,
+  bug: RUN_OPTIONS.bug,
+  liveness: RUN_OPTIONS.liveness,
+  'only-harm': RUN_OPTIONS['only-harm'],
+  format: {
+    choices: ['html', ...EXPORT_FORMATS],
+    default: 'html',
+    describe: 'A page that can change the run, a diagram, or a trace for other tools',
   },
+  all: { type: 'boolean', describe: 'Write all events up to the violation, not only the story. Not for html' },
+  open: { type: 'boolean', describe: 'Open the written file in the browser' },
+  'seed-time': SEED_TIME_OPTION,
+  out: {
+    coerce: asPath,
+    describe: 'File to write',
+    defaultDescription: 'a page beside the failure files; other formats are printed',
+  },
+  json: JSON_OPTION,
+  ...SCENARIO_OPTIONS,
+} as const;
+
+type ViewArguments = InferredOptionTypes<typeof OPTIONS>;
+
+/** A failure file or a seed. */
+interface Target {
+  /** For errors. */
+  readonly name: string;
+  /** The path of its page, unless `--out` gives one. */
+  readonly page: string;
+  readonly terminal: Terminal;
+  renderPage(): Promise<string>;
+  export(options: ExportOptions): Promise<string>;
+}
+
+export const viewCommand = defineCommand({
+  positionals: {
+    target: {
+      type: 'string',
+      array: true,
+      demandOption: true,
+      describe: 'A failure file, a scenario, or program files',
+    },
+  },
+  options: OPTIONS,
   examples: [
     ['$0 view sim/failures/FILE.json --open', 'Write sim/failures/FILE.html, and open it'],
+    ['$0 view barkfs/tour --seed 1 --open', 'Watch a run, also one that passes'],
     ['$0 view FILE --format mermaid', 'Print a diagram for an issue on GitHub'],
     ['$0 view FILE --format svg --out failure.svg', 'Draw a picture'],
     ['$0 view FILE --format perfetto --all --out run.json', 'Write the whole run for ui.perfetto.dev'],
   ],
   async execute(context, args) {
-    const { catalog, terminal } = await withScenarioOptions(context, args);
-    const { file, format } = args;
-    const out = args.out ?? (format === 'html' ? pageFileOf(file) : undefined);
-    if (format === 'html') refuseOptions(args, ['all', 'seed-time'], 'cannot be used with a page: add --format');
+    const { target: words, format } = args;
+    if (format === 'html') refuseOptions(args, ['all'], 'cannot be used with a page: add --format');
+    else if (args.out === undefined)
+      refuseOptions(args, ['open', 'json'], `needs a file: add --out to --format ${format}`);
     if (format === 'html' && /\.(svg|mmd|jsonl?)$/.test(args.out ?? ''))
       throw new UsageError(`--out ${args.out} would get an HTML page: expected a name with .html, or --format`);
-    if (out === undefined) refuseOptions(args, ['open', 'json'], `needs a file: add --out to --format ${format}`);
-    const read = await readFailure(catalog, file, terminal);
+    const isFile = words.length === 1 && isFailureFile(words[0]!);
+    const target = await (isFile ? openFile(context, words[0]!, args) : openSeed(context, words, args));
+    const { terminal } = target;
     if (args.out !== undefined) checkWritable('--out', args.out);
     const rendered =
       format === 'html'
-        ? renderFailurePage(terminal, read, await filesOfPage(catalog, file))
-        : withRunProgress(terminal, 'exporting', () =>
-            exportRun(read, file, { format, isComplete: args.all === true }, args['seed-time']),
-          );
-    const text = await rendered.catch(asHarnessError(`cannot show ${file}`));
+        ? target.renderPage()
+        : withRunProgress(terminal, 'exporting', () => target.export({ format, isComplete: args.all === true }));
+    const text = await rendered.catch(asHarnessError(`cannot show ${target.name}`));
+    const out = args.out ?? (format === 'html' ? target.page : undefined);
     if (out === undefined) {
       print(terminal, text.trimEnd());
       return EXIT.pass;
     }
     try {
+      fs.mkdirSync(path.dirname(out), { recursive: true });
       writeAtomically(out, text);
     } catch (error) {
       throw new UsageError(`cannot write ${out}: ${describeFileError(error)}`);
@@ -75,26 +119,72 @@ export const viewCommand = defineCommand({
   },
 });
 
-function exportRun(
-  { scenario, catalogUrl, failure: recorded }: FailureWithScenario,
-  file: string,
-  exported: ExportOptions,
-  limitMillis: number | undefined,
-): Promise<string> {
+async function openFile(context: CommandContext, file: string, args: ViewArguments): Promise<Target> {
+  const own = `cannot be used with a failure file: ${file} has a value of its own`;
+  refuseOptions(args, ['seed', 'until', 'bug', 'liveness', 'only-harm'], own);
+  if (args.format === 'html') refuseOptions(args, ['seed-time'], 'cannot be used with a page: add --format');
+  const { catalog, terminal } = await withScenarioOptions(context, args);
+  const read = await readFailure(catalog, file, terminal);
+  const { scenario, catalogUrl, failure: recorded } = read;
   const { seed } = recorded;
   const options = replayOptions(recorded);
-  return runLimited({ scenario, seed, options, catalogUrl, limitMillis }, () => {
-    // The code may have changed since the failure was saved.
-    const failure = failureOf(scenario, runSeed(scenario, seed, options));
-    if (failure === undefined)
-      throw new UsageError(`cannot show ${file}: ${recorded.violation.property} does not fail any more`);
-    const { eventIndex } = failure.violation;
-    if (exported.isComplete === true && eventIndex > MAX_EXPORTED_EVENTS)
-      throw new UsageError(
-        `cannot write all ${eventIndex} events: expected at most ${MAX_EXPORTED_EVENTS}; omit --all, or run \`barksim shrink\` first`,
-      );
-    return exportFailure(scenario, { ...failure, ...originOf(recorded) }, exported);
-  });
+  return {
+    name: file,
+    page: pageFileOf(file),
+    terminal,
+    renderPage: async () => renderFailurePage(terminal, read, await filesOfPage(catalog, file)),
+    export: (exported) =>
+      runLimited({ scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] }, () => {
+        // The code may have changed since the failure was saved.
+        const failure = failureOf(scenario, runSeed(scenario, seed, options));
+        if (failure === undefined)
+          throw new UsageError(`cannot show ${file}: ${recorded.violation.property} does not fail any more`);
+        return exportWithinLimit(scenario, { ...failure, ...originOf(recorded) }, exported);
+      }),
+  };
+}
+
+async function openSeed(context: CommandContext, words: readonly string[], args: ViewArguments): Promise<Target> {
+  refuseOptions(args, ['scenario', 'programs'], `needs a failure file: ${words[0]} is a scenario itself`);
+  const found = await openScenario(context, words, args);
+  const { scenario, catalogUrl, terminal } = found;
+  const { seed = '0' } = args;
+  const options = seedOptions(scenario, args);
+  const name = `${scenario.name}, seed ${seed}`;
+  const limited = { scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] };
+  const run = (): RunReport => runSeed(scenario, seed, options);
+  const bug = options.bug === undefined ? '' : `.bug-${options.bug}`;
+  return {
+    name,
+    // The page of a campaign's failure has another name, and stays.
+    page: path.join(
+      found.failures,
+      `${safeFileName(`${scenario.name.replaceAll('/', '-')}.seed-${seed}${bug}`)}.run.html`,
+    ),
+    terminal,
+    async renderPage() {
+      const report = await withRunProgress(terminal, 'running', () => runLimited(limited, run));
+      return renderSeedPage(terminal, found, report, options);
+    },
+    export: (exported) =>
+      runLimited(limited, () => {
+        const failure = failureOf(scenario, run(), options);
+        if (failure === undefined)
+          throw new UsageError(
+            `--format ${exported.format} needs a violation, and ${name} has none: omit it for a page`,
+          );
+        return exportWithinLimit(scenario, failure, exported);
+      }),
+  };
+}
+
+function exportWithinLimit(scenario: Scenario, failure: Failure, exported: ExportOptions): string {
+  const { eventIndex } = failure.violation;
+  if (exported.isComplete === true && eventIndex > MAX_EXPORTED_EVENTS)
+    throw new UsageError(
+      `cannot write all ${eventIndex} events: expected at most ${MAX_EXPORTED_EVENTS}; omit --all, or run \`barksim shrink\` first`,
+    );
+  return exportFailure(scenario, failure, exported);
 }
 
 /** A page shows the shrunk run first, and then the run as found. Throws UsageError if the other file is invalid. */

@@ -1,4 +1,5 @@
 /** Reads a failure file for a command, and finds its scenario. */
+import fs from 'node:fs';
 import {
   adaptFailure,
   describeError,
@@ -17,7 +18,7 @@ import {
   type Failure,
   type Scenario,
 } from '@barksim/sim-core/internal';
-import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../catalog.ts';
+import { findBug, findRecordedScenario, isSourceFile, type Catalog, type FoundScenario } from '../catalog.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -26,6 +27,12 @@ const MAX_BUILD_MILLIS = 10_000;
 
 export interface FailureWithScenario extends FoundScenario {
   readonly failure: Failure;
+}
+
+/** Tells a failure file from a scenario, for a command that takes both. */
+export function isFailureFile(name: string): boolean {
+  if (isSourceFile(name)) return false;
+  return name.endsWith('.json') || fs.statSync(name, { throwIfNoEntry: false })?.isFile() === true;
 }
 
 /**

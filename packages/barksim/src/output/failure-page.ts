@@ -1,14 +1,30 @@
-/** The HTML page of a failure. */
+/** The HTML page of a failure, or of any seed. */
 import { nameRun, withStory } from '@barksim/debugger';
-import { adaptFailure, readFailureFile, withUsableTapes } from '@barksim/fuzzer';
-import { callFromEventLoop, withoutTapes } from '@barksim/sim-core';
-import { recordFailure, RECORDING_STEPS, renderPage, type FailureRun } from '@barksim/view';
+import { adaptFailure, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
+import { callFromEventLoop, failureOf, withoutTapes, type Failure, type RunReport } from '@barksim/sim-core';
+import {
+  filesOfFocus,
+  readSources,
+  RECORDING_STEPS,
+  recordRun,
+  renderPage,
+  type SavedRun,
+  type ShownRun,
+} from '@barksim/view';
+import { maskText } from '@barksim/wire';
 import type { FoundScenario } from '../catalog.ts';
 import { findSimulator } from '../page/find-simulator.ts';
 import { readPagePart } from '../page/page-parts.ts';
-import { replayLine } from './command-lines.ts';
+import { replayLine, runLine } from './command-lines.ts';
 import { createPageProgress, withProgress } from './progress.ts';
 import type { Terminal } from './terminal.ts';
+
+type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
+
+interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'> {
+  /** May execute the run. */
+  readonly load: () => SavedRun;
+}
 
 /** Returns the path of the page beside a failure file. */
 export function pageFileOf(file: string): string {
@@ -16,33 +32,74 @@ export function pageFileOf(file: string): string {
 }
 
 /** `files` has the failure files that the page shows, with the shrunk one first. */
-export async function renderFailurePage(
+export function renderFailurePage(
   terminal: Terminal,
-  { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
+  found: PageScenario,
   files: readonly [string, ...string[]],
 ): Promise<string> {
-  const adapted = files.map((file) => adaptFailure(scenario, readFailureFile(file)));
-  const runs: FailureRun[] = [];
+  const runs = files.map((file, position): RunToShow => {
+    const saved = adaptFailure(found.scenario, readFailureFile(file));
+    return {
+      title: saved.foundIn === undefined ? 'Run as found' : 'Smallest run',
+      name: nameRun(saved),
+      command: replayLine(terminal, file),
+      load() {
+        const failure = withUsableTapes(found.scenario, saved);
+        return savedRunOf(position === 0 && failure.story === undefined ? withStory(found.scenario, failure) : failure);
+      },
+    };
+  });
+  return renderRuns(terminal, found, runs);
+}
+
+/** Returns the page of a seed, with or without a violation. `options` are those of the run. */
+export function renderSeedPage(
+  terminal: Terminal,
+  found: PageScenario,
+  report: RunReport,
+  options: SeedOptions,
+): Promise<string> {
+  const { scenario, seed, bug = null, untilMicros, plan, events, simulatedMicros, fingerprint } = report;
+  const passed = {
+    scenario,
+    seed,
+    options: { bug, untilMicros, strict: false },
+    plan,
+    events,
+    simulatedMicros,
+    fingerprint,
+  };
+  const failure = failureOf(found.scenario, report, options);
+  const run: RunToShow = {
+    title: `Seed ${seed}`,
+    name: nameRun({ ...passed, failingSeed: { ...options, seed } }),
+    command: runLine(terminal, scenario, seed, options),
+    load: () => (failure === undefined ? passed : savedRunOf(withStory(found.scenario, failure))),
+  };
+  return renderRuns(terminal, found, [run]);
+}
+
+/** The page shows all events, so it needs no list of the last ones. */
+function savedRunOf({ lastEvents: _lastEvents, ...saved }: Failure): SavedRun {
+  return saved;
+}
+
+async function renderRuns(terminal: Terminal, found: PageScenario, wanted: readonly RunToShow[]): Promise<string> {
+  const { scenario } = found;
+  const runs: ShownRun[] = [];
   let simulator: string | undefined;
-  await withProgress(createPageProgress(terminal, files.length * (1 + RECORDING_STEPS.length)), async (onProgress) => {
-    for (const [position, saved] of adapted.entries()) {
-      const title = saved.foundIn === undefined ? 'Run as found' : 'Smallest run';
-      const onStep = (step: string): void => onProgress({ run: title, step });
+  await withProgress(createPageProgress(terminal, wanted.length * (1 + RECORDING_STEPS.length)), async (onProgress) => {
+    for (const [position, { load, ...words }] of wanted.entries()) {
+      const onStep = (step: string): void => onProgress({ run: words.title, step });
       onStep('loading');
-      const failure = await callFromEventLoop(() => withUsableTapes(scenario, saved));
-      if (position === 0) simulator = await findSimulator({ scenario, catalogUrl }, failure);
-      const needsStory = position === 0 && failure.story === undefined;
-      const told = needsStory ? await callFromEventLoop(() => withStory(scenario, failure)) : failure;
-      const recorded =
-        simulator === undefined ? await callFromEventLoop(() => recordFailure(scenario, failure, onStep)) : undefined;
-      runs.push({
-        title,
-        name: nameRun(failure),
-        // The page shows all events. It has no use for tapes, which are not masked.
-        failure: { ...told, plan: withoutTapes(told.plan), lastEvents: [] },
-        command: replayLine(terminal, files[position]!),
-        ...(recorded && ('run' in recorded ? { recording: recorded } : { different: recorded })),
-      });
+      const saved = await callFromEventLoop(load);
+      if (position === 0) simulator = await findSimulator(found, saved);
+      const content =
+        simulator === undefined
+          ? await callFromEventLoop(() => recordRun(scenario, saved, onStep))
+          : { sources: readSources(filesOfFocus(saved.story), maskText) };
+      // The page has no use for tapes, which are not masked.
+      runs.push({ ...words, saved: { ...saved, plan: withoutTapes(saved.plan) }, ...content });
     }
   });
   const parts = {
@@ -51,5 +108,5 @@ export async function renderFailurePage(
     simulator,
     notices: readPagePart('program-notices.txt') + readPagePart('built-in-simulator-notices.txt'),
   };
-  return renderPage({ runs }, parts);
+  return renderPage({ summary: scenario.description.split('\n', 1)[0]!, runs }, parts);
 }

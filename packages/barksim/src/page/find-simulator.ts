@@ -1,19 +1,26 @@
 /** Chooses the program of the page's worker. */
 import vm from 'node:vm';
-import { nodeKindsOf, type Failure } from '@barksim/sim-core';
-import type { DifferentRun, OpenRun, SimulatorAnswer, SimulatorCall, WorkerScope } from '@barksim/view/simulator';
+import { nodeKindsOf } from '@barksim/sim-core';
+import type {
+  DifferentRun,
+  OpenRun,
+  SavedRun,
+  SimulatorAnswer,
+  SimulatorCall,
+  WorkerScope,
+} from '@barksim/view/simulator';
 import { maskText } from '@barksim/wire';
 import type { FoundScenario } from '../catalog.ts';
 import { packScenario } from './pack-scenario.ts';
 import { readPagePart } from './page-parts.ts';
 
 /**
- * Returns undefined if the page cannot execute the failure, because the scenario needs Node.js or contains a
+ * Returns undefined if the page cannot execute the run, because the scenario needs Node.js or contains a
  * credential. `catalogUrl` names the scenario file of the user, if there is one.
  */
 export async function findSimulator(
   { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
-  failure: Failure,
+  saved: SavedRun,
 ): Promise<string | undefined> {
   if (!nodeKindsOf(scenario).every(({ runsOn }) => runsOn.includes('browser'))) return undefined;
   const file = URL.canParse(catalogUrl) ? new URL(catalogUrl).searchParams.get('file') : null;
@@ -23,14 +30,14 @@ export async function findSimulator(
     // Masked code may not run, and the page would show the credentials that the code computes.
     if (maskText(packed) !== packed) return undefined;
     const program = packed + readPagePart('packed-simulator.js');
-    return 'run' in (await openLikeBrowser(program, failure)) ? program : undefined;
+    return 'run' in (await openLikeBrowser(program, saved)) ? program : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Executes the failure with nothing but what browsers have too. */
-function openLikeBrowser(program: string, failure: Failure): Promise<OpenRun | DifferentRun> {
+/** Executes the run with nothing but what browsers have too. */
+function openLikeBrowser(program: string, saved: SavedRun): Promise<OpenRun | DifferentRun> {
   return new Promise((resolve, reject) => {
     const scope: WorkerScope = {
       onmessage: null,
@@ -40,6 +47,6 @@ function openLikeBrowser(program: string, failure: Failure): Promise<OpenRun | D
       },
     };
     vm.runInNewContext(program, Object.assign(scope, { structuredClone, TextDecoder, TextEncoder, URL, atob, btoa }));
-    scope.onmessage?.({ data: { id: 0, name: 'open', args: [failure] } satisfies SimulatorCall });
+    scope.onmessage?.({ data: { id: 0, name: 'open', args: [saved] } satisfies SimulatorCall });
   });
 }

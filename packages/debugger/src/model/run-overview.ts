@@ -5,6 +5,7 @@ import {
   faultStatuses,
   findFaultDefinition,
   targetsOf,
+  type HeldItem,
   type Micros,
   type Replica,
   type ReportedViolation,
@@ -16,6 +17,7 @@ import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts
 import { MessageFates } from './message-fates.ts';
 import { orElse } from './narration.ts';
 import { findSplit, type NetworkSplit } from './partitions.ts';
+import { clockMicrosOf } from './recorded-events.ts';
 import type { RunActivity } from './run-activity.ts';
 import {
   groupByEvent,
@@ -26,6 +28,7 @@ import {
   type RunMessage,
 } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
+import { isTurningPoint } from './turning-points.ts';
 
 export interface RunOverview {
   readonly nodeNames: readonly string[];
@@ -35,6 +38,8 @@ export interface RunOverview {
   readonly phases: readonly (readonly NodePhase[])[];
   /** The changes of each node's term, role and log. Indexed by node. Empty unless its narrator has `replica`. */
   readonly replicas: readonly (readonly ReplicaChange[])[];
+  /** The changes of each node's versioned items. Indexed by node. Empty unless its narrator has `holdings`. */
+  readonly holdings: readonly (readonly HoldingsChange[])[];
   readonly faults: readonly FaultSpan[];
   /** The changes of the cut links. */
   readonly splits: readonly NetworkSplit[];
@@ -55,6 +60,13 @@ export interface ReplicaChange {
   readonly since: number;
   /** Null if the node shows none, for example while it reads its disk. A node that is down keeps its last state. */
   readonly replica: Replica | null;
+}
+
+export interface HoldingsChange {
+  /** Index of the event. */
+  readonly since: number;
+  /** Null while the node has no part in the items. */
+  readonly holdings: readonly HeldItem[] | null;
 }
 
 export interface NodePhase {
@@ -79,16 +91,18 @@ export interface FaultSpan {
 
 /** An overview has the last events of longer runs. */
 const MAX_EVENTS = 200_000;
-/** Number of events before the end that narrators tell. Telling them takes about a second. */
-const MAX_TOLD = 5_000;
+/** Number of events before the end that narrators tell. 5,000 take about a second. Without a story, all of them matter. */
+const MAX_TOLD = { withStory: 5_000, withoutStory: 50_000 };
+/** A run with fewer turning points also tells the sentences that explain them. */
+const MIN_TURNING_POINTS = 5;
 
-/** `story` explains the violation. A run without one tells its turning points. */
+/** `story` explains the violation. A run without one tells its turning points, notes and faults. */
 export function recordOverview(model: RunModel, story: readonly PlacedSentence[] | undefined): RunOverview {
   const { timeline, nodes, violation = null } = model;
   const fates = new MessageFates();
-  const sentences = tellEnd(model);
+  const sentences = tellEnd(model, story === undefined ? MAX_TOLD.withoutStory : MAX_TOLD.withStory);
   const told = groupByEvent(sentences);
-  const chosen = groupByEvent(story ?? sentences.filter(({ importance }) => importance === 3));
+  const chosen = groupByEvent(story ?? chooseTurningPoints(sentences));
   const described: OverviewEvent[] = [];
   const lastSent: RunMessage[] = [];
   const traces = traceRun(model, (traced) => {
@@ -98,8 +112,13 @@ export function recordOverview(model: RunModel, story: readonly PlacedSentence[]
       const sent = traced.lines.filter(({ kind, from, to }) => kind === 'send' && from !== to);
       lastSent.push(...sent.map((line) => toRunMessage(nodes, line)));
     }
-    const lines = chosen.get(traced.index);
-    described.push(lines === undefined ? event : { ...event, story: lines });
+    const isTold = story === undefined && (event.targets !== undefined || event.output !== undefined);
+    const lines = chosen.get(traced.index) ?? (isTold ? event.sentences : undefined);
+    if (lines !== undefined) described.push({ ...event, story: lines });
+    // The deadline of a failed check is no news beside its violation.
+    else if (event.kind === 'deadline' && event.index === violation?.eventIndex)
+      described.push({ ...event, sentences: [] });
+    else described.push(event);
   });
   const events = described.map((event) => withLosses(nodes, fates, event));
   return {
@@ -113,11 +132,18 @@ export function recordOverview(model: RunModel, story: readonly PlacedSentence[]
   };
 }
 
+function chooseTurningPoints(sentences: readonly NodeSentence[]): NodeSentence[] {
+  const turningPoints = sentences.filter(isTurningPoint);
+  return turningPoints.length >= MIN_TURNING_POINTS
+    ? turningPoints
+    : sentences.filter(({ importance }) => importance >= 2);
+}
+
 /** Executes the run, and passes its events to `visit`. Keeps neither states nor messages, because a run may be long. */
 function traceRun(
   { timeline, nodes, activity }: RunModel,
   visit: (event: TimelineEvent) => void,
-): Pick<RunOverview, 'phases' | 'replicas' | 'faults' | 'splits'> {
+): Pick<RunOverview, 'phases' | 'replicas' | 'holdings' | 'faults' | 'splits'> {
   const first = Math.max(0, timeline.totalEvents + 1 - MAX_EVENTS);
   let lines: TraceLine[] = [];
   let current: TimelineEvent = { ...START, lines };
@@ -137,11 +163,18 @@ function traceRun(
   });
   const phases = nodes.names.map((): NodePhase[] => []);
   const replicas = nodes.names.map((): ReplicaChange[] => []);
+  const holdings = nodes.names.map((): HoldingsChange[] => []);
   const splits: NetworkSplit[] = [];
   const noteNode = ({ id, name, isUp, pauseCount, state }: World['nodes'][number]): void => {
     const kind = !isUp ? 'down' : pauseCount > 0 ? 'paused' : (nodes.narratorOf(name).role?.(state) ?? 'up');
     if (phases[id]!.at(-1)?.kind !== kind) phases[id]!.push({ since: world.eventCount, kind });
-    const { replica: read } = nodes.narratorOf(name);
+    const { replica: read, holdings: list } = nodes.narratorOf(name);
+    if (list !== undefined) {
+      const holder = { node: name, clockMicros: clockMicrosOf(world, id), nodeNames: nodes.names };
+      const held = orElse(undefined, () => list(state, holder)) ?? null;
+      if (!isSame(held, holdings[id]!.at(-1)?.holdings))
+        holdings[id]!.push({ since: world.eventCount, holdings: held });
+    }
     if (read === undefined) return;
     // The disk of a node that is down may still change. A violation may leave a state that cannot be read.
     const replica = orElse(undefined, () => read(state, world.view.durableDiskOf(id), nodes.names)) ?? null;
@@ -163,7 +196,7 @@ function traceRun(
   visit(current);
   const faults = findFaultSpans(world, activity);
   world.dispose();
-  return { phases, replicas, faults, splits };
+  return { phases, replicas, holdings, faults, splits };
 }
 
 function isSame(one: unknown, other: unknown): boolean {
@@ -189,10 +222,10 @@ function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
   });
 }
 
-function tellEnd(model: RunModel): readonly NodeSentence[] {
+function tellEnd(model: RunModel, count: number): readonly NodeSentence[] {
   const { totalEvents } = model.timeline;
   try {
-    return model.narrate(totalEvents - MAX_TOLD, totalEvents).sentences;
+    return model.narrate(totalEvents - count, totalEvents).sentences;
   } catch {
     // A narrator may fail on a state that its author did not expect. An overview can do without its sentences.
     return [];

@@ -3,6 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { RunOverview } from '@barksim/debugger';
+import type { Story } from '@barksim/sim-core';
+import { BUILT_IN_SOURCE } from '@barksim/sim-core/built-in-sources';
 import type { EventPlace, SourceFile } from '../page/page-content.ts';
 
 /** A page never contains other files, such as `.env` or a key. */
@@ -37,16 +39,26 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
   ].sort((left, right) => left.eventIndex - right.eventIndex);
 }
 
-/** Leaves out files that are missing or large, or are not the user's code. `mask` hides their credentials. */
+/** Returns the files of the places to look at. A story may come from a stranger, so other folders are left out. */
+export function filesOfFocus(story: Story | undefined): string[] {
+  const files = [story?.focus, story?.rival].flatMap((focus) => focus?.place?.file ?? []);
+  return files.filter((file) => isBuiltIn(file) || !(path.isAbsolute(file) || path.normalize(file).startsWith('..')));
+}
+
+/** Leaves out files that are missing or large, or are neither the user's code nor that of a built-in node. `mask` hides their credentials. */
 export function readSources(files: readonly string[], mask: (text: string) => string): SourceFile[] {
   return [...new Set(files)].sort().flatMap((file) => {
     if (!fs.existsSync(file)) return [];
     const target = fs.realpathSync(file);
     const status = fs.statSync(target);
     const isOwn = isOwnCode(file) && isOwnCode(path.relative('.', target)) && !target.startsWith(BUNDLE);
-    if (!isOwn || !status.isFile() || status.size > MAX_BYTES) return [];
+    if (!(isOwn || isBuiltIn(target)) || !status.isFile() || status.size > MAX_BYTES) return [];
     return { file, text: mask(fs.readFileSync(target, 'utf8')) };
   });
+}
+
+function isBuiltIn(file: string): boolean {
+  return BUILT_IN_SOURCE.test(path.resolve(file));
 }
 
 function isOwnCode(file: string): boolean {

@@ -1,8 +1,8 @@
-/** Renders the page of a failure: one HTML file that needs no network. */
+/** Renders the page of a run: one HTML file that needs no network. */
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { escapeMarkup } from '@barksim/debugger';
-import { formatMicros } from '@barksim/sim-core';
+import { formatMicros, type ReportedViolation } from '@barksim/sim-core';
 import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from '../page/page-content.ts';
 
 export interface PageParts {
@@ -17,8 +17,8 @@ export interface PageParts {
 
 /** Without scripts, the page shows the violation and its story. */
 export function renderPage(content: PageContent, { styles, program, simulator, notices }: PageParts): string {
-  const { failure, name, command } = content.runs[0]!;
-  const { violation, scenario, story } = failure;
+  const { saved, name, command } = content.runs[0]!;
+  const { violation, scenario, story } = saved;
   const lines = story?.lines.map(
     ({ eventIndex, atMicros, text }) =>
       `<li><b>#${eventIndex}</b> <time>${formatMicros(atMicros)}</time> ${escapeMarkup(text)}</li>`,
@@ -35,14 +35,14 @@ export function renderPage(content: PageContent, { styles, program, simulator, n
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width">
-<title>${escapeMarkup(`${violation.property} in ${scenario}`)}</title>
+<title>${escapeMarkup(`${violation?.property ?? 'No violation'} in ${scenario}`)}</title>
 <style>${styles}</style>
 </head>
 <body>
 <div id="${APP_ID}"><main class="plain">
-<h1><small>Must hold</small> <span>${escapeMarkup(violation.expected)}</span> <small>Seen</small> <b class="bad">${escapeMarkup(violation.seen)}</b></h1>
-<p class="meta">${escapeMarkup(`${violation.property} · ${name}`)} · <code>${escapeMarkup(command)}</code></p>
-<ol>
+${renderVerdict(violation)}
+<p class="meta">${escapeMarkup(name)} · <code>${escapeMarkup(command)}</code></p>
+<ol class="story">
 ${lines?.join('\n') ?? ''}
 </ol>
 </main></div>
@@ -55,6 +55,13 @@ ${notices.replaceAll('-->', '')}
 </body>
 </html>
 `;
+}
+
+function renderVerdict(violation: ReportedViolation | undefined): string {
+  if (violation === undefined) return '<h1><span class="verdict good">No violation</span></h1>';
+  const [property, expected, seen] = [violation.property, violation.expected, violation.seen].map(escapeMarkup);
+  return `<h1><span class="verdict bad">Violation</span> ${property}</h1>
+<dl class="facts"><dt>Expected</dt><dd>${expected}</dd><dt>Seen</dt><dd class="bad">${seen}</dd></dl>`;
 }
 
 function renderData(id: string, text: string): string {

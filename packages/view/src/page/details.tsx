@@ -26,10 +26,11 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   const internals = <Internals state={state} event={event} />;
   return (
     <aside aria-label="Selected event" tabIndex={0}>
-      <h2>{withWholeArrows(textOf(event, isService))}</h2>
+      <h2>{withWholeArrows(textOf(event, isService) || (violation?.seen ?? ''))}</h2>
       <p class="meta">
         {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}${isService ? '' : `: ${nameEvent(event)}`}`}
       </p>
+      <SourceExcerpt state={state} />
       {isViolationOfLogs && <ViolationDetails state={state} violation={violation} />}
       {state.canBranch && <WhatIf state={state} event={event} />}
       <DamagedFiles state={state} />
@@ -40,7 +41,6 @@ export function Details({ state }: { state: PageState }): JSX.Element {
           <pre>{output}</pre>
         </>
       )}
-      <SourceExcerpt state={state} />
       <CallsInProgress state={state} />
       {isService ? (
         <details>
@@ -74,7 +74,7 @@ function Internals({ state, event }: { state: PageState; event: OverviewEvent })
   const name = event.node;
   const textAt = (index: number): string => {
     const earlier = events[index - events[0]!.index];
-    return earlier === undefined ? '' : textOf(earlier);
+    return earlier === undefined ? '' : textOf(earlier).replaceAll('\n', '; ');
   };
   return (
     <>

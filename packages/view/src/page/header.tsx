@@ -1,10 +1,7 @@
-/** The violation, and the controls of the page. */
+/** The verdict, and the controls of the page. */
 import type { JSX } from 'preact';
 import type { Level } from './rows.ts';
 import type { PageState } from './state.ts';
-
-/** Longer texts have a smaller font. */
-const LONG_TEXT = 100;
 
 const LEVELS: Readonly<Record<Level, string>> = { story: 'Story', causes: 'Causes', all: 'Everything' };
 
@@ -16,70 +13,113 @@ interface HeaderProps {
 }
 
 export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Element {
-  const { source, sentence, isBranch } = state.tab.value;
-  const { failure, name, command } = source;
-  const { violation } = isBranch ? state.run.value : failure;
-  const { property, expected } = violation ?? failure.violation;
-  const searchLabel = state.isService.value ? 'Find anything' : 'Find events';
+  const { source, sentence, open } = state.tab.value;
+  const tabs = state.tabs.value;
   return (
     <header>
-      <h1>
-        <small>Must hold</small>
-        <span>{expected}</span>
-        <small>Seen</small>
-        {violation === null ? (
-          <b class="good">No violation</b>
-        ) : (
-          <b class={violation.seen.length > LONG_TEXT ? 'bad long' : 'bad'}>{violation.seen}</b>
-        )}
-      </h1>
+      <Verdict state={state} />
       <p class="branch" role="status">
         {state.problem.value || sentence}
       </p>
       <div class="controls">
-        <Switch
-          label="Run"
-          options={state.tabs.value.map(({ title, events }) => ({
-            title,
-            note: `${events.toLocaleString('en')} events`,
-          }))}
-          chosen={state.activeTab.value}
-          onChoose={(position) => void state.openTab(position)}
-        />
-        <Switch
-          label="Events"
-          options={Object.values(LEVELS).map((title) => ({ title }))}
-          chosen={Object.keys(LEVELS).indexOf(state.level.value)}
-          onChoose={(position) => state.setLevel(Object.keys(LEVELS)[position] as Level)}
-        />
-        <input
-          id="search"
-          type="search"
-          placeholder={`${searchLabel} ( / )`}
-          aria-label={searchLabel}
-          value={state.query.value}
-          onInput={({ currentTarget }) => state.search(currentTarget.value)}
-          onKeyDown={({ key }) => key === 'Enter' && state.selectMatch()}
-        />
-        {state.tab.value.isBranch && violation !== null && (
-          <button type="button" disabled={state.isBusy.value} onClick={() => void state.save()}>
-            Save as a failure file
-          </button>
+        {tabs.length > 1 && (
+          <Switch
+            label="Run"
+            options={tabs.map(({ title, events }) => ({ title, note: `${events.toLocaleString('en')} events` }))}
+            chosen={state.activeTab.value}
+            onChoose={(position) => void state.openTab(position)}
+          />
         )}
-        <button type="button" onClick={onTheme}>
+        {open !== undefined && <RunControls state={state} />}
+        <span role="status">{state.isBusy.value && 'Running …'}</span>
+        <button type="button" class="quiet" onClick={onTheme}>
           {isDark ? 'Light' : 'Dark'}
         </button>
-        <button type="button" onClick={onHelp}>
-          Keys
-        </button>
-        <span role="status">{state.isBusy.value && 'Running …'}</span>
-        <p class="meta">
-          {property !== expected && `${property} · `}
-          {name}
-          <code class="command">{command}</code>
-        </p>
+        {open !== undefined && (
+          <button type="button" class="quiet" onClick={onHelp}>
+            Keys
+          </button>
+        )}
       </div>
+      <p class="origin">
+        <span>{source.name}</span>
+        <code class="command" title={source.command}>
+          {source.command}
+        </code>
+      </p>
     </header>
+  );
+}
+
+/** As in the terminal. Only a branch has a verdict that was not saved. */
+function Verdict({ state }: { state: PageState }): JSX.Element {
+  const { source, isBranch } = state.tab.value;
+  const violation = (isBranch ? state.run.value : source.saved).violation ?? undefined;
+  if (violation === undefined) {
+    return (
+      <>
+        <h1>
+          <span class="verdict good">No violation</span> {source.saved.scenario}
+        </h1>
+        <p class="facts">{!isBranch && state.summary}</p>
+      </>
+    );
+  }
+  const { property, expected, seen } = violation;
+  return (
+    <>
+      <h1>
+        <span class="verdict bad">Violation</span> {property}
+      </h1>
+      <dl class="facts">
+        {expected !== property && (
+          <>
+            <dt>Expected</dt>
+            <dd>{expected}</dd>
+          </>
+        )}
+        <dt>Seen</dt>
+        <dd class="bad">{seen}</dd>
+      </dl>
+    </>
+  );
+}
+
+function RunControls({ state }: { state: PageState }): JSX.Element {
+  const { violation } = state.run.value;
+  const searchLabel = state.isService.value ? 'Find anything' : 'Find events';
+  const jumps = [
+    ...state.marks.value,
+    ...(violation === null ? [] : [{ kind: 'violation', title: 'Violation', eventIndex: violation.eventIndex }]),
+  ];
+  return (
+    <>
+      <Switch
+        label="Events"
+        options={Object.values(LEVELS).map((title) => ({ title }))}
+        chosen={Object.keys(LEVELS).indexOf(state.level.value)}
+        onChoose={(position) => state.setLevel(Object.keys(LEVELS)[position] as Level)}
+      />
+      <input
+        id="search"
+        type="search"
+        placeholder={`${searchLabel} ( / )`}
+        aria-label={searchLabel}
+        value={state.query.value}
+        onInput={({ currentTarget }) => state.search(currentTarget.value)}
+        onKeyDown={({ key }) => key === 'Enter' && state.selectMatch()}
+      />
+      {jumps.map(({ kind, title, eventIndex }) => (
+        <button key={kind} type="button" class={`quiet jump to-${kind}`} onClick={() => state.goTo(eventIndex)}>
+          {`${title} #${eventIndex}`}
+        </button>
+      ))}
+      {state.tab.value.isBranch && violation !== null && (
+        <button type="button" disabled={state.isBusy.value} onClick={() => void state.save()}>
+          Save as a failure file
+        </button>
+      )}
+    </>
   );
 }
 

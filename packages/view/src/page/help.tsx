@@ -1,6 +1,5 @@
 /** The keys of the page. */
 import type { JSX, RefObject } from 'preact';
-import { findCause } from './service/activity.ts';
 import type { PageState } from './state.ts';
 
 interface Key {
@@ -16,6 +15,7 @@ const KEYS: readonly Key[] = [
   { keys: ['K'], meaning: 'previous event, also if it is folded', press: (state) => state.step(-1, false) },
   { keys: ['ArrowLeft'], meaning: 'the event that caused this one', press: (state) => state.goToCause() },
   { keys: ['ArrowRight'], meaning: 'the first event that this one caused', press: (state) => state.goToEffect() },
+  { keys: ['c'], meaning: 'the place to look at', press: (state) => state.goToFocus() },
   { keys: ['v', 'End'], meaning: 'the violation', press: (state) => state.goToViolation() },
   { keys: ['1'], meaning: 'show the story', press: (state) => state.setLevel('story') },
   { keys: ['2'], meaning: 'show its causes too', press: (state) => state.setLevel('causes') },
@@ -31,11 +31,6 @@ const KEYS: readonly Key[] = [
 const SERVICE_KEYS: readonly Key[] = [
   { keys: ['n'], meaning: 'next request', press: (state) => state.service.stepCall(1) },
   { keys: ['p'], meaning: 'previous request', press: (state) => state.service.stepCall(-1) },
-  {
-    keys: ['c'],
-    meaning: 'the first fault, or the start of the story',
-    press: (state) => state.goTo(findCause(state.run.value)),
-  },
 ];
 
 export function keysOf(state: PageState): readonly Key[] {

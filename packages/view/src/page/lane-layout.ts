@@ -1,15 +1,15 @@
 /** Divides the width of the list of events between times, lanes and sentences. */
 
 /** Sizes in rem, so that they grow with the font of the user. */
-const TIME_WIDTH = 8.4;
-const LANE_STEP = { onPhones: 1.3, min: 1.9, max: 10.5 };
+const TIME_WIDTH = 8;
+const LANE_STEP = { onPhones: 1.3, min: 1.9, max: 7.5 };
 /** Narrower lanes show only the name of the node. */
 const MIN_DESCRIBED_STEP = 5;
 const NAME_GAP = 0.9;
-const HEADS = { compact: 1.9, usual: 3.4, maxUpright: 7 };
+const HEADS = { compact: 1.9, usual: 2.8, maxUpright: 7 };
 const NARROW = 40;
 /** Part of the width that the lanes may use. */
-const LANES_PART = 0.46;
+const LANES_PART = 0.44;
 
 /** In pixels. */
 export interface ListSize {

@@ -1,10 +1,11 @@
-/** The page of a failure. Starts the simulator, and shows the run that it executes. */
+/** The page of a run. Starts the simulator, and shows the run that it executes. */
 import { effect, signal } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Details } from './details.tsx';
 import { Header } from './header.tsx';
 import { Help, keysOf } from './help.tsx';
+import { HoldingsGrid } from './holdings/holdings-grid.tsx';
 import { LogGrid } from './logs/log-grid.tsx';
 import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from './page-content.ts';
 import { readPalette } from './palette.ts';
@@ -38,11 +39,14 @@ function App({ state }: { state: PageState }): JSX.Element {
         onHelp={() => help.current?.showModal()}
       />
       {different !== undefined ? (
-        <SavedStory failure={source.failure} run={different} />
+        <SavedStory saved={source.saved} run={different} />
       ) : (
         <>
           <main>
-            {state.hasLogs.value && <LogGrid state={state} />}
+            <div class="grids">
+              {state.hasHoldings.value && <HoldingsGrid state={state} />}
+              {state.hasLogs.value && <LogGrid state={state} />}
+            </div>
             <RunList state={state} palette={palette} />
             <Panes state={state} />
           </main>
@@ -59,6 +63,7 @@ function listenToKeys(state: PageState): void {
   addEventListener('keydown', (event) => {
     const { target, key, ctrlKey, metaKey, altKey } = event;
     if (ctrlKey || metaKey || altKey || document.querySelector('dialog[open]') !== null) return;
+    if (state.tab.value.open === undefined) return;
     if (target instanceof HTMLInputElement) {
       if (key === 'Escape') target.blur();
       return;
@@ -74,7 +79,11 @@ function listenToKeys(state: PageState): void {
 function keepAddress(state: PageState): void {
   effect(() => {
     const event = state.event.value;
-    if (event !== undefined) history.replaceState(null, '', `#run=${state.activeTab.value}&event=${event.index}`);
+    history.replaceState(
+      null,
+      '',
+      `#run=${state.activeTab.value}${event === undefined ? '' : `&event=${event.index}`}`,
+    );
   });
 }
 

@@ -1,35 +1,36 @@
 /** What `barksim view` writes into the page. */
-import type { EventDetails, ExposedValue, RunOverview } from '@barksim/debugger';
-import type { Failure, SourcePlace } from '@barksim/sim-core';
-import type { DifferentRun } from '../simulator/simulator.ts';
+import type { EventDetails, ExposedValue } from '@barksim/debugger';
+import type { SourcePlace } from '@barksim/sim-core';
+import type { DifferentRun, OpenRun, SavedRun } from '../simulator/simulator.ts';
 
 export interface PageContent {
-  readonly runs: readonly FailureRun[];
+  /** The first line of the scenario's description. */
+  readonly summary: string;
+  readonly runs: readonly ShownRun[];
 }
 
-export interface FailureRun {
+export interface ShownRun {
   /** Such as `Smallest run`. */
   readonly title: string;
-  /** The scenario, and the seed that fails by itself. */
+  /** The scenario, and the seed that gives the run by itself. */
   readonly name: string;
-  readonly failure: Failure;
-  /** The command that runs the failure again. */
+  readonly saved: SavedRun;
+  /** The command that repeats the run. */
   readonly command: string;
+  /** The user's files that the story or the recording names. */
+  readonly sources: readonly SourceFile[];
   /** The run itself, if the page cannot execute it. */
   readonly recording?: RunRecording;
-  /** Takes the place of the recording if the seed did not repeat the failure. */
+  /** Takes the place of the recording if the seed did not repeat the run. */
   readonly different?: DifferentRun;
 }
 
-export interface RunRecording {
-  readonly run: RunOverview;
+export interface RunRecording extends Omit<OpenRun, 'id'> {
   /** Details of the last events. */
   readonly details: readonly EventDetails[];
   /** Ordered by event. */
   readonly places: readonly EventPlace[];
-  /** The user's files that the places name. */
-  readonly sources: readonly SourceFile[];
-  /** At the violation. */
+  /** At the violation, or else at the end. */
   readonly exposed: readonly ExposedValue[];
 }
 

@@ -1,6 +1,7 @@
 /** Draws a lane for each node, the messages between them, and the events in view. */
 import type { NetworkSplit, NodePhase, RunOverview } from '@barksim/debugger';
 import type { PageColors } from './palette.ts';
+import { grown, LABEL_HEIGHT, placeLabels, type Box, type Segment } from './place-labels.ts';
 import { findLastAtMost, type Row } from './rows.ts';
 import { isFault } from './service/activity.ts';
 import { colorOf, isCut, letterOf, sideOf } from './sides.ts';
@@ -11,6 +12,8 @@ export interface LaneScene {
   readonly rows: readonly Row[];
   /** Position of the selected event. */
   readonly selected: number;
+  /** Indexes of the events that the story points at. */
+  readonly marked: readonly number[];
   readonly transactions: readonly TransactionLane[];
   /** Horizontal position of each lane: those of the nodes, and then those of the transactions. */
   readonly lanes: readonly number[];
@@ -37,11 +40,9 @@ const SELECTED_DOT = 6;
 const SHADE = 10;
 const ARROW = 7;
 const BAR = 7;
-const LABEL_HEIGHT = 14;
-const MAX_LABEL = 260;
-/** Distance of a label from the lane of its event. */
-const LABEL_GAP = 13;
-const SIDE_ALPHA = 0.11;
+const MAX_LABEL = 220;
+const LABEL_PADDING = 3;
+const SIDE_ALPHA = 0.07;
 /** Half the width of the line between two sides, and half the height of its teeth. */
 const ZIGZAG = 3;
 /** Length of the arrow of a lost message, as a part of the distance. */
@@ -64,12 +65,8 @@ export function paintLanes(g: CanvasRenderingContext2D, scene: LaneScene): void 
   painter.paintLabels();
 }
 
-interface Label {
+interface Label extends Segment {
   readonly text: string;
-  /** The label stands beside this point of its arrow, on the side of the other end. */
-  readonly x: number;
-  readonly y: number;
-  readonly otherX: number;
   readonly color: string;
 }
 
@@ -83,6 +80,10 @@ class LanePainter {
   readonly #labels: Label[] = [];
   /** These get the room that the others leave. */
   readonly #lossLabels: Label[] = [];
+  /** Labels keep clear of these. */
+  readonly #arrows: Segment[] = [];
+  readonly #dots: Box[] = [];
+  readonly #bars: Box[] = [];
 
   constructor(g: CanvasRenderingContext2D, scene: LaneScene) {
     this.#g = g;
@@ -149,6 +150,8 @@ class LanePainter {
     const { events, faults } = run;
     const end = this.#yOf(events.length - 1);
     this.#g.fillStyle = palette.fault;
+    // In one path, faults that overlap do not get darker.
+    this.#g.beginPath();
     for (const { kind, atMicros, untilMicros, nodes, isPartition } of faults) {
       if (isPartition) continue;
       // The ring of its event marks it.
@@ -157,8 +160,9 @@ class LanePainter {
       const isOpen = untilMicros === null || untilMicros > run.endMicros;
       const to = isOpen ? end + DOT : this.#yOf(findLastAtMost(events, untilMicros, (event) => event.atMicros));
       if (to < 0 || from > height) continue;
-      for (const node of nodes) this.#g.fillRect(lanes[node]! - SHADE, from, 2 * SHADE, Math.max(3, to - from));
+      for (const node of nodes) this.#g.rect(lanes[node]! - SHADE, from, 2 * SHADE, Math.max(3, to - from));
     }
+    this.#g.fill();
   }
 
   /** Each kind of phase has its own width and pattern, not only its own color. */
@@ -179,6 +183,8 @@ class LanePainter {
   #paintPhase(kind: NodePhase['kind'], x: number, from: number, to: number): void {
     const { palette } = this.#scene;
     const g = this.#g;
+    if (kind === 'leader' || kind === 'candidate')
+      this.#bars.push({ left: x - BAR / 2, top: from, right: x + BAR / 2, bottom: to });
     switch (kind) {
       case 'leader':
         g.fillStyle = palette.accent;
@@ -226,19 +232,23 @@ class LanePainter {
       const hasFault = this.#faultedArrivals.has(event.index);
       const color = isViolation ? palette.bad : hasFault ? palette.busy : isSelected ? palette.accent : palette.soft;
       const [x1, x2] = [this.#laneOf(arrival.from), this.#laneOf(arrival.to)];
-      this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation || hasFault ? 2 : 1.1);
+      const arrow = this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation || hasFault ? 2 : 1.1);
       if (!this.#scene.hidesPackets || arrival.name !== event.type)
-        this.#labels.push({ text: arrival.name, x: x2, y: y - LABEL_HEIGHT * 0.7, otherX: x1, color });
+        this.#labels.push({ ...arrow, text: arrival.name, color });
     }
     for (const { from, to, name } of isViolation && !this.#scene.isAboutCalls ? run.lastSent : []) {
       const [x1, x2] = [this.#laneOf(from), this.#laneOf(to)];
-      this.#arrow(x1, y, x2, y + LABEL_HEIGHT, palette.bad, 1.5, [5, 3]);
-      this.#labels.push({ text: name, x: x1, y: y + LABEL_HEIGHT * 1.6, otherX: x2, color: palette.bad });
+      const arrow = this.#arrow(x1, y, x2, y + LABEL_HEIGHT, palette.bad, 1.5, [5, 3]);
+      this.#labels.push({ ...arrow, text: name, color: palette.bad });
     }
     for (const { from, to, name } of this.#scene.hidesPackets ? losses : [...losses, ...routineLosses]) {
       const start = this.#laneOf(from);
       const x = start + (this.#laneOf(to) - start) * LOST_PART;
-      this.#lossLabels.push({ text: name, x: start, y: y - LABEL_HEIGHT / 2, otherX: x, color: palette.bad });
+      if (x === start) continue;
+      const arrow = { from: { x: start, y }, to: { x, y: y + 10 } };
+      this.#arrows.push(arrow);
+      this.#reserve(x, y + 10, DOT + 1);
+      this.#lossLabels.push({ ...arrow, text: name, color: palette.bad });
       this.#line(start, y, x, y + 10, palette.bad, 1.2, [4, 3]);
       this.#line(x - 4, y + 6, x + 4, y + 14, palette.bad, 1.8);
       this.#line(x - 4, y + 14, x + 4, y + 6, palette.bad, 1.8);
@@ -271,43 +281,52 @@ class LanePainter {
     g.strokeStyle = palette.paper;
     g.lineWidth = 1.5;
     g.stroke();
-    if (!isFault(event)) return;
+    const isMarked = this.#scene.marked.includes(index);
+    this.#reserve(this.#laneOf(node), this.#yOfRow(row), isMarked || isFault(event) ? SHADE : DOT + 2);
+    if (!isMarked && !isFault(event)) return;
     g.beginPath();
     g.arc(this.#laneOf(node), this.#yOfRow(row), SHADE - 1, 0, 2 * Math.PI);
-    g.strokeStyle = palette.busy;
+    g.strokeStyle = isMarked ? palette.accent : palette.busy;
     g.lineWidth = 2;
     g.stroke();
   }
 
-  /** Leaves out labels that would cover others. */
+  /** Leaves out labels for which there is no room. */
   paintLabels(): void {
-    const { palette, font, lanes, step, width, isAboutCalls } = this.#scene;
+    const { palette, font, lanes, step, width, height, isAboutCalls } = this.#scene;
     const g = this.#g;
     g.font = font;
-    g.textAlign = 'center';
+    g.textAlign = 'left';
     g.textBaseline = 'middle';
-    const left = lanes[0]! - step / 2;
-    const painted: (readonly [x: number, y: number, halfWidth: number])[] = [];
-    for (const { text, x: end, y, otherX, color } of [...this.#labels, ...this.#lossLabels]) {
-      const room = isAboutCalls ? Math.abs(otherX - end) - 2 * LABEL_GAP : Math.min(width - left - 6, MAX_LABEL);
-      const shown = shorten(text, room, (part) => g.measureText(part).width);
-      if (shown !== text && isAboutCalls) continue;
-      const halfWidth = g.measureText(shown).width / 2;
-      const beside = end + Math.sign(otherX - end) * (LABEL_GAP + halfWidth);
-      const x = Math.max(left + halfWidth + 2, Math.min(width - halfWidth - 4, beside));
-      if (painted.some((other) => Math.abs(other[1] - y) < 13 && Math.abs(other[0] - x) < other[2] + halfWidth + 4))
-        continue;
-      painted.push([x, y, halfWidth]);
+    const measure = (text: string): number => g.measureText(text).width;
+    const labels = [...this.#labels, ...this.#lossLabels]
+      .filter(({ from, to }) => Math.max(from.y, to.y) > -height && Math.min(from.y, to.y) < 2 * height)
+      .map((label) => ({ ...label, text: shorten(label.text, MAX_LABEL, measure) }))
+      .map((label) => ({ ...label, width: measure(label.text) + 2 * LABEL_PADDING }))
+      .filter(({ from, to, width: needed }) => !isAboutCalls || needed < Math.abs(from.x - to.x) - 2 * SHADE);
+    const room = {
+      left: lanes[0]! - step / 2,
+      right: width,
+      arrows: this.#arrows,
+      taken: this.#dots,
+      avoided: this.#bars,
+    };
+    for (const [at, box] of placeLabels(labels, room).entries()) {
+      if (box === undefined) continue;
       g.fillStyle = palette.paper;
       g.beginPath();
-      g.roundRect(x - halfWidth - 2, y - 7, 2 * halfWidth + 4, 14, 4);
+      g.roundRect(box.left, box.top, box.right - box.left, LABEL_HEIGHT, LABEL_PADDING);
       g.fill();
-      g.fillStyle = color;
-      g.fillText(shown, x, y);
+      g.fillStyle = labels[at]!.color;
+      g.fillText(labels[at]!.text, box.left + LABEL_PADDING, box.top + LABEL_HEIGHT / 2 + 0.5);
     }
   }
 
-  #arrow(x1: number, y1: number, x2: number, y2: number, color: string, width: number, dash: number[] = []): void {
+  #reserve(x: number, y: number, radius: number): void {
+    this.#dots.push(grown({ left: x, top: y, right: x, bottom: y }, radius));
+  }
+
+  #arrow(x1: number, y1: number, x2: number, y2: number, color: string, width: number, dash: number[] = []): Segment {
     const angle = Math.atan2(y2 - y1, x2 - x1);
     const [x, y] = [x2 - Math.cos(angle) * (DOT + 1), y2 - Math.sin(angle) * (DOT + 1)];
     this.#line(x1, y1, x, y, color, width, dash);
@@ -317,6 +336,10 @@ class LanePainter {
     for (const side of [-0.42, 0.42]) g.lineTo(x - ARROW * Math.cos(angle + side), y - ARROW * Math.sin(angle + side));
     g.fillStyle = color;
     g.fill();
+    const arrow = { from: { x: x1, y: y1 }, to: { x: x2, y: y2 } };
+    this.#arrows.push(arrow);
+    this.#reserve(x - (Math.cos(angle) * ARROW) / 2, y - (Math.sin(angle) * ARROW) / 2, ARROW / 2);
+    return arrow;
   }
 
   #line(x1: number, y1: number, x2: number, y2: number, color: string, width: number, dash: number[] = []): void {

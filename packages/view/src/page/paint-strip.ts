@@ -1,7 +1,7 @@
 /** Draws the whole run from left to right: a line for each node, faults, events and the violation. */
 import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
-import type { PageColors } from './palette.ts';
+import { FONT, type PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 import { colorOf } from './sides.ts';
 
@@ -12,18 +12,19 @@ export interface StripScene {
   readonly to: Micros;
   readonly width: number;
   readonly palette: PageColors;
-  readonly font: string;
 }
 
 export const STRIP_LEFT = 76;
 export const STRIP_RIGHT = 16;
-const TOP = 8;
+const TOP = 5;
 const MAX_LANE = 12;
 const MIN_LANE = 7;
-const MAX_LANES_HEIGHT = 96;
+const MAX_LANES_HEIGHT = 64;
 /** Shorter faults are drawn this wide. */
 const MIN_FAULT = 7;
 const SIDE_ALPHA = 0.25;
+/** The size of the font. */
+const MAX_NAME = 10;
 const AXIS = 18;
 const TICK_SPACE = 130;
 
@@ -36,7 +37,7 @@ export function stripHeight(run: RunOverview): number {
 }
 
 export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void {
-  const { run, from, to, width, palette, font } = scene;
+  const { run, from, to, width, palette } = scene;
   const { events, nodeNames, phases, faults, splits, violation } = run;
   const lane = laneHeight(run);
   const height = stripHeight(run);
@@ -47,7 +48,6 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
   const firstIndex = events[0]!.index;
   const timeOf = (index: number): Micros => events[Math.max(0, index - firstIndex)]!.atMicros;
 
-  g.font = font;
   g.textBaseline = 'middle';
   for (const { atMicros, untilMicros, nodes, isPartition } of faults) {
     if (isPartition || atMicros > to || (untilMicros ?? to) < from) continue;
@@ -72,6 +72,7 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
   for (const [node, name] of nodeNames.entries()) {
     const y = yOf(node);
     g.fillStyle = palette.soft;
+    g.font = `${Math.min(MAX_NAME, lane + 1)}px ${FONT}`;
     g.fillText(name, STRIP_LEFT - 10, y, STRIP_LEFT - 14);
     g.fillStyle = palette.faint;
     g.fillRect(STRIP_LEFT, y - 0.5, right - STRIP_LEFT, 1);
@@ -96,7 +97,7 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
   g.fillStyle = palette.ink;
   for (const [at, count] of counts.entries()) {
     if (count === 0) continue;
-    g.globalAlpha = Math.min(0.9, 0.35 + count / 12);
+    g.globalAlpha = Math.min(0.6, 0.2 + count / 20);
     g.fillRect(STRIP_LEFT + (at % columns), yOf(Math.floor(at / columns)) - lane * 0.32, 1.2, lane * 0.64);
   }
   g.globalAlpha = 1;
@@ -104,6 +105,7 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
     g.fillStyle = palette.bad;
     g.fillRect(xOf(violation.atMicros) - 1.25, 2, 2.5, height - AXIS);
   }
+  g.font = `${MAX_NAME}px ${FONT}`;
   g.fillStyle = palette.soft;
   const ticks = Math.max(1, Math.floor((right - STRIP_LEFT) / TICK_SPACE));
   // One digit more than the distance between ticks needs.

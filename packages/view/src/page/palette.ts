@@ -1,6 +1,6 @@
 /** The colors and the font of the canvases. They are those of the style sheet, so that both themes work. */
 
-export const FONT = 'system-ui, "Segoe UI", "Noto Sans", sans-serif';
+export const FONT = 'Inter, system-ui, "Segoe UI", "Noto Sans", sans-serif';
 
 const NAMES = [
   'paper',

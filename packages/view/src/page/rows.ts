@@ -22,19 +22,27 @@ export interface Choice {
   readonly found?: ReadonlySet<number>;
   /** Positions of further events that are shown. */
   readonly opened: ReadonlySet<number>;
+  /** Indexes of the events that the story points at, even if it has no line about them. */
+  readonly marked?: readonly number[];
 }
+
+/** The part of the free room that lies above the events at which the page opens. */
+const LEAD_PART = 0.75;
 
 /** Returns for each event whether it has a row. */
 export function chooseEvents(
   { events, violation }: RunOverview,
-  { level, query, found, opened }: Choice,
+  { level, query, found, opened, marked = [] }: Choice,
 ): readonly boolean[] {
   const words = wordsOf(query);
   const first = events[0]?.index ?? 0;
   const isShown =
     words.length > 0
       ? events.map((event) => found?.has(event.index) === true || containsAll(contentOf(event), words))
-      : events.map(({ index, story }) => level === 'all' || story !== undefined || index === violation?.eventIndex);
+      : events.map(
+          ({ index, story }) =>
+            level === 'all' || story !== undefined || index === violation?.eventIndex || marked.includes(index),
+        );
   if (words.length === 0 && level === 'causes') {
     // Causes precede their effects.
     for (let position = events.length - 1; position > 0; position -= 1) {
@@ -95,6 +103,29 @@ export function arrangeRows(
     add(first, position, true, gapHeight);
   }
   return rows;
+}
+
+/**
+ * Returns the top of the part of the list that is in view at first. It has the first of the `positions`, and as many of the
+ * others as fit. Most of the remaining room goes to the rows that lead to them.
+ */
+export function findOpening(rows: readonly Row[], positions: readonly number[], height: number): number {
+  let [top, bottom] = [Infinity, -Infinity];
+  for (const position of positions) {
+    const row = rows[findLastAtMost(rows, position, ({ first }) => first)]!;
+    const [wider, lower] = [Math.min(top, row.top), Math.max(bottom, row.top + row.height)];
+    if (top === Infinity || lower - wider <= height) [top, bottom] = [wider, lower];
+  }
+  const earliest = top - Math.max(0, height - (bottom - top)) * LEAD_PART;
+  return rows.find((row) => row.top >= earliest)!.top;
+}
+
+/** Returns the height of all rows, and a little more, so that no row is cut at the top when the list shows its end. */
+export function listHeightOf(rows: readonly Row[], viewHeight: number): number {
+  const last = rows.at(-1);
+  const whole = last === undefined ? 0 : last.top + last.height;
+  const first = rows.find(({ top }) => top >= whole - viewHeight);
+  return first === undefined ? whole : first.top + viewHeight;
 }
 
 /** Returns the index of the last item whose key is at most `wanted`, or 0. The keys must increase. */

@@ -2,34 +2,46 @@
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { OverviewEvent } from '@barksim/debugger';
+import type { OverviewEvent, RunOverview } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import { layOutLanes, type LaneLayout } from './lane-layout.ts';
 import { paintLanes } from './paint-lanes.ts';
 import { FONT, prepareCanvas, type PageColors } from './palette.ts';
-import { arrangeRows, describeGap, describeServiceGap, findLastAtMost, rowTextOf, type Row } from './rows.ts';
-import { findCause, isFault } from './service/activity.ts';
-import type { PageState } from './state.ts';
+import {
+  arrangeRows,
+  describeGap,
+  describeServiceGap,
+  findLastAtMost,
+  findOpening,
+  listHeightOf,
+  rowTextOf,
+  type Row,
+} from './rows.ts';
+import { isFault } from './service/activity.ts';
+import { nameOf } from './service/source.tsx';
+import type { Mark, PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
 import { listTransactionLanes, type TransactionLane } from './transaction-lanes.ts';
 
 /** Sizes in rem, as in the style sheet. */
-const TEXT = 0.85;
+const TEXT = 0.82;
 const NAME = 0.8;
-const LINE = 1.25;
-const ROW_PADDING = 0.3;
-const GAP = 1.1;
+const LINE = 1.15;
+const ROW_PADDING = 0.2;
+const GAP = 0.65;
 const OVERSCAN_ROWS = 6;
 
 export function RunList({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
+  /** The run in which the list has scrolled to its first place. */
+  const openedRun = useRef<RunOverview | undefined>(undefined);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSignal({ width: 0, height: 0, rem: 16 });
   const scrollTop = useSignal(0);
   const measures = useComputed(() => {
     const measure = (weight: number, rems: number): TextMeasure =>
       new TextMeasure(`${weight} ${size.value.rem * rems}px ${FONT}`);
-    return { text: measure(400, TEXT), violation: measure(700, TEXT), name: measure(650, NAME) };
+    return { text: measure(400, TEXT), violation: measure(600, TEXT), name: measure(650, NAME) };
   });
   const transactions = useComputed(() => listTransactionLanes(state.run.value.events));
   const layout = useComputed(() => {
@@ -41,6 +53,8 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles);
   });
   const shownText = (event: OverviewEvent): string => rowTextOf(event, state.level.value, state.words.value);
+  const marksOf = ({ index }: OverviewEvent): Mark[] =>
+    state.marks.value.filter(({ eventIndex }) => eventIndex === index);
   const rows = useComputed((): readonly Row[] => {
     const { rem, room } = layout.value;
     const { events, violation } = state.run.value;
@@ -50,7 +64,9 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
         event.index === violation?.eventIndex
           ? measures.value.violation.countLines(`Violation: ${violation.seen}`, room)
           : 0;
-      return ((measures.value.text.countLines(shownText(event), room) + end) * LINE + 2 * ROW_PADDING) * rem;
+      const text = shownText(event);
+      const lines = (text === '' ? 0 : measures.value.text.countLines(text, room)) + marksOf(event).length + end;
+      return (lines * LINE + 2 * ROW_PADDING) * rem;
     };
     return arrangeRows(state.isShown.value, heightOf, GAP * rem);
   });
@@ -80,6 +96,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       run: state.run.value,
       rows: rows.value,
       selected: state.selected.value,
+      marked: state.marks.value.map(({ eventIndex }) => eventIndex),
       transactions: transactions.value,
       lanes,
       step,
@@ -90,7 +107,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       anchor: (ROW_PADDING + LINE / 2) * rem,
       hidesPackets: state.isService.value && state.level.value !== 'all',
       isAboutCalls: state.isAboutCalls.value,
-      font: `${rem * 0.75}px ${FONT}`,
+      font: `${rem * 0.68}px ${FONT}`,
     });
   });
 
@@ -105,16 +122,19 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       const row = rows.peek()[findLastAtMost(rows.peek(), position, ({ first }) => first)];
       if (row === undefined || element === null || height <= 0) return;
       const margin = Math.min(height / 4, 90);
-      // The page of a service opens at the cause, below the whole rows that lead to it.
-      const isCause = state.isAboutCalls.peek() && state.event.peek()?.index === findCause(state.run.peek());
-      if (isCause) element.scrollTop = rows.peek().find(({ top }) => top >= row.top - height / 3)!.top;
-      else if (row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
+      const run = state.run.peek();
+      const isOpening = openedRun.current !== run;
+      openedRun.current = run;
+      if (isOpening) {
+        const wanted = [...state.marks.peek(), ...(run.violation === null ? [] : [run.violation])];
+        const positions = wanted.map(({ eventIndex }) => eventIndex - run.events[0]!.index);
+        element.scrollTop = findOpening(rows.peek(), [position, ...positions], height);
+      } else if (row.top < element.scrollTop + margin) element.scrollTop = row.top - margin;
       else if (row.top + row.height > element.scrollTop + height - margin / 2)
         element.scrollTop = row.top + row.height - height + margin / 2;
     });
   });
 
-  const last = rows.value.at(-1);
   const { events, violation } = state.run.value;
   return (
     <div
@@ -131,7 +151,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     >
       <NodeHeads state={state} layout={layout.value} transactions={transactions.value} />
       <canvas ref={canvas} aria-hidden="true" />
-      <div class="rows" style={pixels({ height: last === undefined ? 0 : last.top + last.height })}>
+      <div class="rows" style={pixels({ height: listHeightOf(rows.value, layout.value.height) })}>
         {visible.value.map((row) =>
           row.isGap ? (
             <div
@@ -143,9 +163,12 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
               title="Show these events"
               onClick={() => state.openGap(row.first, row.last)}
             >
-              {state.isService.value
-                ? describeServiceGap(events, row, state.service.items.value.calls)
-                : describeGap(events, row)}
+              <small>{`+${(row.last - row.first + 1).toLocaleString('en')}`}</small>
+              <span>
+                {state.isService.value
+                  ? describeServiceGap(events, row, state.service.items.value.calls)
+                  : describeGap(events, row)}
+              </span>
             </div>
           ) : (
             <EventRow
@@ -155,6 +178,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
               isSelected={row.first === state.selected.value}
               text={shownText(events[row.first]!)}
               violation={events[row.first]!.index === violation?.eventIndex ? violation.seen : undefined}
+              marks={marksOf(events[row.first]!)}
               layout={layout.value}
               measures={measures.value}
               onSelect={() => state.select(row.first)}
@@ -179,6 +203,7 @@ interface EventRowProps {
   readonly isSelected: boolean;
   readonly text: string;
   readonly violation: string | undefined;
+  readonly marks: readonly Mark[];
   readonly layout: LaneLayout;
   readonly measures: { readonly text: TextMeasure; readonly violation: TextMeasure };
   readonly onSelect: () => void;
@@ -191,6 +216,7 @@ function EventRow({
   isSelected,
   text,
   violation,
+  marks,
   layout: { textLeft, room },
   measures,
   onSelect,
@@ -208,7 +234,7 @@ function EventRow({
   return (
     <div
       id={`event-${index}`}
-      class={`event${isMinor ? ' minor' : ''}${isFault(event) ? ' fault' : ''}${violation === undefined ? '' : ' violation'}`}
+      class={`event${isMinor ? ' minor' : ''}${isFault(event) || event.kind === 'heal' ? ' fault' : ''}${marks.length > 0 ? ' marked' : ''}${violation === undefined ? '' : ' violation'}`}
       role="option"
       aria-selected={isSelected}
       style={pixels({ top: row.top, height: row.height, 'padding-left': textLeft })}
@@ -217,6 +243,11 @@ function EventRow({
       <small>
         <b>{`#${index}`}</b> {formatMicros(atMicros)}
       </small>
+      {marks.map(({ kind, title, node, place }) => (
+        <em key={kind} class={`mark ${kind}`}>
+          <span>{title}</span> {place === undefined ? node : `${node}, ${nameOf(place)}`}
+        </em>
+      ))}
       {words(text, measures.text)}
       {violation !== undefined && <strong>{words(`Violation: ${violation}`, measures.violation)}</strong>}
     </div>

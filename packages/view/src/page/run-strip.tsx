@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
 import { paintStrip, STRIP_LEFT, STRIP_RIGHT, stripHeight } from './paint-strip.ts';
-import { FONT, prepareCanvas, type PageColors } from './palette.ts';
+import { prepareCanvas, type PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 import type { PageState } from './state.ts';
 
@@ -56,8 +56,7 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
     const run = state.run.value;
     if (width.value <= STRIP_LEFT + STRIP_RIGHT || run.events.length === 0) return;
     const g = prepareCanvas(canvas.current!, width.value, stripHeight(run));
-    const font = `11px ${FONT}`;
-    paintStrip(g, { run, ...view.value, width: width.value, palette: palette.value, font });
+    paintStrip(g, { run, ...view.value, width: width.value, palette: palette.value });
   });
   useSignalEffect(() => {
     const { from, to } = view.value;

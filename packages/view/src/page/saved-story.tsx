@@ -1,20 +1,20 @@
-/** Takes the place of a run that differs from its failure file. */
-import { formatMicros, type Failure } from '@barksim/sim-core';
+/** Takes the place of a run that differs from the saved one. */
+import { formatMicros } from '@barksim/sim-core';
 import type { JSX } from 'preact';
-import type { DifferentRun } from '../simulator/simulator.ts';
+import type { DifferentRun, SavedRun } from '../simulator/simulator.ts';
 
-export function SavedStory({ failure, run }: { failure: Failure; run: DifferentRun }): JSX.Element {
-  const { story, fingerprint } = failure;
+export function SavedStory({ saved, run }: { saved: SavedRun; run: DifferentRun }): JSX.Element {
+  const { story, fingerprint } = saved;
   return (
     <main class="plain">
       <p role="alert">
-        <b>This page can't show the run.</b> Running it again gave the fingerprint {run.fingerprint}, and the failure
-        file has {fingerprint}. Either the code has changed since, or it behaves differently here.{' '}
-        {story === undefined ? 'The file has no story.' : 'This is the story that was saved with the failure:'}
+        <b>This page can't show the run.</b> Running it again gave the fingerprint <code>{run.fingerprint}</code>, but
+        the saved run has <code>{fingerprint}</code>. Either the code has changed since, or it behaves differently here.{' '}
+        {story === undefined ? 'No story was saved with it.' : 'This is the story that was saved with it:'}
       </p>
-      <ol>
-        {story?.lines.map(({ eventIndex, atMicros, text }) => (
-          <li>
+      <ol class="story">
+        {story?.lines.map(({ eventIndex, atMicros, text }, position) => (
+          <li key={position} class={eventIndex === story.focus?.eventIndex ? 'focus' : undefined}>
             <b>#{eventIndex}</b> <time>{formatMicros(atMicros)}</time> {text}
           </li>
         ))}

@@ -1,5 +1,5 @@
 /** Calls the simulator in the worker of the page, or shows runs that were recorded. */
-import type { FailureRun, RunRecording } from './page-content.ts';
+import type { RunRecording, ShownRun } from './page-content.ts';
 import type { Simulator, SimulatorAnswer, SimulatorCall } from '../simulator/simulator.ts';
 
 type Promised<Method> = Method extends (...args: infer Args) => infer Result
@@ -14,13 +14,13 @@ export interface SimulatorClient extends Methods {
 }
 
 /** Shows recorded runs. */
-export function showRecordings(runs: readonly FailureRun[]): SimulatorClient {
+export function showRecordings(runs: readonly ShownRun[]): SimulatorClient {
   const recordingOf = (id: number): RunRecording => runs[id]!.recording!;
   return {
     canBranch: false,
-    async open(failure) {
-      const id = runs.findIndex((run) => run.failure === failure);
-      return { id, run: recordingOf(id).run };
+    async open(saved) {
+      const id = runs.findIndex((run) => run.saved === saved);
+      return { id, ...recordingOf(id) };
     },
     describe: async (id, event) =>
       recordingOf(id).details.find(({ index }) => index === event) ?? {

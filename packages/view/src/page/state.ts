@@ -1,26 +1,34 @@
 /** The state of the page. Components read the signals, and call the functions. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { BranchChange, EventDetails, OverviewEvent, RunOverview } from '@barksim/debugger';
+import type { Focus } from '@barksim/sim-core';
 import type { DifferentRun, OpenRun } from '../simulator/simulator.ts';
+import { hasHoldings } from './holdings/table.ts';
 import { hasReplicas } from './logs/grid.ts';
-import type { FailureRun, PageContent } from './page-content.ts';
+import type { PageContent, ShownRun } from './page-content.ts';
 import { chooseEvents, wordsOf, type Level } from './rows.ts';
-import { eventsOf, findCause } from './service/activity.ts';
+import { eventsOf } from './service/activity.ts';
 import { ServiceState } from './service/service-state.ts';
 import type { SimulatorClient } from './simulator-client.ts';
 
 export interface Tab {
   readonly title: string;
   readonly events: number;
-  /** The failure that the run repeats, or from which the branch started. */
-  readonly source: FailureRun;
+  /** The saved run that it repeats, or from which the branch started. */
+  readonly source: ShownRun;
   /** Undefined until the run is open. */
   readonly open: OpenRun | undefined;
-  /** Set instead of `open` if the seed does not repeat the failure. */
+  /** Set instead of `open` if the seed does not repeat the saved run. */
   readonly different?: DifferentRun | undefined;
   readonly isBranch: boolean;
   /** The result of a branch. */
   readonly sentence?: string;
+}
+
+/** An event that the story points at. */
+export interface Mark extends Focus {
+  readonly kind: 'focus' | 'rival';
+  readonly title: string;
 }
 
 export class PageState {
@@ -47,6 +55,17 @@ export class PageState {
   });
   /** Whether the run has nodes with terms and logs, as in Raft. They may be processes. */
   readonly hasLogs = computed(() => hasReplicas(this.run.value));
+  readonly hasHoldings = computed(() => hasHoldings(this.run.value));
+  /** The focus of the story, and then its rival. The saved story comes first, because only it has lines of code. */
+  readonly marks = computed((): Mark[] => {
+    const { source, open, isBranch } = this.tab.value;
+    const saved = isBranch ? undefined : source.saved.story;
+    const { focus, rival } = (open && saved?.focus ? saved : open) ?? {};
+    return [
+      ...(focus ? [{ ...focus, kind: 'focus', title: 'Look here' } as const] : []),
+      ...(rival ? [{ ...rival, kind: 'rival', title: 'The other read' } as const] : []),
+    ];
+  });
   /** Whether the page is about calls, and not about the messages of a protocol. */
   readonly isAboutCalls = computed(() => this.isService.value && !this.hasLogs.value);
   readonly #found = computed(() => eventsOf(this.service.found.value));
@@ -56,17 +75,20 @@ export class PageState {
       query: this.query.value,
       found: this.#found.value,
       opened: this.opened.value,
+      marked: this.marks.value.map(({ eventIndex }) => eventIndex),
     }),
   );
+  readonly summary: string;
   readonly canBranch: boolean;
   readonly #simulator: SimulatorClient;
 
-  constructor({ runs }: PageContent, simulator: SimulatorClient) {
+  constructor({ summary, runs }: PageContent, simulator: SimulatorClient) {
+    this.summary = summary;
     this.canBranch = simulator.canBranch;
     this.#simulator = simulator;
     this.tabs.value = runs.map((source) => ({
       title: source.title,
-      events: source.failure.events,
+      events: source.saved.events,
       source,
       open: undefined,
       different: source.different,
@@ -84,10 +106,10 @@ export class PageState {
     if (this.event.peek() === event) this.details.value = details;
   }
 
-  /** Shows a run. Selects the event with this index, or else the cause for a service and the violation for others. */
+  /** Shows a run. Selects the event with this index, or else the focus, the violation or the first row. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
-    const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.failure)));
+    const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.saved)));
     if (result === undefined) return;
     const opened = 'run' in result ? { ...tab, open: result } : { ...tab, different: result };
     this.tabs.value = this.tabs.value.with(position, opened);
@@ -96,15 +118,12 @@ export class PageState {
       this.activeTab.value = position;
       return;
     }
-    const { events, violation } = open.run;
     batch(() => {
       this.activeTab.value = position;
       this.opened.value = new Set();
       this.details.value = undefined;
-      const cause = this.isAboutCalls.value ? findCause(open.run) : undefined;
-      this.select(positionOf(open.run, index ?? cause ?? violation?.eventIndex ?? events.at(-1)!.index));
-      if (this.hasLogs.value) this.service.isFolded.value = true;
-      else if (this.service.damagedFiles.value.length > 0) this.service.showPane('crashes');
+      const wanted = index ?? this.marks.value[0]?.eventIndex ?? open.run.violation?.eventIndex;
+      this.select(wanted === undefined ? Math.max(0, this.isShown.value.indexOf(true)) : positionOf(open.run, wanted));
     });
   }
 
@@ -207,6 +226,10 @@ export class PageState {
     this.goTo(this.run.value.events.find(({ cause }) => cause !== undefined && cause === event?.index)?.index);
   }
 
+  goToFocus(): void {
+    this.goTo(this.marks.value[0]?.eventIndex);
+  }
+
   goToViolation(): void {
     this.goTo(this.run.value.violation?.eventIndex);
   }
@@ -217,6 +240,7 @@ const EMPTY_RUN: RunOverview = {
   events: [],
   phases: [],
   replicas: [],
+  holdings: [],
   faults: [],
   splits: [],
   lastSent: [],

@@ -14,8 +14,8 @@ import {
   failureFileName,
   formatFailure,
   Timeline,
-  type Failure,
   type Scenario,
+  type Story,
   type TimelineOptions,
 } from '@barksim/sim-core/internal';
 import type {
@@ -23,6 +23,7 @@ import type {
   FailureFile,
   OpenBranch,
   OpenRun,
+  SavedRun,
   Simulator,
   SimulatorAnswer,
   SimulatorCall,
@@ -31,30 +32,34 @@ import type {
 /** Number of events whose state changes are recorded at once. */
 const WINDOW_SIZE = 2_000;
 
-/** Executes the run of a failure. */
-export function timelineOf(scenario: Scenario, failure: Failure, more: TimelineOptions): Timeline {
-  const { bug, untilMicros } = failure.options;
-  return new Timeline(scenario, failure.seed, {
-    plan: failure.plan,
+/** Executes a saved run. */
+export function timelineOf(scenario: Scenario, { seed, plan, options }: SavedRun, more: TimelineOptions): Timeline {
+  const { bug, untilMicros } = options;
+  return new Timeline(scenario, seed, {
+    plan,
     untilMicros,
     ...(bug !== null && { bug }),
     ...more,
   });
 }
 
+export function placesOf(story: Story | undefined): Pick<Story, 'focus' | 'rival'> {
+  return { ...(story?.focus && { focus: story.focus }), ...(story?.rival && { rival: story.rival }) };
+}
+
 export class RunSimulator implements Simulator {
   readonly #scenario: Scenario;
-  /** By id. `origin` is the failure that the run repeats, or from which it branched. */
-  readonly #open: { readonly cursor: DebugCursor; readonly origin: Failure }[] = [];
+  /** By id. `origin` is the saved run that it repeats, or from which it branched. */
+  readonly #open: { readonly cursor: DebugCursor; readonly origin: SavedRun }[] = [];
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
   }
 
-  open(failure: Failure): OpenRun | DifferentRun {
-    const timeline = timelineOf(this.#scenario, failure, { windowSize: WINDOW_SIZE });
+  open(saved: SavedRun): OpenRun | DifferentRun {
+    const timeline = timelineOf(this.#scenario, saved, { windowSize: WINDOW_SIZE });
     const { fingerprint } = timeline;
-    return fingerprint === failure.fingerprint ? this.#add(timeline, failure) : { fingerprint };
+    return fingerprint === saved.fingerprint ? this.#add(timeline, saved) : { fingerprint };
   }
 
   branch(run: number, change: BranchChange): OpenBranch {
@@ -70,11 +75,12 @@ export class RunSimulator implements Simulator {
     return { name: failureFileName(failure).replace(/json$/, 'branch.json'), text: formatFailure(failure) };
   }
 
-  #add(timeline: Timeline, origin: Failure): OpenRun {
+  #add(timeline: Timeline, origin: SavedRun): OpenRun {
     const cursor = new DebugCursor(timeline);
     const { model } = cursor;
     this.#open.push({ cursor, origin });
-    return { id: this.#open.length - 1, run: recordOverview(model, model.violation && storyOf(model, origin).lines) };
+    const story = model.violation && storyOf(model, origin);
+    return { id: this.#open.length - 1, run: recordOverview(model, story?.lines), ...placesOf(story) };
   }
 
   describe(run: number, event: number): EventDetails {
@@ -97,7 +103,7 @@ export function serveSimulator(
   let simulator: RunSimulator | undefined;
   const answer = async ({ name, args }: SimulatorCall): Promise<unknown> => {
     if (simulator === undefined) {
-      const { scenario: wanted } = args[0] as Failure;
+      const { scenario: wanted } = args[0] as SavedRun;
       const scenario = await findScenario(wanted);
       if (scenario === undefined) throw new Error(`the page has no scenario ${wanted}`);
       simulator = new RunSimulator(scenario);

@@ -1,10 +1,16 @@
 /** Requests of the page to the simulator. A worker in the page replies, or a recording if the run needs Node.js. */
 import type { BranchChange, EventDetails, RunOverview } from '@barksim/debugger';
-import type { Failure } from '@barksim/sim-core';
+import type { Failure, Story } from '@barksim/sim-core';
+
+/** A run that has been executed before: a failure, or a run without a violation. */
+export interface SavedRun
+  extends
+    Pick<Failure, 'scenario' | 'seed' | 'options' | 'plan' | 'events' | 'simulatedMicros' | 'fingerprint'>,
+    Partial<Pick<Failure, 'violation' | 'foundIn' | 'story'>> {}
 
 export interface Simulator {
-  /** Runs a failure again. */
-  open(failure: Failure): OpenRun | DifferentRun;
+  /** Executes a run again. */
+  open(saved: SavedRun): OpenRun | DifferentRun;
   /** `run` is the id of an open run. */
   describe(run: number, event: number): EventDetails;
   /** Runs the open run with one change. */
@@ -13,12 +19,13 @@ export interface Simulator {
   save(run: number): FailureFile;
 }
 
-export interface OpenRun {
+/** Has the places of the story that was told about it. */
+export interface OpenRun extends Pick<Story, 'focus' | 'rival'> {
   readonly id: number;
   readonly run: RunOverview;
 }
 
-/** A run that is not the one of its failure file. The page does not show it. */
+/** A run that is not the saved one. The page does not show it. */
 export interface DifferentRun {
   /** The fingerprint that it has instead. */
   readonly fingerprint: string;

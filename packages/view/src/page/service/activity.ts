@@ -12,7 +12,7 @@ import {
   type RunOverview,
 } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
-import type { RunRecording } from '../page-content.ts';
+import type { ShownRun } from '../page-content.ts';
 import { containsAll } from '../rows.ts';
 
 /** The items that the panes list. */
@@ -29,18 +29,19 @@ export interface SourceLine extends SourcePlace {
   readonly text: string;
 }
 
-export function listItems({ run: { activity }, sources, exposed }: RunRecording): PaneItems {
+export function listItems({ recording, sources }: ShownRun): PaneItems {
+  const { calls = [], output = [], crashes = [] } = recording?.run.activity ?? {};
   return {
-    calls: activity.calls,
-    output: activity.output,
+    calls,
+    output,
     source: sources.flatMap(({ file, text }) =>
       text
         .trimEnd()
         .split(/\r?\n/)
         .map((line, position) => ({ file, line: position + 1, text: line })),
     ),
-    crashes: activity.crashes.filter(({ files }) => files.length > 0),
-    exposed,
+    crashes: crashes.filter(({ files }) => files.length > 0),
+    exposed: recording?.exposed ?? [],
   };
 }
 
@@ -110,12 +111,6 @@ function callerEndOf({ node, start }: RunCall, { nodeNames, phases, activity }: 
     ...activity.crashes.filter((crash) => crash.node === node).map(({ eventIndex }) => eventIndex),
   ].filter((index) => index >= start.eventIndex);
   return ends.length === 0 ? undefined : Math.min(...ends);
-}
-
-/** Returns the first fault of the story, or else its first event. Undefined if the run has no story. */
-export function findCause({ events }: RunOverview): number | undefined {
-  const told = events.filter(({ story }) => story !== undefined);
-  return (told.find(isFault) ?? told[0])?.index;
 }
 
 /** A fault that aims at a call has no event of its own. */

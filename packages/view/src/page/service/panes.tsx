@@ -43,7 +43,7 @@ export function Panes({ state }: { state: PageState }): JSX.Element | null {
             key={pane}
             type="button"
             role="tab"
-            aria-selected={pane === shown}
+            aria-selected={pane === shown && !isFolded}
             disabled={found[pane].length === 0}
             onClick={() => service.showPane(pane)}
           >
@@ -114,9 +114,13 @@ function ValuesPane({ state }: { state: PageState }): JSX.Element {
     <div class="values">
       <p class="meta">
         {'The exposed values at '}
-        <button type="button" class="link" onClick={() => state.goToViolation()}>
-          the violation
-        </button>
+        {state.run.value.violation === null ? (
+          'the end of the run'
+        ) : (
+          <button type="button" class="link" onClick={() => state.goToViolation()}>
+            the violation
+          </button>
+        )}
       </p>
       {state.service.found.value.exposed.map(({ node, name, value }) => (
         <figure key={`${node} ${name}`}>

@@ -7,7 +7,7 @@ import { callsAt, callsInProgress, isHitIn, listItems, placeOf, searchItems, typ
 
 export type Pane = keyof PaneItems;
 
-const NO_ITEMS: PaneItems = { calls: [], output: [], source: [], crashes: [], exposed: [] };
+const PANES: readonly Pane[] = ['calls', 'output', 'source', 'crashes', 'exposed'];
 
 export class ServiceState {
   readonly #page: PageState;
@@ -17,16 +17,15 @@ export class ServiceState {
     index: -1,
   });
   /** Whether only the tabs of the panes are shown, which leaves more room for the events. */
-  readonly isFolded = signal(false);
-  readonly items = computed(() => {
-    const { recording } = this.#page.tab.value.source;
-    return recording === undefined ? NO_ITEMS : listItems(recording);
-  });
+  readonly isFolded = signal(true);
+  readonly items = computed(() => listItems(this.#page.tab.value.source));
   /** The items that match the search. */
   readonly found = computed(() => searchItems(this.items.value, this.#page.words.value));
-  /** The panes that have items. Empty for a run without processes. */
+  /** The panes that have items. Empty unless the run is recorded. */
   readonly panes = computed(() =>
-    (Object.keys(NO_ITEMS) as Pane[]).filter((pane) => this.items.value[pane].length > 0),
+    this.#page.tab.value.source.recording === undefined
+      ? []
+      : PANES.filter((pane) => this.items.value[pane].length > 0),
   );
   /** The chosen pane, unless only others have something to show. */
   readonly pane = computed((): Pane | undefined => {
@@ -48,6 +47,9 @@ export class ServiceState {
     const event = this.#page.event.value;
     return event && this.callsInProgress.value.find((call) => isHitIn(event, call));
   });
+  readonly #markedPlace = computed(
+    () => this.#page.marks.value.find(({ eventIndex }) => eventIndex === this.#index.value)?.place,
+  );
   /** The line of the user's code at the selected event. */
   readonly place = computed((): SourcePlace | undefined => {
     const index = this.#index.value;
@@ -61,6 +63,7 @@ export class ServiceState {
           );
     return (
       this.#chosen.value?.place ??
+      (this.#chosen.value?.call === undefined ? this.#markedPlace.value : undefined) ??
       (call && placeOf(call, this.#page.run.value)) ??
       others?.find(({ eventIndex }) => eventIndex === index)
     );

@@ -9,7 +9,7 @@ import { Marked } from './marked.tsx';
 /** Number of lines before and after the line of an excerpt. */
 const CONTEXT = 2;
 
-function nameOf({ file, line }: SourcePlace): string {
+export function nameOf({ file, line }: SourcePlace): string {
   return `${file}:${line}`;
 }
 
@@ -51,9 +51,13 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
   return (
     <section aria-label="Source of the event">
       <h3>Source</h3>
-      <button type="button" class="link" onClick={() => service.showPane('source')}>
-        {nameOf(place)}
-      </button>
+      {service.panes.value.includes('source') ? (
+        <button type="button" class="link" onClick={() => service.showPane('source')}>
+          {nameOf(place)}
+        </button>
+      ) : (
+        nameOf(place)
+      )}
       <Lines state={state} lines={near.map((line) => ({ ...line, text: line.text.slice(indent) }))} />
       {call !== undefined && stack.length > 1 && (
         <p class="meta" role="group" aria-label="Callers">
@@ -78,7 +82,7 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
 /** The number of a line with events leads to them. */
 function Lines({ state, lines }: { state: PageState; lines: readonly SourceLine[] }): JSX.Element {
   const { service, words, tab } = state;
-  const visited = new Set(tab.value.source.recording!.places.map(nameOf));
+  const visited = new Set(tab.value.source.recording?.places.map(nameOf));
   const current = service.place.value && nameOf(service.place.value);
   return (
     <div class="lines">

@@ -1,0 +1,48 @@
+/** Arranges the versioned items of all nodes at an event as a table of node by item. */
+import type { RunOverview } from '@barksim/debugger';
+import type { HeldItem } from '@barksim/sim-core';
+
+export interface HoldingsTable {
+  readonly items: readonly string[];
+  readonly rows: readonly HoldingsRow[];
+}
+
+export interface HoldingsRow {
+  readonly node: number;
+  /** In the order of `items`. */
+  readonly cells: readonly (HoldingCell | undefined)[];
+}
+
+export interface HoldingCell extends HeldItem {
+  /** Whether another node has a later version. */
+  readonly isBehind: boolean;
+  /** Whether the event has changed it. */
+  readonly isChanged: boolean;
+}
+
+export function hasHoldings({ holdings }: Pick<RunOverview, 'holdings'>): boolean {
+  return holdings.some((changes) => changes.some((change) => change.holdings !== null));
+}
+
+/** Returns the table after an event. */
+export function tableAt({ holdings }: Pick<RunOverview, 'holdings'>, index: number): HoldingsTable {
+  const held = holdings.flatMap((changes, node) => {
+    const [before, now] = [index - 1, index].map(
+      (at) => changes.findLast(({ since }) => since <= at)?.holdings ?? null,
+    );
+    return now === null ? [] : { node, before: before ?? [], now: now! };
+  });
+  const latest = new Map<string, number>();
+  for (const { item, version } of held.flatMap(({ now }) => now))
+    latest.set(item, Math.max(version, latest.get(item) ?? version));
+  const items = [...latest.keys()].sort(new Intl.Collator('en', { numeric: true }).compare);
+  const rows = held.map(({ node, before, now }) => ({
+    node,
+    cells: items.map((item) => {
+      const [earlier, holding] = [before, now].map((list) => list.find((each) => each.item === item));
+      const isChanged = JSON.stringify(earlier) !== JSON.stringify(holding);
+      return holding && { ...holding, isBehind: holding.version < latest.get(item)!, isChanged };
+    }),
+  }));
+  return { items, rows };
+}
