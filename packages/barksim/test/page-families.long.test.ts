@@ -93,13 +93,17 @@ it.for(Object.entries(FAMILIES))(
     await events.waitFor();
     expect(inOneLine(report.stdout)).toContain(await headlineOf(page));
 
-    const { violation, story } = readFailureFile(file);
+    const [, index, node, place] = /look at event (\d+) on ([\w-]+)(?:, at ([^\s;]+))?/.exec(inOneLine(report.stdout))!;
     const selected = events.getByRole('option', { selected: true });
-    await expect.poll(() => selected.getAttribute('id')).toBe(`event-${(story!.focus ?? violation).eventIndex}`);
+    await expect.poll(() => selected.getAttribute('id')).toBe(`event-${index}`);
+    expect(await selected.innerText()).toContain(`Look here ${[node, place ?? []].flat().join(', ')}`);
+    if (place !== undefined)
+      expect(await page.getByRole('region', { name: 'Source of the event' }).innerText()).toContain(place);
     const [row, list] = [(await selected.boundingBox())!, (await events.boundingBox())!];
     expect(row.y).toBeGreaterThanOrEqual(list.y);
     expect(row.y + row.height).toBeLessThanOrEqual(list.y + list.height + 1);
 
+    const { violation } = readFailureFile(file);
     await page.getByRole('button', { name: `Violation #${violation.eventIndex}` }).click();
     const told = await events.locator('.violation').innerText();
     expect(inOneLine(told)).toContain(inOneLine(`Violation: ${violation.seen}`));
