@@ -26,6 +26,8 @@ export default defineScenario({
   nodes: { server: [3, servers], client: [1, servers.clients(() => ({ type: 'sell' }))] },
   checks: [servers.kit, always('nothing is oversold', ({ server }) => server.every(({ state }) => state.machine.stock >= 0))],
 });`,
+  'crash.mjs': `setTimeout(() => JSON.parse('{'), 10);`,
+  'clock.mjs': 'setInterval(() => {}, 500);',
   'visits.mjs': `import fs from 'node:fs/promises';
 import http from 'node:http';
 await fs.writeFile('count', '0');
@@ -34,6 +36,8 @@ http.createServer(async (request, response) => {
   if (request.method === 'POST') await fs.writeFile('count', String(Number(count) + 2));
   response.end(count);
 }).listen(80);`,
+  'crash.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
+export default defineScenario({ name: 'crash', nodes: { app: nodeProcess('./crash.mjs'), clock: nodeProcess('./clock.mjs') } });`,
   'visits.sim.mjs': `import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess } from 'barksim';
 let visits = 0;
@@ -62,6 +66,7 @@ const FAMILIES = {
   'state machine': 'counter.sim.ts --bug answers-before-saving --seed 2',
   raftServers: 'stock.sim.mjs --seed no-faults',
   service: 'visits.sim.mjs --seed no-faults',
+  'built-in rule': 'crash.sim.mjs --seed no-faults',
 };
 
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
