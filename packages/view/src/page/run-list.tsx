@@ -52,9 +52,14 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     );
     return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles);
   });
-  const shownText = (event: OverviewEvent): string => rowTextOf(event, state.level.value, state.words.value);
   const marksOf = ({ index }: OverviewEvent): Mark[] =>
     state.marks.value.filter(({ eventIndex }) => eventIndex === index);
+  const shownText = (event: OverviewEvent): string => {
+    const [level, words] = [state.level.value, state.words.value];
+    // The focus may be the start of a call that the story tells at its arrival. Its mark then says enough.
+    const isOnlyMarked = level === 'story' && words.length === 0 && !event.story && marksOf(event).length > 0;
+    return isOnlyMarked ? '' : rowTextOf(event, level, words);
+  };
   const rows = useComputed((): readonly Row[] => {
     const { rem, room } = layout.value;
     const { events, violation } = state.run.value;
