@@ -27,13 +27,15 @@ async function command(...words) {
   await once(socket, 'data').catch(() => {});
   socket.destroy();
 }
+const store = (name) =>
+  fetch('http://archive/' + name, { method: 'PUT', body: 'x'.repeat(140_000) }).then((reply) => reply.text());
+await store('logo');
 await command('AUTH', spell('nfgkr'));
 await command('SET', 'visits', '41');
 await command('GET', 'visits');
 await command('LPUSH', 'visits', 'x');
 await command('INCR', 'visits');
-for (const name of ['logo', 'report'])
-  await fetch('http://archive/' + name, { method: 'PUT', body: 'x'.repeat(140_000) }).then((reply) => reply.text());
+await store('report');
 const [one, other] = [1, 2].map(() => new pg.Client('postgres://postgres@db'));
 for (const client of [one, other]) await client.connect();
 await one.query('update account set password = $1 where id = $2', [spell('jdlhj'), 1]);
