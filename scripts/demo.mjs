@@ -54,32 +54,32 @@ function barksim(line, expectedStatus, excerpt) {
 fs.rmSync(path.join(WORKSPACE_ROOT, OUT), { recursive: true, force: true });
 
 chapter(
-  '1. Find a bug in a service',
-  'examples/counter/src/server.ts is an ordinary Node.js program, with http, fetch and fs. Three servers\n' +
-    'hand out unique numbers. In this version, they save their state without fsync.',
-);
-barksim(`fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail --out ${OUT}`, VIOLATION);
-
-chapter(
-  '2. Find a bug in Raft',
+  '1. Find a bug in Raft',
   'This Raft commits entries of earlier terms by counting replicas (figure 8 of the Raft paper).\n' +
     'barksim ignores the broken rule here, and searches until a committed entry is lost.',
 );
 barksim(`fuzz raft/swarm --bug R1 --only-harm --bail --out ${OUT}`, VIOLATION);
 
-chapter('3. Replay the failure', 'The command prints the same report again, and then:');
+chapter('2. Replay the failure', 'The command prints the same report again, and then:');
 const name = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((each) => /^raft.*\.small\.json$/.test(each));
 const file = `${OUT}/${name}`;
 barksim(`replay ${file}`, VIOLATION, /^Reproduced/);
 
-chapter('4. Test the correct Raft', 'Each seed is a cluster with other faults.');
+chapter('3. Test the correct Raft', 'Each seed is a cluster with other faults.');
 barksim(`fuzz raft/swarm --seeds 200 --out ${OUT}`, PASS, /^raft\/swarm|virtual time|events\/s/);
 
 chapter(
-  '5. Watch BarkFS keep a file',
+  '4. Watch BarkFS keep a file',
   'This distributed file system gets a partition, a slow clock, a crash and a corrupt replica.',
 );
 barksim(`run barkfs/tour --notes --out ${OUT}`, PASS, /^Pass|^ +[\d.]+s /);
+
+chapter(
+  '5. Find a bug in a service',
+  'examples/counter/src/server.ts is an ordinary Node.js program, with http, fetch and fs. Three servers\n' +
+    'hand out unique numbers. In this version, they save their state without fsync.',
+);
+barksim(`fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail --out ${OUT}`, VIOLATION);
 
 chapter('Next steps');
 console.log(`  npm run -s barksim -- debug ${file}

@@ -194,12 +194,14 @@ function copyTeams(): void {
 
 /** The front page has its commands in sentences and in a table. */
 function tryFrontPage(text: string): void {
-  const commands = Array.from(text.matchAll(/`(npx barksim [^`]+)`/g), ([, command]) => command!);
-  expect(commands.map((command) => run(command, 'quit\n'))).toEqual([
-    { status: 1, output: expect.stringMatching(/the note id1 is lost.*201 Created.*loses power.*404 Not Found/s) },
-    { status: 1, output: expect.stringMatching(/^Violation /m) },
+  // The script of the clone runs the same command line. A test opens no browser.
+  const commands = Array.from(text.matchAll(/`(?:npx barksim|npm run -s barksim --) ([^`]+?)(?: --open)?`/g));
+  expect(commands.map(([, command]) => run(`npx barksim ${command}`, 'quit\n'))).toEqual([
+    { status: 1, output: expect.stringMatching(/^Violation raft\/state-machine-safety/m) },
     { status: 1, output: expect.stringMatching(/^Violation /m) },
     { status: 0, output: expect.stringContaining('raft/figure-8') },
+    { status: 0, output: expect.stringContaining('.html') },
+    { status: 1, output: expect.stringMatching(/the note id1 is lost.*201 Created.*loses power.*404 Not Found/s) },
   ]);
 }
 

@@ -10,7 +10,9 @@ import {
   saveWorld,
   Timeline,
   WorldSource,
+  type Failure,
   type Scenario,
+  type Story,
   type TraceLine,
 } from '@barksim/sim-core/internal';
 import { findScenario } from '@barksim/scenarios';
@@ -49,7 +51,12 @@ export function runsOfZoo(family: 'raft' | 'barkfs'): [string, () => PlantedRun]
 export function testStories(row: string, runs: readonly [string, () => PlantedRun][]): void {
   const verdicts: Verdict[] = [];
   it.for(runs)('%s has a story, and a place to look at in it', ([name, load]) => {
-    verdicts.push({ name, ...judge(load()) });
+    const run = load();
+    const options = run.bug === undefined ? {} : { bug: run.bug };
+    const failure = failureOf(run.scenario, runSeed(run.scenario, run.seed, options), options)!;
+    const { story } = withStory(run.scenario, failure);
+    verdicts.push({ name, ...judge(run, failure, story!) });
+    expect(story!.lines.map(({ eventIndex }) => eventIndex)).toContain(story!.focus?.eventIndex);
   });
 
   it('the reference says how many of these stories show the mistake', async () => {
@@ -72,18 +79,14 @@ export function testStories(row: string, runs: readonly [string, () => PlantedRu
   });
 }
 
-function judge(run: PlantedRun): Omit<Verdict, 'name'> {
+function judge(run: PlantedRun, { plan, violation }: Failure, { lines, focus }: Story): Omit<Verdict, 'name'> {
   const { scenario, seed, bug } = run;
-  const options = bug === undefined ? {} : { bug };
-  const failure = failureOf(scenario, runSeed(scenario, seed, options), options)!;
-  const { lines, focus } = withStory(scenario, failure).story!;
-  expect(lines.map(({ eventIndex }) => eventIndex)).toContain(focus?.eventIndex);
   const timeline = new Timeline(scenario, seed, {
-    ...options,
-    plan: failure.plan,
-    untilMicros: failure.violation.atMicros,
+    ...(bug !== undefined && { bug }),
+    plan,
+    untilMicros: violation.atMicros,
   });
-  const isInFocus = isWrong(run, timeline, focus!.eventIndex);
+  const isInFocus = focus !== undefined && isWrong(run, timeline, focus.eventIndex);
   const isTold = isInFocus || lines.toReversed().some(({ eventIndex }) => isWrong(run, timeline, eventIndex));
   return { lines: lines.length, isTold, isInFocus };
 }
