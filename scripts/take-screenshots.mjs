@@ -14,6 +14,7 @@ import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 
 const BARKSIM = path.join(WORKSPACE_ROOT, 'packages/barksim');
+const MAIN = path.join(BARKSIM, 'bundle/main.js');
 const LAPTOP = { width: 1_366, height: 768 };
 const SCALE = 1.5;
 
@@ -21,11 +22,11 @@ const SCALE = 1.5;
  * @typedef {object} Picture
  * @property {string} name the start of its file names
  * @property {string} command writes one page to `OUT`
- * @property {string} [example] the folder of the project in which the command runs
+ * @property {string} [example] the folder of the project in which the command runs. Default: this repository
  * @property {string} [selected] words of the event to select, if the page does not open with it
  */
 
-const OUT = 'failures';
+const OUT = 'barksim-failures/pictures';
 
 /** @type {Picture[]} */
 const PICTURES = [
@@ -36,28 +37,40 @@ const PICTURES = [
 ];
 
 /**
- * Runs the command in a new project.
- * @param {Picture} picture
+ * Copies an example, and links what it needs.
+ * @param {string} example
  * @param {string} directory
- * @returns {string} the path of its page
+ * @returns {string} the path of the program, with which pages name the command `npx barksim`
  */
-function writePage({ command, example }, directory) {
-  if (example !== undefined) {
-    fs.cpSync(path.join(WORKSPACE_ROOT, example), directory, {
-      recursive: true,
-      filter: (file) => !['node_modules', 'failures'].includes(path.basename(file)),
-    });
-  }
+function installExample(example, directory) {
+  fs.cpSync(path.join(WORKSPACE_ROOT, example), directory, {
+    recursive: true,
+    filter: (file) => !['node_modules', 'failures'].includes(path.basename(file)),
+  });
   const modules = path.join(directory, 'node_modules');
-  const out = path.join(directory, OUT);
-  for (const folder of [path.join(modules, '.bin'), out]) fs.mkdirSync(folder, { recursive: true });
+  fs.mkdirSync(path.join(modules, '.bin'), { recursive: true });
   fs.symlinkSync(BARKSIM, path.join(modules, 'barksim'));
   for (const name of ['drizzle-orm', 'express', 'pg'])
     fs.symlinkSync(path.join(BARKSIM, 'node_modules', name), path.join(modules, name));
-  // The page then names the command as `npx barksim`.
   const program = path.join(modules, '.bin/barksim');
-  fs.symlinkSync(path.join(BARKSIM, 'bundle/main.js'), program);
-  spawnSync(process.execPath, [program, ...command.split(' ')], { cwd: directory, stdio: 'inherit' });
+  fs.symlinkSync(MAIN, program);
+  return program;
+}
+
+/**
+ * Built-in scenarios run in this repository, so that the paths of their sources are the same on every machine.
+ * @param {Picture} picture
+ * @param {string} directory for the copy of an example
+ * @returns {string} the path of its page
+ */
+function writePage({ command, example }, directory) {
+  const [cwd, program, script] =
+    example === undefined ? [WORKSPACE_ROOT, MAIN, 'barksim'] : [directory, installExample(example, directory), ''];
+  const out = path.join(cwd, OUT);
+  fs.rmSync(out, { recursive: true, force: true });
+  fs.mkdirSync(out, { recursive: true });
+  const env = { ...process.env, npm_lifecycle_event: script };
+  spawnSync(process.execPath, [program, ...command.split(' ')], { cwd, env, stdio: 'inherit' });
   const page = fs.readdirSync(out).find((name) => name.endsWith('.html'));
   if (page === undefined) throw new Error(`\`barksim ${command}\` has written no page`);
   return path.join(out, page);
