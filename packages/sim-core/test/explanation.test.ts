@@ -90,9 +90,8 @@ describe('the reads of an event', () => {
     const { timeline, index } = locate('message', 'Read');
     const [rename, add] = ['Rename', 'Add'].map((type) => locate('message', type).index);
     expect(explainEvent(timeline, index).reads).toEqual([
-      { index: add, paths: [['parts', 1]] },
+      { index: add, paths: [['parts'], ['parts', 1]] },
       { index: rename, paths: [['last', 'text'], ['seen']] },
-      { index: 0, paths: [['parts', 0]] },
     ]);
   });
 

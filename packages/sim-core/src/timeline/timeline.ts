@@ -14,9 +14,10 @@ import { WorldSource } from '../build-world.ts';
 import type { ActivityOptions } from '../engine/activity-tracer.ts';
 import { ImmerRunner, type StateChange } from '../engine/immer-runner.ts';
 import type { World, WorldOptions } from '../engine/world.ts';
+import { digest } from '../fingerprint/digest.ts';
 import type { BrokenRule } from '../properties/harm.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
-import { execute, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run-seed.ts';
+import { execute, NO_EXCEPTION, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run-seed.ts';
 import type { RunOptions } from '../run.ts';
 import type { Plan, Scenario } from '../scenario.ts';
 import type { Micros } from '../time.ts';
@@ -74,6 +75,9 @@ export class DivergenceError extends Error {
   override readonly name = 'DivergenceError';
 }
 
+const IDENTITY_ADVICE =
+  'barksim repeats it with copies of the states, so a state must not have one object in two places, or compare objects with ===.';
+
 /** Number of events that `headers` and `findPrevious` execute at once. */
 const CHUNK_SIZE = 2_000;
 
@@ -107,6 +111,8 @@ export class Timeline {
   readonly #source: WorldSource;
   /** The violation that ended the run, or null if the run ended at its time. */
   readonly #ending: Violation | null;
+  /** The digests of the states after the last event. Only for runs with checkpoints. */
+  readonly #lastStates: readonly number[];
   #hashes = new EventHashes();
   /** Undefined if a kind of node cannot be checkpointed. */
   #checkpoints: CheckpointStore | undefined;
@@ -146,6 +152,7 @@ export class Timeline {
         }
       });
       this.#ending = ending;
+      this.#lastStates = world.canCheckpoint ? world.nodes.map(({ state }) => digestOfState(state)) : [];
       this.plan = resolvedPlan(this.#source.plan, world);
       this.totalEvents = world.eventCount;
       this.endMicros = world.nowMicros;
@@ -202,7 +209,9 @@ export class Timeline {
     }
   }
 
-  /** Like `worldAt`, but the world checks the properties. Only for runs with checkpoints, and before their violation. */
+  /**
+   * Like `worldAt`, but the world checks the properties. Only for runs with checkpoints, and before their violation.
+   */
   checkedWorldAt(index: number): World {
     const world = this.#source.create({ countsOccurrences: true });
     const checkpoint = this.#checkpoints!.findLast(({ eventCount }) => eventCount <= index)!;
@@ -281,12 +290,28 @@ export class Timeline {
     const index = hasStepped ? world.eventCount : world.eventCount + 1;
     if (this.#hashes.at(index) !== (hasStepped ? hashOf(world) : undefined)) {
       throw new DivergenceError(
-        `seed ${this.seed} is nondeterministic: event ${index} differs when the run is repeated. ` +
+        `seed ${this.seed} is nondeterministic: event ${index} differs when the run is repeated. ${IDENTITY_ADVICE} ` +
           'Nodes may share an object: run with --strict to find it, or `barksim fuzz --verify` for other causes',
       );
     }
     this.#repeatViolation(world);
     return hasStepped;
+  }
+
+  /**
+   * The hashes of events cover no states. Immer discards the changes of a handler that throws, so its node is left out.
+   */
+  #compareLastStates({ nodes, queue }: World): void {
+    const hasThrown = this.violation?.property === NO_EXCEPTION;
+    const differing = nodes.find(
+      ({ id, state }) =>
+        id in this.#lastStates && !(hasThrown && id === queue.node) && digestOfState(state) !== this.#lastStates[id],
+    );
+    if (differing === undefined) return;
+    throw new DivergenceError(
+      `the state of ${differing.name} differs when seed ${this.seed} is repeated. ${IDENTITY_ADVICE} ` +
+        'Nodes may also share an object: run with --strict to find it',
+    );
   }
 
   /** Reports the violation after the last event of the run. */
@@ -362,6 +387,7 @@ export class Timeline {
           reportExceptions(world, () => this.#repeatStep(world));
           eventLines.push(...lines.filter(({ i }) => i === previous));
           if (world.eventCount > previous) onWorld?.(world);
+          if (world.eventCount > previous && world.eventCount === this.totalEvents) this.#compareLastStates(world);
           if (world.eventCount === previous || previous === end) break;
           const [header, ...rest] = lines.filter(({ i }) => i > previous) as [TraceLine, ...TraceLine[]];
           eventLines = rest;
@@ -443,6 +469,15 @@ export interface EventLines {
 
 function tracingFor(listener: ActivityListener | undefined): Pick<WorldOptions, 'trace' | 'activity'> {
   return listener === undefined ? {} : { trace: (line) => listener.trace(line), activity: listener };
+}
+
+/** Returns 0 for a state that is not plain data. The run reports that itself. */
+function digestOfState(state: unknown): number {
+  try {
+    return digest(state, 'state');
+  } catch {
+    return 0;
+  }
 }
 
 /** Returns a hash of all events so far. */

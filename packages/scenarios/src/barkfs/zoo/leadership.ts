@@ -63,7 +63,10 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
         const before = state.leading;
         run();
         if (before !== null && state.leading === null) state.lastLeading = before;
-        if (before === null && state.leading !== null) state.leading = state.lastLeading ?? state.leading;
+        if (before !== null || state.leading === null) return;
+        state.leading = state.lastLeading ?? state.leading;
+        // A state has no object in two places.
+        delete state.lastLeading;
       };
       return {
         ...master,
