@@ -2,7 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import type { Commit, Failure } from '@barksim/sim-core';
 
-const STATUS = ['--no-optional-locks', 'status', '--porcelain=v2', '--branch', '--untracked-files=no'];
+const STATUS = ['--no-optional-locks', 'status', '--porcelain=v2', '--branch', '--untracked-files=all'];
+/** A change of a tracked file, or code that was never added. Other untracked files are mostly outputs. */
+const UNCOMMITTED = /^(?:[^#?\n]|\? (?!.*node_modules\/).*\.(?:[cm]?[jt]sx?|sql)"?$)/m;
 /** A campaign may write a committed failure file again. That changes no code. */
 const WITHOUT_FAILURE_FILES = ['--', ':(top)', ':(top,exclude)*.seed-*.json'];
 
@@ -17,9 +19,12 @@ export function currentCommit(): Commit | undefined {
 }
 
 function readCommit(): Commit | undefined {
-  const { status, stdout } = spawnSync('git', [...STATUS, ...WITHOUT_FAILURE_FILES], { encoding: 'utf8' });
+  const { status, stdout } = spawnSync('git', [...STATUS, ...WITHOUT_FAILURE_FILES], {
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
   const hash = status === 0 ? /^# branch\.oid ([\da-f]+)$/m.exec(stdout)?.[1] : undefined;
-  return hash === undefined ? undefined : { hash, isDirty: /^[^#\n]/m.test(stdout) };
+  return hash === undefined ? undefined : { hash, isDirty: UNCOMMITTED.test(stdout) };
 }
 
 /** Returns a failure of the current code as it is saved. */
