@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { ScenarioError, type Host, type Scenario } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW } from '../../../test-kit.ts';
@@ -59,12 +60,13 @@ Violation dice/fair
   expected  a roll from 1 to 6
   seen      a roll of 7
   at        event 1, at 0.001000s of virtual time
+  look at   event 1 on player, at ${path.relative('', fileURLToPath(new URL('support/dice.ts', import.meta.url)))}:27
   nodes     player
   run       dice, seed 0, bug loaded planted, fingerprint F
-  size      1 events, 0 faults; 1 events before shrinking, which used up its budget
+  size      1 event, 0 faults; 1 event before shrinking, which used up its budget
 
 What happened
-  #1  0.001000s  player handles roll: rolls changes from 0 to 1
+> #1  0.001000s  player handles its timer roll: rolls changes from 0 to 1
 
 The nodes then
   player  rolls is 1

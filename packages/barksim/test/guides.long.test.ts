@@ -36,6 +36,11 @@ const FAKE_TERMINAL = fileURLToPath(new URL('support/fake-terminal.mjs', import.
 const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
 const PROMPT = /^\(\d+\) (.*\n)/gm;
 const SEED_OF_FILE = /(?<=failures\/[\w-]+\.seed-)[\w-]+/g;
+/**
+ * The test links barksim, and so gets the sources of the built-in nodes in the clone. A reader has those of the
+ * package.
+ */
+const LINKED_SOURCE = /, at\s+\.\.\/[^:]*?\/packages\//g;
 const PAGES = [
   'README.md',
   ...['docs/start', 'docs/guides'].flatMap((folder) =>
@@ -105,6 +110,7 @@ function applyDiff(file: string, diff: string): void {
 function excerpt(output: string): string {
   const [report = output] = /^Violation .*?^Replay: .*?\n|^Nondeterminism: .*/ms.exec(output) ?? [];
   return report
+    .replace(LINKED_SOURCE, ', at node_modules/barksim/bundle/sources/')
     .replace(/(?:^ {4}at .*\n)+/m, '')
     .replace(/, [\d.]+ m?s$/m, '')
     .replace(/, in [\d.]+m?s: .*$/m, '');

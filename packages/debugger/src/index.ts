@@ -9,6 +9,7 @@ export {
 } from './cursor/event-details.ts';
 export { inWords, type EventSentence, type RunMessage } from './model/run-event.ts';
 export type { NetworkSplit } from './model/partitions.ts';
+export { predicateOf } from './model/gist.ts';
 export { RunModel } from './model/run-model.ts';
 export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { tellTurningPoints } from './model/turning-points.ts';
@@ -28,7 +29,7 @@ export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts'
 export { formatLatency, shortened } from './rendering/values.ts';
 export { printable, withPrintableTexts } from './rendering/printable.ts';
 export { nameRun } from './report/run-name.ts';
-export { storyInLines } from './report/story-text.ts';
+export { describeFocus, storyInLines } from './report/story-text.ts';
 export { describeFailure, type ReportOptions } from './report/violation-report.ts';
 export { wrapped } from './rendering/wrapped.ts';
 

@@ -10,7 +10,7 @@ const { events, phases } = recordOverview(model, undefined);
 describe('the overview of a run', () => {
   it('has the same sentences, causes and losses as the events of the terminal and the exports', () => {
     expect(events).toHaveLength(model.timeline.totalEvents + 1);
-    for (const event of events) {
+    for (const { story: _story, ...event } of events) {
       const { header: _header, lines: _lines, ...single } = model.eventAt(event.index);
       expect(event).toEqual(single);
     }

@@ -173,6 +173,8 @@ describe('the focus', () => {
   it('of a race is its later read, and the story marks both reads', () => {
     const facts = [...redeem(1, 10, 30), ...redeem(2, 20, 40)];
     expect(tell('gift7 is used twice', facts)).toMatchObject({ focus: focusAt(20), rival: focusAt(10) });
+    const marked = tell('gift7 is used twice', facts).lines.filter(({ isMarked }) => isMarked);
+    expect(marked.map(({ eventIndex }) => eventIndex)).toEqual([10, 20]);
     expect(storyOf('gift7 is used twice', facts).filter((line) => line.includes('stale read'))).toEqual([
       expect.stringMatching(/^#10 .*GET \/coupons.*misses the write at #40/),
       expect.stringMatching(/^#20 .*GET \/coupons.*misses the write at #30/),

@@ -229,6 +229,18 @@ describe('the chain of a story', () => {
     expect(story).toContainEqual(expect.stringContaining('#2 server handles write { value: 7 }'));
   });
 
+  it('says so if copies of a state behave differently from the state itself', () => {
+    const story = storyAfterPings({
+      start: () => ({ jobs: [], current: null }),
+      onMessage(state, { type, value = 0 }, from, host) {
+        if (type === 'write') state.jobs.push((state.current = { pings: 0 }));
+        if (type === 'ping') state.current.pings += 1;
+        else host.send(from, { type: 'answer', value });
+      },
+    });
+    expect(story).toEqual([expect.stringMatching(/the state of server differs .* one object in two places/)]);
+  });
+
   it('tells what differs between a log and its shorter copy, and nothing that is equal', () => {
     const story = storyAfterPings({
       start: () => ({ log: [0, 1, 7].map((id) => ({ entry: { request: { id } } })) }),

@@ -1,5 +1,6 @@
 /**
- * Narrators describe a run in words, for stories, pages and `--notes`. They are optional, and are never called while fuzzing.
+ * Narrators describe a run in words, for stories, pages and `--notes`. They are optional, and are never called while
+ * fuzzing.
  *
  * Without a narrator, a story tells the notes of nodes, the operations of clients, and changes of the state.
  */
@@ -98,7 +99,10 @@ export interface NarratedEvent<State = any> {
 export interface Sentence {
   /** Starts with the name of the node, and ends without a period: `n3 votes for n1 in term 2`. */
   readonly text: string;
-  /** 3: a turning point, such as an election, which `--notes` prints. 2: explains one. 1: routine. 0: only for short stories. */
+  /**
+   * 3: a turning point, such as an election, which `--notes` prints. 2: explains one. 1: routine. 0: only for short
+   * stories.
+   */
   readonly importance: 0 | 1 | 2 | 3;
 }
 

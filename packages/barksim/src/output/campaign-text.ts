@@ -1,5 +1,5 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
-import { describeFailure, printable, wrapped } from '@barksim/debugger';
+import { describeFailure, describeFocus, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, type CampaignResult } from '@barksim/fuzzer';
 import { countFaults, IGNORED, titleOf, type Failure } from '@barksim/sim-core';
 import { findingsOf } from './campaign-findings.ts';
@@ -147,10 +147,12 @@ function isNearlyEqual(failure: Failure, told: Failure): boolean {
   );
 }
 
-function referToStory({ style }: Terminal, { violation, foundIn }: Failure, command: string): string {
+function referToStory({ style }: Terminal, { violation, foundIn, story }: Failure, command: string): string {
   return [
     `${style.bad('Violation')} ${style.strong(printable(titleOf(violation)))}`,
     `  Its story is above.${foundIn === undefined ? '' : ' Shrinking has found no run that is much smaller.'}`,
+    // Its events may have other numbers than those above.
+    ...(story?.focus === undefined ? [] : [`  In the saved run, look at ${describeFocus(story)}.`]),
     `${style.strong('Replay:')} ${command}`,
   ].join('\n');
 }

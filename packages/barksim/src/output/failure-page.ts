@@ -1,7 +1,15 @@
 /** The HTML page of a failure, or of any seed. */
 import { nameRun, withStory } from '@barksim/debugger';
 import { adaptFailure, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
-import { callFromEventLoop, failureOf, withoutTapes, type Failure, type RunReport } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  failureOf,
+  replayOptions,
+  runSeed,
+  withoutTapes,
+  type Failure,
+  type RunReport,
+} from '@barksim/sim-core';
 import {
   filesOfFocus,
   readSources,
@@ -13,6 +21,7 @@ import {
 } from '@barksim/view';
 import { maskText } from '@barksim/wire';
 import type { FoundScenario } from '../catalog.ts';
+import { findChangedSources } from '../input/changed-sources.ts';
 import { findSimulator } from '../page/find-simulator.ts';
 import { readPagePart } from '../page/page-parts.ts';
 import { replayLine, runLine } from './command-lines.ts';
@@ -45,11 +54,18 @@ export function renderFailurePage(
       command: replayLine(terminal, file),
       load() {
         const failure = withUsableTapes(found.scenario, saved);
-        return savedRunOf(position === 0 && failure.story === undefined ? withStory(found.scenario, failure) : failure);
+        const needsStory = failure.story === undefined ? position === 0 : hasMovedLines(found, failure, file);
+        return savedRunOf(needsStory ? withStory(found.scenario, failure) : failure);
       },
     };
   });
   return renderRuns(terminal, found, runs);
+}
+
+/** Whether an edit has kept the run, as a new comment does. The lines in its story may be others now. */
+function hasMovedLines({ scenario }: PageScenario, failure: Failure, file: string): boolean {
+  if (findChangedSources(file, scenario.locate?.()).length === 0) return false;
+  return runSeed(scenario, failure.seed, replayOptions(failure)).fingerprint === failure.fingerprint;
 }
 
 /** Returns the page of a seed, with or without a violation. `options` are those of the run. */

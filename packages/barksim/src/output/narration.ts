@@ -1,5 +1,5 @@
 /** The output of `--notes`: the notes and turning points of nodes, the output of processes, and the faults. */
-import { describeTraceLine, printable, RunModel, tellTurningPoints, wrapped } from '@barksim/debugger';
+import { describeTraceLine, predicateOf, printable, RunModel, tellTurningPoints, wrapped } from '@barksim/debugger';
 import { formatMicros, nodeKindsOf, Timeline, type RunOptions, type TraceLine } from '@barksim/sim-core';
 import { nodeNamesOf, WorldSource } from '@barksim/sim-core/internal';
 import type { RunToLimit } from '@barksim/fuzzer';
@@ -25,8 +25,8 @@ export class Narration {
   }
 
   /**
-   * Adds what the narrators of state machines say. Call this only if the run has ended, because it executes the run again.
-   * Processes speak for themselves.
+   * Adds what the narrators of state machines say. Call this only if the run has ended, because it executes the run
+   * again. Processes speak for themselves.
    */
   addTurningPoints({ scenario, seed, options }: RunToLimit): void {
     if (!nodeKindsOf(scenario).every(({ canCheckpoint }) => canCheckpoint)) return;
@@ -34,7 +34,7 @@ export class Narration {
     try {
       const timeline = new Timeline(scenario, seed, { ...options, plan });
       for (const { eventIndex: i, atMicros, node, text } of tellTurningPoints(new RunModel(timeline)))
-        this.#lines.push({ i, atMicros, kind: 'note', node, data: text.slice(node.length).replace(/^:? /, '') });
+        this.#lines.push({ i, atMicros, kind: 'note', node, data: predicateOf({ node, text }).replace(/^:? /, '') });
     } catch (error) {
       // The verdict of the run matters more.
       this.#lines.push({ i: 0, atMicros: 0, kind: 'note', data: `cannot tell the turning points: ${String(error)}` });

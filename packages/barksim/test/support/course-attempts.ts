@@ -69,7 +69,9 @@ export interface FailingSeed {
   readonly property: string;
 }
 
-/** Returns the lowest seed that violates the property in one of the scenarios. Default: any property, and 1,000 seeds. */
+/**
+ * Returns the lowest seed that violates the property in one of the scenarios. Default: any property, and 1,000 seeds.
+ */
 export function findFailingSeed(
   scenarios: readonly Scenario[],
   { violates, seedCount = 1_000 }: { readonly violates?: string; readonly seedCount?: number } = {},

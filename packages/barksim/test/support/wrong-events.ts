@@ -59,9 +59,17 @@ export function testStories(row: string, runs: readonly [string, () => PlantedRu
     expect(story!.lines.map(({ eventIndex }) => eventIndex)).toContain(story!.focus?.eventIndex);
   });
 
+  it('no event of the correct programs counts as wrong', () => {
+    const run = runs[0]![1]();
+    const timeline = new Timeline(run.correct, run.seed);
+    const control = { scenario: run.correct, correct: run.correct, seed: run.seed };
+    expect([1, 2, 3, 5, 8].filter((index) => isWrong(control, timeline, index))).toEqual([]);
+  });
+
   it('the reference says how many of these stories show the mistake', async () => {
     const missed = verdicts.filter(({ isTold }) => !isTold).map(({ name }) => `${name}\n`);
     const median = verdicts.map(({ lines }) => lines).sort((a, b) => a - b)[verdicts.length >> 1];
+    expect(median).toBeLessThanOrEqual(25);
     const cells = [
       row,
       runs.length,
@@ -91,7 +99,10 @@ function judge(run: PlantedRun, { plan, violation }: Failure, { lines, focus }: 
   return { lines: lines.length, isTold, isInFocus };
 }
 
-/** Executes an event twice from the same world, with the planted and with the correct programs, and compares the effects. */
+/**
+ * Executes an event twice from the same world, with the planted and with the correct programs, and compares the
+ * effects.
+ */
 function isWrong({ scenario, correct, seed, bug }: PlantedRun, timeline: Timeline, index: number): boolean {
   if (index === 0) return false;
   const before = saveWorld(timeline.worldAt(index - 1));

@@ -71,7 +71,7 @@ function detailsOf({ nodes }: RunModel, event: TimelineEvent, reasons: EventReas
   const node = world.nodes.find(({ name }) => name === header.node);
   return world.secrets.mask({
     index,
-    changes: change === undefined ? [] : describeChange(change).filter(isWorthTelling),
+    changes: change === undefined ? [] : describeChange(change).filter(({ path }) => isWorthTelling(path)),
     reasons: listReasons(reasons),
     payload: toPlainJson(header.data),
     nodes: world.nodes.map(({ name, isUp, state }) =>

@@ -61,7 +61,7 @@ const NO_LINE: Readonly<Record<Direction, (kind: StepKind) => string>> = {
   forward: (kind) =>
     kind === 'message'
       ? 'No line of yours gets a message of this line. It sends none, or the message is lost.'
-      : 'No line runs after this one.',
+      : 'This line leads to no later one. Go to another event to continue.',
   back: (kind) =>
     kind === 'message'
       ? 'No message of a line of yours has led here.'

@@ -157,7 +157,10 @@ export class LineDebugger {
     });
   }
 
-  /** Returns the current line, and the lines that have led to it, also on other nodes. Empty if the cursor is at no line. */
+  /**
+   * Returns the current line, and the lines that have led to it, also on other nodes. Empty if the cursor is at no
+   * line.
+   */
   async stack(): Promise<LineFrame[]> {
     if (this.#cursor.focus !== undefined) await this.goToFocus();
     const { stop } = this.#cursor;

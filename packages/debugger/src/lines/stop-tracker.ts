@@ -24,7 +24,9 @@ export type CompiledNames = Readonly<Record<string, string>>;
 
 /** Gets the stops of one execution. */
 export interface StopListener {
-  /** Outside of handlers, the code belongs to the scenario: to a check, a view, a role or a narrator. It has no stops. */
+  /**
+   * Outside of handlers, the code belongs to the scenario: to a check, a view, a role or a narrator. It has no stops.
+   */
   readonly world: { readonly isInHandler: boolean };
   onStop(call: TrackedCall, line: number): void;
 }

@@ -102,8 +102,8 @@ export class MessageFates {
   }
 
   /**
-   * Returns the last message from each sender that has reached a node between two events, and the last one that was lost
-   * instead.
+   * Returns the last message from each sender that has reached a node between two events, and the last one that was
+   * lost instead.
    */
   lastSentTo(node: string, start: number, end: number): SentMessage[] {
     const last = new Map<string, Sent>();

@@ -25,6 +25,8 @@ import {
 import { factOf, firstLineOf, sessionFactOf } from './trace-facts.ts';
 
 const MAX_CHANGES = 3;
+/** Characters of a message, and of a field in the last state of a node. They often hold the value that matters. */
+const MAX_CONTENT_LENGTH = { message: 90, field: 160 };
 
 export interface PlainSentence extends SentenceWithGist {
   /** Whether a narrator of the scenario has said it, about another event than the boot of its node. */
@@ -102,7 +104,7 @@ export class PlainNarrator implements Narrator {
   }
 
   node(state: unknown): string {
-    if (this.#tellsState) return toldChanges({}, state).map(describeChange).join(', ');
+    if (this.#tellsState) return describeState(state);
     const [oldest] = this.#open.values();
     if (oldest === undefined) return '';
     return `waits for ${this.#describe(oldest.operation)} since ${formatMicros(oldest.startedAtMicros)}`;
@@ -171,9 +173,9 @@ export function describeHandling(
   sent: readonly TraceLine[],
   nameMessage: (line: TraceLine) => string = describeMessage,
 ): string {
-  const told = changes.slice(0, MAX_CHANGES).map(describeChange);
+  const told = (changes.length === MAX_CHANGES + 1 ? changes : changes.slice(0, MAX_CHANGES)).map(describeChange);
   const leftOut = changes.length - told.length;
-  if (leftOut > 0) told.push(leftOut === 1 ? 'one more change' : `${leftOut} more changes`);
+  if (leftOut > 0) told.push(`${leftOut} more changes`);
   const cause = hasBooted ? 'restarts' : describeTrigger(header, nameMessage);
   const sends = sent.length === 0 ? '' : `sends ${listMessages(sent, nameMessage)}`;
   if (told.length === 0) return `${node} ${cause}${sends && `, and ${sends}`}`;
@@ -183,17 +185,27 @@ export function describeHandling(
 function describeTrigger(header: TraceLine, nameMessage: (line: TraceLine) => string): string {
   const { kind, type, from } = header;
   if (kind === 'message') return `handles ${nameMessage(header)} from ${from}`;
-  return kind === 'timer' ? `handles its timer ${type}` : 'ends a sync';
+  if (kind === 'timer') return `handles its timer ${type}`;
+  return kind === 'restart' ? 'tries to restart' : 'ends a sync';
 }
 
 export function toldChanges(before: unknown, after: unknown): ValueDifference[] {
-  return changesBetween(before, after).filter(({ path }) => isWorthTelling({ path: formatPath(path) }));
+  return changesBetween(before, after).filter(({ path }) => isWorthTelling(formatPath(path)));
 }
 
 /** The type of a message, and its other fields. */
 export function describeMessage({ type, data }: TraceLine): string {
   const { type: _type, ...content } = data as { readonly type: string };
-  return Object.keys(content).length === 0 ? String(type) : `${type} ${describeValue(content)}`;
+  return Object.keys(content).length === 0
+    ? String(type)
+    : `${type} ${describeValue(content, MAX_CONTENT_LENGTH.message)}`;
+}
+
+function describeState(state: unknown): string {
+  const fields = toldChanges({}, state);
+  return fields
+    .map(({ path, after }) => `${formatPath(path)} is ${describeValue(after, MAX_CONTENT_LENGTH.field)}`)
+    .join(', ');
 }
 
 function describeChange({ path, before, after }: ValueDifference): string {

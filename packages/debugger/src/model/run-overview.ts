@@ -91,7 +91,9 @@ export interface FaultSpan {
 
 /** An overview has the last events of longer runs. */
 const MAX_EVENTS = 200_000;
-/** Number of events before the end that narrators tell. 5,000 take about a second. Without a story, all of them matter. */
+/**
+ * Number of events before the end that narrators tell. 5,000 take about a second. Without a story, all of them matter.
+ */
 const MAX_TOLD = { withStory: 5_000, withoutStory: 50_000 };
 /** A run with fewer turning points also tells the sentences that explain them. */
 const MIN_TURNING_POINTS = 5;

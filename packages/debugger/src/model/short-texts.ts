@@ -5,9 +5,9 @@ import { shortened } from '../rendering/values.ts';
 
 const MAX_LENGTH = 60;
 
-export function describeValue(value: unknown): string {
-  if (typeof value === 'string') return shortened(JSON.stringify(value), MAX_LENGTH);
-  return shortened(inspect(value, { depth: 4, breakLength: Infinity, compact: true, maxArrayLength: 8 }), MAX_LENGTH);
+export function describeValue(value: unknown, maxLength = MAX_LENGTH): string {
+  if (typeof value === 'string') return shortened(JSON.stringify(value), maxLength);
+  return shortened(inspect(value, { depth: 4, breakLength: Infinity, compact: true, maxArrayLength: 8 }), maxLength);
 }
 
 /** Checkers do not tell null from undefined, and call both `nil`. */
@@ -59,7 +59,7 @@ export function isSameValue(one: unknown, other: unknown): boolean {
 }
 
 /** Whether a change matters to a reader. Ids of timers change all the time, and mean nothing. */
-export function isWorthTelling({ path }: { readonly path: string }): boolean {
+export function isWorthTelling(path: string): boolean {
   return !/timer$/i.test(path);
 }
 

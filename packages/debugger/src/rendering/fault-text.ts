@@ -1,6 +1,7 @@
 /** Describes the fields of a fault, with the names of nodes and formatted times. */
 import {
   fieldsOf,
+  findFaultDefinition,
   formatMicros,
   MILLISECOND,
   SECOND,
@@ -14,8 +15,8 @@ import {
 const TYPES_WITH_NODES: readonly FieldType[] = ['target', 'targets', 'groups', 'pairs'];
 
 /**
- * Such as `to n2, until 2.000000s (extra delay of each message: 126ms)`. Omits defaults, and the kind and the start, which
- * the event of the fault has. `show` formats the values of fields that have no definition.
+ * Such as `to n2, until 2.000000s (extra delay of each message: 126ms)`. Omits defaults, and the kind and the start,
+ * which the event of the fault has. `show` formats the values of fields that have no definition.
  */
 export function describeFault(fault: Fault, nodeNames: readonly string[], show: (value: unknown) => string): string {
   const fields = new Map(fieldsOf(fault).map((field) => [field.name, field]));
@@ -28,8 +29,14 @@ export function describeFault(fault: Fault, nodeNames: readonly string[], show: 
     else details.push(explainField(field, value));
   }
   if ('until' in fault && fault.until !== undefined) parts.push(`until ${formatMicros(fault.until)}`);
+  else if (isEndless(fault)) parts.push('permanently');
   if (parts.length === 0 || details.length === 0) return parts.join(', ') + details.join('; ');
   return `${parts.join(', ')} (${details.join('; ')})`;
+}
+
+/** Without `until`, a crash or a partition never ends. Other kinds may end by their own fields. */
+function isEndless({ kind }: Fault): boolean {
+  return kind === 'crash' || findFaultDefinition(kind)?.family === 'partitions';
 }
 
 /** The kinds that an extension adds have no definition here, but the names of their fields have units. */

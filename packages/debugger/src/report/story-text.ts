@@ -1,17 +1,21 @@
 /** Formats the story of a failure. */
 import { formatMicros, type Focus, type Story } from '@barksim/sim-core';
 import type { Style } from '../rendering/palette.ts';
+import { printable } from '../rendering/printable.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 
-/** Such as `event 22 on server, at sim/server.ts:41`. The story must have a focus. */
+/** Such as `event 22 on server, at sim/server.ts:41`. */
+export function nameFocus({ eventIndex, node, place }: Focus): string {
+  return printable(`event ${eventIndex} on ${node}${place === undefined ? '' : `, at ${place.file}:${place.line}`}`);
+}
+
+/** Names the place to look at, and the other read of a race. The story must have a focus. */
 export function describeFocus({ focus, rival }: Story): string {
-  const name = ({ eventIndex, node, place }: Focus): string =>
-    `event ${eventIndex} on ${node}${place === undefined ? '' : `, at ${place.file}:${place.line}`}`;
-  return name(focus!) + (rival === undefined ? '' : `; it races with ${name(rival)}`);
+  return nameFocus(focus!) + (rival === undefined ? '' : `; it races with ${nameFocus(rival)}`);
 }
 
 /** Returns the events, with index and time, and the nodes below them. An arrow marks the events to look at. */
-export function formatStory({ lines, nodes, focus, rival }: Story, style: Style, width: number): string[] {
+export function formatStory({ lines, nodes }: Story, style: Style, width: number): string[] {
   const indexWidth = Math.max(0, ...lines.map(({ eventIndex }) => String(eventIndex).length)) + 1;
   const timeWidth = Math.max(0, ...lines.map(({ atMicros }) => formatMicros(atMicros).length));
   const nameWidth = Math.max(0, ...nodes.map(({ name }) => name.length));
@@ -21,8 +25,8 @@ export function formatStory({ lines, nodes, focus, rival }: Story, style: Style,
   };
   return [
     style.strong('What happened'),
-    ...lines.map(({ eventIndex, atMicros, text }) => {
-      const mark = [focus, rival].some((each) => each?.eventIndex === eventIndex) ? '>' : ' ';
+    ...lines.map(({ eventIndex, atMicros, text, isMarked }) => {
+      const mark = isMarked ? '>' : ' ';
       return row(
         `${mark} ${`#${eventIndex}`.padStart(indexWidth)}  ${formatMicros(atMicros).padStart(timeWidth)}  `,
         text,

@@ -87,7 +87,8 @@ function describeSize(
   found: NonNullable<Failure['foundIn']>,
 ): string {
   const faults = countFaults(plan);
-  const size = `${events} ${events === 1 ? 'event' : 'events'}, ${faults} ${faults === 1 ? 'fault' : 'faults'}; ${found.events} events before shrinking`;
+  const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+  const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${counted(found.events, 'event')} before shrinking`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
   return found.maxEvents === undefined ? size : `${size}, which used up its budget`;
 }

@@ -1,9 +1,8 @@
 /** Every front end opens a failure at the focus of its story, which is the place that the report names. */
 import fs from 'node:fs';
-import type { Focus, ReportedViolation, Story } from '@barksim/sim-core';
-import { describePlace } from '../calls/call-text.ts';
+import type { ReportedViolation, Story } from '@barksim/sim-core';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
-import { printable } from '../rendering/printable.ts';
+import { nameFocus } from '../report/story-text.ts';
 import { storyModelOf } from '../story/services/origin-budget.ts';
 import { storyOf } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
@@ -16,8 +15,8 @@ export interface OpeningOptions {
 }
 
 /**
- * Moves the cursor to the focus, or to the violation if the story has none. Returns sentences that explain the position.
- * A run without a violation stays at its start.
+ * Moves the cursor to the focus, or to the violation if the story has none. Returns sentences that explain the
+ * position. A run without a violation stays at its start.
  */
 export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolation, told }: OpeningOptions): string[] {
   const { model, timeline } = cursor;
@@ -27,10 +26,11 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolat
   if (focus === undefined || (focus.eventIndex === violation.eventIndex && focus.place === undefined))
     cursor.moveTo(violation.eventIndex);
   else cursor.moveToFocus(focus);
-  const reason = `The report says to look here first. To go to the violation at event ${violation.eventIndex}, ${toViolation}.`;
+  const way = `To go to the violation at ${focus?.eventIndex === violation.eventIndex ? 'the end of this event' : `event ${violation.eventIndex}`}`;
+  const reason = `The report says to look here first. ${way}, ${toViolation}.`;
   return [
     ...(cursor.focus === undefined ? [] : [reason]),
-    ...(rival === undefined ? [] : [`The other read of this race is at ${describeFocus(rival)}.`]),
+    ...(rival === undefined ? [] : [`The other read of this race is ${nameFocus(rival)}.`]),
   ];
 }
 
@@ -42,8 +42,4 @@ function findSavedStory(target: DebugTarget, violation: ReportedViolation): Stor
   const file = story?.focus?.place?.file;
   const isFound = file === undefined || (fs.existsSync(file) && fs.statSync(file).isFile());
   return changedSources.length === 0 && isFound ? story : undefined;
-}
-
-function describeFocus({ eventIndex, node, place }: Focus): string {
-  return `event ${eventIndex} on ${printable(node)}${place === undefined ? '' : `, ${describePlace(place)}`}`;
 }

@@ -2,14 +2,14 @@
 import type { Gist, Intervention, TimelineEvent } from '@barksim/sim-core';
 import { callFaultInWords } from '../model/describe-event.ts';
 import { gistOfCallFault } from '../model/gist.ts';
-import type { PlacedSentence } from '../model/run-event.ts';
+import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
 import { factOf } from '../model/trace-facts.ts';
 
-const MAX_CALL_FAULTS = 4;
-const MAX_INTERVENTIONS = 4;
+/** Of one action. The shrinker adds no more, but the file of a search or of a branch may have many. */
+const MAX_INTERVENTIONS = 6;
 
 /**
- * Returns a line for each of the last calls that a `call-fault` has affected, unless `chosen` tells it. Of several alike,
+ * Returns a line for each call that a `call-fault` has affected, unless `chosen` tells it. Of several alike,
  * the first one counts.
  */
 export function describeCallFaults(events: readonly TimelineEvent[], chosen: readonly Gist[]): PlacedSentence[] {
@@ -24,7 +24,7 @@ export function describeCallFaults(events: readonly TimelineEvent[], chosen: rea
     }
   }
   const told = new Set(chosen.map((gist) => JSON.stringify(gist)));
-  return [...firsts].slice(-MAX_CALL_FAULTS).flatMap(([key, line]) => (told.has(key) ? [] : line));
+  return [...firsts].flatMap(([key, line]) => (told.has(key) ? [] : line));
 }
 
 /**
@@ -67,4 +67,11 @@ function targetInWords(on: string): string {
 
 function ordinal(digits: string): string {
   return digits + ((digits.at(-2) !== '1' && ['st', 'nd', 'rd'][Number(digits.at(-1)) - 1]) || 'th');
+}
+
+/** A fault may matter without a trace in the chain, so a story names the kinds of those that it leaves out. */
+export function describeUntoldFaults(kinds: readonly string[]): EventSentence[] {
+  if (kinds.length === 0) return [];
+  const count = `${kinds.length} more ${kinds.length === 1 ? 'fault is' : 'faults are'}`;
+  return [{ text: `${count} not told (${[...new Set(kinds)].join(', ')}); shrinking shows which faults matter` }];
 }

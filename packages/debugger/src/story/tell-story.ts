@@ -25,7 +25,13 @@ export function withStory(scenario: Scenario, failure: Failure): Failure {
     () => tellStory(modelForStory(scenario, failure), failure).story,
     failure.options.strict,
   );
-  const story = { lines: lines.map(({ eventIndex, atMicros, text }) => ({ eventIndex, atMicros, text })), ...rest };
+  const saved = lines.map(({ eventIndex, atMicros, text, isMarked }) => ({
+    eventIndex,
+    atMicros,
+    text,
+    ...(isMarked && { isMarked }),
+  }));
+  const story = { lines: saved, ...rest };
   return lines.length === 0 ? failure : { ...failure, story };
 }
 
@@ -102,11 +108,12 @@ export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: 
 }
 
 function toStoryLine(line: PlacedSentence): PlacedSentence {
-  const { eventIndex, atMicros, isFault, isLostWrite, transaction, call, place, mentions = [] } = line;
+  const { eventIndex, atMicros, isMarked, isFault, isLostWrite, transaction, call, place, mentions = [] } = line;
   return {
     eventIndex,
     atMicros,
     text: inWords(line),
+    ...(isMarked && { isMarked }),
     ...(isFault && { isFault }),
     ...(isLostWrite && { isLostWrite }),
     ...(transaction && { transaction }),

@@ -28,7 +28,7 @@ const traceLine = fields(
 const focus = fields({ eventIndex: count, node: text }, { place: fields({ file: text, line: count }) });
 const story = fields(
   {
-    lines: listOf(fields({ eventIndex: count, atMicros: count, text })),
+    lines: listOf(fields({ eventIndex: count, atMicros: count, text }, { isMarked: anything })),
     nodes: listOf(fields({ name: text, text })),
   },
   { overlap: listOf(text), focus, rival: focus },

@@ -44,7 +44,10 @@ export function* removeKinds(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Tries each fault alone, also on each of its nodes, and then its variants. The other faults may only have decided what it hits. */
+/**
+ * Tries each fault alone, also on each of its nodes, and then its variants. The other faults may only have decided what
+ * it hits.
+ */
 export function* keepOneFault(start: FailingRun): Stage {
   if (start.plan.faults.length < 2) return start;
   const faults = start.plan.faults.toReversed();

@@ -173,7 +173,9 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   return shrunk && { ...shrunk, foundIn };
 }
 
-/** Whether the messages of two violations differ only in their numbers. This steers the search, and decides no result. */
+/**
+ * Whether the messages of two violations differ only in their numbers. This steers the search, and decides no result.
+ */
 function failsAlike(run: FailingRun, other: FailingRun): boolean {
   return run.seen.replaceAll(/\d+/g, '') === other.seen.replaceAll(/\d+/g, '');
 }

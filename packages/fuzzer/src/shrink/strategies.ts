@@ -43,7 +43,9 @@ export interface Strategy {
   readonly skipsRepeats: boolean;
   /** Returns the part of the budget that a run has used. `report` is undefined if the run has thrown an error. */
   costOf(report: RunReport | undefined, maxEvents: number): number;
-  /** Returns the number of events within which a candidate must fail. `found` is the run that the search started with. */
+  /**
+   * Returns the number of events within which a candidate must fail. `found` is the run that the search started with.
+   */
   maxEventsOf(candidate: Candidate, smallest: FailingRun, found: FailingRun): number;
   /** Whether a run that has counted is a better result than an earlier one. A step to it may make a run larger. */
   isBetter(run: FailingRun, best: FailingRun): boolean;

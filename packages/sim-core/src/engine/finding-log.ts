@@ -33,6 +33,8 @@ export class FindingLog {
   readonly #harms: Harms;
   readonly #onlyHarm: WorldSpec['onlyHarm'];
   #firstIgnored: { readonly rule: string; readonly eventIndexes: number[] } | undefined;
+  /** The `seen` of the last report of that rule. */
+  #lastIgnored: string | undefined;
 
   constructor(
     world: World,
@@ -57,10 +59,13 @@ export class FindingLog {
   }
 
   /** Counts the first broken rule of a run that checks only harm. Later ones may only follow from it. */
-  ignore(rule: string): void {
+  ignore(rule: string, seen: string): void {
     if (this.#firstIgnored === undefined) this.#world.sometimes(IGNORED + rule);
     this.#firstIgnored ??= { rule, eventIndexes: [] };
-    if (rule === this.#firstIgnored.rule) this.#firstIgnored.eventIndexes.push(this.#world.eventCount);
+    // An invariant that stays false is reported again after each event.
+    if (rule !== this.#firstIgnored.rule || seen === this.#lastIgnored) return;
+    this.#lastIgnored = seen;
+    this.#firstIgnored.eventIndexes.push(this.#world.eventCount);
   }
 
   get firstIgnored(): BrokenRule | undefined {

@@ -33,8 +33,8 @@ export interface Failure {
   readonly isCheckListed?: boolean;
   readonly events: number;
   /**
-   * The run before shrinking, with its `events` up to the violation. If a limit has ended the search, `maxEvents` is its
-   * budget. `isTimedOut` is true for the time limit.
+   * The run before shrinking, with its `events` up to the violation. If a limit has ended the search, `maxEvents` is
+   * its budget. `isTimedOut` is true for the time limit.
    */
   readonly foundIn?: { readonly events: number; readonly maxEvents?: number; readonly isTimedOut?: boolean };
   readonly simulatedMicros: Micros;

@@ -26,6 +26,8 @@ export interface StoryLine {
   readonly eventIndex: number;
   readonly atMicros: Micros;
   readonly text: string;
+  /** Whether it tells the focus or its rival. A call may be told at a later event than that of its line of code. */
+  readonly isMarked?: true;
 }
 
 export interface NodeSummary {

@@ -11,8 +11,8 @@ export const BUILT_IN_SOURCE = /[\\/]((?:barkfs-nodes[\\/]src|scenarios[\\/]src[
 export const SOURCE_COPIES = 'sources';
 
 /**
- * Returns the file to open for a path from a source map of barksim, or undefined if that is no source of a built-in node.
- * The maps lead to the repository. An installed package has only the copies.
+ * Returns the file to open for a path from a source map of barksim, or undefined if that is no source of a built-in
+ * node. The maps lead to the repository. An installed package has only the copies.
  */
 export function findBuiltInSource(mapped: string): string | undefined {
   const [, name] = BUILT_IN_SOURCE.exec(mapped) ?? [];

@@ -45,7 +45,10 @@ export function filesOfFocus(story: Story | undefined): string[] {
   return files.filter((file) => isBuiltIn(file) || !(path.isAbsolute(file) || path.normalize(file).startsWith('..')));
 }
 
-/** Leaves out files that are missing or large, or are neither the user's code nor that of a built-in node. `mask` hides their credentials. */
+/**
+ * Leaves out files that are missing or large, or are neither the user's code nor that of a built-in node. `mask` hides
+ * their credentials.
+ */
 export function readSources(files: readonly string[], mask: (text: string) => string): SourceFile[] {
   return [...new Set(files)].sort().flatMap((file) => {
     if (!fs.existsSync(file)) return [];

@@ -50,13 +50,13 @@ export function recordRun(
 }
 
 /**
- * A fingerprint covers a whole run. The timeline is shorter if it ends in the overtime, or at the violation of a built-in
- * rule, after which the saved run went on. The violation then takes the place of the fingerprint.
+ * A fingerprint covers a whole run. The timeline is shorter if it ends in the overtime, or at the violation of a
+ * built-in rule, after which the saved run went on. The violation then takes the place of the fingerprint.
  */
 function isSameRun(saved: SavedRun, timeline: Timeline): boolean {
   const isShorter = saved.violation?.title !== undefined || endsInOvertime(timeline, saved);
   if (!isShorter) return timeline.fingerprint === saved.fingerprint;
-  return (['property', 'eventIndex', 'atMicros'] as const).every(
+  return (['property', 'title', 'eventIndex', 'atMicros'] as const).every(
     (field) => timeline.violation?.[field] === saved.violation![field],
   );
 }

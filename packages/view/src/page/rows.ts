@@ -106,8 +106,8 @@ export function arrangeRows(
 }
 
 /**
- * Returns the top of the part of the list that is in view at first. It has the first of the `positions`, and as many of the
- * others as fit. Most of the remaining room goes to the rows that lead to them.
+ * Returns the top of the part of the list that is in view at first. It has the first of the `positions`, and as many of
+ * the others as fit. Most of the remaining room goes to the rows that lead to them.
  */
 export function findOpening(rows: readonly Row[], positions: readonly number[], height: number): number {
   let [top, bottom] = [Infinity, -Infinity];

@@ -10,6 +10,7 @@ export function SavedStory({ saved, run }: { saved: SavedRun; run: DifferentRun 
       <p role="alert">
         <b>This page can't show the run.</b> Running it again gave the fingerprint <code>{run.fingerprint}</code>, but
         the saved run has <code>{fingerprint}</code>. Either the code has changed since, or it behaves differently here.{' '}
+        {saved.options.strict && 'A page is not strict, so it also lacks what only --strict finds. '}
         {story === undefined ? 'No story was saved with it.' : 'This is the story that was saved with it:'}
       </p>
       <ol class="story">

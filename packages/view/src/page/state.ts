@@ -56,7 +56,9 @@ export class PageState {
   /** Whether the run has nodes with terms and logs, as in Raft. They may be processes. */
   readonly hasLogs = computed(() => hasReplicas(this.run.value));
   readonly hasHoldings = computed(() => hasHoldings(this.run.value));
-  /** The focus of the story, and then its rival. The saved story comes first, because only it has lines of code. */
+  /**
+   * The focus of the story, and then its rival. The saved story comes first, because a browser finds no lines of code.
+   */
   readonly marks = computed((): Mark[] => {
     const { source, open, isBranch } = this.tab.value;
     const saved = isBranch ? undefined : source.saved.story;

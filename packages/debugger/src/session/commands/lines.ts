@@ -147,7 +147,9 @@ async function addBreakpoint(
   throw new CommandError(printable(`cannot stop at ${nameOf(file)}:${request.line}: ${added.problem}`));
 }
 
-/** Returns the file with this path, or the one whose path ends this way. Of several, returns those that run the line. */
+/**
+ * Returns the file with this path, or the one whose path ends this way. Of several, returns those that run the line.
+ */
 async function findFiles({ lines }: CommandContext, name: string, line: number): Promise<string[]> {
   if (fs.existsSync(name)) return [fs.realpathSync(name)];
   const files = await lines.files();

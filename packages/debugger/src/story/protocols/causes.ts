@@ -49,17 +49,17 @@ export class Causes {
   /** Returns the last events before `end` that changed the values. */
   writersOf(values: readonly NodeValue[], end: number): Link[] {
     return values.flatMap((value) => {
-      if (!isWorthTelling({ path: formatPath(value.path) })) return [];
+      if (!isWorthTelling(formatPath(value.path))) return [];
       const index = this.#values.lastChange(value.node, value.path, end);
       return index === undefined ? [] : { index, value };
     });
   }
 
   /**
-   * Stands in for all values of a node, if it is unknown which ones were read: returns the last event before `end` for
-   * each kind of sentence about the node, such as its last vote and its last commit.
+   * Returns the last event before `end` for each kind of sentence about a node, such as its last vote and its last
+   * commit. These replace the writers of its values if the reads are unknown.
    */
-  lastDeedsOf(node: string | undefined, end: number): Link[] {
+  lastStepsOf(node: string | undefined, end: number): Link[] {
     const deeds = this.#narration.sentencesAbout(node).filter(({ eventIndex }) => eventIndex < end);
     return [...new Map(deeds.map(({ gist, eventIndex }) => [gist.kind, { index: eventIndex }])).values()];
   }
@@ -72,7 +72,7 @@ export class Causes {
   }
 
   #readsOf({ index, header: { node }, accesses }: RecordedEvent): Link[] {
-    if (accesses === undefined) return this.lastDeedsOf(node, index);
+    if (accesses === undefined) return this.lastStepsOf(node, index);
     const values = accesses.reads.map((path) => ({ node: node!, path }));
     const onDisk = [...accesses.diskReads].flatMap((name): Link | [] => {
       const writer = this.#values.lastDiskWrite(name, index);

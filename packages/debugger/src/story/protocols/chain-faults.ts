@@ -6,6 +6,7 @@ import type { Narration } from '../../model/narration.ts';
 import type { RecordedEvent } from '../../model/recorded-events.ts';
 import type { PlacedSentence } from '../../model/run-event.ts';
 import type { RunModel } from '../../model/run-model.ts';
+import { describeUntoldFaults } from '../describe-faults.ts';
 
 /** Of the faults that may have had no effect on the story, only the latest are told. */
 const MAX_POSSIBLE = 3;
@@ -49,18 +50,24 @@ export function describeFaults(model: RunModel, narration: Narration, chain: Cha
       const eventIndex = start?.index ?? model.timeline.indexAt(fault.at);
       return { eventIndex, atMicros: fault.at, text: inWords(fault), isFault: true };
     }),
+    ...describeUntoldFaults(started.filter((fault) => !told.includes(fault)).map(({ kind }) => kind)).map(
+      (sentence) => ({ ...sentence, eventIndex: model.violation!.eventIndex, atMicros: model.violation!.atMicros }),
+    ),
   ];
 }
 
 function chooseFaults(faults: readonly Fault[], exposures: readonly Exposure[], { nodes }: RunModel): Fault[] {
   const meets = (fault: Fault, exposure: Exposure): boolean => {
-    const { family, isMomentary } = nodes.definitionOf(fault) ?? {};
+    const { family, isMomentary, cuts } = nodes.definitionOf(fault) ?? {};
     const { until = Infinity } = fault as { readonly until?: Micros };
     // A step of a clock and damage on a disk stay.
     const endMicros = isMomentary === true && family !== 'clocks' && family !== 'disks' ? fault.at : until;
     const targets = nodes.targetsOf(fault);
-    // A partition also cuts off the nodes that it does not name.
-    const isNear = family === 'partitions' || targets.length === 0 || targets.some((t) => exposure.nodes.includes(t));
+    const [from, to] = exposure.nodes.map((name) => nodes.names.indexOf(name));
+    const isNear =
+      family === 'partitions'
+        ? to !== undefined && cuts!(fault, { from: from!, to })
+        : targets.length === 0 || targets.some((target) => exposure.nodes.includes(target));
     return (
       exposure.families.includes(family!) && isNear && fault.at <= exposure.toMicros && endMicros >= exposure.fromMicros
     );

@@ -17,7 +17,7 @@ export interface ChainEvent {
   readonly event: RecordedEvent;
   /** Number of steps on the shortest way to the violation. */
   readonly distance: number;
-  /** What connects it to later events, nearest first. */
+  /** Its links to later events, nearest first. */
   readonly links: readonly ChainLink[];
 }
 
@@ -71,8 +71,8 @@ export function followedValues({ links, distance }: ChainEvent): NodeValue[] {
 }
 
 /**
- * Returns the direct causes of the violation: its events, those that wrote what its check has read, and those that moved
- * the values of its operations. If the reads from a node are unknown, its last deeds are possible causes.
+ * Returns the direct causes of the violation: its events, those that wrote what its check has read, and those that
+ * moved the values of its operations. If the reads from a node are unknown, its last events are possible causes.
  */
 function findRoots(model: RunModel, narration: Narration, causes: Causes): Record<'certain' | 'possible', Link[]> {
   const { timeline, nodes } = model;
@@ -95,7 +95,7 @@ function findRoots(model: RunModel, narration: Narration, causes: Causes): Recor
       ...(hasStates ? followWrittenValues(narration, [eventIndex, evidence]) : []),
     ],
     possible: [
-      ...unread.flatMap((node) => causes.lastDeedsOf(node, eventIndex)),
+      ...unread.flatMap((node) => causes.lastStepsOf(node, eventIndex)),
       ...findLastOfEachKind(narration, unread),
     ],
   };

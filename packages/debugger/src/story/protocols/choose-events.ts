@@ -97,5 +97,7 @@ function behaviorOf(event: RecordedEvent, narration: Narration): string {
   const kinds = narration.sentencesIn(index).map(({ gist }) => gist.kind);
   if (accesses === undefined) return kinds.join();
   const sent = new Set(narration.fates.sentBy(index).map(({ line }) => line.type));
-  return [header.type ?? header.kind, changedFields(event), [...sent], kinds].join(';');
+  // Adding an item is not like changing one.
+  const operations = new Set(event.change?.patches.map(({ op }) => op));
+  return [header.type ?? header.kind, changedFields(event), [...operations].sort(), [...sent], kinds].join(';');
 }

@@ -12,12 +12,13 @@ import { overlaps } from './value-history.ts';
 /** Operations that take up to this many lines need no line for their start. */
 const SHORT_OPERATION = 3;
 
-export type StepSentence = PlacedSentence & Pick<PlainSentence, 'startOf' | 'endOf'>;
+export type StepSentence = PlacedSentence & Partial<Pick<PlainSentence, 'startOf' | 'endOf' | 'importance'>>;
 
 /** Sorts the sentences, and omits the start of an operation if its end follows soon. */
 export function inOrder(sentences: readonly StepSentence[]): StepSentence[] {
+  const isClosing = ({ node, isFault }: StepSentence): boolean => node === undefined && isFault !== true;
   return sentences
-    .toSorted((a, b) => a.eventIndex - b.eventIndex)
+    .toSorted((a, b) => a.eventIndex - b.eventIndex || Number(isClosing(a)) - Number(isClosing(b)))
     .filter(({ startOf, remarks = [] }, at, all) => {
       const endsSoon = all.slice(at, at + SHORT_OPERATION).some(({ endOf }) => endOf === startOf);
       return startOf === undefined || remarks.length > 0 || !endsSoon;
@@ -52,21 +53,24 @@ export function describeStep(step: ChainEvent, narration: Narration, nodes: RunN
   const arrival = narration.fates.describeArrival(eventIndex);
   const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost.length === 0 ? [] : [`lost: ${list(lost)}`])];
   const { mask } = narration.ending;
-  const [first, ...rest] = all.filter(({ isPlain }) => isPlain !== true);
+  const faults = all.filter(({ isFault }) => isFault === true).map((sentence) => ({ ...sentence, remarks: [] }));
+  const [first, ...rest] = all.filter(({ isPlain, isFault }) => isPlain !== true && isFault !== true);
   if (first !== undefined) {
     // A narrator says itself what matters. An operation names its request.
     const isSaid = first.isNarrated === true || all.some(({ startOf }) => startOf !== undefined);
     const shown = isSaid ? [] : delivered;
     const sends = shown.length === 0 ? [] : [`sends ${list(shown)}`];
-    return [{ ...first, remarks: mask([...sends, ...remarks]) }, ...rest];
+    return [{ ...first, remarks: mask([...sends, ...remarks]) }, ...rest, ...faults];
   }
   const followed = followedValues(step).map(({ path }) => path);
   const isFollowed = (path: StatePath): number => Number(followed.some((other) => overlaps(path, other)));
-  return changes.map(({ node, hasBooted, before, after }) => {
+  const handlers = header.kind === 'restart' ? changes.filter(({ hasBooted }) => hasBooted) : changes;
+  const plain = handlers.map(({ node, hasBooted, before, after }) => {
     const differences = accesses === undefined ? [] : toldChanges(before, after);
     differences.sort((a, b) => isFollowed(b.path) - isFollowed(a.path));
     const own = delivered.map(({ line }) => line).filter(({ from }) => from === node);
     const text = describeHandling({ header, node, hasBooted }, differences, own, name);
     return { eventIndex, atMicros, node, text: mask(text), remarks: mask(remarks) };
   });
+  return [...plain, ...faults];
 }

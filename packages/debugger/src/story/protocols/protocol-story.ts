@@ -11,7 +11,7 @@ import { chooseEvents, type ToldEvent } from './choose-events.ts';
 import { describeCrashLosses } from './crash-losses.ts';
 import { describeSilence } from './describe-silence.ts';
 import { describeStep, inOrder, lossesOf, type StepSentence } from './describe-step.ts';
-import { chooseFocus, focusOn } from './focus.ts';
+import { findFocus } from './focus.ts';
 
 /** A run at its violation. */
 export interface FailedRun {
@@ -33,7 +33,12 @@ export function tellOfProtocol(run: FailedRun): ProtocolStory {
   const chain = walkBack(model, narration);
   const culprit = findCulprit(chain, timeline);
   const told = chooseEvents(chain, narration, violation, culprit);
-  const steps = told.flatMap((step) => describeWithRemarks(step, run));
+  const focus = findFocus(told, run, culprit);
+  const steps = told.flatMap((step) =>
+    describeWithRemarks(step, run).map((line) =>
+      step.event.index === focus?.eventIndex ? { ...line, isMarked: true as const } : line,
+    ),
+  );
   const named = new Set([...violation.nodes, ...steps.map(({ node }) => node)]);
   const involved = nodes.names.filter((name) => named.has(name));
   const exits = listExits(activity, violation.eventIndex)
@@ -46,11 +51,10 @@ export function tellOfProtocol(run: FailedRun): ProtocolStory {
     ...exits,
     ...describeStandstill(involved, run),
   ];
-  const focus = chooseFocus(told, narration, violation, culprit);
   return {
     lines: inOrder(lines),
     involved: involved.map((name) => nodes.names.indexOf(name)),
-    ...(focus && { focus: focusOn(focus, narration, timeline) }),
+    ...(focus && { focus }),
   };
 }
 
@@ -58,14 +62,15 @@ function describeWithRemarks(step: ToldEvent, { model, narration }: FailedRun): 
   const { index } = step.event;
   const { brokenRule } = model.timeline;
   const earlier = step.repeats.filter((other) => other <= index);
-  // What a node keeps doing explains why nothing else happens.
+  // A loop explains why nothing else happens.
   const isLoop = !isOfEvent(model.violation!, narration) && earlier.length > 2;
   const remarks = [
     ...(isLoop ? [`${earlier.length} times like this since #${earlier[0]}`] : []),
     ...(brokenRule?.eventIndexes.includes(index) === true ? [`breaks the rule ${brokenRule.rule}`] : []),
   ];
   const sentences = describeStep(step, narration, model.nodes);
-  return sentences.map((sentence) => (sentence === sentences.at(-1) ? remarks.reduce(withRemark, sentence) : sentence));
+  const main = sentences.toSorted((a, b) => (b.importance ?? 0) - (a.importance ?? 0))[0];
+  return sentences.map((sentence) => (sentence === main ? remarks.reduce(withRemark, sentence) : sentence));
 }
 
 function describeAllFaults(told: readonly ToldEvent[], { model, narration, isShrunk }: FailedRun): PlacedSentence[] {

@@ -39,25 +39,26 @@ export class ValueHistory {
 }
 
 function changesOfPart({ changes, parts }: Changes, step: StatePath[number]): Changes {
-  const partOf = (value: unknown): unknown => {
-    const found = lookUp(value, [step]);
-    return found.found ? found.value : undefined;
-  };
-  if (!parts.has(step)) {
-    const ofPart = changes.map(({ index, before, after }) => ({ index, before: partOf(before), after: partOf(after) }));
-    parts.set(step, { changes: ofPart.filter(({ before, after }) => !isSameValue(before, after)), parts: new Map() });
-  }
+  const known = parts.get(step);
+  if (known !== undefined) return known;
+  const path = [step];
+  const partOf = (value: unknown): unknown => (lookUp(value, path) as { readonly value?: unknown }).value;
+  const ofPart = changes
+    .filter(({ before, after }) => !isSameValue(partOf(before), partOf(after)))
+    .map(({ index, before, after }) => ({ index, before: partOf(before), after: partOf(after) }));
+  parts.set(step, { changes: ofPart, parts: new Map() });
   return parts.get(step)!;
 }
 
 /** Whether one value is the other, or a part of it. A change of an item also changes the length of its array. */
 export function overlaps(one: StatePath, other: StatePath): boolean {
+  const isLengthAndItem = (pair: StatePath): boolean => pair.includes('length') && pair.some(Number.isInteger);
   const steps = one.slice(0, other.length);
-  return steps.every((step, at) => step === other[at] || step === 'length' || other[at] === 'length');
+  return steps.every((step, at) => step === other[at] || isLengthAndItem([step, other[at]!]));
 }
 
 /** Returns the fields of its node's state that the handler of an event has changed, in alphabetical order. */
 export function changedFields({ change }: RecordedEvent): string[] {
   const fields = new Set(change?.patches.map(({ path }) => String(path[0])));
-  return [...fields].filter((path) => isWorthTelling({ path })).sort();
+  return [...fields].filter(isWorthTelling).sort();
 }

@@ -2,7 +2,7 @@
  * Follows the values that clients have written through the states of the nodes. A value that is missing has no last
  * writer to walk back to, so this finds where it was stored, and where it vanished.
  */
-import type { StatePath } from '@barksim/sim-core/internal';
+import { lookUp, type StatePath } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
 import type { Link } from './causes.ts';
 
@@ -28,10 +28,11 @@ export function followWrittenValues(narration: Narration, eventIndexes: readonly
   const values = ended.flatMap(({ id, result }) => [...(written.get(id) ?? []), result]);
   const isUnique = (value: unknown): boolean =>
     (typeof value === 'string' || Number(value) >= MIN_NUMBER) && all.filter((each) => each === value).length === 1;
-  return [...new Set(values)].filter(isUnique).flatMap((value) => followValue(narration, value));
+  return [...new Set(values)].filter(isUnique).flatMap((value) => followValue(narration, value, all));
 }
 
-function followValue({ events, clients }: Narration, wanted: unknown): Link[] {
+/** `written` has the values of all operations. */
+function followValue({ events, clients }: Narration, wanted: unknown, written: readonly unknown[]): Link[] {
   // The states of a node share their unchanged parts.
   const paths = new WeakMap<object, StatePath | undefined>();
   const pathIn = (value: unknown): StatePath | undefined => {
@@ -43,16 +44,22 @@ function followValue({ events, clients }: Narration, wanted: unknown): Link[] {
     return paths.get(value);
   };
   const holders = new Set<string>();
-  return events.flatMap(({ index, changes }) =>
+  let isReplaced = false;
+  const links = events.flatMap(({ index, changes }) =>
     changes.flatMap(({ node, before, after }): Link | [] => {
       if (before === after || clients.has(node)) return [];
       const [old, now] = [pathIn(before), pathIn(after)];
       if ((old === undefined) === (now === undefined)) return [];
       if (now === undefined) holders.delete(node);
       else holders.add(node);
-      return { index, value: { node, path: (now ?? old)! }, ...(holders.size === 0 && { losesLastCopy: true }) };
+      const successor = old && lookUp(after, old);
+      isReplaced = successor?.found === true && written.includes(successor.value);
+      return { index, value: { node, path: (now ?? old)! } };
     }),
   );
+  // A value that a later write has replaced is not lost.
+  const isLost = links.length > 0 && holders.size === 0 && !isReplaced;
+  return isLost ? links.with(-1, { ...links.at(-1)!, losesLastCopy: true }) : links;
 }
 
 function partsOf(value: object): [StatePath[number], unknown][] {

@@ -13,8 +13,15 @@ import {
   ownPlaceOf,
   type CallFact,
   type Fact,
+  type StatementFact,
 } from './facts.ts';
 import { momentOf } from './tell-calls.ts';
+
+/** A fact of the chain, and the place of its code. */
+export interface Mark {
+  readonly fact: Fact;
+  readonly focus: Focus;
+}
 
 /** A request has read data, and writes without knowing the write of another one. */
 export interface StaleRead {
@@ -23,13 +30,22 @@ export interface StaleRead {
   readonly missed: Fact;
 }
 
-/** Returns the reads of two requests or transactions that each miss the other's write, the later one first. */
+/**
+ * Returns the reads of two requests or transactions that each miss the other's write, the later one first.
+ * An uncaught error needs no race to explain it.
+ */
 export function findRace(chain: ReadonlySet<Fact>, causes: Causes): StaleRead[] {
+  if ([...chain].some(isUncaught)) return [];
   const ownerOf = (fact: Fact): Fact | undefined => causes.requestOf(fact) ?? causes.transactionWith(fact)[0];
   const orderOf = (fact: Fact): number => (isCall(fact) ? (fact.arrival ?? fact.at) : fact.at).order;
   const owners = new Set([...chain].map(ownerOf));
-  const accesses = causes.facts.filter((fact) => ownerOf(fact) !== undefined && owners.has(ownerOf(fact)));
-  const [reads, writes] = [accesses.filter(isRead), accesses.filter(isWrite)];
+  // The client's side of a statement names its table, but no rows.
+  const isExact = (fact: Fact): boolean => !isCall(fact) || fact.call.isSql !== true;
+  const accesses = causes.facts.filter(
+    (fact) => ownerOf(fact) !== undefined && owners.has(ownerOf(fact)) && isExact(fact) && focusOf(fact) !== undefined,
+  );
+  const isUndone = (write: Fact): boolean => causes.transactionWith(write).slice(-1).some(isRollback);
+  const [reads, writes] = [accesses.filter(isRead), accesses.filter((each) => isWrite(each) && !isUndone(each))];
   const findStaleRead = (owner: Fact | undefined, other: Fact | undefined): StaleRead | undefined =>
     reads
       .filter((read) => ownerOf(read) === owner)
@@ -51,6 +67,10 @@ export function findRace(chain: ReadonlySet<Fact>, causes: Causes): StaleRead[] 
   return [];
 }
 
+function isRollback({ step }: StatementFact): boolean {
+  return step.type === 'statement' ? /^\s*rollback\W*$/i.test(step.batch.sql) : step.type !== 'lock-wait';
+}
+
 /**
  * Returns the nearest line of a chain without a race. Prefers services to their clients. Among their lines, it prefers
  * an error that nothing catches, then a call that has gone wrong, and then any call. An unanswered request counts with
@@ -61,7 +81,7 @@ export function findFocus(
   { facts }: Causes,
   unanswered: readonly CallFact[],
   tester?: string,
-): Focus | undefined {
+): Mark | undefined {
   const services = new Set(facts.filter(isNetworkCall).map(({ call }) => call.target));
   let candidates = [...chain].flatMap((fact) => {
     const { call, arrival } = unanswered.find((each) => each === fact) ?? {};
@@ -78,7 +98,7 @@ export function findFocus(
     ({ fact }) => callOf(fact) !== undefined,
   ];
   for (const prefers of preferences) if (candidates.some(prefers)) candidates = candidates.filter(prefers);
-  return candidates[0]?.focus;
+  return candidates[0];
 }
 
 /** Returns the event in which the line of a fact runs. */

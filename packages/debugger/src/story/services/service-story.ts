@@ -2,6 +2,7 @@
 import { formatMicros, type Micros, type Story } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
+import { describeUntoldFaults } from '../describe-faults.ts';
 import { describeAftermath } from './aftermath.ts';
 import { Causes } from './causes.ts';
 import { walkBack } from './chain.ts';
@@ -66,9 +67,13 @@ export function tellServices(run: ServiceRun): ServiceStory {
   for (const fact of [...known, ...differing, ...firsts, ...racing])
     for (const part of [fact, ...causes.partsOf(fact)]) chain.add(part);
   for (const fact of [...chain].filter(isCall)) teller.addRemark(fact, describeShortcut(fact, facts));
-  const [focus = findFocus(chain, causes, unanswered, tester), rival] = race.map(({ read }) => focusOf(read));
+  const reads = race.map(({ read }) => ({ fact: read, focus: focusOf(read)! }));
+  const [first = findFocus(chain, causes, unanswered, tester), second] = reads;
+  const marked = [first, second].flatMap((mark) => mark?.fact ?? []);
 
-  const lines = [...teller.tell(chain), ...tellMissingCall(difference, facts)].sort((a, b) => a.at.order - b.at.order);
+  const lines = [...teller.tell(chain, marked), ...tellMissingCall(difference, facts)].sort(
+    (a, b) => a.at.order - b.at.order,
+  );
   const omission = healthyCalls && describeOmission(facts, healthyCalls, values);
   const isNew = omission !== undefined && omission.text !== difference?.text;
   const closing: EventSentence[] = [
@@ -77,7 +82,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
     ...describeHoldings(symptoms, activity),
     ...describeLostConnections(losses, activity, { violationIndex: eventIndex, endMicros }, values),
     ...describeAftermath(ending, activity, violation, values).map((text) => ({ text })),
-    ...describeUntoldFaults(facts, chain),
+    ...describeOtherFaults(facts, chain),
   ];
   return {
     lines: [
@@ -86,8 +91,8 @@ export function tellServices(run: ServiceRun): ServiceStory {
     ],
     values,
     ...(overlap && { overlap: overlap.lines }),
-    ...(focus && { focus }),
-    ...(rival && { rival }),
+    ...(first && { focus: first.focus }),
+    ...(second && { rival: second.focus }),
   };
 }
 
@@ -125,12 +130,8 @@ function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventS
   return missing === undefined ? undefined : { text: `the reply does not contain ${missing}` };
 }
 
-/** A fault may matter without a trace in the calls, so each kind is named. */
-function describeUntoldFaults(facts: readonly Fact[], chain: ReadonlySet<Fact>): EventSentence[] {
+function describeOtherFaults(facts: readonly Fact[], chain: ReadonlySet<Fact>): EventSentence[] {
   const told = new Set([...chain].map(patternOf));
   const untold = facts.filter(isFault).filter((fact) => !told.has(patternOf(fact)));
-  if (untold.length === 0) return [];
-  const kinds = new Set(untold.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type)));
-  const count = `${untold.length} more ${untold.length === 1 ? 'fault is' : 'faults are'}`;
-  return [{ text: `${count} not told (${[...kinds].join(', ')}); shrinking shows which faults matter` }];
+  return describeUntoldFaults(untold.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type)));
 }

@@ -7,6 +7,7 @@ import { ownPlaceOf, placeOf, type CallFact, type Moment } from './facts.ts';
 
 export interface ToldLine extends EventSentence {
   readonly at: Moment;
+  readonly isMarked?: true;
 }
 
 /** A longer way or wait is worth telling. */

@@ -59,15 +59,17 @@ export class Teller {
     if (remark !== undefined) this.#remarks.set(fact, [...(this.#remarks.get(fact) ?? []), remark]);
   }
 
-  tell(chosen: ReadonlySet<Fact>): ToldLine[] {
+  tell(chosen: ReadonlySet<Fact>, marked: readonly Fact[] = []): ToldLine[] {
     const sorted = [...chosen].sort((a, b) => whenOf(a).order - whenOf(b).order);
     // Equal neighbors are one line.
-    const told = sorted.filter((fact, place) => place === 0 || !this.#isSame(fact, sorted[place - 1]!));
-    return told.flatMap((fact) => {
+    const told = sorted.filter(
+      (fact, place) => place === 0 || marked.includes(fact) || !this.#isSame(fact, sorted[place - 1]!),
+    );
+    const linesOf = (fact: Fact): ToldLine[] => {
       const remarks = [...describeParent(fact, told), ...this.#describeRepeats(fact, told)];
       if (!isCall(fact)) {
         const sentence = this.#sentenceOf(fact, told);
-        return { ...sentence, at: fact.at, remarks: [...(sentence.remarks ?? []), ...remarks] };
+        return [{ ...sentence, at: fact.at, remarks: [...(sentence.remarks ?? []), ...remarks] }];
       }
       const isInterrupted = (from: Moment, to: Moment): boolean =>
         told.some((other) => {
@@ -87,7 +89,10 @@ export class Teller {
         endMicros: this.#violation.atMicros,
         isInterrupted,
       });
-    });
+    };
+    return told.flatMap((fact) =>
+      linesOf(fact).map((line, at) => (at === 0 && marked.includes(fact) ? { ...line, isMarked: true } : line)),
+    );
   }
 
   #remarksOf(fact: Fact): string[] {

@@ -42,7 +42,7 @@ export function share(
   const count = (set: readonly NodeId[]): string => `${set.filter((node) => has[node]).length} of ${set.length}`;
   const counts = outgoing.length === 0 ? count(voters) : `${count(voters)} new and ${count(outgoing)} old`;
   const nodes = names(
-    [...has.keys()].filter((node) => has[node]),
+    [...has.keys()].filter((node) => has[node] && (voters.includes(node) || outgoing.includes(node))),
     nodeNames,
   );
   return `${counts} ${what}${nodes === '' ? '' : ` (${nodes})`}`;

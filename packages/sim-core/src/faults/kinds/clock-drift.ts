@@ -1,4 +1,5 @@
 import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { formatMicros } from '../../time.ts';
 import { CLOCK_FIELD, type WithClock } from '../families/clocks.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
@@ -27,6 +28,12 @@ export const clockDrift: FaultDefinition<ClockDriftFault> = {
     },
     CLOCK_FIELD,
   ],
+  inWords({ nodes, driftPpm, clock = 'both', until }, namesOf) {
+    const speed = `${Math.abs(driftPpm) / 10_000} % ${driftPpm < 0 ? 'slower' : 'faster'}`;
+    const clocks = clock === 'both' ? 'clocks' : `${clock} clock`;
+    const end = until === undefined ? 'permanently' : `until ${formatMicros(until)}`;
+    return `the ${clocks} of ${namesOf(nodes)} ${clock === 'both' ? 'run' : 'runs'} ${speed}, ${end}`;
+  },
   takesEffectImmediately: true,
   frequency: 'often',
   draw(drawing) {
