@@ -118,7 +118,8 @@ describe('every seed and command of a report reproduces its failure', () => {
     const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--bail', '--no-shrink'];
     const { stdout } = await barksim(['fuzz', 'job=my job.mjs', ...options, '--workers', '1', '--reporter', 'github']);
     const commands = commandsIn(stdout).map((args) => args.replaceAll('%25', '%'));
-    expect(commands.map((args) => args.split(' ')[0])).toEqual(['replay', 'run']);
+    // The annotation and the end of the log have the same command, with and without its escapes.
+    expect(commands.map((args) => args.split(' ')[0])).toEqual(['replay', 'run', 'run']);
     expectToReproduce(commands, 'process/no-crash');
   });
 });
