@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { FAILURE_FORMAT, formatVersionedFile } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../test-kit.ts';
-import { findChangedSources } from '../src/input/changed-sources.ts';
+import { findChangedSources } from '../src/changed-sources.ts';
 
 it('leaves out the files of other scenarios, unless the scenario imports them', () => {
   const before = process.cwd();

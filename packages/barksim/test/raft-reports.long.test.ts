@@ -60,7 +60,8 @@ it('a story tells the request behind a vote, and no fault without an effect', as
     { kind: 'slow-disk', extraMicros: 100, ...everywhere },
   );
   expect(report).toContain('whose request claims a log up to entry 99');
-  expect(report).toContain('Fault slow-disk');
+  expect(report).toContain('slow-disk');
+  expect(report).not.toContain('no-keep-alive');
   expect(report).not.toContain('HTTP');
 });
 

@@ -14,7 +14,7 @@ import {
 import { shrunkFileOf } from '@barksim/fuzzer';
 import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asHarnessError } from '../harness-error.ts';
-import { findChangedSources } from '../input/changed-sources.ts';
+import { findChangedSources } from '../changed-sources.ts';
 import { isFailureFile, readFailure } from '../input/failure-file.ts';
 import { asSeed } from '../input/option-values.ts';
 import { isRecordingFolder, readRecording } from '../input/recording-folder.ts';

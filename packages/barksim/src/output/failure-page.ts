@@ -21,7 +21,7 @@ import {
 } from '@barksim/view';
 import { maskText } from '@barksim/wire';
 import type { FoundScenario } from '../catalog.ts';
-import { findChangedSources } from '../input/changed-sources.ts';
+import { findChangedSources } from '../changed-sources.ts';
 import { findSimulator } from '../page/find-simulator.ts';
 import { readPagePart } from '../page/page-parts.ts';
 import { replayLine, runLine } from './command-lines.ts';
