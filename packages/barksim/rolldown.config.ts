@@ -128,7 +128,7 @@ const copiedSqlite: Plugin = {
 const copiedNativeFiles: Plugin = {
   name: 'copied-native-files',
   transform: {
-    filter: { id: /real.native\.js$/ },
+    filter: { id: /supervised.native\.js$/ },
     handler(code) {
       const directory = fileAt('../servers/native');
       for (const name of globSync('**/*.{c,h,ld}', { cwd: directory }))

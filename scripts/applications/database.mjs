@@ -10,8 +10,8 @@ import { DATABASE_PORT, databaseOf } from '../../applications/case.mjs';
 import { MONGO } from '../../packages/servers/dist/mongo/launch.js';
 import { MYSQL } from '../../packages/servers/dist/mysql/launch.js';
 import { POSTGRES } from '../../packages/servers/dist/postgres/launch.js';
-import { findInstallation } from '../../packages/servers/dist/real/installation.js';
-import { createServerDirectory, SERVER_USER } from '../../packages/servers/dist/real/server-directory.js';
+import { findInstallation } from '../../packages/servers/dist/supervised/installation.js';
+import { createServerDirectory, SERVER_USER } from '../../packages/servers/dist/supervised/server-directory.js';
 import { REDIS } from '../../packages/servers/dist/redis/real-redis.js';
 // oxlint-enable eslint/no-restricted-imports
 import { APPLICATIONS, run } from './folders.mjs';

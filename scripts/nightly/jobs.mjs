@@ -34,7 +34,7 @@ const server = (name, file, product) => ({
   name,
   line: INSTALL_TOOLS,
   async isPresent() {
-    const { findInstallation } = await load('packages/servers/dist/real/installation.js');
+    const { findInstallation } = await load('packages/servers/dist/supervised/installation.js');
     const { [product]: wanted } = await load(`packages/servers/dist/${file}`);
     try {
       return findInstallation(wanted, {}) !== undefined;

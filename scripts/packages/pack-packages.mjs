@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 // oxlint-disable-next-line eslint/no-restricted-imports -- only this script needs the function
-import { shipNativeParts } from '../../packages/servers/dist/real/native.js';
+import { shipNativeParts } from '../../packages/servers/dist/supervised/native.js';
 import { runWithPnpm } from '../bootstrap/pnpm.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 

@@ -11,12 +11,12 @@ import { baseDirectoryOf } from '@barksim/processes';
 import { nodeProcess, stub, type NodeProcess } from '@barksim/services/internal';
 import { PERSISTENCES } from './journal.ts';
 import type { KafkaSettings } from './kafka/server.ts';
-import type { PortOptions } from './listen.ts';
+import type { PortOptions } from './process/listen.ts';
 import type { LoadBalancerSettings } from './load-balancer/server.ts';
-import type { InstallationOptions } from './real/installation.ts';
+import type { InstallationOptions } from './supervised/installation.ts';
 import { realRedis, type RealRedisOptions } from './redis/real-redis.ts';
 import type { RedisSettings } from './redis/server.ts';
-import { SETTINGS_VARIABLE } from './settings.ts';
+import { SETTINGS_VARIABLE } from './process/settings.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './smtp/contract.ts';
 import type { TemporarySetup } from './temporary/temporary-server.ts';
 

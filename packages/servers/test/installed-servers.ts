@@ -7,7 +7,7 @@ import { NATS } from '../src/clusters/nats-server.ts';
 import { MYSQL } from '../src/mysql/launch.ts';
 import { MONGO } from '../src/mongo/launch.ts';
 import { POSTGRES } from '../src/postgres/launch.ts';
-import { findInstallation, type Installation, type Product } from '../src/real/installation.ts';
+import { findInstallation, type Installation, type Product } from '../src/supervised/installation.ts';
 import { REDIS } from '../src/redis/real-redis.ts';
 
 const installations = new Map<Product, Installation>();

@@ -1,5 +1,5 @@
 /*
- * The protocol between barksim and the supervisor. src/real/ is the other end.
+ * The protocol between barksim and the supervisor. src/supervised/ is the other end.
  *
  *   supervisor [--patience MILLIS] [--trace FILE] DIRECTORY PROGRAM ARGUMENTS...
  *

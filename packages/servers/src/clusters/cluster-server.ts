@@ -3,18 +3,18 @@ import path from 'node:path';
 import { checkOptionTypes } from '@barksim/processes';
 import { digestOf, type NodeProcess } from '@barksim/services/internal';
 import { checkOptionNames, SECOND, type OptionNames } from '@barksim/sim-core';
-import { isRecord } from '../database/options.ts';
-import type { PortOptions } from '../listen.ts';
-import { refuseFixedSettings } from '../real/fixed-settings.ts';
+import { isRecord } from '../images/database-options.ts';
+import type { PortOptions } from '../process/listen.ts';
+import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
 import {
   checkInstallationOptions,
   findInstallation,
   type InstallationOptions,
   type Product,
-} from '../real/installation.ts';
-import type { NodeLaunch, ServerPlace, ServerSetup } from '../real/launch.ts';
-import type { CreateProtocol } from '../real/protocol.ts';
-import { realServer } from '../real/real-server.ts';
+} from '../supervised/installation.ts';
+import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
+import type { CreateProtocol } from '../supervised/protocol.ts';
+import { realServer } from '../supervised/real-server.ts';
 import { HealthProbe, type HealthCheck } from './health-probe.ts';
 
 export interface ClusterOptions extends Partial<PortOptions>, Pick<InstallationOptions, 'binary'> {

@@ -2,8 +2,8 @@
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
-import type { Product } from '../real/installation.ts';
-import type { NodeLaunch, ServerPlace } from '../real/launch.ts';
+import type { Product } from '../supervised/installation.ts';
+import type { NodeLaunch, ServerPlace } from '../supervised/launch.ts';
 import { checkClusterOptions, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
 
 export interface EtcdOptions extends ClusterOptions {

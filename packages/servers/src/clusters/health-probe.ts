@@ -1,6 +1,6 @@
 /** Asks a booting server over HTTP whether it is healthy. */
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
-import type { ServerLink } from '../real/server-link.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 
 /** Passes once this address has status 200. */
 export interface HealthCheck {

@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
-import { copyLibrary, LIBRARY } from '../real/native.ts';
-import { inTemporaryFolder } from '../real/server-directory.ts';
+import { copyLibrary, LIBRARY } from '../supervised/native.ts';
+import { inTemporaryFolder } from '../supervised/server-directory.ts';
 
 /** Browsers and database servers need it. */
 const SHARED_MEMORY = '/dev/shm';

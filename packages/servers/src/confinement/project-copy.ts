@@ -5,8 +5,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { ignoringErrors } from '@barksim/services/internal';
-import { createServerDirectory, inTemporaryFolder, removeTree } from '../real/server-directory.ts';
-import { isDiskFull } from '../real/server-error.ts';
+import { createServerDirectory, inTemporaryFolder, removeTree } from '../supervised/server-directory.ts';
+import { isDiskFull } from '../supervised/server-error.ts';
 
 /** Beyond these limits, folders become links. The nearest ones are copied first. */
 const MAX_ENTRIES = 30_000;

@@ -1,10 +1,10 @@
 /** A Kafka broker, alone in its cluster. */
 import type { AddressInfo, Server } from 'node:net';
 import { hostname } from 'node:os';
-import { occurs, type ServerFailures } from '../failures.ts';
-import type { InputBuffer } from '../input-buffer.ts';
+import { occurs, type ServerFailures } from '../process/failures.ts';
+import type { InputBuffer } from '../process/input-buffer.ts';
 import type { Persistence } from '../journal.ts';
-import { listen, type Connection, type PortOptions, type Session } from '../listen.ts';
+import { listen, type Connection, type PortOptions, type Session } from '../process/listen.ts';
 import { Broker } from './broker.ts';
 import { int16, int32, MalformedRequest, nullableText, Reader, type Codec } from './codec.ts';
 import { MESSAGES, NOT_LEADER_OR_FOLLOWER, UNSUPPORTED_VERSION, type MessageName } from './messages.ts';

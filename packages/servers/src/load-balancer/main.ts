@@ -1,5 +1,5 @@
 /** The program of a simulated load balancer. */
-import { readSettings } from '../settings.ts';
+import { readSettings } from '../process/settings.ts';
 import { startLoadBalancer } from './server.ts';
 
 startLoadBalancer(readSettings());

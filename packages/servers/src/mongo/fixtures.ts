@@ -1,6 +1,6 @@
 /** Turns the writes of tests into documents. It repeats them in a migrated database, and reads what they have added. */
 import { asDocument, asDocuments, asNumber, errorOf, type BsonDocument, type MongoCommand } from '@barksim/wire/mongo';
-import { ServerError } from '../real/server-error.ts';
+import { ServerError } from '../supervised/server-error.ts';
 import type { Fixtures, Omission, OmittedWrite } from '../temporary/fixtures.ts';
 import { readCollections } from './collections.ts';
 import type { Monitor } from './monitor.ts';

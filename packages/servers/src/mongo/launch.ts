@@ -1,6 +1,6 @@
 /** Where MongoDB is installed, and the settings with which it runs. */
-import type { Installation, Product } from '../real/installation.ts';
-import type { Launch } from '../real/launch.ts';
+import type { Installation, Product } from '../supervised/installation.ts';
+import type { Launch } from '../supervised/launch.ts';
 import { withDefaults, type MongoOptions } from './options.ts';
 
 export const MONGO: Product = {

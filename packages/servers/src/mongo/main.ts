@@ -1,5 +1,5 @@
 /** The program that builds an image of MongoDB. */
-import { buildImage } from '../database/migration.ts';
+import { buildImage } from '../images/migration.ts';
 import { MONGO_MIGRATION } from './migration-protocol.ts';
 
 await buildImage(MONGO_MIGRATION);

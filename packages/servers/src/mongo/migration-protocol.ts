@@ -8,7 +8,7 @@ import {
   type BsonDocument,
   type MongoCommand,
 } from '@barksim/wire/mongo';
-import type { MigratedServer, MigrationProtocol } from '../database/migration-protocol.ts';
+import type { MigratedServer, MigrationProtocol } from '../images/migration-protocol.ts';
 import { MEMBER_HOST } from './member-name.ts';
 import { Monitor } from './monitor.ts';
 import type { CompleteOptions } from './options.ts';

@@ -1,9 +1,9 @@
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
-import { findDatabaseFiles, findRowsFile } from '../database/options.ts';
-import { checkInstallationOptions } from '../real/installation.ts';
-import { realServer } from '../real/real-server.ts';
+import { findDatabaseFiles, findRowsFile } from '../images/database-options.ts';
+import { checkInstallationOptions } from '../supervised/installation.ts';
+import { realServer } from '../supervised/real-server.ts';
 import { withDatabaseProperties } from '../sessions/properties.ts';
 import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { MONGO } from './launch.ts';

@@ -9,7 +9,7 @@ import {
   MongoConversation,
   type BsonDocument,
 } from '@barksim/wire/mongo';
-import type { ServerLink } from '../real/server-link.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 
 /** Asks for all documents in the first reply. */
 export const ONE_BATCH = { batchSize: 1_000_000 };

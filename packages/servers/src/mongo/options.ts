@@ -7,7 +7,7 @@ import {
   isText,
   type DatabaseOptions,
   type OptionTypes,
-} from '../database/options.ts';
+} from '../images/database-options.ts';
 
 /** Queries by the name of their property, written as in `mongosh`. The property holds if its query returns no documents. */
 export type MongoChecks = Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 /** The MongoDB of `barksim record`. It starts from the image of the scenario, and notes the writes of its clients. */
 import type net from 'node:net';
 import { asDocuments, MongoConversation, type BsonDocument, type MongoCommand } from '@barksim/wire/mongo';
-import type { PreparedServer } from '../real/launch.ts';
+import type { PreparedServer } from '../supervised/launch.ts';
 import { withoutRecorded, type Fixtures, type IsDirect, type WriteOrigin } from '../temporary/fixtures.ts';
 import { LiveServer, wallMillis } from '../temporary/live-server.ts';
 import type { TemporaryServer } from '../temporary/temporary-server.ts';

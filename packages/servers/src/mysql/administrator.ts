@@ -1,7 +1,7 @@
 import type { SqlBatch } from '@barksim/wire';
-import type { MigratedServer } from '../database/migration-protocol.ts';
-import { ServerError } from '../real/server-error.ts';
-import { Monitor } from '../sql/monitor.ts';
+import type { MigratedServer } from '../images/migration-protocol.ts';
+import { ServerError } from '../supervised/server-error.ts';
+import { Monitor } from '../sessions/sql/monitor.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
 
 /** A monitor for a server outside of a run. It may write, and waits for each reply. */

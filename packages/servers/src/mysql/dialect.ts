@@ -10,8 +10,8 @@ import {
   PasswordRemover,
   withBackslashes,
 } from '@barksim/wire/mysql';
-import type { AdvisoryLock, Asker, Dialect, LockWait, SessionState } from '../sql/dialect.ts';
-import { IDS_PER_RANGE } from '../sql/tables.ts';
+import type { AdvisoryLock, Asker, Dialect, LockWait, SessionState } from '../sessions/sql/dialect.ts';
+import { IDS_PER_RANGE } from '../sessions/sql/tables.ts';
 import { ADMINISTRATOR } from './options.ts';
 import { readRowLockWaits } from './row-locks.ts';
 

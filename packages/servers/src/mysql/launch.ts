@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
-import { refuseFixedSettings } from '../real/fixed-settings.ts';
-import { installCommand, type Installation, type Product } from '../real/installation.ts';
-import type { Launch } from '../real/launch.ts';
+import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
+import { installCommand, type Installation, type Product } from '../supervised/installation.ts';
+import type { Launch } from '../supervised/launch.ts';
 import { DEFAULT_PORT, type MysqlOptions } from './options.ts';
 
 type Settings = NonNullable<MysqlOptions['settings']>;

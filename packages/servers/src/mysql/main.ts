@@ -1,7 +1,7 @@
 /** The program that builds an image of MariaDB or MySQL. */
-import { buildImage } from '../database/migration.ts';
-import type { MigratedServer } from '../database/migration-protocol.ts';
-import { followMigration } from '../sql/follow-migration.ts';
+import { buildImage } from '../images/migration.ts';
+import type { MigratedServer } from '../images/migration-protocol.ts';
+import { followMigration } from '../sessions/sql/follow-migration.ts';
 import { Administrator } from './administrator.ts';
 import { MYSQL_DIALECT, quoteText } from './dialect.ts';
 

@@ -1,9 +1,9 @@
 import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
-import { findDatabaseFiles } from '../database/options.ts';
-import { checkInstallationOptions } from '../real/installation.ts';
-import { sqlServer } from '../sql/sql-server.ts';
+import { findDatabaseFiles } from '../images/database-options.ts';
+import { checkInstallationOptions } from '../supervised/installation.ts';
+import { sqlServer } from '../sessions/sql/sql-server.ts';
 import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
 import { checkSettings, MYSQL } from './launch.ts';

@@ -1,5 +1,5 @@
 /** The options of `mysqlServer`. */
-import { checkDatabaseOptions, SQL_OPTIONS, type SqlOptions } from '../database/options.ts';
+import { checkDatabaseOptions, SQL_OPTIONS, type SqlOptions } from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `mysqlServer`. */
 export interface MysqlOptions extends SqlOptions {

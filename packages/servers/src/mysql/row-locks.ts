@@ -5,7 +5,7 @@
  * The tables of locks are no alternative. MariaDB refreshes them only after 100 ms without a reader, and MySQL needs its
  * performance schema, which makes each boot slow.
  */
-import type { LockWait } from '../sql/dialect.ts';
+import type { LockWait } from '../sessions/sql/dialect.ts';
 
 /** A lock on an entry of an index, on the gap before it, or on both. */
 interface RowLock {

@@ -1,7 +1,7 @@
 /** The MySQL of `barksim record`. It starts from the image of the scenario, and logs the rows that clients write. */
 import type net from 'node:net';
 import { MysqlConversation, PasswordRemover } from '@barksim/wire/mysql';
-import type { PreparedServer } from '../real/launch.ts';
+import type { PreparedServer } from '../supervised/launch.ts';
 import { withoutRecorded, type Fixtures, type IsDirect } from '../temporary/fixtures.ts';
 import { LiveServer } from '../temporary/live-server.ts';
 import type { TemporaryServer } from '../temporary/temporary-server.ts';

@@ -1,8 +1,8 @@
 /** The queries and error codes with which barksim watches PostgreSQL. */
 import type { IdVariant } from '@barksim/services/internal';
 import { encodeLogin, encodeMessage, PostgresConversation } from '@barksim/wire/postgres';
-import type { Asker, Dialect } from '../sql/dialect.ts';
-import { IDS_PER_RANGE } from '../sql/tables.ts';
+import type { Asker, Dialect } from '../sessions/sql/dialect.ts';
+import { IDS_PER_RANGE } from '../sessions/sql/tables.ts';
 
 /** The errors for a missing table, column, schema or function. */
 const UNDEFINED_OBJECT = ['42P01', '42703', '3F000', '42883'];

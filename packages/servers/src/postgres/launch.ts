@@ -1,8 +1,8 @@
 /** Where PostgreSQL is installed, and the settings with which it runs. */
 import { ContractError } from '@barksim/sim-core';
-import { refuseFixedSettings } from '../real/fixed-settings.ts';
-import type { Installation, Product } from '../real/installation.ts';
-import type { Launch } from '../real/launch.ts';
+import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
+import type { Installation, Product } from '../supervised/installation.ts';
+import type { Launch } from '../supervised/launch.ts';
 import type { PostgresOptions } from './options.ts';
 
 type Settings = NonNullable<PostgresOptions['settings']>;

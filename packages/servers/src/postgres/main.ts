@@ -1,5 +1,5 @@
 /** The program that builds an image of PostgreSQL. */
-import { buildImage } from '../database/migration.ts';
+import { buildImage } from '../images/migration.ts';
 import { POSTGRES_MIGRATION } from './migration-protocol.ts';
 
 await buildImage(POSTGRES_MIGRATION);

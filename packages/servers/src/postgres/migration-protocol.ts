@@ -1,7 +1,7 @@
 /** Follows the statements of a migration command, to explain why it has failed. */
 import type { SqlError } from '@barksim/wire';
-import type { MigrationProtocol } from '../database/migration-protocol.ts';
-import { followMigration } from '../sql/follow-migration.ts';
+import type { MigrationProtocol } from '../images/migration-protocol.ts';
+import { followMigration } from '../sessions/sql/follow-migration.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 
 export const POSTGRES_MIGRATION: MigrationProtocol = {

@@ -1,6 +1,6 @@
 /** The options of `postgresServer`. */
 import { ContractError } from '@barksim/sim-core';
-import { checkDatabaseOptions, SQL_OPTIONS, type OptionTypes, type SqlOptions } from '../database/options.ts';
+import { checkDatabaseOptions, SQL_OPTIONS, type OptionTypes, type SqlOptions } from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `postgresServer`. */
 export interface PostgresOptions extends SqlOptions {

@@ -1,10 +1,10 @@
 import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
-import { findDatabaseFiles } from '../database/options.ts';
-import { checkInstallationOptions } from '../real/installation.ts';
-import { SqlProtocol } from '../sql/sql-protocol.ts';
-import { sqlServer } from '../sql/sql-server.ts';
+import { findDatabaseFiles } from '../images/database-options.ts';
+import { checkInstallationOptions } from '../supervised/installation.ts';
+import { SqlProtocol } from '../sessions/sql/sql-protocol.ts';
+import { sqlServer } from '../sessions/sql/sql-server.ts';
 import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';

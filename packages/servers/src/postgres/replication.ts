@@ -1,12 +1,12 @@
 /** A group of PostgreSQL servers as a primary and its hot standbys. All start from the same image, so none needs a backup. */
 import { digestOf, type DeviceHost, type IdVariant, type Tables } from '@barksim/services/internal';
 import { SECOND, type Micros } from '@barksim/sim-core';
-import type { NodeLaunch, ServerPlace, ServerSetup } from '../real/launch.ts';
-import type { Protocol, Session } from '../real/protocol.ts';
-import type { ServerLink } from '../real/server-link.ts';
+import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
+import type { Protocol, Session } from '../supervised/protocol.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 import { watchOf } from '../sessions/database-watch.ts';
-import { Monitor } from '../sql/monitor.ts';
-import { SqlProtocol, type SqlServer } from '../sql/sql-protocol.ts';
+import { Monitor } from '../sessions/sql/monitor.ts';
+import { SqlProtocol, type SqlServer } from '../sessions/sql/sql-protocol.ts';
 import type { PostgresOptions } from './options.ts';
 import { describePostgres } from './setup.ts';
 

@@ -2,14 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
-import { describeDatabase, type ImageRecipe } from '../database/database-image.ts';
-import { MIGRATION_PORT, type MigrationStep } from '../database/migration.ts';
-import { listSqlFiles, readUpSection, withIncludes } from '../database/sql-files.ts';
-import type { Image } from '../real/image.ts';
-import type { Installation } from '../real/installation.ts';
-import { runSelfTest } from '../real/self-test.ts';
-import { runTool } from '../real/standalone-server.ts';
-import type { ServerSetup } from '../real/launch.ts';
+import { describeDatabase, type ImageRecipe } from '../images/database-image.ts';
+import { MIGRATION_PORT, type MigrationStep } from '../images/migration.ts';
+import { listSqlFiles, readUpSection, withIncludes } from '../images/sql-files.ts';
+import type { Image } from '../supervised/image.ts';
+import type { Installation } from '../supervised/installation.ts';
+import { runSelfTest } from '../supervised/self-test.ts';
+import { runTool } from '../supervised/standalone-server.ts';
+import type { ServerSetup } from '../supervised/launch.ts';
 import { launchOf, POSTGRES } from './launch.ts';
 import type { PostgresOptions } from './options.ts';
 

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import type net from 'node:net';
 import path from 'node:path';
 import { encodeLogin } from '@barksim/wire/postgres';
-import { ServerError } from '../real/server-error.ts';
+import { ServerError } from '../supervised/server-error.ts';
 import { withoutRecorded, type Fixtures, type IsDirect } from '../temporary/fixtures.ts';
 import {
   readBytes,

@@ -1,6 +1,6 @@
 /** One connection: its requests, its replies and its state. */
-import type { InputBuffer } from '../input-buffer.ts';
-import type { Connection, Session } from '../listen.ts';
+import type { InputBuffer } from '../process/input-buffer.ts';
+import type { Connection, Session } from '../process/listen.ts';
 import type { Database } from './database.ts';
 import { encodeReply, RedisError, type Protocol, type Reply } from './reply.ts';
 import { parseRequest } from './request.ts';

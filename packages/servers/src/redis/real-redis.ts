@@ -4,22 +4,22 @@ import { digestOf, type Tables } from '@barksim/services/internal';
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services';
 import { looksLikeSql, ValueSplitter, type RedisValue } from '@barksim/wire';
-import { isRecord } from '../database/options.ts';
+import { isRecord } from '../images/database-options.ts';
 import { looksLikeShell } from '../mongo/shell-query.ts';
-import { cached } from '../real/cache.ts';
-import { refuseFixedSettings } from '../real/fixed-settings.ts';
-import { nameOfImage, packImage, type Image } from '../real/image.ts';
+import { cached } from '../supervised/cache.ts';
+import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
+import { nameOfImage, packImage, type Image } from '../supervised/image.ts';
 import {
   checkInstallationOptions,
   findInstallation,
   type InstallationOptions,
   type Product,
-} from '../real/installation.ts';
-import { realServer } from '../real/real-server.ts';
-import type { Protocol } from '../real/protocol.ts';
-import { runSelfTest } from '../real/self-test.ts';
-import type { ServerLink } from '../real/server-link.ts';
-import { addNodeLaunch, type ServerSetup } from '../real/launch.ts';
+} from '../supervised/installation.ts';
+import { realServer } from '../supervised/real-server.ts';
+import type { Protocol } from '../supervised/protocol.ts';
+import { runSelfTest } from '../supervised/self-test.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
+import { addNodeLaunch, type ServerSetup } from '../supervised/launch.ts';
 import { startServerProcess, type TemporarySetup } from '../temporary/temporary-server.ts';
 import { followRole, withReplicas } from './replication.ts';
 import type { RedisSettings } from './server.ts';

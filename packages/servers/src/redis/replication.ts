@@ -1,9 +1,9 @@
 /** A group of real Redis servers as a primary and its replicas. */
 import { digestOf, type DeviceHost } from '@barksim/services/internal';
 import { ValueSplitter } from '@barksim/wire';
-import type { ServerPlace, ServerSetup } from '../real/launch.ts';
-import type { Protocol } from '../real/protocol.ts';
-import type { ServerLink } from '../real/server-link.ts';
+import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
+import type { Protocol } from '../supervised/protocol.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 
 /** A server writes its role into this file, and so keeps it through a crash. */
 const CONFIG = 'redis.conf';

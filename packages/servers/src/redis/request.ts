@@ -1,5 +1,5 @@
 /** Requests: an array of bulk strings, or a line of words. */
-import type { InputBuffer } from '../input-buffer.ts';
+import type { InputBuffer } from '../process/input-buffer.ts';
 import { RedisError } from './reply.ts';
 
 const MAX_ARGUMENTS = 1_048_576;

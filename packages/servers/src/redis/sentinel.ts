@@ -1,11 +1,11 @@
 import { baseDirectoryOf, findMachine, type ProcessState } from '@barksim/processes';
 import type { DeviceHost, NodeProcess } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
-import { checkDatabaseOptions, isRecord, type OptionTypes } from '../database/options.ts';
-import { checkInstallationOptions, type InstallationOptions } from '../real/installation.ts';
-import type { ServerPlace, ServerSetup } from '../real/launch.ts';
-import { findRelay, realServer } from '../real/real-server.ts';
-import type { ServerLink } from '../real/server-link.ts';
+import { checkDatabaseOptions, isRecord, type OptionTypes } from '../images/database-options.ts';
+import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
+import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
+import { findRelay, realServer } from '../supervised/real-server.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 import { describeRedis, isCommand, query, REDIS } from './real-redis.ts';
 import { withConfigFile, type ReplicatedProtocol } from './replication.ts';
 

@@ -1,8 +1,8 @@
 /** A Redis server: the commands of version 7.2 on strings, lists, hashes, sets and sorted sets, without a cluster. */
 import type { Server } from 'node:net';
 import { Journal, type Persistence } from '../journal.ts';
-import { Connection, feedSession, listen, type PortOptions } from '../listen.ts';
-import { offerTables } from '../offer-tables.ts';
+import { Connection, feedSession, listen, type PortOptions } from '../process/listen.ts';
+import { offerTables } from '../process/offer-tables.ts';
 import type { TemporaryServer } from '../temporary/temporary-server.ts';
 import { parseFloatArgument, parseInteger } from './arguments.ts';
 import { Client } from './client.ts';

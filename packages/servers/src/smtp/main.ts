@@ -1,5 +1,5 @@
 /** The program of `smtpServer`. */
-import { readSettings } from '../settings.ts';
+import { readSettings } from '../process/settings.ts';
 import { startSmtp } from './server.ts';
 
 startSmtp(readSettings());

@@ -4,8 +4,8 @@ import { buffer } from 'node:stream/consumers';
 import { callbackify } from 'node:util';
 import PostalMime from 'postal-mime';
 import { SMTPServer, type SMTPServerSession } from 'smtp-server';
-import { offerTables } from '../offer-tables.ts';
-import type { Mail } from '../mail.ts';
+import { offerTables } from '../process/offer-tables.ts';
+import type { Mail } from './mail.ts';
 import type { TemporaryServer } from '../temporary/temporary-server.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './contract.ts';
 

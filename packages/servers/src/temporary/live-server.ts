@@ -1,9 +1,9 @@
 /** A real server under the supervisor that serves real clients, on wall-clock time. It opens no real port or socket. */
 import type net from 'node:net';
 import { MILLISECOND } from '@barksim/sim-core';
-import type { PreparedServer } from '../real/launch.ts';
-import type { ServerLink } from '../real/server-link.ts';
-import { StandaloneServer } from '../real/standalone-server.ts';
+import type { PreparedServer } from '../supervised/launch.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
+import { StandaloneServer } from '../supervised/standalone-server.ts';
 
 /** Sees the bytes of one connection before their receiver does. */
 export interface Tap {

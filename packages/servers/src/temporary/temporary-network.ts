@@ -5,7 +5,7 @@ import net from 'node:net';
 import { ignoringErrors } from '@barksim/services/internal';
 import { confineCommand } from '../confinement/confine-command.ts';
 import type { ProjectCopy } from '../confinement/project-copy.ts';
-import { createServerDirectory, inheritedVariables, removeTree } from '../real/server-directory.ts';
+import { createServerDirectory, inheritedVariables, removeTree } from '../supervised/server-directory.ts';
 import { readBytes, type TemporaryServer } from './temporary-server.ts';
 
 const PID_BYTES = 4;

@@ -5,11 +5,11 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Mail } from '../mail.ts';
-import { restoreImage, type Image } from '../real/image.ts';
-import type { Launch } from '../real/launch.ts';
-import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../real/server-directory.ts';
-import { ServerError } from '../real/server-error.ts';
+import type { Mail } from '../smtp/mail.ts';
+import { restoreImage, type Image } from '../supervised/image.ts';
+import type { Launch } from '../supervised/launch.ts';
+import { createServerDirectory, SERVER_ENVIRONMENT, SERVER_USER } from '../supervised/server-directory.ts';
+import { ServerError } from '../supervised/server-error.ts';
 import type { Fixtures, IsDirect } from './fixtures.ts';
 
 export interface TemporaryServer {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { DeviceHost } from '@barksim/services/internal';
 import { encodeMessage, readMessage, type BsonDocument } from '@barksim/wire/mongo';
 import { MongoProtocol } from '../../src/mongo/mongo-protocol.ts';
-import { ServerLink } from '../../src/real/server-link.ts';
+import { ServerLink } from '../../src/supervised/server-link.ts';
 
 const LSID = { id: 'a' };
 const FIND = { find: 'accounts', $db: 'test' };

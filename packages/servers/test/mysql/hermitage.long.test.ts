@@ -22,7 +22,7 @@ it.each([
   ['serializable', []],
 ])('finds at the level %s exactly %j', async (level, allowed) => {
   const begin = level === 'none' ? '' : `set transaction isolation level ${level}; begin; `;
-  const code = `import { ANOMALIES, search, WITH_WRITES } from '${new URL('../anomalies.ts', import.meta.url)}';
+  const code = `import { ANOMALIES, search, WITH_WRITES } from '${new URL('../sessions/anomalies.ts', import.meta.url)}';
     const database = { connect, ask, begin: '${begin}', conflict: 'ER_LOCK_DEADLOCK' };
     const allowed = ${JSON.stringify(allowed)};
     for await (const name of search(database, { ...ANOMALIES, ...WITH_WRITES }, ${ROUNDS}, allowed))

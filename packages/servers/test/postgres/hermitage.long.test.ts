@@ -16,7 +16,7 @@ it.each([
   ['serializable', []],
 ])('finds at the level %s exactly %j', async (level, allowed) => {
   const begin = level === 'none' ? '' : `begin isolation level ${level}; `;
-  const code = `import { ANOMALIES, search } from '${new URL('../anomalies.ts', import.meta.url)}';
+  const code = `import { ANOMALIES, search } from '${new URL('../sessions/anomalies.ts', import.meta.url)}';
     const allowed = ${JSON.stringify(allowed)};
     for await (const name of search({ connect, ask, begin: '${begin}', conflict: '40001' }, ANOMALIES, ${ROUNDS}, allowed))
       print(name);

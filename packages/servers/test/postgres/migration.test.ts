@@ -8,10 +8,10 @@ import { nodeProcess } from '@barksim/services';
 import { maskText } from '@barksim/wire';
 import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
-import { describeOutput, describeWait } from '../../src/database/command-output.ts';
-import { describeMissingText } from '../../src/database/migration.ts';
+import { describeOutput, describeWait } from '../../src/images/command-output.ts';
+import { describeMissingText } from '../../src/images/migration.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';
-import { listSqlFiles, readUpSection } from '../../src/database/sql-files.ts';
+import { listSqlFiles, readUpSection } from '../../src/images/sql-files.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { printedBy, scenarioOf, writeFiles } from './run-sql.ts';
 

@@ -11,7 +11,7 @@ import { SECOND, withoutGuards } from '@barksim/sim-core/internal';
 import { declareOrigins } from '@barksim/wire';
 import { SLOW } from '../../../../test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
-import { copyLibrary } from '../../src/real/native.ts';
+import { copyLibrary } from '../../src/supervised/native.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { listServerProcesses, type ServerProcess } from '../server-processes.ts';
 import { bank, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeEach, onTestFinished } from 'vitest';
 import { skipForMissing } from '../../../../test-kit.ts';
-import { createServerDirectory } from '../../src/real/server-directory.ts';
+import { createServerDirectory } from '../../src/supervised/server-directory.ts';
 import { SupervisedCase } from './supervised-case.ts';
 
 /** Compiles a program before the first test of the file. Returns a function that gives its path. */

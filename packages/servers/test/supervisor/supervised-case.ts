@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { SupervisedServer } from '../../src/real/supervised-server.ts';
-import { encodeIdentity, type ServerReply, type ServerRequest } from '../../src/real/supervisor-messages.ts';
+import { SupervisedServer } from '../../src/supervised/supervised-server.ts';
+import { encodeIdentity, type ServerReply, type ServerRequest } from '../../src/supervised/supervisor-messages.ts';
 
 const IDENTITY = encodeIdentity({ name: 'node', addresses: { node: '10.0.0.1', peer: '10.0.0.2' } });
 const EPOCH_MICROS = 1_800_000_000_000_000;

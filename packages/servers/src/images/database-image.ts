@@ -1,0 +1,99 @@
+/** Builds the image of a database: an empty server, then the user's migration and files. */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import v8 from 'node:v8';
+import { declareEnvFiles } from '@barksim/processes/env-files';
+import { digestOf } from '@barksim/services/internal';
+import { announcePreparation, ScenarioError } from '@barksim/sim-core/internal';
+import { cached } from '../supervised/cache.ts';
+import { nameOfImage, packImage, unpackImage, type Image } from '../supervised/image.ts';
+import { findInstallation, type Installation, type Product } from '../supervised/installation.ts';
+import type { Launch } from '../supervised/launch.ts';
+import { ServerError } from '../supervised/server-error.ts';
+import type { ServerSetup } from '../supervised/launch.ts';
+import type { MigrationJob, MigrationResult, MigrationStep } from './migration.ts';
+import type { DatabaseOptions, Migration } from './database-options.ts';
+import { listFiles } from './sql-files.ts';
+
+/** How to build the image of one server of a scenario. */
+export interface ImageRecipe {
+  readonly product: Product;
+  /** The program that calls `buildImage`. */
+  readonly builder: URL;
+  /** The port of the server in the scenario. */
+  readonly port: number;
+  /** For the steps, such as `DATABASE_URL`. They name the host 127.0.0.1 and `MIGRATION_PORT`. */
+  readonly variables: Readonly<Record<string, string>>;
+  /** The files on which the image depends, besides the inputs of `migrate`. */
+  readonly files: Iterable<string>;
+  /** Plain data on which the image depends, besides `DatabaseOptions`. The builder's `MigrationProtocol` gets it. */
+  readonly data?: unknown;
+  launchOf(installation: Installation): Launch;
+  /** Returns the image of an empty server. All scenarios share it, so it must not depend on their options. */
+  initialize(installation: Installation): Image;
+  /** Returns all steps. `migration` has that of the option `migrate`, if it is set. */
+  listSteps(installation: Installation, migration: readonly MigrationStep[]): readonly MigrationStep[];
+}
+
+/** `base` is the directory that the paths of the recipe and the options are relative to. */
+export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, base: string): ServerSetup {
+  const { product, port, variables, data } = recipe;
+  const { version, binary, user, database, migrate, settings } = options;
+  const inputs = [...(migrate?.inputs ?? []).flatMap((each) => listFiles(base, each)), ...recipe.files];
+  const contents = inputs.map((file) => [
+    file,
+    fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
+  ]);
+  const envDirectories = listEnvDirectories(base, migrate);
+  for (const directory of envDirectories) declareEnvFiles(directory);
+  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd];
+  const digest = digestOf(product.name, version, binary, port, user, database, command, settings, contents, data);
+  return {
+    digest,
+    prepare() {
+      const installation = findInstallation(product, {
+        ...options,
+        ...(binary && { binary: path.resolve(base, binary) }),
+      });
+      const launch = recipe.launchOf(installation);
+      const name = (...parts: unknown[]): string => nameOfImage(product.programs[0]!, installation, parts);
+      const packed = cached(name(digest, launch.args), () => {
+        announcePreparation(`building the image of ${installation.name}, once for these options`);
+        const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
+        const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate)]);
+        const job = { launch, emptyImage, directory: base, envDirectories, port, variables, data, steps };
+        return runMigration(recipe.builder, job);
+      });
+      return { launch, image: unpackImage(packed), imageDigest: createHash('sha256').update(packed).digest('hex') };
+    },
+  };
+}
+
+/** A tool of migrations reads `.env` in its working directory, or beside its files, as in `prisma/.env`. */
+function listEnvDirectories(base: string, migrate: Migration | undefined): string[] {
+  const isDirectory = (name: string): boolean => fs.statSync(path.resolve(base, name)).isDirectory();
+  const ofInputs = (migrate?.inputs ?? []).map((input) => (isDirectory(input) ? input : path.dirname(input)));
+  const names = ['.', migrate?.cwd ?? '.', ...ofInputs];
+  return [...new Set(names.map((name) => path.resolve(base, name)))];
+}
+
+function stepOf({ command, cwd, env, stopAfter }: Migration): MigrationStep {
+  return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], cwd, env, isOfUser: true, stopAfter };
+}
+
+/** Returns the packed image. A migration command is asynchronous, so it runs beside the server in another process. */
+function runMigration(builder: URL, job: MigrationJob): Buffer {
+  const { status, signal, output } = spawnSync(process.execPath, [fileURLToPath(builder)], {
+    input: v8.serialize(job),
+    // Modules of NODE_OPTIONS may print, so the result has a pipe of its own.
+    stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
+    maxBuffer: Infinity,
+  });
+  if (status !== 0) throw new ScenarioError(`the setup of the database has ended with ${signal ?? status}`, undefined);
+  const result = v8.deserialize(output[3]!) as MigrationResult;
+  if ('image' in result) return result.image;
+  throw result.isServerError ? new ServerError(result.problem) : new ScenarioError(result.problem, undefined);
+}

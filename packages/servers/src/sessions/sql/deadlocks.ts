@@ -1,0 +1,43 @@
+/**
+ * The rule `database/no-deadlock`. A correct program may retry the aborted transaction, and a fault may keep it from doing
+ * so. A deadlock is therefore a warning, unless a request fails in a trial that has only let two requests overlap.
+ */
+import type { DeviceHost } from '@barksim/services/internal';
+import { nameSession, type SqlBatch } from '@barksim/wire';
+import { aboutSessions } from '../client-session.ts';
+import type { SqlClientSession } from './sql-client-session.ts';
+
+interface Deadlock {
+  /** The kind of the aborted statement, such as `UPDATE account`. */
+  readonly kind: string;
+  readonly finding: Omit<Parameters<DeviceHost['report']>[0], 'subject'>;
+}
+
+export class Deadlocks {
+  readonly #host: DeviceHost;
+  readonly #found: Deadlock[] = [];
+
+  constructor(host: DeviceHost) {
+    this.#host = host;
+  }
+
+  /** Call this at the end of the aborted batch, while the session still has its transaction. */
+  noteAbort(session: SqlClientSession, batch: SqlBatch): void {
+    const { subject, rivals: others } = session;
+    const kind = (batch.statements[batch.results.length] ?? batch.statements.at(-1)!).kind.name;
+    const partners = others.length === 0 ? '' : ` with ${others.map(nameSession).join(' and ')}`;
+    const finding: Deadlock['finding'] = {
+      rule: 'database/no-deadlock',
+      expected: 'transactions do not wait for each other in a cycle',
+      seen: `${this.#host.name} aborts ${nameSession(subject)} in a deadlock${partners}: ${session.asSent(batch).sql}. Lock rows in the same order everywhere, or retry the transaction`,
+      about: aboutSessions([subject, ...others]),
+    };
+    this.#found.push({ kind, finding });
+    this.#host.report({ ...finding, subject: `has a deadlock at ${kind}`, isWarning: true });
+  }
+
+  noteFailedRace(): void {
+    for (const { kind, finding } of this.#found.splice(0))
+      this.#host.report({ ...finding, subject: `has a deadlock at ${kind}, and a request fails` });
+  }
+}

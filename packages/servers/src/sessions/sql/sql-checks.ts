@@ -1,0 +1,32 @@
+/** The checks of a scenario that are written in SQL. */
+import {
+  aboutQuery,
+  describeRows,
+  describeSqlError,
+  describeStatement,
+  firstRowsOf,
+  type SqlBatch,
+} from '@barksim/wire';
+import type { CheckAnswer, CheckQuery } from '../query-checks.ts';
+import type { Dialect } from './dialect.ts';
+
+/** Describes the queries of the option `always` or `eventually`. */
+export function checkQueriesOf(queries: Readonly<Record<string, string>> = {}): Record<string, CheckQuery<string>> {
+  return Object.fromEntries(
+    Object.entries(queries).map(([name, query]) => {
+      const expected = `no rows from: ${describeStatement({ text: query, values: [] })}`;
+      return [name, { query, expected, about: aboutQuery(query) }];
+    }),
+  );
+}
+
+/** `batch` is the reply of the monitor. */
+export function answerOf(batch: SqlBatch | undefined, dialect: Pick<Dialect, 'causeOf'>): CheckAnswer {
+  if (batch === undefined) return { type: 'no-reply' };
+  const { error, results } = batch;
+  if (error !== undefined) return { type: dialect.causeOf(error), problem: `fails with ${describeSqlError(error)}` };
+  if (results.length !== 1 || !/^(?:SELECT|SHOW)/.test(results[0]!.tag))
+    return { type: 'invalid', problem: 'is not one SELECT' };
+  const found = firstRowsOf(results[0]!);
+  return found.count === 0 ? { type: 'no-rows' } : { type: 'rows', rows: describeRows(found) };
+}

@@ -1,0 +1,158 @@
+/** The session of a client of an SQL server, which lasts as long as its connection. */
+import type { DeviceHost } from '@barksim/services/internal';
+import {
+  accessOf,
+  describeResult,
+  describeSqlError,
+  describeStatement,
+  firstRowsOf,
+  readsCatalog,
+  type SentBatch,
+  type SqlBatch,
+  type SqlConversation,
+  type SqlError,
+  type SqlSession,
+  type SqlStatement,
+} from '@barksim/wire';
+import type { Session } from '../../supervised/protocol.ts';
+import { ClientSession, type BatchEnd, type SessionEvents } from '../client-session.ts';
+import type { Dialect, LoginFilter } from './dialect.ts';
+
+export interface SqlSessionEvents extends SessionEvents {
+  onStatement(statement: SqlStatement, database: string | undefined): void;
+  /** The session still has the transaction of the batch. */
+  onBatch(session: SqlClientSession, batch: SqlBatch): void;
+  /** The login has named a user or a database that the server lacks. */
+  onWrongLogin(advice: string): void;
+}
+
+export class SqlClientSession extends ClientSession<SqlBatch> implements Session {
+  /**
+   * The sessions that its transaction has last waited for, or else held up. MySQL may abort the statement that closes a
+   * cycle before it waits, and replies only after the rollback.
+   */
+  rivals: readonly SqlSession[] = [];
+  readonly #dialect: Dialect;
+  readonly #events: SqlSessionEvents;
+  readonly #conversation: SqlConversation;
+  readonly #loginFilter: LoginFilter | undefined;
+
+  constructor(client: string, host: DeviceHost, events: SqlSessionEvents, dialect: Dialect) {
+    super(client, host, events);
+    this.#dialect = dialect;
+    this.#events = events;
+    this.#loginFilter = dialect.createLoginFilter?.();
+    this.#conversation = dialect.follow({
+      onStatement: (statement, batch) => {
+        events.onStatement(statement, this.#conversation.database);
+        if (this.transaction === undefined) this.rivals = [];
+        this.beginBatch(batch);
+      },
+      onBatch: (batch) => {
+        if (batch.statements.length === 0) return;
+        events.onBatch(this, batch);
+        this.endBatch(batch, endOf(batch, this.#conversation.status === 'idle'));
+      },
+      // The packet with a row is traced before the client reads it.
+      onSecret: (value) => host.probe.noteSecret(value),
+    });
+  }
+
+  get pid(): number | undefined {
+    return this.#conversation.pid;
+  }
+
+  get running(): SqlBatch | undefined {
+    const [batch] = this.#conversation.pending;
+    return batch !== undefined && batch.statements.length > 0 ? batch : undefined;
+  }
+
+  asSent(batch: SqlBatch): SentBatch {
+    return { id: batch.id, sql: sqlOf(batch) };
+  }
+
+  onInput(bytes: string): void {
+    this.#conversation.fromClient(bytes);
+  }
+
+  adaptInput(bytes: string): string {
+    return this.#loginFilter?.filter(bytes) ?? bytes;
+  }
+
+  onData(bytes: string): void {
+    this.#conversation.fromServer(bytes);
+  }
+
+  adaptOutput(bytes: string): string {
+    return this.#loginFilter?.filterReply(bytes) ?? bytes;
+  }
+
+  onClose(): void {
+    const { user, pending } = this.#conversation;
+    // MySQL also sends an error to a client that has only probed the port.
+    const error = user === undefined ? undefined : pending[0]?.error;
+    const advice = error && adviseOnLogin(error, this.#conversation, this.#dialect);
+    if (advice === undefined) return this.close(error && describeSqlError(error));
+    this.#events.onWrongLogin(advice);
+    this.close();
+  }
+}
+
+/** Returns what to do about the error that has ended a connection, if its login names an unknown user or database. */
+export function adviseOnLogin({ code }: SqlError, conversation: SqlConversation, dialect: Dialect): string | undefined {
+  const option = dialect.loginOptions[code];
+  if (option === undefined) return undefined;
+  const name = conversation[option];
+  return `The ${option} "${name}" is refused. If it does not exist, name it in the option \`${option}\` of the server, or change the client's URL`;
+}
+
+function endOf(batch: SqlBatch, isOver: boolean): BatchEnd {
+  const isFailed = batch.error !== undefined;
+  return {
+    isOver,
+    isCommit: !isFailed && batch.results.at(-1)?.tag === 'COMMIT',
+    isFailed,
+    hasWrites: batch.statements.some(({ kind }) => kind.isWrite),
+    isDetail: isSessionSetup(batch),
+    describe: () => describeOutcome(batch),
+  };
+}
+
+function describeOutcome(batch: SqlBatch): ReturnType<BatchEnd['describe']> {
+  const { statements, results, error } = batch;
+  const result = resultOf(batch);
+  const last = error === undefined ? results.at(-1) : undefined;
+  const isIdle = statements.every(({ kind: { verb } }, at) =>
+    verb === 'SELECT' ? results[at]?.rows.length === 0 : (verb === 'BEGIN' || verb === 'COMMIT') && result === '',
+  );
+  return {
+    result,
+    ...(last !== undefined && last.rows.length > 0 && { returned: firstRowsOf(last) }),
+    accesses: statements.flatMap((statement, at) => accessOf(statement, results[at]) ?? []),
+    hasEffect: error !== undefined || !isIdle,
+  };
+}
+
+function resultOf({ statements, results, error }: SqlBatch): string {
+  if (error !== undefined) return describeSqlError(error);
+  const last = results.at(-1);
+  const isFailedCommit = last?.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
+  return isFailedCommit ? 'rolled back, because of its error' : last === undefined ? '' : describeResult(last);
+}
+
+function sqlOf({ statements }: SqlBatch): string {
+  return statements.map(describeStatement).join('; ');
+}
+
+/** Returns such as `update account set balance = 101 where id = 1 -> 1 row`. */
+export function describeBatch(batch: SqlBatch): string {
+  const result = resultOf(batch);
+  return result === '' ? sqlOf(batch) : `${sqlOf(batch)} -> ${result}`;
+}
+
+/** Stories leave out what drivers send by themselves. */
+function isSessionSetup({ statements, results, error }: SqlBatch): boolean {
+  if (error !== undefined) return false;
+  if (statements.every(({ text }) => readsCatalog(text))) return true;
+  return results.every(({ tag }) => /^(?:SHOW|DEALLOCATE|DISCARD|RESET|$)/.test(tag));
+}

@@ -1,0 +1,207 @@
+/** Watches one life of an SQL server: its sessions, who waits for whom, and the checks of the scenario. */
+import { MILLISECOND, type Micros } from '@barksim/sim-core';
+import type { DeviceHost, IdVariant, Row, Tables } from '@barksim/services/internal';
+import { describeSqlError, maskRow, type SqlBatch } from '@barksim/wire';
+import type { Protocol, Session } from '../../supervised/protocol.ts';
+import type { ServerLink } from '../../supervised/server-link.ts';
+import { DatabaseWatch } from '../database-watch.ts';
+import { QueryChecks, type CheckedServer } from '../query-checks.ts';
+import { Deadlocks } from './deadlocks.ts';
+import type { Dialect } from './dialect.ts';
+import { Monitor } from './monitor.ts';
+import { answerOf } from './sql-checks.ts';
+import { SqlClientSession, type SqlSessionEvents } from './sql-client-session.ts';
+import { readTables } from './tables.ts';
+
+export interface SqlServer extends CheckedServer<string> {
+  readonly dialect: Dialect;
+}
+
+export class SqlProtocol implements Protocol {
+  /** As on a disk in the cloud, when it is busy. Races between single statements need this window. */
+  readonly maxSyncMicros = 10 * MILLISECOND;
+  readonly refusal: string;
+  readonly stopSignal: Protocol['stopSignal'];
+  readonly waitsForClient: Protocol['waitsForClient'];
+  readonly headStartMicros: Protocol['headStartMicros'];
+  readonly watch: DatabaseWatch<SqlClientSession, string>;
+  readonly #dialect: Dialect;
+  readonly #database: string;
+  readonly #link: ServerLink;
+  readonly #host: DeviceHost;
+  readonly #monitor: Monitor;
+  readonly #monitorOfWaits: Monitor;
+  /** By database. */
+  readonly #monitors = new Map<string, Monitor>();
+  readonly #deadlocks: Deadlocks;
+  /** Advisory locks are looked for only after a statement has named one, because the monitor costs a connection. */
+  readonly #namedLocks = new Set<string>();
+  /** Each is told once, because a pool repeats its login. */
+  readonly #wrongLogins = new Set<string>();
+  #hasNewStatement = false;
+
+  constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
+    const { dialect, database } = server;
+    this.refusal = dialect.refusal;
+    this.stopSignal = dialect.stopSignal;
+    this.waitsForClient = dialect.waitsForClient;
+    this.headStartMicros = dialect.headStartMicros;
+    this.#dialect = dialect;
+    this.#database = database;
+    this.#link = link;
+    this.#host = host;
+    this.#monitor = this.#monitorOf(database);
+    this.#monitorOfWaits = this.#monitorOf(dialect.databaseOfWaits ?? database);
+    this.#deadlocks = new Deadlocks(host);
+    const checks = new QueryChecks(server, (sql) => answerOf(this.#monitor.ask(sql), dialect), host);
+    this.watch = new DatabaseWatch(checks, host, previous);
+  }
+
+  isReady(): boolean {
+    return this.#dialect.isReady?.(this.#monitor) ?? true;
+  }
+
+  isServing(): boolean {
+    return this.watch.isServing;
+  }
+
+  openSession(client: string): Session {
+    const events: SqlSessionEvents = {
+      ...this.watch.events,
+      onStatement: (statement, database) => {
+        if (database !== undefined) this.watch.checks.usedDatabases.add(database);
+        for (const name of this.#dialect.locksNamedBy(statement)) this.#namedLocks.add(name);
+        this.#hasNewStatement = true;
+      },
+      onBatch: (session, batch) => {
+        if (batch.error?.code === this.#dialect.deadlockCode) this.#deadlocks.noteAbort(session, batch);
+      },
+      onWrongLogin: (advice) => {
+        const text = `refuses a login of ${client}. ${advice}`;
+        if (!this.#wrongLogins.has(text)) this.#host.probe.note(text);
+        this.#wrongLogins.add(text);
+      },
+    };
+    const session = new SqlClientSession(client, this.#host, events, this.#dialect);
+    this.watch.sessions.add(session);
+    return session;
+  }
+
+  terminateSession(connection: number, session?: Session): void {
+    const { pid } = session as SqlClientSession;
+    this.#dialect.terminateSession({ connection, pid }, this.#link, this.#monitor);
+  }
+
+  afterInput(isTick: boolean): Micros | undefined {
+    const { watch } = this;
+    watch.tellBatches();
+    const areChecksLate = this.#monitor.takeLateReply();
+    if (this.#monitorOfWaits.takeLateReply() || this.#hasNewStatement || watch.hasNewEnd) this.#findBlockers();
+    // A procedure or a list of statements can commit several times. Each sync ends in a tick.
+    const hasChecked = watch.runDueChecks(areChecksLate || (isTick && [...watch.sessions].some(mayWait)));
+    if (hasChecked && this.#namedLocks.size > 0) this.#findLocks();
+    watch.tellBatches();
+    return watch.wakeMicros;
+  }
+
+  query(link: ServerLink, text: string): string[] {
+    const batch = new Monitor(this.#dialect, link, this.#database).patient.ask(text);
+    return batch === undefined
+      ? ['no reply: the server is starting or full, or the query would wait']
+      : formatBatch(batch);
+  }
+
+  /** The tables of other databases than that of the options have its name in front. */
+  readTables(variant: IdVariant): Tables | string {
+    const tables: Record<string, readonly Row[]> = {};
+    for (const database of this.#listDatabases()) {
+      const found = readTables(this.#dialect, this.#monitorOf(database).patient, variant);
+      if (typeof found === 'string') return found;
+      const prefix = database === this.#database ? '' : `${database}.`;
+      for (const [name, rows] of Object.entries(found)) tables[prefix + name] = rows;
+    }
+    return tables;
+  }
+
+  shiftIds(variant: IdVariant): void {
+    for (const database of this.#listDatabases()) this.#dialect.shiftIds(this.#monitorOf(database).patient, variant);
+  }
+
+  noteFailedRace(): void {
+    this.#deadlocks.noteFailedRace();
+  }
+
+  #listDatabases(): Set<string> {
+    return new Set([this.#database, ...this.watch.checks.usedDatabases]);
+  }
+
+  #monitorOf(database: string): Monitor {
+    if (!this.#monitors.has(database))
+      this.#monitors.set(
+        database,
+        new Monitor(this.#dialect, this.#link, database, (value) => this.#host.probe.noteSecret(value)),
+      );
+    return this.#monitors.get(database)!;
+  }
+
+  #findBlockers(): void {
+    this.#hasNewStatement = false;
+    const sessions = [...this.watch.sessions];
+    const waiting = sessions.filter(mayWait);
+    const waits =
+      waiting.length === 0 || sessions.length < 2
+        ? []
+        : this.#dialect.findWaits(this.#monitorOfWaits, waiting, sessions);
+    if (waits === undefined) return;
+    for (const session of waiting) {
+      const blockers = waits.flatMap(({ waiter, holder }) => (waiter === session.pid ? this.#sessionsOf(holder) : []));
+      const added = blockers.filter((blocker) => !session.blockers.includes(blocker));
+      session.blockers = blockers;
+      if (added.length > 0) session.tellWait(added);
+    }
+    for (const session of sessions) {
+      const waiters = waiting.filter(({ blockers }) => blockers.includes(session));
+      const rivals = session.blockers.length > 0 ? session.blockers : waiters;
+      if (rivals.length > 0) session.rivals = rivals.map(({ subject }) => subject);
+    }
+  }
+
+  #findLocks(): void {
+    const held = this.#dialect.findLocks(this.#monitor, [...this.#namedLocks]);
+    if (held === undefined) return;
+    this.watch.locks = held.flatMap(({ holder, key }) =>
+      this.#sessionsOf(holder).map((session) => {
+        const known = this.watch.locks.find((lock) => lock.session === session && lock.key === key);
+        return known ?? { session, key, sinceMicros: this.#host.monotonicMicros() };
+      }),
+    );
+  }
+
+  #sessionsOf(pid: number): SqlClientSession[] {
+    return [...this.watch.sessions].filter((session) => session.pid === pid);
+  }
+}
+
+/** Whether a session runs more than a commit. A commit waits for its sync, and seldom for a lock. */
+function mayWait({ running }: SqlClientSession): boolean {
+  if (running === undefined) return false;
+  return running.statements.length > 1 || !/^\s*commit\W*$/i.test(running.statements[0]!.text);
+}
+
+/** Formats the results as `psql` does. */
+function formatBatch({ results, error }: SqlBatch): string[] {
+  if (error !== undefined) return [describeSqlError(error)];
+  return results.flatMap(({ tag, columns, rows }) => {
+    if (columns.length === 0) return [tag];
+    const cells = [columns, ...rows.map((row) => maskRow(columns, row).map((value) => value ?? 'NULL'))];
+    const widths = columns.map((_, column) => cells.reduce((width, row) => Math.max(width, row[column]!.length), 0));
+    const [head, ...body] = cells.map((row) =>
+      row
+        .map((cell, column) => cell.padEnd(widths[column]!))
+        .join(' | ')
+        .trimEnd(),
+    );
+    const rule = widths.map((width) => '-'.repeat(width)).join('-+-');
+    return [head!, rule, ...body, rows.length === 1 ? '(1 row)' : `(${rows.length} rows)`];
+  });
+}

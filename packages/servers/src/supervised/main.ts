@@ -1,0 +1,76 @@
+/** The simulated process of a real server. It has the TCP connections, and passes their bytes to its device, the relay. */
+import net from 'node:net';
+import { Connection, feedSession, listen, type ListenOptions, type Session } from '../process/listen.ts';
+import { readSettings } from '../process/settings.ts';
+import { TERMINATE_SESSIONS, type Endpoint, type RelayAction, type RelayInput } from './relay-contract.ts';
+
+const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: RelayInput) => RelayAction[];
+const settings = readSettings<ListenOptions>();
+const connections = new Map<number, Connection>();
+/** The times of the pending ticks. Timers are never cleared: barksim would take them for timeouts. */
+const ticks = new Set<number>();
+let acceptedCount = 0;
+
+function pass(input: RelayInput): void {
+  for (const action of relay(input)) carryOut(action);
+}
+
+function carryOut(action: RelayAction): void {
+  switch (action.type) {
+    case 'listen':
+      return acceptAt(action.port);
+    case 'connect':
+      return connect(action.socket, action.peer);
+    case 'send':
+      return connections.get(action.socket)?.send(Buffer.from(action.bytes, 'latin1'));
+    case 'close':
+      return connections.get(action.socket)?.close();
+    case 'tick':
+      return tickAfter(Math.ceil(action.delayMicros / 1_000));
+    case 'print':
+      return console.log(action.text);
+    case 'exit':
+      setImmediate(() => process.exit(action.code));
+  }
+}
+
+/** The option `failures` is only for the main port. */
+function acceptAt(port: number): void {
+  listen(port === settings.port ? settings : { ...settings, port, failures: {} }, (connection) => {
+    const socket = (acceptedCount += 1);
+    const session = follow(socket, connection);
+    pass({ type: 'accept', socket, port, peer: connection.peer });
+    return session;
+  });
+}
+
+function connect(socket: number, { address, port }: Endpoint): void {
+  const stream = net.connect({ host: address, port, noDelay: true }, () => pass({ type: 'connected', socket }));
+  if (settings.keepAliveMillis !== undefined) stream.setKeepAlive(true, settings.keepAliveMillis);
+  feedSession(stream, follow(socket, new Connection(stream, {})));
+}
+
+function follow(socket: number, connection: Connection): Session {
+  connections.set(socket, connection);
+  return {
+    onInput: (input) => pass({ type: 'data', socket, bytes: input.readAll().toString('latin1') }),
+    onClose() {
+      connections.delete(socket);
+      pass({ type: 'close', socket });
+    },
+  };
+}
+
+function tickAfter(millis: number): void {
+  const time = Math.floor(performance.now()) + millis;
+  if (Math.min(...ticks) <= time + 1) return;
+  ticks.add(time);
+  setTimeout(() => {
+    ticks.delete(time);
+    pass({ type: 'tick' });
+  }, millis);
+}
+
+pass({ type: 'boot' });
+process.on('SIGTERM', () => pass({ type: 'stop' }));
+process.on(TERMINATE_SESSIONS, () => pass({ type: 'terminate-sessions' }));

@@ -1,0 +1,82 @@
+/** Which real servers keep their acknowledged writes in a power loss. */
+import { describe, expect, it, type TestContext } from 'vitest';
+import { callFromEventLoop, MILLISECOND, SeededStreams, type Fault, type Plan, type Scenario } from '@barksim/sim-core';
+import { sized, skipEvenInCi } from '../../../../../test-kit.ts';
+import { needEtcd, needMongo, needMysql, needNats, needPostgres, needRedis } from '../../installed-servers.ts';
+import { run } from '../../postgres/run-sql.ts';
+import { etcd, jetStream, lazyRedis, mongo, mysql, postgres, redis, syncedJetStream } from './stores.sim.ts';
+
+/** Returns the plan to run, or undefined to skip the seed. */
+type Choose = (plan: Plan, streams: SeededStreams) => Plan | undefined;
+
+/** Returns the first violation or warning. Without one, the fault `kind` must have had an effect. */
+async function search(scenario: Scenario, seeds: number, choose: Choose, kind = 'crash'): Promise<string | undefined> {
+  await callFromEventLoop(() => scenario.learning!.learn());
+  let effects = 0;
+  for (let seed = 1; seed <= seeds; seed += 1) {
+    const streams = new SeededStreams(String(seed));
+    const plan = choose(scenario.draw(streams), streams);
+    if (plan === undefined) continue;
+    const { verdict, violations, remarks, coverage } = (await run(scenario, String(seed), { plan })).report;
+    effects += coverage[`effect/${kind}`] ?? 0;
+    if (verdict !== 'pass' || remarks.length > 0)
+      return `seed ${seed}: ${[...violations, ...remarks][0]?.seen ?? verdict}`;
+  }
+  expect(effects).toBeGreaterThan(0);
+  return undefined;
+}
+
+const ifCrashing: Choose = (plan) => (plan.faults.some(({ kind }) => kind === 'crash') ? plan : undefined);
+
+/** Slow syncs leave writes for a power loss to tear. The later outages hit the recovery, or come soon after it. */
+const onBadDisk: Choose = (plan, streams) => {
+  const random = streams.stream('outages');
+  // A fault before the end of `setup` would not start.
+  const always = { nodes: [0], at: plan.faultsEndMicros! >> 2, until: plan.faultsEndMicros! };
+  const faults: Fault[] = [
+    { kind: random.pick(['torn-write', 'reordered-writes'] as const), ...always },
+    { kind: 'slow-disk', ...always, extraMicros: 300 * MILLISECOND },
+  ];
+  let at = random.int(always.at, always.until >> 1);
+  for (const kind of [random.pick(['crash', 'kill'] as const), 'crash', 'crash'] as const) {
+    faults.push({ kind, nodes: [0], at, until: at + 1 });
+    at += random.int(2, random.pick([20 * MILLISECOND, always.until >> 3]));
+  }
+  return { ...plan, faults };
+};
+
+function needSyncInterval(context: TestContext): void {
+  if (/ 2\.\d\./.test(needNats(context).name))
+    skipEvenInCi(context, 'NATS 2.10 or later, which Debian 12 lacks', 'set BARKSIM_NATS');
+}
+
+const LONG = { timeout: 1_800_000 };
+
+describe.each([
+  ['PostgreSQL', postgres, needPostgres],
+  ['MySQL', mysql, needMysql],
+  ['MongoDB', mongo, needMongo],
+  ['etcd', etcd, needEtcd],
+  ['Redis', redis, needRedis],
+  ['JetStream with sync_interval: always', syncedJetStream, needSyncInterval],
+])('%s', (_name, scenario, need) => {
+  it('loses no acknowledged write with the default faults', LONG, async (context) => {
+    need(context);
+    expect(await search(scenario, sized(10, 100), ifCrashing)).toBeUndefined();
+  });
+
+  it('recovers from torn and reordered writes', LONG, async (context) => {
+    need(context);
+    expect(await search(scenario, sized(2, 6), onBadDisk, 'slow-disk')).toBeUndefined();
+  });
+});
+
+describe.each([
+  ['Redis with everysec', lazyRedis, needRedis],
+  ['JetStream with its default settings', jetStream, needNats],
+])('%s', (_name, scenario, need) => {
+  it('loses acknowledged writes with the default faults', LONG, async (context) => {
+    need(context);
+    expect(await search(scenario, 100, ifCrashing)).toContain('acknowledged writes are lost');
+  });
+});

@@ -1,0 +1,44 @@
+import fs from 'node:fs';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { MONGO } from '../../src/mongo/launch.ts';
+import { MYSQL } from '../../src/mysql/launch.ts';
+import { POSTGRES } from '../../src/postgres/launch.ts';
+import { findInstallation } from '../../src/supervised/installation.ts';
+
+it.runIf(process.platform === 'linux').each([
+  { product: POSTGRES, command: /Install it: sudo \S+ install postgresql/ },
+  { product: MYSQL, command: /Install it: sudo \S+ install mariadb-server/ },
+  { product: MONGO, command: /Install it: micromamba create -c conda-forge -p \S+ mongodb/ },
+])('names the command that installs a missing $product.name', ({ product, command }) => {
+  const missing = { ...product, programs: ['no-such-program'], variable: 'BARKSIM_UNSET' };
+  expect(() => findInstallation(missing, {})).toThrow(command);
+});
+
+describe.runIf(process.platform === 'linux')('a program that cannot be started', () => {
+  /** Returns the folder of a `postgres` that runs this script. */
+  function folderWith(script: string, folderMode = 0o755, mode = 0o755): string {
+    const folder = fs.mkdtempSync('/tmp/barksim-installation-');
+    onTestFinished(() => fs.rmSync(folder, { recursive: true }));
+    fs.writeFileSync(`${folder}/postgres`, `#!/bin/sh\n${script}`, { mode });
+    fs.chmodSync(folder, folderMode);
+    return folder;
+  }
+  const WORKS = 'echo "postgres (PostgreSQL) 16.4"';
+
+  it('is refused with its output if it lacks a library', () => {
+    const binary = folderWith('echo "libicu.so.70: cannot open" >&2; exit 127');
+    expect(() => findInstallation(POSTGRES, { binary })).toThrow(/code 127\)\. Install it again.*\| libicu/s);
+  });
+
+  it('is refused if it is not executable', () => {
+    expect(() => findInstallation(POSTGRES, { binary: folderWith(WORKS, 0o755, 0o644) })).toThrow('chmod a+x');
+  });
+
+  it.runIf(process.getuid?.() === 0)('is passed over or refused if only root can reach it', () => {
+    const [hidden, open] = [folderWith(WORKS, 0o700), folderWith(WORKS)];
+    expect(() => findInstallation(POSTGRES, { binary: hidden })).toThrow(/the user nobody cannot run .* -p \/opt\//);
+    vi.stubEnv('PATH', `${hidden}:${open}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    expect(findInstallation({ ...POSTGRES, variable: 'BARKSIM_UNSET' }, {}).binary).toBe(`${open}/postgres`);
+  });
+});

@@ -1,0 +1,240 @@
+/** `linuxServer` and the relay, with `line-server.c` as the program. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
+import { DEFAULT_START_MILLIS } from '@barksim/processes';
+import { nodeProcess } from '@barksim/services';
+import {
+  callFromEventLoop,
+  learnAndDraw,
+  ScenarioError,
+  SECOND,
+  targetsOf,
+  type Fault,
+  type Scenario,
+} from '@barksim/sim-core';
+import { SLOW } from '../../../../../test-kit.ts';
+import { linuxServer, type LinuxServerOptions } from '../../../src/index.ts';
+import { ServerLink } from '../../../src/supervised/server-link.ts';
+import { StandaloneServer } from '../../../src/supervised/standalone-server.ts';
+import { SupervisedServer } from '../../../src/supervised/supervised-server.ts';
+import { run, writeFiles } from '../../postgres/run-sql.ts';
+import { testProgram } from './test-program.ts';
+
+type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
+
+const { command, compile } = testProgram('line-server');
+
+/** `ask` sends its line after the greeting, and prints all that it gets. */
+const PRELUDE = `
+  import net from 'node:net';
+  import { setTimeout as sleep } from 'node:timers/promises';
+  const printSeconds = () => console.log('> ' + Math.floor((Date.now() - ${DEFAULT_START_MILLIS}) / 1000));
+  const ask = (line, host = 'server1', port = 7000) => new Promise((resolve) => {
+    let text = '';
+    const socket = net.connect(port, host).once('data', () => socket.write(line));
+    socket.on('data', (bytes) => (text += bytes)).on('error', ({ code }) => (text ||= code));
+    socket.on('close', () => resolve(console.log('> ' + text)));
+  });
+`;
+
+function scenarioOf(code: string, options: Partial<LinuxServerOptions> = {}, faults: Faults = []): Scenario {
+  const server = linuxServer({ command, args: ['7000', '7001'], port: 7000, ...options });
+  const file = path.join(writeFiles({ 'client.mjs': PRELUDE + code }), 'client.mjs');
+  const client = nodeProcess(file, { waitFor: ['server1:7000', 'server2:7000'] });
+  return defineScenario<any>({ name: 'test/linux', nodes: { server: [2, server], client }, faults, duration: '10s' });
+}
+
+async function printedBy(...args: Parameters<typeof scenarioOf>): Promise<readonly string[]> {
+  const { report, printed } = await run(scenarioOf(...args));
+  expect(report.violations).toEqual([]);
+  return printed;
+}
+
+it.each<[object, string]>([
+  [{ port: undefined }, 'linuxServer() needs `command` and `port`'],
+  [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
+  [{ args: '-v' }, 'expected a list of strings'],
+  [{ files: { '../outside': '' } }, 'expected texts by relative path'],
+])('refuses the options %o', (options, message) => {
+  expect(() => linuxServer({ command: 'memcached', port: 1, ...options })).toThrow(message);
+});
+
+it('names a program that is not installed', () => {
+  expect(() => scenarioOf('', { command: 'no-such-server' }).prepare!()).toThrow("needs the program 'no-such-server'");
+});
+
+it.each<Faults>([
+  { kinds: [{ kind: 'disk-full', nodes: ['server2'], at: 0 }] },
+  { draw: () => [{ kind: 'wipe-disk', nodes: [0], at: 0 }] },
+  { kinds: ['crash', 'sync-fails'], on: ['server'] },
+])('refuses faults that cannot reach the server: %j', (faults) => {
+  expect(() => learnAndDraw(scenarioOf('', {}, faults), '1')).toThrow(/cannot simulate the fault '.*' for server/);
+});
+
+describe('a Linux program', () => {
+  beforeEach(compile);
+
+  it('is closed when many other scenarios have run since, and starts again if needed', SLOW, async () => {
+    const close = vi.spyOn(SupervisedServer.prototype, 'close');
+    onTestFinished(() => close.mockRestore());
+    for (const NUMBER of '012345670') await printedBy('', { env: { NUMBER } });
+    expect(close.mock.calls.length).toBeGreaterThanOrEqual(4);
+  });
+
+  it('greets its clients at all its ports, once it has booted', async () => {
+    const code = `printSeconds();
+      for (const port of [7000, 7001, 7002]) await ask('hello', 'server2', port);`;
+    expect(await printedBy(code)).toEqual(['1', 'server2:', 'server2:', 'ECONNREFUSED']);
+  });
+
+  it('gets the files and the variables of its node', async () => {
+    const code = "await ask('read /data/conf/peers'); await ask('env INDEX', 'server2')";
+    const printed = await printedBy(code, {
+      files: ({ peers }) => ({ 'conf/peers': peers.join() }),
+      env: ({ index }) => ({ INDEX: String(index) }),
+    });
+    expect(printed).toEqual(['server1:server1,server2', 'server2:1']);
+  });
+
+  it('connects to other nodes by their names', async () => {
+    const code = "for (const to of ['server2 7001', 'server2 7002', 'example.com 80']) await ask('visit ' + to)";
+    expect(await printedBy(code)).toEqual(['server1:server2:', 'server1:Connection refused', 'server1:unknown']);
+  });
+
+  it('waits for a peer that is paused', async () => {
+    const code = "await sleep(2000); await ask('visit server2 7000'); printSeconds()";
+    const pause: Fault = { kind: 'pause', nodes: [1], at: 2 * SECOND, until: 6 * SECOND };
+    expect(await printedBy(code, {}, [pause])).toEqual(['server1:server2:', '6']);
+  });
+
+  it('fails the run if it exits with an error, and the tapes replay that', async () => {
+    const scenario = scenarioOf("await ask('visit server2 7000'); await ask('exit 3')");
+    const { violations, plan, tapes, fingerprint } = (await run(scenario)).report;
+    expect(violations[0]!.seen).toMatch(/server1 exits with code 3.*giving up/s);
+    const { report } = await run(scenario, '1', { plan: { ...plan, tapes: tapes! } });
+    expect([report.fingerprint, report.hasLeftTapes]).toEqual([fingerprint, undefined]);
+  });
+
+  it('is a usage error with a remedy if it refuses to start, or crashes instead', async () => {
+    const errorWith = (args: string[]) => printedBy('', { args }).catch(String);
+    expect(await errorWith([])).toMatch(/^ScenarioError: .*line-server does not start.*giving up/s);
+    expect(await errorWith(['7000', '7000'])).toMatch(/^ScenarioError: .*does not start: .* code 134.* another build/);
+  });
+
+  it('gets the variables of the dynamic linker, which do not reach the supervisor', async () => {
+    // With this variable, a program only lists its libraries.
+    const error = await printedBy('', { env: { LD_TRACE_LOADED_OBJECTS: '1' } }).catch(String);
+    expect(error).toMatch(/line-server does not start: it exits with code 0.*libc\.so/s);
+  });
+
+  it('is a usage error if it refuses to start outside of a run, even after it has begun to listen', () => {
+    const installation = { name: 'It', major: 0, binary: '/bin/sh', identity: '' };
+    const args = ['-c', '"$0" 7000 & sleep 2; exit 1', command];
+    const server = new StandaloneServer({ installation, args, port: 7000 }, new Map());
+    onTestFinished(() => server.close());
+    expect(() => server.waitUntil(() => false, 'is silent')).toThrow(ScenarioError);
+  });
+
+  it('gets a warning if it goes on after a call that the supervisor refuses', async () => {
+    const { report } = await run(scenarioOf("await ask('unsupported')"));
+    const title = 'process/no-refused-call: server makes a system call that barksim refuses: chroot';
+    expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning', title }] });
+  });
+
+  it('is an error of the harness if it fails after a call that the supervisor refuses', async () => {
+    await expect(printedBy("await ask('unsupported'); await ask('exit 1')")).rejects.toThrow(
+      /has failed. barksim does not support its calls of chroot/,
+    );
+  });
+
+  it('is not a pass if it never listens on its port, but may be booting again at the end', async () => {
+    const restart: Fault = { kind: 'restart', nodes: [0], at: 9.5 * SECOND };
+    const gapsAt = async (port: number): Promise<string> => {
+      const scenario = scenarioOf("await ask('hello')", { port }, [restart]);
+      const { report } = await run(scenario);
+      return JSON.stringify(scenario.extension!.runGapRules.flatMap((find) => find(report, () => report)));
+    };
+    expect(await gapsAt(7002)).toMatch(/server1 has not listened on port 7002.*server2 listens on 7000, 7001/);
+    expect(await gapsAt(7000)).not.toContain('has not listened');
+  });
+
+  it('leaves its tapes if a script of the project has other content, but not if it has another path', async () => {
+    const [first, second] = ['line-server.c', 'test-program.ts'].map((name) => path.join(import.meta.dirname, name));
+    const define = (script: string): Scenario =>
+      scenarioOf("await ask('exit 3')", { command: 'sh', args: ['-c', '"$0" 7000', command, script] });
+    const { plan, tapes } = (await run(define(first!))).report;
+    const replay = async (script: string) =>
+      (await run(define(script), '1', { plan: { ...plan, tapes: tapes! } })).report;
+    expect((await replay(`${import.meta.dirname}/../linux/line-server.c`)).hasLeftTapes).toBeUndefined();
+    expect((await replay(second!)).hasLeftTapes).toBe(true);
+  });
+
+  it.each<Faults>(['all', { kinds: ['crash', 'disk-full', 'slow-disk'] }])(
+    'gets only the faults that it supports: %j',
+    async (faults) => {
+      const scenario = scenarioOf('', {}, faults);
+      const plans = await callFromEventLoop(() =>
+        Array.from({ length: 100 }, (_, seed) => learnAndDraw(scenario, String(seed))),
+      );
+      const ofServer = plans.flatMap((plan) => plan.faults).filter((fault) => targetsOf(fault).includes(0));
+      const kinds = new Set(ofServer.map(({ kind }) => kind));
+      expect([kinds.has('slow-disk'), kinds.has('disk-full')]).toEqual([true, false]);
+    },
+  );
+
+  it('writes equal traces of its calls in equal runs, with BARKSIM_TRACE_CALLS', async () => {
+    const folder = path.join(path.dirname(command), 'calls');
+    vi.stubEnv('BARKSIM_TRACE_CALLS', folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const scenario = scenarioOf("await ask('read /data/traced')", { files: { traced: 'text' } });
+    await run(scenario);
+    await run(scenario);
+    const names = fs.readdirSync(folder).filter((name) => name.startsWith('server1-'));
+    const [first, second] = names.map((name) => fs.readFileSync(path.join(folder, name), 'utf8'));
+    expect(first).toContain('/data/traced');
+    expect(second).toBe(first);
+  });
+
+  it('prints whole lines', async () => {
+    const args = ['-c', 'printf "> half"; sleep 1; echo way; "$0" 7000', command];
+    expect((await run(scenarioOf('', { command: 'sh', args }))).printed).toEqual(['halfway', 'halfway']);
+  });
+
+  it('prints as its node, also from its tape', async () => {
+    const scenario = scenarioOf("await ask('print a b'); await ask('print c d')");
+    const { report, printed } = await run(scenario, '1', { savesTapes: true });
+    expect(printed).toEqual(['a', 'b', 'server1:', 'c', 'd', 'server1:']);
+    expect((await run(scenario, '1', { plan: { ...report.plan, tapes: report.tapes! } })).printed).toEqual(printed);
+  });
+
+  it('is an error of the harness if two runs differ, which says where', async () => {
+    const file = path.join(path.dirname(command), 'changing');
+    const scenario = scenarioOf(`await ask('read ${file}')`);
+    fs.writeFileSync(file, 'first');
+    await run(scenario);
+    fs.writeFileSync(file, 'second');
+    await expect(run(scenario)).rejects.toThrow(
+      /not deterministic: it replies differently to "read .*" \(at 1\.\d+s\) in two equal runs of server1/,
+    );
+  });
+
+  it('is an error of the harness if it spins, which says where', () => {
+    const installation = { name: 'It', major: 0, binary: command, identity: '' };
+    const server = new SupervisedServer({ installation, args: ['7000'], port: 7000 }, new Map(), ['--patience', '300']);
+    onTestFinished(() => server.close());
+    const link = new ServerLink({
+      exchange: (request) => server.exchange(request),
+      readClock: () => ({ monotonicMicros: 0, wallMicros: 0, syncMicros: 0 }),
+      identity: { name: 'server', addresses: { server: '10.0.0.1' } },
+      port: 7000,
+    });
+    link.boot(0);
+    link.runUntil(() => link.isListening, 2 * SECOND);
+    const connection = link.connect({ onData() {}, onClose() {} });
+    expect(() => link.send(connection, 'spin')).toThrow(
+      /^It is still busy .* with "spin" as its last input: .*line-server/,
+    );
+  });
+});

@@ -1,0 +1,160 @@
+/** The effects of a power loss on a real server, with `file-steps.c` as the program. */
+import path from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { defineScenario } from '@barksim/authoring';
+import { nodeProcess } from '@barksim/services';
+import { callFromEventLoop, runSeed, SECOND, type Fault, type Scenario, type TraceLine } from '@barksim/sim-core';
+import { linuxServer } from '../../../src/index.ts';
+import { run, writeFiles } from '../../postgres/run-sql.ts';
+import { testProgram } from './test-program.ts';
+
+const { command, compile } = testProgram('file-steps');
+beforeEach(compile);
+
+/** Sends the steps of one phase every four seconds. Prints the result of each `read`, and of each step that fails. */
+const CLIENT = `
+  import { once } from 'node:events';
+  import net from 'node:net';
+  process.argv.slice(2).forEach((steps, phase) => setTimeout(async () => {
+    const socket = net.connect(7000, 'server').on('error', () => {});
+    for (const step of steps.split('; ')) {
+      socket.write(step + '\\n');
+      let reply = '';
+      while (!reply.endsWith('\\n')) reply += (await once(socket, 'data'))[0];
+      if (step.startsWith('read') || reply !== '\\n') console.log('> [' + reply.trim() + ']');
+    }
+    socket.destroy();
+  }, phase * 4000));
+`;
+const clientFile = path.join(writeFiles({ 'client.mjs': CLIENT }), 'client.mjs');
+const server = linuxServer({ command, args: ['7000'], port: 7000, files: { a: 'old', 'folder/b': 'other' } });
+
+const ALWAYS = { nodes: [0], at: 0, until: 10 * SECOND };
+const after = (phase: number, kind: 'crash' | 'kill'): Fault => {
+  return { kind, nodes: [0], at: (4 * phase + 2) * SECOND, until: (4 * phase + 3) * SECOND };
+};
+const CRASH = after(0, 'crash');
+
+function scenarioOf(phases: string[], faults: Fault[]): Scenario {
+  const client = nodeProcess(clientFile, { args: phases, waitFor: ['server:7000'] });
+  return defineScenario({ name: 'test/power-loss', nodes: { server, client }, faults, duration: '10s' });
+}
+
+/** A zero byte shows as a dot, and a missing file as `failed`. */
+async function readsOf(phases: string[], faults: Fault[] = [CRASH], seed = 1): Promise<string> {
+  const { report, printed } = await run(scenarioOf(phases, faults), String(seed));
+  expect(report.violations).toEqual([]);
+  return printed.join('');
+}
+
+/** Returns the different results of some seeds, with one character for each sector. */
+async function outcomesOf(phases: string[], fault: Fault): Promise<string[]> {
+  const outcomes = new Set<string>();
+  for (let seed = 1; seed <= 12; seed += 1)
+    outcomes.add((await readsOf(phases, [fault, CRASH], seed)).replace(/(.)\1{511}/g, '$1'));
+  return [...outcomes].sort();
+}
+
+const sectors = (letters: string): string => letters.replace(/./g, (letter) => letter.repeat(512));
+const READ_ALL = 'read a; read folder/b; read new';
+
+describe('a power loss', () => {
+  it.each([
+    ['writes', 'write a 1 XY; pwrite a 2 longer; append a end; write a 5000 far'],
+    ['truncations', 'truncate a 2; ftruncate a 1; replace folder/b X'],
+    ['allocations', 'fallocate a 64000000; pwrite a 9000 X; ftruncate a 0'],
+    ['new files', 'create-read-only new X; mkdir c; append c/d X'],
+    ['links', 'link a new; append new X; rename a new; remove new; symlink a new'],
+    ['renames', 'append a X; rename a folder/b; rename folder moved; rename moved/b new'],
+    ['removals', 'append folder/b X; remove folder/b; remove folder; remove a; append a X'],
+    ['a write, although another file and the directory were synced', 'append a X; fsync folder/b; fsync .'],
+    ['the rename of a synced file', 'append temporary X; fsync temporary; rename temporary a'],
+  ])('undoes %s', async (_name, steps) => {
+    expect(await readsOf([steps, READ_ALL])).toBe('[old][other][failed]');
+  });
+
+  it.each([
+    ['writes before fsync', 'append a X; fsync a; append a Y', '[oldX][other][failed]'],
+    ['lengths before fdatasync', 'ftruncate a 1; fallocate a 3; fdatasync a', '[o..][other][failed]'],
+    ['writes with O_DSYNC or O_SYNC', 'write-dsync a 0 X; write-sync new 0 Y', '[Xld][other][Y]'],
+    ['all before syncfs', 'append a X; rename folder/b new; syncfs', '[oldX][failed][other]'],
+    ['a synced file, and earlier names', 'remove a; append new X; remove folder/b; fsync new', '[failed][other][X]'],
+    ['a synced name without its data', 'append new X; rename new a; fsync .', '[][other][failed]'],
+    ['a new mapped file after msync', 'ftruncate new 2; store-msync new X', '[old][other][X.]'],
+    ['stores into a mapping, even without a sync', 'store a X', '[Xld][other][failed]'],
+  ])('keeps %s', async (_name, steps, expected) => {
+    expect(await readsOf([steps, READ_ALL])).toBe(expected);
+  });
+
+  it('ignores calls that have failed', async () => {
+    expect(await readsOf(['remove folder; rename folder a', 'read a'])).toBe('[failed][failed][old]');
+  });
+
+  it('undoes writes that have outlived a kill', async () => {
+    const phases = ['append a X; append folder/b Y; append new Z', `${READ_ALL}; fsync folder/b`, READ_ALL];
+    expect(await readsOf(phases, [after(0, 'kill'), after(1, 'crash')])).toBe('[oldX][otherY][Z][old][otherY][failed]');
+  });
+
+  it('undoes writes while the server is already down', async () => {
+    const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 3 * SECOND }, CRASH, CRASH];
+    expect(await readsOf(['append a X', 'read a'], faults)).toBe('[old]');
+  });
+
+  it.each([
+    ['a write during a sync', SECOND, '[oldX]'],
+    ['the writes of a sync that has not ended', 3 * SECOND, '[old]'],
+  ])('undoes %s', async (_name, extraMicros, expected) => {
+    const faults: Fault[] = [{ kind: 'slow-disk', ...ALWAYS, extraMicros }, CRASH];
+    expect(await readsOf(['append a X; start-sync a; append a Y', 'read a'], faults)).toBe(expected);
+  });
+
+  it('says in the trace what it has undone', async () => {
+    const lines: TraceLine[] = [];
+    const scenario = scenarioOf(['append a X; append a YZ; truncate a 1; mkdir c; remove folder/b; remove c'], [CRASH]);
+    await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => void lines.push(line) }));
+    expect(lines.find(({ kind }) => kind === 'lost-writes')!.fact).toMatchObject({
+      writes: [
+        { type: 'write', name: 'a', bytes: 3 },
+        { type: 'resize', name: 'a', bytes: 1 },
+        { type: 'entry', from: 'folder/b', to: null },
+      ],
+    });
+  });
+});
+
+describe('a fault of the disk', () => {
+  it('lets syncs lie, until an honest one covers the writes', async () => {
+    const steps = 'write-dsync a 0 X; fsync a; append folder/b Y; fsync folder/b; sleep; fsync folder/b';
+    const faults: Fault[] = [{ kind: 'sync-lies', ...ALWAYS, until: SECOND }, CRASH];
+    expect(await readsOf([steps, READ_ALL], faults)).toBe('[old][otherY][failed]');
+  });
+
+  it('keeps the oldest changes', async () => {
+    const outcomes = await outcomesOf(['replace a X', 'read a'], { kind: 'partial-sync', ...ALWAYS });
+    expect(outcomes).toEqual(['[X]', '[]', '[old]']);
+  });
+
+  it('tears a write between its sectors', async () => {
+    const steps = `write-sync a 0 ${sectors('ooo')}; write a 0 ${sectors('XXX')}`;
+    const outcomes = await outcomesOf([steps, 'read a'], { kind: 'torn-write', ...ALWAYS });
+    for (const outcome of outcomes) expect(outcome).toMatch(/^\[[oX]{3}\]$/);
+    expect(outcomes.join()).toContain('oX');
+  });
+
+  it('keeps a later write without an earlier one', async () => {
+    const steps = `write-sync a 0 ${sectors('o')}; write a 0 ${sectors('X')}; write a 512 ${sectors('Y')}`;
+    const outcomes = await outcomesOf([steps, 'read a'], { kind: 'reordered-writes', ...ALWAYS });
+    expect(outcomes).toEqual(['[XY]', '[X]', '[oY]', '[o]']);
+  });
+
+  it('never reorders names', async () => {
+    const phases = ['rename a new; rename folder/b a', READ_ALL];
+    const outcomes = await outcomesOf(phases, { kind: 'reordered-writes', ...ALWAYS });
+    expect(outcomes).toEqual(['[failed][other][old]', '[old][other][failed]', '[other][failed][old]']);
+  });
+
+  it('keeps a rename without the data of its file', async () => {
+    const fault: Fault = { kind: 'reordered-writes', ...ALWAYS, ppm: 1_000_000, survivors: 'metadata' };
+    expect(await readsOf(['append new X; rename new a', 'read a'], [fault, CRASH])).toBe('[]');
+  });
+});
