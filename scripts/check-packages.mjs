@@ -35,7 +35,7 @@ const OLDEST_GLIBC_MINOR = 34;
  */
 function problemsOfNativeParts(tarball) {
   const archive = gunzipSync(fs.readFileSync(tarball)).toString('latin1');
-  const missing = ['supervisor', 'preload'].filter(
+  const missing = ['supervisor', 'confine'].filter(
     (part) => !archive.includes(`/native/built/${part}-${process.arch}-`),
   );
   if (missing.length > 0) return missing.map((part) => `native/${part} is not built: pack on Linux, with a C compiler`);

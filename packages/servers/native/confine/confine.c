@@ -1,5 +1,5 @@
 /* Starts the library in the mode that barksim has chosen. */
-#include "preload.h"
+#include "confine.h"
 
 #include <errno.h>
 #include <pwd.h>
@@ -12,12 +12,12 @@
  * Landlock, or else the number of its error.
  */
 __attribute__((constructor)) static void start(void) {
-  const char *mode = getenv("BARKSIM_PRELOAD_MODE");
+  const char *mode = getenv("BARKSIM_CONFINE_MODE");
   if (mode == NULL) return;
   if (strcmp(mode, "probe") == 0) dprintf(STDOUT_FILENO, "loaded\n");
   if (strcmp(mode, "landlock") == 0) dprintf(STDOUT_FILENO, "%d\n", landlock_version() >= 1 ? 0 : errno);
-  if (strcmp(mode, "migrate") == 0) confine_migration(getenv("BARKSIM_PRELOAD_SOCKET"));
-  if (strcmp(mode, "record") == 0) confine_recording(getenv("BARKSIM_PRELOAD_SOCKET"));
+  if (strcmp(mode, "migrate") == 0) confine_migration(getenv("BARKSIM_CONFINE_SOCKET"));
+  if (strcmp(mode, "record") == 0) confine_recording(getenv("BARKSIM_CONFINE_SOCKET"));
 }
 
 /* A container may run with a user id that has no name. Some migration tools insist on one. */

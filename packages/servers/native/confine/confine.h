@@ -2,8 +2,8 @@
  * A library for LD_PRELOAD, which keeps a command of the user away from the user's own databases and files. migration.c
  * is for the commands that create a schema, and recording.c for that of `barksim record`. Both use the other files.
  */
-#ifndef PRELOAD_H
-#define PRELOAD_H
+#ifndef CONFINE_H
+#define CONFINE_H
 
 #define _GNU_SOURCE
 #include <dlfcn.h>

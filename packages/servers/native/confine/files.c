@@ -4,7 +4,7 @@
  * Landlock (landlock(7)) guards contents and names, for every program and through every link. It does not guard
  * attributes, so filter.c stops the calls that change them, and `judge_attribute_call` decides.
  */
-#include "preload.h"
+#include "confine.h"
 
 #include <errno.h>
 #include <fcntl.h>

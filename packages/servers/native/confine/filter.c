@@ -6,7 +6,7 @@
  * a file. The first process of the command gets a notification (seccomp_unotify(2)), and decides. In a migration, it
  * replaces the socket of a `connect`. If the kernel has no notifications, the filter refuses all such calls.
  */
-#include "preload.h"
+#include "confine.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -202,6 +202,6 @@ void confine_process(void) {
   /* Only under an inherited filter does this succeed for an invalid socket. */
   if (setsockopt(-1, IPPROTO_TCP, 0, NULL, 0) == 0) return;
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) give_up();
-  if (!confine_files(getenv("BARKSIM_PRELOAD_WRITABLE"))) give_up();
+  if (!confine_files(getenv("BARKSIM_CONFINE_WRITABLE"))) give_up();
   if (!supervise() && install_filter(SECCOMP_RET_ERRNO | EACCES, 0) != 0) give_up();
 }

@@ -2,7 +2,7 @@
  * Keeps a migration command away from existing databases. Its connections to PostgreSQL lead to the server of barksim,
  * whatever their host. Besides, it reaches only the Unix sockets of its own processes.
  */
-#include "preload.h"
+#include "confine.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -33,8 +33,8 @@ static int parse_number(const char *text, int base) {
 
 void confine_migration(const char *socket_path) {
   migration_socket = strdup(socket_path);
-  scenario_port = parse_number(getenv("BARKSIM_PRELOAD_PORT"), 10);
-  ancestor = parse_number(getenv("BARKSIM_PRELOAD_ANCESTOR"), 10);
+  scenario_port = parse_number(getenv("BARKSIM_CONFINE_PORT"), 10);
+  ancestor = parse_number(getenv("BARKSIM_CONFINE_ANCESTOR"), 10);
   confine_process();
 }
 

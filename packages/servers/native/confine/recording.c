@@ -5,7 +5,7 @@
  * The processes share a folder. It has a socket for each port of a temporary server, and an empty file for each
  * listening socket and each refused port. src/temporary/temporary-network.ts is the other side.
  */
-#include "preload.h"
+#include "confine.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -22,7 +22,7 @@ const char *recording_folder;
 
 /* Scripts such as `NODE_OPTIONS=--experimental-vm-modules jest` would otherwise lose the recorder. */
 static void restore_node_options(void) {
-  const char *needed = getenv("BARKSIM_PRELOAD_NODE_OPTIONS"), *given = getenv("NODE_OPTIONS") ?: "";
+  const char *needed = getenv("BARKSIM_CONFINE_NODE_OPTIONS"), *given = getenv("NODE_OPTIONS") ?: "";
   char *joined;
   if (needed != NULL && strstr(given, needed) == NULL && asprintf(&joined, "%s %s", needed, given) > 0)
     setenv("NODE_OPTIONS", joined, 1);

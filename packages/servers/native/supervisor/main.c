@@ -2,26 +2,27 @@
  * The supervisor runs an unchanged Linux program deterministically, as one node of a simulation. It stops the program
  * at its system calls, with ptrace and seccomp. docs/internals/real-servers.md explains the design.
  *
- * This unit reads the requests of protocol.h. scheduler.c gives the turns, and calls.c has the fate of each call.
+ * This unit reads the requests of protocol.h. tasks/scheduler.c gives the turns, and core/call-table.c has the fate of
+ * each call.
  */
 #include <sys/prctl.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "disk.h"
-#include "journal.h"
-#include "launch.h"
-#include "machine.h"
-#include "memory.h"
-#include "paths.h"
-#include "power-loss.h"
-#include "random.h"
-#include "scheduler.h"
-#include "signals.h"
-#include "sockets.h"
-#include "status.h"
-#include "tracee.h"
-#include "watchdog.h"
+#include "core/call-table.h"
+#include "core/machine.h"
+#include "core/random.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "files/journal.h"
+#include "files/paths.h"
+#include "files/power-loss.h"
+#include "files/status.h"
+#include "network/sockets.h"
+#include "tasks/launch.h"
+#include "tasks/memory.h"
+#include "tasks/scheduler.h"
+#include "tasks/signals.h"
+#include "tasks/watchdog.h"
+#include "time/clock.h"
 
 enum { HISTORY_BITS = 48 };
 

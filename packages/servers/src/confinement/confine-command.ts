@@ -1,4 +1,4 @@
-/** Sets up the library of `native/preload`, which keeps a command away from the user's files and databases. */
+/** Sets up the library of `native/confine`, which keeps a command away from the user's files and databases. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -39,7 +39,7 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
   return {
     ...env,
     ...preload,
-    BARKSIM_PRELOAD_WRITABLE: [...writable, temporary, !isInMemory && SHARED_MEMORY].filter(Boolean).join('\n'),
+    BARKSIM_CONFINE_WRITABLE: [...writable, temporary, !isInMemory && SHARED_MEMORY].filter(Boolean).join('\n'),
     TMPDIR: temporary,
     // npm cannot write to its cache.
     npm_config_logs_max: '0',
@@ -54,7 +54,7 @@ function preloading(directory: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEn
 }
 
 function checkMachine(env: NodeJS.ProcessEnv): void {
-  const probe = { ...env, BARKSIM_PRELOAD_MODE: 'landlock' };
+  const probe = { ...env, BARKSIM_CONFINE_MODE: 'landlock' };
   const { stdout } = spawnSync('/bin/sh', ['-c', ':'], { env: probe, encoding: 'utf8' });
   if (stdout === '0\n') return;
   // Linux only warns if it cannot preload a library.

@@ -58,7 +58,7 @@ export interface MigrationStep {
   readonly stopAfter?: string | undefined;
 }
 
-/** `native/preload/migration.c` redirects it to the server. */
+/** `native/confine/migration.c` redirects it to the server. */
 export const MIGRATION_PORT = '1';
 const SOCKET = 'migration';
 const PARENT_CHECK_MILLIS = 500;
@@ -131,10 +131,10 @@ async function runConfined(
     const writable = copy === undefined ? [] : [copy.directory];
     const env = {
       ...confineCommand(own, { directory, project: original, writable, isOfUser }),
-      BARKSIM_PRELOAD_MODE: 'migrate',
-      BARKSIM_PRELOAD_SOCKET: path.join(directory, SOCKET),
-      BARKSIM_PRELOAD_PORT: String(job.port),
-      BARKSIM_PRELOAD_ANCESTOR: String(process.pid),
+      BARKSIM_CONFINE_MODE: 'migrate',
+      BARKSIM_CONFINE_SOCKET: path.join(directory, SOCKET),
+      BARKSIM_CONFINE_PORT: String(job.port),
+      BARKSIM_CONFINE_ANCESTOR: String(process.pid),
     };
     await runStep(step, relay, { cwd, env });
   } finally {

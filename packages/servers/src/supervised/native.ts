@@ -1,6 +1,6 @@
 /**
- * Finds or compiles the parts in C, whose sources are in `native/`: the supervisor, and the library that migration commands
- * and recorded commands preload.
+ * Finds or compiles the parts in C, whose sources are in `native/`: the supervisor, and the library that confines
+ * migration commands and recorded commands.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -13,12 +13,12 @@ import { installCommand } from './installation.ts';
 import { withServerDirectory } from './server-directory.ts';
 
 /** The name that `copyLibrary` gives to the library. */
-export const LIBRARY = 'preload.so';
+export const LIBRARY = 'confine.so';
 
 interface Part {
   /** In `native/`. */
   readonly folder: string;
-  /** Returns the arguments of each run of the compiler. `units` are the C files of the folder itself. */
+  /** Returns the arguments of each run of the compiler. `units` are the C files, except for the vDSO. */
   listSteps(units: readonly string[], output: string): string[][];
   /** Whether a shipped file works on this machine. */
   isUsable(file: string): boolean;
@@ -37,25 +37,26 @@ const LINKERS: Readonly<Record<string, string>> = {
 };
 /** The exit code of the supervisor without arguments. */
 const USAGE_CODE = 2;
-const VDSO_OPTIONS = ['-O2', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-s'];
+const SUPERVISOR_OPTIONS = ['-O1', '-iquote.', '-D_GNU_SOURCE', '-Wl,-z,now', '-s'];
+const VDSO_OPTIONS = ['-O2', '-iquote.', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-s'];
 const VDSO_LINKING = '-Wl,-T,vdso/vdso.ld,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1';
 
 const SUPERVISOR: Part = {
   folder: 'supervisor',
   listSteps: (units, output) => [
     [...VDSO_OPTIONS, VDSO_LINKING, '-o', path.join(path.dirname(output), 'vdso.so'), 'vdso/vdso.c'],
-    ['-O1', '-D_GNU_SOURCE', '-Wl,-z,now', '-s', '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
+    [...SUPERVISOR_OPTIONS, '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
   ],
   // It needs glibc too. The linker runs a file that is not executable, such as one from a package.
   isUsable: (file) => spawnSync(LINKERS[process.arch]!, [file], { env: {} }).status === USAGE_CODE,
 };
 
-const PRELOAD: Part = {
-  folder: 'preload',
+const CONFINE: Part = {
+  folder: 'confine',
   listSteps: (units, output) => [['-O2', '-shared', '-fPIC', '-o', output, ...units, '-ldl']],
   // It needs a libc like the one that it was built with.
   isUsable(file) {
-    const env = { LD_PRELOAD: `./${path.basename(file)}`, BARKSIM_PRELOAD_MODE: 'probe' };
+    const env = { LD_PRELOAD: `./${path.basename(file)}`, BARKSIM_CONFINE_MODE: 'probe' };
     return spawnSync('/bin/sh', ['-c', ':'], { cwd: path.dirname(file), env, encoding: 'utf8' }).stdout === 'loaded\n';
   },
 };
@@ -77,14 +78,14 @@ export function nameOfSupervisor(): string {
 /** Copies the library into the directory of a server, whose user may be unable to read the original. */
 export function copyLibrary(directory: string): void {
   const file = path.join(directory, LIBRARY);
-  fs.writeFileSync(file, find(PRELOAD));
+  fs.writeFileSync(file, find(CONFINE));
   fs.chmodSync(file, 0o755);
 }
 
 /** Compiles all parts into `built/` of a copy of `native/`. Throws ScenarioError if that fails. */
 export function shipNativeParts(native: string, target: Target = ownTarget()): void {
   fs.mkdirSync(path.join(native, 'built'), { recursive: true });
-  for (const part of [SUPERVISOR, PRELOAD])
+  for (const part of [SUPERVISOR, CONFINE])
     fs.writeFileSync(path.join(native, 'built', nameOf(part, target.arch)), compile(part, target));
 }
 
@@ -116,7 +117,7 @@ function nameOf(part: Part, arch: string): string {
 }
 
 function compile(part: Part, { compiler }: Target): Buffer {
-  const units = listSources(part).filter((name) => name.endsWith('.c') && !name.includes('/'));
+  const units = listSources(part).filter((name) => name.endsWith('.c') && !name.startsWith('vdso/'));
   return withServerDirectory((directory) => {
     const output = path.join(directory, part.folder);
     for (const args of part.listSteps(units, output)) runCompiler(compiler, args, inNative(part.folder));

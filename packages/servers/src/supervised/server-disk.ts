@@ -1,4 +1,4 @@
-/** Puts the data directory of a real server on the disk of its node. `native/supervisor/journal.h` has the model. */
+/** Puts the data directory of a real server on the disk of its node. `native/supervisor/files/journal.h` has the model. */
 import type { ExternalFiles, ExternalSyncs, RuntimeProbe } from '@barksim/sim-core/internal';
 import type { Exchange } from './server-link.ts';
 import { NO_CLOCK, type ServerReply, type ServerRequest } from './supervisor-messages.ts';

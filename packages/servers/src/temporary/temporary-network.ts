@@ -1,4 +1,4 @@
-/** All that the command of `barksim record` can reach. `native/preload/recording.c` is the other side. */
+/** All that the command of `barksim record` can reach. `native/confine/recording.c` is the other side. */
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -59,9 +59,9 @@ export class TemporaryNetwork {
       cwd: own.PWD,
       env: {
         ...confineCommand(own, { directory, project: cwd, writable: [copy.directory, directory], isOfUser: true }),
-        BARKSIM_PRELOAD_MODE: 'record',
-        BARKSIM_PRELOAD_SOCKET: directory,
-        BARKSIM_PRELOAD_NODE_OPTIONS: nodeOptions,
+        BARKSIM_CONFINE_MODE: 'record',
+        BARKSIM_CONFINE_SOCKET: directory,
+        BARKSIM_CONFINE_NODE_OPTIONS: nodeOptions,
       },
     };
   }

@@ -144,7 +144,7 @@ it('notices a change of an included file', () => {
 });
 
 /** Starts Node.js with the library, without it, and with the library but without its variables. */
-const NODES = ['', 'env -u LD_PRELOAD', 'env -u BARKSIM_PRELOAD_MODE'].map(
+const NODES = ['', 'env -u LD_PRELOAD', 'env -u BARKSIM_CONFINE_MODE'].map(
   (prefix) => `${prefix} "${process.execPath}"`,
 );
 

@@ -110,7 +110,7 @@ it('gives a name to a user id that has none', () => {
   const folder = writeFiles({ 'name.c': '#include <pwd.h>\nint main(void) { return getpwuid(1987654321) == 0; }' });
   copyLibrary(folder);
   const statusOf = (command: string): number | null => spawnSync(command, { cwd: folder, shell: true }).status;
-  expect(['cc name.c', './a.out', 'LD_PRELOAD=./preload.so ./a.out'].map(statusOf)).toEqual([0, 1, 0]);
+  expect(['cc name.c', './a.out', 'LD_PRELOAD=./confine.so ./a.out'].map(statusOf)).toEqual([0, 1, 0]);
 });
 
 it.each([

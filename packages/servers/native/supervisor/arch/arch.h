@@ -6,9 +6,9 @@
 #include <sys/user.h>
 
 #if defined(__x86_64__)
-#include "x86-64.h"
+#include "arch/x86-64.h"
 #elif defined(__aarch64__)
-#include "arm64.h"
+#include "arch/arm64.h"
 #else
 #error "the supervisor does not support this processor"
 #endif

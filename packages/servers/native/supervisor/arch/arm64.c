@@ -7,9 +7,9 @@
 #include <sys/prctl.h>
 #include <sys/uio.h>
 
-#include "clock.h"
-#include "memory.h"
-#include "tracee.h"
+#include "core/tracee.h"
+#include "tasks/memory.h"
+#include "time/clock.h"
 
 #define KERNEL_VDSO_ADDRESS (SHARED_ADDRESS + GIGABYTE / 2)
 

@@ -1,19 +1,19 @@
-#include "legacy.h"
+#include "arch/legacy-calls.h"
 
 #ifdef SYS_open
 
 #include <sched.h>
 
-#include "clock.h"
-#include "counters.h"
-#include "epoll.h"
-#include "names.h"
-#include "polls.h"
-#include "processes.h"
-#include "status.h"
-#include "streams.h"
-#include "timers.h"
-#include "tracee.h"
+#include "core/tracee.h"
+#include "files/counters.h"
+#include "files/epoll.h"
+#include "files/path-calls.h"
+#include "files/polls.h"
+#include "files/status.h"
+#include "files/streams.h"
+#include "tasks/processes.h"
+#include "time/clock.h"
+#include "time/timers.h"
 
 long on_open(address_t name, int flags, mode_t mode) { return on_openat(AT_FDCWD, name, flags, mode); }
 long on_creat(address_t name, mode_t mode) { return on_open(name, O_WRONLY | O_CREAT | O_TRUNC, mode); }

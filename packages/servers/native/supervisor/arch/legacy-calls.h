@@ -1,7 +1,7 @@
 /* The older forms of calls, which x86-64 has and arm64 lacks. Each leads to the handler of the newer form. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 long on_open(address_t name, int flags, mode_t mode);
 long on_creat(address_t name, mode_t mode);

@@ -5,10 +5,10 @@
 #include <cpuid.h>
 #include <sys/prctl.h>
 
-#include "clock.h"
-#include "memory.h"
-#include "random.h"
-#include "tracee.h"
+#include "core/random.h"
+#include "core/tracee.h"
+#include "tasks/memory.h"
+#include "time/clock.h"
 
 enum { CYCLES_PER_NANO = 2, MAX_CACHED_LEAVES = 256 };
 enum { CARRY_FLAG = 1, ARITHMETIC_FLAGS = 0x8d5 };

@@ -1,4 +1,4 @@
-#include "calls.h"
+#include "core/call-table.h"
 
 #include <linux/audit.h>
 #include <linux/filter.h>
@@ -7,26 +7,26 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 
-#include "clock.h"
-#include "counters.h"
-#include "disk.h"
-#include "epoll.h"
-#include "futexes.h"
-#include "legacy.h"
-#include "machine.h"
-#include "memory.h"
-#include "names.h"
-#include "polls.h"
-#include "processes.h"
-#include "programs.h"
-#include "random.h"
-#include "signals.h"
-#include "sockets.h"
-#include "status.h"
-#include "streams.h"
-#include "timers.h"
-#include "tracee.h"
-#include "transfers.h"
+#include "arch/legacy-calls.h"
+#include "core/machine.h"
+#include "core/random.h"
+#include "core/tracee.h"
+#include "files/counters.h"
+#include "files/disk.h"
+#include "files/epoll.h"
+#include "files/path-calls.h"
+#include "files/polls.h"
+#include "files/status.h"
+#include "files/streams.h"
+#include "files/transfers.h"
+#include "network/sockets.h"
+#include "tasks/futexes.h"
+#include "tasks/memory.h"
+#include "tasks/processes.h"
+#include "tasks/programs.h"
+#include "tasks/signals.h"
+#include "time/clock.h"
+#include "time/timers.h"
 
 /* Older headers lack these. They have the same numbers on all processors. */
 #ifndef SYS_epoll_pwait2
@@ -141,7 +141,7 @@ static const struct fate FATES[] = {
 #endif
 
 #ifdef SYS_open
-  /* The older forms of legacy.h */
+  /* The older forms of arch/legacy-calls.h */
   HANDLED(open), HANDLED(creat), HANDLED(stat), HANDLED(lstat), HANDLED(access), HANDLED(readlink), HANDLED(mkdir),
   HANDLED(rmdir), HANDLED(unlink), HANDLED(rename), HANDLED(link), HANDLED(symlink), HANDLED(chmod), HANDLED(utime),
   HANDLED_BY(utimes, on_utime), HANDLED(pipe), HANDLED_BY(dup2, on_dup), HANDLED(eventfd), HANDLED(epoll_create),

@@ -1,7 +1,7 @@
 /* The fate of each system call, and the seccomp filter that follows from it. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 /* Installs the filter in this process. Returns false if that fails. */
 bool install_filter(void);

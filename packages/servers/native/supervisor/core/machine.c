@@ -1,14 +1,14 @@
-#include "machine.h"
+#include "core/machine.h"
 
 #include <arpa/inet.h>
 #include <sys/sysinfo.h>
 #include <sys/utsname.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "memory.h"
-#include "paths.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/tracee.h"
+#include "files/paths.h"
+#include "tasks/memory.h"
+#include "time/clock.h"
 
 struct entry {
   const char *path, *text;

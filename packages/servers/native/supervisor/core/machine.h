@@ -1,7 +1,7 @@
 /* The invented machine: one processor, 4 GB of memory, one user, and a few files in /etc, /proc and /sys. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 /* The id of the server's user and of its group. */
 enum { USER_ID = 1000 };

@@ -1,6 +1,6 @@
-#include "random.h"
+#include "core/random.h"
 
-#include "tracee.h"
+#include "core/tracee.h"
 
 static uint64_t order_state;
 static uint64_t byte_state;

@@ -1,7 +1,7 @@
 /* Two random streams of the seed: one for the order of threads, and one for the bytes that the server asks for. */
 #pragma once
 
-#include "files.h"
+#include "files/descriptors.h"
 
 /* /dev/random and /dev/urandom. */
 extern const struct file_type RANDOM_DEVICE;

@@ -5,7 +5,7 @@
 #include <stdint.h>
 #include <time.h>
 
-#include "arch.h"
+#include "arch/arch.h"
 
 #define SHARED_ADDRESS ARCH_FIRST_ADDRESS
 #define MICROSECOND 1000L

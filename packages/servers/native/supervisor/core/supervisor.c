@@ -1,10 +1,10 @@
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 #include <poll.h>
 #include <stdarg.h>
 
-#include "paths.h"
-#include "threads.h"
+#include "files/paths.h"
+#include "tasks/threads.h"
 
 static char unsent[1 << 16];
 static size_t unsent_length;

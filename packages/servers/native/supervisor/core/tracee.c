@@ -1,12 +1,12 @@
-#include "tracee.h"
+#include "core/tracee.h"
 
 #include <elf.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "watchdog.h"
+#include "core/call-table.h"
+#include "tasks/watchdog.h"
+#include "time/clock.h"
 
 enum { SHORT_PATH_BYTES = 256 };
 

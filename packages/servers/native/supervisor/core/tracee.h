@@ -3,7 +3,7 @@
 
 #include <sys/ptrace.h>
 
-#include "threads.h"
+#include "tasks/threads.h"
 
 #define CALL_INSTRUCTION_BYTES (sizeof ARCH_CALL_INSTRUCTION - 1)
 

@@ -1,9 +1,9 @@
-#include "counters.h"
+#include "files/counters.h"
 
 #include <sys/eventfd.h>
 
-#include "files.h"
-#include "timers.h"
+#include "files/descriptors.h"
+#include "time/timers.h"
 
 struct counter {
   struct file file;

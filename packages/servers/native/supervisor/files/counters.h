@@ -1,7 +1,7 @@
 /* The files that hold a counter: eventfd and timerfd. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 long on_eventfd2(unsigned value, int flags);
 long on_timerfd_create(int clock, int flags);

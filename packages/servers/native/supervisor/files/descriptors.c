@@ -1,4 +1,4 @@
-#include "files.h"
+#include "files/descriptors.h"
 
 #include <linux/fiemap.h>
 #include <linux/fs.h>
@@ -6,13 +6,13 @@
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "disk.h"
-#include "epoll.h"
-#include "status.h"
-#include "streams.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "files/epoll.h"
+#include "files/status.h"
+#include "files/streams.h"
+#include "time/clock.h"
 
 enum { CHANGEABLE_FLAGS = O_APPEND | O_NONBLOCK | O_DIRECT | O_NOATIME };
 enum { OPENING_FLAGS = O_CLOEXEC | O_CREAT | O_EXCL | O_NOCTTY | O_TRUNC };

@@ -7,7 +7,7 @@
 
 #include <poll.h>
 
-#include "threads.h"
+#include "tasks/threads.h"
 
 enum { MAX_DESCRIPTORS = 65536 };
 

@@ -1,11 +1,11 @@
-#include "disk.h"
+#include "files/disk.h"
 
 #include <sys/file.h>
 #include <sys/mman.h>
 
-#include "clock.h"
-#include "journal.h"
-#include "tracee.h"
+#include "core/tracee.h"
+#include "files/journal.h"
+#include "time/clock.h"
 
 enum { LOCK_RETRY_NANOS = 10 * MILLISECOND, MAX_WRITE_BYTES = 1 << 30 };
 

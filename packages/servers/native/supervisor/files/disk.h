@@ -1,7 +1,7 @@
 /* Real files: their writes, syncs and locks. A sync takes virtual time, and never reaches the real disk. */
 #pragma once
 
-#include "paths.h"
+#include "files/paths.h"
 
 struct disk_file {
   struct file file;

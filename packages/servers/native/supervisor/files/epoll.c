@@ -1,11 +1,11 @@
-#include "epoll.h"
+#include "files/epoll.h"
 
 #include <sys/epoll.h>
 
-#include "clock.h"
-#include "disk.h"
-#include "signals.h"
-#include "tracee.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "tasks/signals.h"
+#include "time/clock.h"
 
 enum { MAX_EVENTS = 1024 };
 

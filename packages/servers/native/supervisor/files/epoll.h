@@ -1,7 +1,7 @@
 /* Epoll sets. They report their files in the order in which these were added. */
 #pragma once
 
-#include "files.h"
+#include "files/descriptors.h"
 
 void remove_from_epoll_sets(const struct file *file);
 

@@ -1,4 +1,4 @@
-#include "journal.h"
+#include "files/journal.h"
 
 #include <inttypes.h>
 

@@ -13,7 +13,7 @@
  */
 #pragma once
 
-#include "paths.h"
+#include "files/paths.h"
 
 /* A file with unsynced changes. Its descriptor belongs to the supervisor, and stays valid if its names change. */
 struct dirty_file {

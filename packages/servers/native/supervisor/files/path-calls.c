@@ -1,13 +1,13 @@
-#include "names.h"
+#include "files/path-calls.h"
 
 #include <sys/mman.h>
 
-#include "disk.h"
-#include "journal.h"
-#include "machine.h"
-#include "random.h"
-#include "status.h"
-#include "tracee.h"
+#include "core/machine.h"
+#include "core/random.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "files/journal.h"
+#include "files/status.h"
 
 /* The files never have to reach the real disk. */
 enum { SIMULATED_FLAGS = O_DIRECT | O_SYNC | O_ASYNC | O_NOATIME };

@@ -1,7 +1,7 @@
 /* The calls that take a path. The supervisor makes most of them itself, which saves a stop. */
 #pragma once
 
-#include "paths.h"
+#include "files/paths.h"
 
 long create_socket_file(struct path *path);
 

@@ -1,10 +1,10 @@
-#include "paths.h"
+#include "files/paths.h"
 
 #include <dirent.h>
 
-#include "disk.h"
-#include "scheduler.h"
-#include "tracee.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "tasks/scheduler.h"
 
 enum { MAX_LINKS = 40 };
 
@@ -14,7 +14,7 @@ struct mount {
   struct mount *next;
 };
 
-/* The first match counts. An invented file that machine.c does not create is hidden. */
+/* The first match counts. An invented file that core/machine.c does not create is hidden. */
 static const struct mount MOUNTS[] = {
   {"/data", AREA_DATA},
   {"/tmp", AREA_TEMPORARY},

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "files.h"
+#include "files/descriptors.h"
 
 enum area {
   /* The files of the real machine, read-only. */
@@ -13,7 +13,7 @@ enum area {
   AREA_DATA,
   /* /tmp and the like. Each boot empties them. */
   AREA_TEMPORARY,
-  /* The files of machine.c, read-only. */
+  /* The files of core/machine.c, read-only. */
   AREA_INVENTED,
   /* The harmless parts of the real /proc/self. */
   AREA_PROCESS,

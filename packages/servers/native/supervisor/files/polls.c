@@ -1,9 +1,9 @@
-#include "polls.h"
+#include "files/polls.h"
 
-#include "clock.h"
-#include "files.h"
-#include "signals.h"
-#include "tracee.h"
+#include "core/tracee.h"
+#include "files/descriptors.h"
+#include "tasks/signals.h"
+#include "time/clock.h"
 
 enum { SET_COUNT = 3 };
 

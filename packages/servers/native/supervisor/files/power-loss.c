@@ -1,7 +1,7 @@
-#include "power-loss.h"
+#include "files/power-loss.h"
 
-#include "journal.h"
-#include "random.h"
+#include "core/random.h"
+#include "files/journal.h"
 
 /* A disk writes a sector completely or not at all. Databases rely on that when they write a page of their log again. */
 enum { SECTOR_BYTES = 512 };

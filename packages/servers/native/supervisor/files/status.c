@@ -1,4 +1,4 @@
-#include "status.h"
+#include "files/status.h"
 
 #include <dirent.h>
 #include <linux/magic.h>
@@ -6,10 +6,10 @@
 #include <sys/statfs.h>
 #include <sys/sysmacros.h>
 
-#include "disk.h"
-#include "journal.h"
-#include "machine.h"
-#include "tracee.h"
+#include "core/machine.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "files/journal.h"
 
 enum { BLOCK_BYTES = 4096, SECTOR_BYTES = 512, DISK_BLOCKS = 1 << 24, DISK_MAJOR = 8, FILE_SECONDS = 1700000000 };
 /* The real numbers in /proc change when the kernel drops its caches. */

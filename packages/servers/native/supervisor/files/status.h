@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 void reset_inodes(void);
 ino_t new_inode_number(void);

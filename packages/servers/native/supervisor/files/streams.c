@@ -1,8 +1,8 @@
-#include "streams.h"
+#include "files/streams.h"
 
 #include <sys/socket.h>
 
-#include "tracee.h"
+#include "core/tracee.h"
 
 size_t unread_bytes_of(struct file *file) {
   struct stream *stream = (struct stream *)file;

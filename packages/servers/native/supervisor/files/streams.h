@@ -1,7 +1,7 @@
 /* Streams of bytes inside the supervisor: pipes, and the base of sockets. */
 #pragma once
 
-#include "files.h"
+#include "files/descriptors.h"
 
 /* A writer waits while its peer has this many unread bytes. */
 enum { STREAM_BYTES = 1 << 18 };

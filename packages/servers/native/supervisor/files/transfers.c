@@ -1,14 +1,14 @@
-#include "transfers.h"
+#include "files/transfers.h"
 
 #include <sys/socket.h>
 #include <sys/uio.h>
 
-#include "calls.h"
-#include "disk.h"
-#include "paths.h"
-#include "signals.h"
-#include "sockets.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "files/paths.h"
+#include "network/sockets.h"
+#include "tasks/signals.h"
 
 /* The server's buffers for the current call. */
 static struct iovec buffers[IOV_MAX];

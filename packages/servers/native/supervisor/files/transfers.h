@@ -1,7 +1,7 @@
 /* The calls that read and write. They copy bytes between the server and a file of the supervisor, or go to the disk. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 long on_read(int fd, address_t buffer, size_t length);
 long on_readv(int fd, address_t parts, int count);

@@ -1,12 +1,12 @@
-#include "netlink.h"
+#include "network/netlink.h"
 
 #include <linux/rtnetlink.h>
 #include <net/if.h>
 #include <net/if_arp.h>
 #include <netinet/in.h>
 
-#include "calls.h"
-#include "machine.h"
+#include "core/call-table.h"
+#include "core/machine.h"
 
 enum { PREFIX_BITS = 8, NAME_BYTES = 8 };
 

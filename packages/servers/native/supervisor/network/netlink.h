@@ -1,7 +1,7 @@
 /* Programs list the network interfaces through netlink. The machine has `lo`, and `eth0` with the node's address. */
 #pragma once
 
-#include "streams.h"
+#include "files/streams.h"
 
 enum { NETLINK_PORT = 1 };
 

@@ -1,18 +1,18 @@
-#include "sockets.h"
+#include "network/sockets.h"
 
 #include <arpa/inet.h>
 #include <linux/netlink.h>
 #include <netinet/tcp.h>
 #include <sys/un.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "machine.h"
-#include "names.h"
-#include "netlink.h"
-#include "status.h"
-#include "streams.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/machine.h"
+#include "core/tracee.h"
+#include "files/path-calls.h"
+#include "files/status.h"
+#include "files/streams.h"
+#include "network/netlink.h"
+#include "time/clock.h"
 
 enum { NO_CONNECTION = -1, FIRST_PORT = 32768, PORT_COUNT = 28000 };
 enum { TYPE_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC };

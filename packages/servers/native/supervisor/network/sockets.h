@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "threads.h"
+#include "tasks/threads.h"
 
 void reset_ports(void);
 

@@ -1,10 +1,10 @@
-#include "futexes.h"
+#include "tasks/futexes.h"
 
 #include <linux/futex.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/tracee.h"
+#include "time/clock.h"
 
 static bool waits_for(const struct thread *thread, struct futex_wait futex) {
   const struct futex_wait *wait = &thread->call.futex;

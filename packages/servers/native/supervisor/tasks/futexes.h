@@ -1,7 +1,7 @@
 /* Futexes. One that processes share must have the same address in each of them, as it has after a fork. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 /* Wakes the threads that wait for the end of the current one. */
 void wake_joiners(void);

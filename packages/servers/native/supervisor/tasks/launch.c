@@ -1,4 +1,4 @@
-#include "launch.h"
+#include "tasks/launch.h"
 
 #include <dirent.h>
 #include <sched.h>
@@ -6,11 +6,11 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 
-#include "calls.h"
-#include "disk.h"
-#include "memory.h"
-#include "scheduler.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "tasks/memory.h"
+#include "tasks/scheduler.h"
 
 /* With PTRACE_O_EXITKILL, the kernel kills the server if the supervisor is killed. */
 static const long TRACE_OPTIONS = PTRACE_O_EXITKILL | PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACESECCOMP |

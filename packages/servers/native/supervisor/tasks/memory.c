@@ -1,13 +1,13 @@
-#include "memory.h"
+#include "tasks/memory.h"
 
 #include <sys/mman.h>
 #include <sys/shm.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "disk.h"
-#include "paths.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/tracee.h"
+#include "files/disk.h"
+#include "files/paths.h"
+#include "time/clock.h"
 
 enum { HUGE_PAGE_BYTES = 2 << 20, MAX_SEGMENTS = 256 };
 enum { READ_WRITE = PROT_READ | PROT_WRITE, PRIVATE_MEMORY = MAP_PRIVATE | MAP_ANONYMOUS };
@@ -55,7 +55,7 @@ void print_mappings(FILE *output) {
   fclose(mappings);
 }
 
-/* ---- The memory of shared.h ---- */
+/* ---- The memory of core/shared-memory.h ---- */
 
 static char shared_path[64];
 

@@ -1,8 +1,8 @@
 /* Containers forbid turning off random addresses. So the supervisor chooses the address of each mapping itself. */
 #pragma once
 
-#include "shared.h"
-#include "supervisor.h"
+#include "core/shared-memory.h"
+#include "core/supervisor.h"
 
 #define GIGABYTE (1UL << 30)
 #define STACK_BYTES (8UL << 20)

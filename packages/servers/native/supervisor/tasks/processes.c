@@ -1,13 +1,13 @@
-#include "processes.h"
+#include "tasks/processes.h"
 
 #include <sched.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 
-#include "calls.h"
-#include "futexes.h"
-#include "machine.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/machine.h"
+#include "core/tracee.h"
+#include "tasks/futexes.h"
 
 #define THREAD_FLAGS (CLONE_THREAD | CLONE_FILES | CLONE_FS | CLONE_SIGHAND)
 #define OPTIONAL_FLAGS                                                                                \

@@ -1,7 +1,7 @@
 /* The calls that start and end threads and processes, and those for their ids. Ids follow the order of the starts. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 long on_clone(unsigned long flags, address_t stack, address_t parent_tid);
 long on_exit_thread(int code);

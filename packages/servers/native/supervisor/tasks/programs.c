@@ -1,14 +1,14 @@
-#include "programs.h"
+#include "tasks/programs.h"
 
 #include <elf.h>
 #include <sys/mman.h>
 
-#include "calls.h"
-#include "machine.h"
-#include "memory.h"
-#include "paths.h"
-#include "random.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/machine.h"
+#include "core/random.h"
+#include "core/tracee.h"
+#include "files/paths.h"
+#include "tasks/memory.h"
 
 enum { MAX_SEGMENTS = 64, STACK_ALIGNMENT = 16, RANDOM_BYTES = 16 };
 

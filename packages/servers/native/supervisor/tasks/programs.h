@@ -4,6 +4,6 @@
  */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 long on_execve(address_t name, address_t arguments, address_t environment);

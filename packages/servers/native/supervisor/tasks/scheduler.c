@@ -1,12 +1,12 @@
-#include "scheduler.h"
+#include "tasks/scheduler.h"
 
-#include "calls.h"
-#include "clock.h"
-#include "random.h"
-#include "signals.h"
-#include "timers.h"
-#include "tracee.h"
-#include "watchdog.h"
+#include "core/call-table.h"
+#include "core/random.h"
+#include "core/tracee.h"
+#include "tasks/signals.h"
+#include "tasks/watchdog.h"
+#include "time/clock.h"
+#include "time/timers.h"
 
 enum {
   CALL_NANOS = 200,

@@ -1,7 +1,7 @@
 /* Gives turns to the threads of the server. The seed decides their order. */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 /* A hash of the calls of this boot, with their threads, times and results. */
 extern uint64_t history;

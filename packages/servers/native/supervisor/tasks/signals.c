@@ -1,12 +1,12 @@
-#include "signals.h"
+#include "tasks/signals.h"
 
 #include <sys/signalfd.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "files.h"
-#include "machine.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/machine.h"
+#include "core/tracee.h"
+#include "files/descriptors.h"
+#include "time/clock.h"
 
 #define BIT(signal) (1UL << ((signal) - 1))
 #define STOP_SIGNALS (BIT(SIGSTOP) | BIT(SIGTSTP) | BIT(SIGTTIN) | BIT(SIGTTOU))

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "threads.h"
+#include "tasks/threads.h"
 
 /* `sender` is the id of a process, or 0 for barksim. */
 long signal_process(struct process *process, int signal, int sender);

@@ -1,10 +1,10 @@
-#include "threads.h"
+#include "tasks/threads.h"
 
 #include <sys/wait.h>
 
-#include "files.h"
-#include "signals.h"
-#include "timers.h"
+#include "files/descriptors.h"
+#include "tasks/signals.h"
+#include "time/timers.h"
 
 enum { FIRST_ID = 100 };
 

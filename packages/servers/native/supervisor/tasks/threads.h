@@ -3,8 +3,8 @@
 
 #include <sys/resource.h>
 
-#include "arch.h"
-#include "supervisor.h"
+#include "arch/arch.h"
+#include "core/supervisor.h"
 
 /* A handler returns the result of its call, or one of these. */
 enum outcome {
@@ -25,7 +25,7 @@ typedef uint64_t signals_t;
 struct thread;
 typedef bool condition_t(struct thread *thread);
 
-/* The changes of journal.h that a sync covers, by their numbers. A zeroed one covers nothing. */
+/* The changes of files/journal.h that a sync covers, by their numbers. A zeroed one covers nothing. */
 struct sync_scope {
   uint64_t last_entry, last_write;
   /* The file whose writes and resizes it covers, or 0 for all files. */
@@ -122,7 +122,7 @@ struct thread {
 extern struct thread *threads;
 extern struct process *processes;
 
-/* The thread whose turn it is. Handlers and the functions of tracee.h work on it. */
+/* The thread whose turn it is. Handlers and the functions of core/tracee.h work on it. */
 extern struct thread *current;
 
 #define FOR_LIVE_THREADS(thread) FOR_EACH(thread, threads) if (!thread->has_ended && !thread->has_left)

@@ -1,4 +1,4 @@
-#include "watchdog.h"
+#include "tasks/watchdog.h"
 
 #include <elf.h>
 #include <poll.h>
@@ -6,11 +6,11 @@
 #include <sys/uio.h>
 #include <sys/wait.h>
 
-#include "calls.h"
-#include "clock.h"
-#include "memory.h"
-#include "random.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/random.h"
+#include "core/tracee.h"
+#include "tasks/memory.h"
+#include "time/clock.h"
 
 enum { TICK_MICROS = 25000, TICKS_PER_BUSY = 10 };
 enum { FIRST_SUSPICION_MILLIS = 20, COMPARED_STACK_BYTES = 512 };

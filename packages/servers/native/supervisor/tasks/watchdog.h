@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "supervisor.h"
+#include "core/supervisor.h"
 
 extern int64_t patience_millis;
 

@@ -1,8 +1,8 @@
-#include "clock.h"
+#include "time/clock.h"
 
 #include <sys/times.h>
 
-#include "tracee.h"
+#include "core/tracee.h"
 
 #define MAX_SECONDS 8000000000L
 

@@ -3,8 +3,8 @@
 
 #include <sys/time.h>
 
-#include "shared.h"
-#include "supervisor.h"
+#include "core/shared-memory.h"
+#include "core/supervisor.h"
 
 /* The monotonic clock starts here. Programs take a small time for "not set". */
 #define UPTIME_NANOS (1000 * SECOND)

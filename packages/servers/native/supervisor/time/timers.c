@@ -1,9 +1,9 @@
-#include "timers.h"
+#include "time/timers.h"
 
-#include "calls.h"
-#include "clock.h"
-#include "signals.h"
-#include "tracee.h"
+#include "core/call-table.h"
+#include "core/tracee.h"
+#include "tasks/signals.h"
+#include "time/clock.h"
 
 enum { ALARM_ID = -1 };
 

@@ -1,7 +1,7 @@
 /* Timers on the virtual clock: alarms, the timers of POSIX, and the base of timerfd. */
 #pragma once
 
-#include "threads.h"
+#include "tasks/threads.h"
 
 struct timer {
   struct timer *next;

@@ -2,7 +2,7 @@
 #include <sys/syscall.h>
 #include <sys/time.h>
 
-#include "../core/shared-memory.h"
+#include "core/shared-memory.h"
 
 enum { READINGS_PER_YIELD = 512 };
 
