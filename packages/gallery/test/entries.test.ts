@@ -14,14 +14,14 @@ describe.each(fs.readdirSync(at('entries')))('%s', (id) => {
   });
 
   it('has a listed page that tells its recorded failure', () => {
-    expect(read('../../docs/gallery/README.md')).toContain(`(${id}.md)`);
-    const page = read(`../../docs/gallery/${id}.md`);
+    expect(read('../../docs/gallery/README.md')).toContain(`(defects/${id}.md)`);
+    const page = read(`../../docs/gallery/defects/${id}.md`);
     for (const { text } of JSON.parse(read(`entries/${id}/failure.json`)).story.lines) expect(page).toContain(text);
   });
 });
 
 it('the README counts the entries that it does not name', () => {
   const readme = read('../../README.md');
-  const others = fs.readdirSync(at('entries')).filter((id) => !readme.includes(`(docs/gallery/${id}.md)`));
+  const others = fs.readdirSync(at('entries')).filter((id) => !readme.includes(`(docs/gallery/defects/${id}.md)`));
   expect(readme).toContain(`[The gallery](docs/gallery/README.md) has ${others.length} more.`);
 });

@@ -14,7 +14,7 @@ import { Metrics } from './metrics.ts';
 import { openMonotonicClock, THIS_MACHINE } from './monotonic-clock.ts';
 import { Transport } from './network/transport.ts';
 import { DEFAULT_LIMITS, type NodeEvent, type NodeLimits, type NodeOptions } from './node-options.ts';
-import { RecordingFile } from './recording-file.ts';
+import { RecordingFile } from './capture-file.ts';
 import { SetupError } from './setup-error.ts';
 import { Timers } from './timers.ts';
 

@@ -1,6 +1,6 @@
 /** Tells the events of a Raft node in the words of the paper, from its views before and after. */
 import type { NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
-import { describeEnd } from './election-checks.ts';
+import { describeEnd } from './checks/election-checks.ts';
 import { isSegment, MessageDescriber, type Sent } from './packets.ts';
 import type { RaftKitOptions, RaftMembers, RaftMessageView, RaftNode, RaftView } from './views.ts';
 

@@ -7,22 +7,22 @@ import {
   followCommit,
   followCompactedCommit,
   followNewCommit,
-} from './commit-checks.ts';
-import { checkCompleteness, checkElection, followRole } from './election-checks.ts';
-import { isCampaigning, type KnownNode } from './known-node.ts';
-import { continuesLog, followLog, followNewEntries, NO_LOG } from './log-checks.ts';
-import { checkMatchIndex, checkMatchIndexes } from './match-checks.ts';
-import { checkClaim, checkSent, type Claim } from './message-checks.ts';
+} from './checks/commit-checks.ts';
+import { checkCompleteness, checkElection, followRole } from './checks/election-checks.ts';
+import { isCampaigning, type KnownNode } from './checks/known-node.ts';
+import { continuesLog, followLog, followNewEntries, NO_LOG } from './checks/log-checks.ts';
+import { checkMatchIndex, checkMatchIndexes } from './checks/match-checks.ts';
+import { checkClaim, checkSent, type Claim } from './checks/message-checks.ts';
 import { PacketReader, type Sent } from './packets.ts';
 import { PROPERTIES, PROPERTY_NAMES, type RaftProperty, type Source } from './properties.ts';
 import { NOBODY } from './quorums.ts';
-import { checkReceived, senderOfEvent } from './receipt-checks.ts';
-import { canRecover, describeNodes, followRecovery } from './recovery-check.ts';
-import { checkPromise, checkReply, type Reply } from './reply-checks.ts';
-import { checkLoss, checkRestart, hasUnreadableTerm } from './restart-checks.ts';
+import { checkReceived, senderOfEvent } from './checks/receipt-checks.ts';
+import { canRecover, describeNodes, followRecovery } from './checks/recovery-check.ts';
+import { checkPromise, checkReply, type Reply } from './checks/reply-checks.ts';
+import { checkLoss, checkRestart, hasUnreadableTerm } from './checks/restart-checks.ts';
 import type { KitDefinition } from './view-reader.ts';
 import type { RaftView } from './views.ts';
-import { WatchedRun, type Memory } from './watched-run.ts';
+import { WatchedRun, type Memory } from './checks/watched-run.ts';
 
 /** The shortest election timeout that the paper suggests (§5.2). Some nodes start an election as soon as they boot. */
 const PAPER_ELECTION_MICROS: Micros = 150_000;

@@ -2,7 +2,7 @@
 import type { NodeId } from '@barksim/authoring';
 import { commitAndApply } from './commit.ts';
 import type { RaftCore } from './core.ts';
-import { reportLostEntries } from './damaged-log.ts';
+import { reportLostEntries } from './recovery/damaged-log.ts';
 import { onConfigurationAppended, onLogTruncated } from './membership/in-force.ts';
 import type { AppendEntries } from './messages.ts';
 import { CONFIGURATION } from './messages.ts';

@@ -4,7 +4,7 @@
 import type { RaftCore } from './core.ts';
 import { startElection } from './election.ts';
 import type { TimeoutNow } from './messages.ts';
-import { askForPreVotes } from './pre-vote.ts';
+import { askForPreVotes } from './leadership/pre-vote.ts';
 import { restartElectionTimer } from './roles.ts';
 import type { RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';

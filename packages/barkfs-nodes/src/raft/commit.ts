@@ -1,13 +1,13 @@
 /** Commits and applies entries (§5.3). */
-import { serveAwaitedReads } from './follower-reads.ts';
+import { serveAwaitedReads } from './reads/follower-reads.ts';
 import type { RaftCore } from './core.ts';
-import { endRepairIfDone } from './damaged-log.ts';
+import { endRepairIfDone } from './recovery/damaged-log.ts';
 import { entryAt } from './log.ts';
 import { applyConfiguration } from './membership/in-force.ts';
 import type { LogEntry } from './messages.ts';
 import { CONFIGURATION, SERVICE } from './messages.ts';
 import { admitOperation, advanceLogTime, replyToClient, sessionOf } from './sessions.ts';
-import { compactAppliedLog, takeSnapshotIfDue } from './snapshot.ts';
+import { compactAppliedLog, takeSnapshotIfDue } from './snapshots/snapshot.ts';
 import type { RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
 

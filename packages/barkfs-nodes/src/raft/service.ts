@@ -4,14 +4,14 @@
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Host, Typed } from '@barksim/authoring/protocols';
-import { approachAims } from './change-requests.ts';
+import { approachAims } from './membership/change-requests.ts';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';
 import type { ChangeStep } from './membership/change.ts';
 import type { Configuration } from './membership/configuration.ts';
 import { SERVICE } from './messages.ts';
 import type { RaftOptions } from './options.ts';
-import { admitRead } from './read-rounds.ts';
+import { admitRead } from './reads/read-rounds.ts';
 import { appendOwn, broadcastEntries } from './replication.ts';
 import { timestampForEntry } from './sessions.ts';
 import type { StateMachine } from './state-machine.ts';

@@ -6,9 +6,9 @@ import type { Micros, NodeId, TimerId } from '@barksim/authoring';
 import type { Configuration } from './membership/configuration.ts';
 import type { ClientSession, LogEntry, LoggedConfiguration, SessionExpiry } from './messages.ts';
 import type { RaftOptions } from './options.ts';
-import type { SplitSnapshot } from './snapshot-pieces.ts';
-import type { AwaitedInstall } from './snapshot.ts';
-import type { IncomingSnapshot, OutgoingSnapshot } from './snapshot-transfer.ts';
+import type { SplitSnapshot } from './snapshots/snapshot-pieces.ts';
+import type { AwaitedInstall } from './snapshots/snapshot.ts';
+import type { IncomingSnapshot, OutgoingSnapshot } from './snapshots/snapshot-transfer.ts';
 
 /** A pre-candidate asks for pre-votes in its old term (dissertation 9.6). */
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';

@@ -7,7 +7,7 @@ import { lastLogIndex } from './log.ts';
 import type { LogEntry, RaftMessage, RaftTimer, Snapshot } from './messages.ts';
 import { NOBODY } from './messages.ts';
 import { readSealed, sealOf, writeSealed } from './sealed-cell.ts';
-import { joinPieces, type SnapshotHead } from './snapshot-pieces.ts';
+import { joinPieces, type SnapshotHead } from './snapshots/snapshot-pieces.ts';
 import type { RaftState } from './state.ts';
 
 export type RaftHost = Host<RaftMessage, RaftTimer>;

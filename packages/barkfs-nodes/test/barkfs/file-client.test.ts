@@ -4,7 +4,7 @@ import { makeFileClient } from '../../src/barkfs/client/file-client.ts';
 import type { FileClientState } from '../../src/barkfs/client/file-client-state.ts';
 import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
-import { RecordingHost } from './recording-host.ts';
+import { RecordingHost } from './outbox-host.ts';
 
 const MASTER = 0;
 const OPTIONS = makeBarkfsOptions({ masters: [MASTER], chunkServers: [1, 2, 3] });

@@ -5,7 +5,7 @@ import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { LAST_CHUNK } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { DEFAULT_RAFT_OPTIONS } from '../../src/raft/options.ts';
-import { RecordingHost, type SentMessage } from './recording-host.ts';
+import { RecordingHost, type SentMessage } from './outbox-host.ts';
 
 const MASTER = 0;
 const SERVERS = [1, 2, 3];

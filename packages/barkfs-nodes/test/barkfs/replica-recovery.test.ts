@@ -9,7 +9,7 @@ import { makeChunkServerProgram } from '../../src/barkfs/chunk-server/chunk-serv
 import type { ChunkServerState } from '../../src/barkfs/chunk-server/chunk-server-state.ts';
 import type { BarkfsMessage, MutationKind } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
-import { settle } from './recording-host.ts';
+import { settle } from './outbox-host.ts';
 
 const [MASTER, SELF, PEER, CLIENT] = [0, 1, 2, 9];
 const OPTIONS = makeBarkfsOptions(

@@ -7,7 +7,7 @@ import type { ChunkServerState } from '../../src/barkfs/chunk-server/chunk-serve
 import { REPLICA_LOG } from '../../src/barkfs/chunk-server/replica-log.ts';
 import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
-import { RecordingHost, settle, type SentMessage } from './recording-host.ts';
+import { RecordingHost, settle, type SentMessage } from './outbox-host.ts';
 
 const [MASTER, SELF, PEER, CLIENT] = [0, 1, 2, 9];
 const OPTIONS = makeBarkfsOptions(

@@ -5,7 +5,7 @@ import type { MasterHost } from '../../src/barkfs/master/master-state.ts';
 import { replicateChunks } from '../../src/barkfs/master/replication.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { addServer, makeMaster } from './leading-master.ts';
-import { RecordingHost } from './recording-host.ts';
+import { RecordingHost } from './outbox-host.ts';
 
 it('the master clones first what a client waits for, then what misses most, and deleted files last (§4.3)', () => {
   const [deleted, missesOne, missesTwo, awaited] = [1, 2, 3, 4];

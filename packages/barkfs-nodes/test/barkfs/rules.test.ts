@@ -9,7 +9,7 @@ import { newCoordination } from '../../src/barkfs/master/master-state.ts';
 import { chooseServers } from '../../src/barkfs/master/placement.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { chunkAt } from './leading-master.ts';
-import { RecordingHost } from './recording-host.ts';
+import { RecordingHost } from './outbox-host.ts';
 
 const OPTIONS = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
 

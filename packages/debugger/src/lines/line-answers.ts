@@ -12,7 +12,7 @@ import {
   type StepKind,
 } from './line-types.ts';
 import { EvaluationError, type Pause } from './pause.ts';
-import type { Recording } from './recording.ts';
+import type { Recording } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 import { detailsOf, hasParts, partsOf, textOf, typeOf } from './values.ts';
 

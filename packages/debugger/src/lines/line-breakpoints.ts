@@ -2,7 +2,7 @@
 import vm from 'node:vm';
 import { didYouMean } from '@barksim/sim-core';
 import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';
-import type { Recording } from './recording.ts';
+import type { Recording } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 /** An expression in the message of a log point. */

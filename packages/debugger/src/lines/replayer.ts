@@ -5,8 +5,8 @@
 import type { Timeline, World } from '@barksim/sim-core/internal';
 import { LineError } from './line-types.ts';
 import { Pause, Inspector } from './pause.ts';
-import { EVENTS_AT_ONCE } from './recorder.ts';
-import type { Recording } from './recording.ts';
+import { EVENTS_AT_ONCE } from './stop-logger.ts';
+import type { Recording } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 export interface ReplayClient {

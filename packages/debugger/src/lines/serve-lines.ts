@@ -5,7 +5,7 @@ import { LineAnswers, type Answer } from './line-answers.ts';
 import { SIGNAL, type LineReply, type LineRequest, type ThreadData } from './line-protocol.ts';
 import { CanceledError, LineError, type LineProgress } from './line-types.ts';
 import type { Pause } from './pause.ts';
-import { recordStops } from './recorder.ts';
+import { recordStops } from './stop-logger.ts';
 import { Replayer, type ReplayClient } from './replayer.ts';
 import type { StopTracker } from './stop-tracker.ts';
 

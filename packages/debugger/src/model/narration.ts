@@ -4,7 +4,7 @@ import { toRunEvent, withLosses } from './describe-event.ts';
 import { gistOfSent, gistOfText, predicateOf } from './gist.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
-import type { Ending, RecordedEvent, RecordedRun } from './recorded-events.ts';
+import type { Ending, RecordedEvent, RecordedRun } from './replayed-events.ts';
 import { groupByEvent, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';

@@ -17,8 +17,8 @@ import {
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
-import { ActivityRecorder } from './record-activity.ts';
-import { recordEvents, type RecordedRun, type RecordingOptions } from './recorded-events.ts';
+import { ActivityRecorder } from './activity-collector.ts';
+import { recordEvents, type RecordedRun, type RecordingOptions } from './replayed-events.ts';
 import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';

@@ -17,7 +17,7 @@ import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts
 import { MessageFates } from './message-fates.ts';
 import { orElse } from './narration.ts';
 import { findSplit, type NetworkSplit } from './partitions.ts';
-import { clockMicrosOf } from './recorded-events.ts';
+import { clockMicrosOf } from './replayed-events.ts';
 import type { RunActivity } from './run-activity.ts';
 import {
   groupByEvent,

@@ -19,7 +19,7 @@ import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts
 import { overlapWork, removeSortsOfWork, removeWork } from './less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
 import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
-import { leaveSchedule, removeInputs, shortenPauses } from './recorded-runs.ts';
+import { leaveSchedule, removeInputs, shortenPauses } from './captured-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
 import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
 

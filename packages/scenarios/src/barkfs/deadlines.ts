@@ -2,10 +2,10 @@
 import { isCorrupt, type BarkfsOptions, type ChunkMetadata, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
-import { mayBeUnavailable } from './properties/excuses.ts';
-import { hasAllBlocks } from './properties/lost-blocks.ts';
+import { mayBeUnavailable } from './properties/models/excuses.ts';
+import { hasAllBlocks } from './properties/models/lost-blocks.ts';
 import { activeServers, countRacks } from './properties/placement-checks.ts';
-import { findReplica } from './properties/replica-view.ts';
+import { findReplica } from './properties/models/replica-view.ts';
 import { findFailedOperation } from './last-operations.ts';
 import { findLeadingMaster, newestMetadata, type LeadingMaster } from './masters.ts';
 import {

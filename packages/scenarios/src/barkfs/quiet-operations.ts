@@ -2,7 +2,7 @@
 import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';
-import { isNamespaceError } from './properties/namespace-model.ts';
+import { isNamespaceError } from './properties/models/namespace-model.ts';
 
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
 

@@ -2,7 +2,7 @@
 import type { KeyValueClientState, RaftState } from '@barksim/barkfs-nodes/raft';
 import { at, formatMicros, type Check, type Micros, type NodeId } from '@barksim/authoring';
 import type { DelayShape, NetworkOptions, WorldView } from '@barksim/authoring/protocols';
-import { hasLostQuorum } from './properties/disk-state.ts';
+import { hasLostQuorum } from './properties/observed/disk-state.ts';
 import { LEADER_ELECTED, PROGRESS } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
 

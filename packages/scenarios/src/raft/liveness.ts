@@ -12,7 +12,7 @@ import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim
 import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';
 import type { LivenessCore, LivenessOptions, WorldView } from '@barksim/authoring/protocols';
 import { findSilentClient } from './deadlines.ts';
-import { hasDamagedEntry, hasLostDisk, isInRepair } from './properties/disk-state.ts';
+import { hasDamagedEntry, hasLostDisk, isInRepair } from './properties/observed/disk-state.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
 

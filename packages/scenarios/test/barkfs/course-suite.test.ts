@@ -7,7 +7,7 @@ import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 import type { OperationRecord } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { readIntactReplica } from '../../src/barkfs/properties/replica-view.ts';
+import { readIntactReplica } from '../../src/barkfs/properties/models/replica-view.ts';
 import { clusterOptions } from '../../src/barkfs/settings.ts';
 import { CHUNK_BYTES, perform, lastRead, results, runScripts, wait } from './script-runs.ts';
 

@@ -11,13 +11,13 @@ import { IMPOSSIBLE } from '@barksim/checkers';
 import type { Operation } from '@barksim/checkers';
 import { SeededStreams } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import type { VisibleEntries } from '../../src/barkfs/properties/namespace-model.ts';
+import type { VisibleEntries } from '../../src/barkfs/properties/models/namespace-model.ts';
 import {
   answerText,
   describeEntries,
   namespaceModel,
   visibleEntries,
-} from '../../src/barkfs/properties/namespace-model.ts';
+} from '../../src/barkfs/properties/models/namespace-model.ts';
 
 const PATHS = [
   '/a',

@@ -1,10 +1,10 @@
 import { DEFAULT_RAFT_OPTIONS, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
-import { newReferenceStore } from '../../src/raft/properties/reference-store.ts';
-import { checkExpiredSessions } from '../../src/raft/properties/reply-checks.ts';
-import { SentMessages } from '../../src/raft/properties/sent-messages.ts';
-import { newWatchedNode } from '../../src/raft/properties/watched-node.ts';
+import { newReferenceStore } from '../../src/raft/properties/reference/reference-store.ts';
+import { checkExpiredSessions } from '../../src/raft/properties/clients/reply-checks.ts';
+import { SentMessages } from '../../src/raft/properties/observed/sent-messages.ts';
+import { newWatchedNode } from '../../src/raft/properties/observed/watched-node.ts';
 import type { FakeCluster } from './fake-view.ts';
 import { handle, noOp, put } from './fake-view.ts';
 import { applied, committed, replicated, withOptions } from './replicated-cluster.ts';

@@ -1,6 +1,6 @@
 import { CONFIGURATION, NOBODY, votersOnly, type Configuration, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
-import { quorumsIntersect } from '../../src/raft/properties/node-sets.ts';
+import { quorumsIntersect } from '../../src/raft/properties/observed/node-sets.ts';
 import { CONFIGURATION_SAFETY, VOTES_REFUSED_FOR_CAUSE } from '../../src/raft/properties/property-names.ts';
 import { FakeCluster } from './fake-view.ts';
 

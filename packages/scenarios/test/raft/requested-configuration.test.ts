@@ -7,7 +7,7 @@ import {
 } from '@barksim/barkfs-nodes/raft';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { requestedConfiguration } from '../../src/raft/properties/requested-configuration.ts';
+import { requestedConfiguration } from '../../src/raft/properties/membership/requested-configuration.ts';
 
 const step: fc.Arbitrary<ChangeStep> = fc.record({
   kind: fc.constantFrom('add-voter', 'add-learner', 'remove', 'update'),

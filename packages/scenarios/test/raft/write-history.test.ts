@@ -4,7 +4,7 @@ import {
   type KeyWrites,
   indexOfRead,
   recordWrite,
-} from '../../src/raft/properties/write-history.ts';
+} from '../../src/raft/properties/reference/write-history.ts';
 
 /** Key 0 has the value 10 from index 3, 20 from index 6, and 30 from index 9. */
 function history(): KeyWrites[] {

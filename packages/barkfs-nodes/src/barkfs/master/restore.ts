@@ -1,7 +1,7 @@
 /** Gives new masters the metadata of a backup (docs/reference/barkfs.md, Backups). */
 import type { NodeId } from '@barksim/authoring';
 import type { Disk } from '@barksim/authoring/protocols';
-import { formatRestoredDisk } from '../../raft/restored-disk.ts';
+import { formatRestoredDisk } from '../../raft/recovery/restored-disk.ts';
 import type { MetadataCheckpoint } from '../metadata/checkpoint.ts';
 import type { MetadataBackup } from './reports.ts';
 

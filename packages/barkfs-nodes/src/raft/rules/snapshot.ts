@@ -3,7 +3,7 @@ import type { Micros, NodeId } from '@barksim/authoring';
 import { termAt } from '../log.ts';
 import type { ClientSession, InstallSnapshotChunk, Snapshot, SnapshotChunkReply } from '../messages.ts';
 import { copySessions } from '../sessions.ts';
-import type { IncomingSnapshot, OutgoingSnapshot } from '../snapshot-transfer.ts';
+import type { IncomingSnapshot, OutgoingSnapshot } from '../snapshots/snapshot-transfer.ts';
 import type { RaftState } from '../state.ts';
 
 /** Whether enough entries were applied since the last snapshot. */

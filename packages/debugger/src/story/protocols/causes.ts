@@ -2,7 +2,7 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import type { MessageFates, SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/recorded-events.ts';
+import type { RecordedEvent } from '../../model/replayed-events.ts';
 import { isWorthTelling } from '../../model/short-texts.ts';
 import { formatPath } from '../../rendering/paths.ts';
 import { ValueHistory } from './value-history.ts';

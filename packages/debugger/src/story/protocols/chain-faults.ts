@@ -3,7 +3,7 @@ import type { Fault, FaultDefinition, Micros } from '@barksim/sim-core';
 import { faultInWords } from '../../model/describe-event.ts';
 import type { SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/recorded-events.ts';
+import type { RecordedEvent } from '../../model/replayed-events.ts';
 import type { PlacedSentence } from '../../model/run-event.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { describeUntoldFaults } from '../describe-faults.ts';

@@ -2,7 +2,7 @@
 import type { ReportedViolation, Timeline } from '@barksim/sim-core';
 import { findCheckedValues } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/recorded-events.ts';
+import type { RecordedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { Causes, type Link, type NodeValue } from './causes.ts';
 import { followWrittenValues } from './written-values.ts';

@@ -4,7 +4,7 @@
  */
 import type { ReportedViolation } from '@barksim/sim-core';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/recorded-events.ts';
+import type { RecordedEvent } from '../../model/replayed-events.ts';
 import type { ChainEvent } from './chain.ts';
 import { changedFields } from './value-history.ts';
 

@@ -2,7 +2,7 @@
 import type { Focus, ReportedViolation, SourcePlace, Timeline } from '@barksim/sim-core';
 import { AccessRecorder, NO_EXCEPTION, placeOfCaller, type StatePath } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/recorded-events.ts';
+import type { RecordedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import type { ChainEvent } from './chain.ts';
 import { changedFields, overlaps } from './value-history.ts';

@@ -1,6 +1,6 @@
 /** Finds the event that last changed a value in the state of a node, or a log, cell or file on its disk. */
 import { lookUp, type StatePath } from '@barksim/sim-core/internal';
-import type { NodeChange, RecordedEvent } from '../../model/recorded-events.ts';
+import type { NodeChange, RecordedEvent } from '../../model/replayed-events.ts';
 import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
 
 /** The events that change a value, in order. Those of its parts are found when they are needed. */

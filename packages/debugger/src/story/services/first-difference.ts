@@ -1,6 +1,6 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
 import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
-import { ActivityRecorder } from '../../model/record-activity.ts';
+import { ActivityRecorder } from '../../model/activity-collector.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, UUID } from './excerpts.ts';

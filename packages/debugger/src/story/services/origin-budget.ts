@@ -4,7 +4,7 @@
  */
 import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
 import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
-import { ActivityRecorder } from '../../model/record-activity.ts';
+import { ActivityRecorder } from '../../model/activity-collector.ts';
 import type { RunActivity } from '../../model/run-activity.ts';
 import { RunModel, timelineOfFailure, type ToldFailure } from '../../model/run-model.ts';
 import { RunNodes } from '../../model/run-nodes.ts';

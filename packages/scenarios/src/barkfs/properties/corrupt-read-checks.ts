@@ -6,9 +6,9 @@ import { corruptOnAll, isCorrupt, readableChunk, type FileOperation } from '@bar
 import { formatMicros, SECOND } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
 import { hasTimedOut } from './error-checks.ts';
-import { mayHaveCorruptReplicas, mayHideBlocks } from './excuses.ts';
-import { possibleFiles } from './file-names.ts';
-import { inspectReplicas } from './lost-blocks.ts';
+import { mayHaveCorruptReplicas, mayHideBlocks } from './models/excuses.ts';
+import { possibleFiles } from './models/file-names.ts';
+import { inspectReplicas } from './models/lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { INTACT_BLOCKS_READ, LOST_READS_FAIL } from './property-names.ts';
 

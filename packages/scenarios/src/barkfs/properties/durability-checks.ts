@@ -9,13 +9,19 @@
 import type { ChunkHandle, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { APPEND, DURABILITY, REDUNDANCY, REPLICAS_EQUAL } from './property-names.ts';
-import type { ChunkLedger, LedgerMutation } from './chunk-ledger.ts';
-import { evidenceOf, findMissingByte, mayShow } from './chunk-ledger.ts';
-import { promisedCopies, requiredCopies } from './excuses.ts';
-import { hasAllBlocks } from './lost-blocks.ts';
+import type { ChunkLedger, LedgerMutation } from './models/chunk-ledger.ts';
+import { evidenceOf, findMissingByte, mayShow } from './models/chunk-ledger.ts';
+import { promisedCopies, requiredCopies } from './models/excuses.ts';
+import { hasAllBlocks } from './models/lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, serverStateOf } from './observer-context.ts';
-import { findDurableReplica, isIntact, readDurableReplica, readReplica, type ReplicaWithData } from './replica-view.ts';
+import {
+  findDurableReplica,
+  isIntact,
+  readDurableReplica,
+  readReplica,
+  type ReplicaWithData,
+} from './models/replica-view.ts';
 
 /**
  * Checks that all current replicas have the mutation when it is acknowledged. Ignores corrupt replicas, which are the

@@ -5,8 +5,8 @@
 import type { Bytes, ClientOperation, Errno, FileId, FileOperation, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
 import { payloadText, type OperationRecord } from '@barksim/authoring/protocols';
-import { mayHaveCorruptReplicas } from './excuses.ts';
-import { possibleFiles } from './file-names.ts';
+import { mayHaveCorruptReplicas } from './models/excuses.ts';
+import { possibleFiles } from './models/file-names.ts';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
 import { ERRORS_HAVE_CAUSE, FAILURE_HAS_NO_EFFECT } from './property-names.ts';
 

@@ -2,7 +2,7 @@
 import type { ChunkHandle, MasterMetadata } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { findLeadingMaster } from '../masters.ts';
-import { mayHaveCorruptReplicas } from './excuses.ts';
+import { mayHaveCorruptReplicas } from './models/excuses.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf, serverStateOf } from './observer-context.ts';
 import { GARBAGE_DELETED } from './property-names.ts';

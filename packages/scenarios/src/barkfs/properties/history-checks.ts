@@ -9,10 +9,10 @@ import type {
 } from '@barksim/barkfs-nodes/barkfs';
 import type { OperationRecord } from '@barksim/authoring/protocols';
 import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
-import { findMutation, mutationOrder } from './chunk-ledger.ts';
+import { findMutation, mutationOrder } from './models/chunk-ledger.ts';
 import { checkUnsuccessfulRead } from './corrupt-read-checks.ts';
 import { checkError, dataOf } from './error-checks.ts';
-import { possibleFiles, dropExpiredNames } from './file-names.ts';
+import { possibleFiles, dropExpiredNames } from './models/file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
 import type { ObserverContext, FileAppends } from './observer-context.ts';
 import { chunkOf, ledgerOf } from './observer-context.ts';

@@ -16,7 +16,7 @@ import {
   type OperationResult,
 } from '@barksim/barkfs-nodes/barkfs';
 import { SERVICE, type LogEntry } from '@barksim/barkfs-nodes/raft';
-import { copyLedger } from './chunk-ledger.ts';
+import { copyLedger } from './models/chunk-ledger.ts';
 import {
   checkChangedFiles,
   checkExpiry,
@@ -24,7 +24,7 @@ import {
   checkReferences,
   recordChunksOf,
 } from './file-checks.ts';
-import { parentOf } from './namespace-model.ts';
+import { parentOf } from './models/namespace-model.ts';
 import { checkRoundServers } from './placement-checks.ts';
 import { DRAINED, MASTERS_AGREE, VERSION_MONOTONIC } from './property-names.ts';
 import {
@@ -34,8 +34,8 @@ import {
   checkReplicasAgree,
   recordDamageSinceAdoption,
 } from './durability-checks.ts';
-import { mayHaveCorruptReplicas } from './excuses.ts';
-import { updateFileNames } from './file-names.ts';
+import { mayHaveCorruptReplicas } from './models/excuses.ts';
+import { updateFileNames } from './models/file-names.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf } from './observer-context.ts';
 

@@ -18,12 +18,12 @@ import {
   READ_FRESHNESS,
   VERSION_MONOTONIC,
 } from './property-names.ts';
-import { acknowledge, findMutation, findStaleByte, mutationOrder } from './chunk-ledger.ts';
+import { acknowledge, findMutation, findStaleByte, mutationOrder } from './models/chunk-ledger.ts';
 import { checkAcknowledgedMutation, checkReplicasAgree, recordClone } from './durability-checks.ts';
 import { checkExtensionsAsked, checkExtensionsGranted, recordGrant } from './lease-checks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf, watchedServer } from './observer-context.ts';
-import { findReplica } from './replica-view.ts';
+import { findReplica } from './models/replica-view.ts';
 
 export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId, message: BarkfsMessage): void {
   if (wasReplaced(context, from)) return;

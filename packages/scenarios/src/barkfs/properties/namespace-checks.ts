@@ -12,8 +12,14 @@ import {
   type WorldView,
 } from '@barksim/authoring/protocols';
 import { NAMESPACE_LINEARIZABLE } from './property-names.ts';
-import type { VisibleEntries } from './namespace-model.ts';
-import { answerText, describeEntries, isNamespaceError, namespaceModel, visibleEntries } from './namespace-model.ts';
+import type { VisibleEntries } from './models/namespace-model.ts';
+import {
+  answerText,
+  describeEntries,
+  isNamespaceError,
+  namespaceModel,
+  visibleEntries,
+} from './models/namespace-model.ts';
 import type { ObserverContext } from './observer-context.ts';
 
 export interface NamespaceHistory {

@@ -12,9 +12,9 @@ import {
 } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
-import type { ChunkLedger } from './chunk-ledger.ts';
-import { copyLedger, newLedger } from './chunk-ledger.ts';
-import type { FileName } from './file-names.ts';
+import type { ChunkLedger } from './models/chunk-ledger.ts';
+import { copyLedger, newLedger } from './models/chunk-ledger.ts';
+import type { FileName } from './models/file-names.ts';
 import type { NamespaceHistory } from './namespace-checks.ts';
 
 export interface ObserverContext {

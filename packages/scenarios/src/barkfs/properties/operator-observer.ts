@@ -25,9 +25,9 @@ import {
   type Reporter,
   type WorldView,
 } from '@barksim/authoring/protocols';
-import { mayHaveCorruptReplicas } from './excuses.ts';
+import { mayHaveCorruptReplicas } from './models/excuses.ts';
 import { CORRUPTION_FOUND, REPLACEMENT_COMMITTED, REPORTS_TRUE, REQUESTS_ANSWERED } from './property-names.ts';
-import { isIntact, readReplica } from './replica-view.ts';
+import { isIntact, readReplica } from './models/replica-view.ts';
 
 /** A server without faults verifies the few replicas of a run much faster. */
 const VERIFICATION_BOUND_MICROS = 2 * SECOND;

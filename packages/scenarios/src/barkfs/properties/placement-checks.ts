@@ -10,7 +10,7 @@ import {
 } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
-import { mayHaveCorruptReplicas } from './excuses.ts';
+import { mayHaveCorruptReplicas } from './models/excuses.ts';
 import { chunkOf, serverStateOf, type ObserverContext } from './observer-context.ts';
 import { CLONE_LIMITS, PLACEMENT } from './property-names.ts';
 

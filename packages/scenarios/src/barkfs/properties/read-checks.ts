@@ -11,9 +11,9 @@ import type { Bytes, FileId, FileOperation, ReadPiece, ReadResult, StatResult } 
 import type { Micros } from '@barksim/authoring';
 import { payloadText, type OperationRecord, type Reporter } from '@barksim/authoring/protocols';
 import { checkAcknowledgedMutation } from './durability-checks.ts';
-import { requiredCopies } from './excuses.ts';
+import { requiredCopies } from './models/excuses.ts';
 import { READ_CONTENTS } from './property-names.ts';
-import type { LedgerMutation } from './chunk-ledger.ts';
+import type { LedgerMutation } from './models/chunk-ledger.ts';
 import {
   acknowledge,
   addBlockOf,
@@ -22,9 +22,9 @@ import {
   findStaleByte,
   mutationOrder,
   type ChunkLedger,
-} from './chunk-ledger.ts';
-import { oldestLocationMicros, possibleFiles } from './file-names.ts';
-import { isHidden } from './namespace-model.ts';
+} from './models/chunk-ledger.ts';
+import { oldestLocationMicros, possibleFiles } from './models/file-names.ts';
+import { isHidden } from './models/namespace-model.ts';
 import { chunkOf, ledgerOf, type ObserverContext } from './observer-context.ts';
 
 type ReadOperation = Extract<FileOperation, { f: 'read' }>;

@@ -6,7 +6,7 @@ import { findLeadingMaster } from '../masters.ts';
 import { serverStateOf, watchedServer, type ObserverContext } from './observer-context.ts';
 import { activeServers } from './placement-checks.ts';
 import { BALANCED, COMES_TO_REST, CORRUPTION_FOUND } from './property-names.ts';
-import { readIntactReplica } from './replica-view.ts';
+import { readIntactReplica } from './models/replica-view.ts';
 
 /** Longer than a clone that fails and is tried again. */
 const REST_MICROS = 2 * SECOND;

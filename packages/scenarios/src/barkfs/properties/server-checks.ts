@@ -14,14 +14,14 @@ import {
   UNIQUE_PRIMARY,
   VERSION_MONOTONIC,
 } from './property-names.ts';
-import type { ChunkLedger } from './chunk-ledger.ts';
-import { addMutation, findMutation, mutationOrder } from './chunk-ledger.ts';
+import type { ChunkLedger } from './models/chunk-ledger.ts';
+import { addMutation, findMutation, mutationOrder } from './models/chunk-ledger.ts';
 import { checkDurability, recordCorruption, recordDamage } from './durability-checks.ts';
 import { checkNotFailed } from './error-checks.ts';
-import { mayHaveCorruptReplicas } from './excuses.ts';
+import { mayHaveCorruptReplicas } from './models/excuses.ts';
 import type { ObserverContext, WatchedServer } from './observer-context.ts';
 import { chunkOf, ledgerOf, serverStateOf, watchedServer } from './observer-context.ts';
-import { lastLoggedData, readReplica } from './replica-view.ts';
+import { lastLoggedData, readReplica } from './models/replica-view.ts';
 import { watchSession } from './server-conduct-checks.ts';
 
 export function checkServer(context: ObserverContext, server: NodeId): void {

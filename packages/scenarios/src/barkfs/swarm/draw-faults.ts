@@ -25,8 +25,8 @@ import {
 } from '@barksim/authoring/protocols';
 import { REPLICA_FILE_PREFIX, type BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { newestMetadata } from '../masters.ts';
-import { promisedCopies } from '../properties/excuses.ts';
-import { findDurableReplica } from '../properties/replica-view.ts';
+import { promisedCopies } from '../properties/models/excuses.ts';
+import { findDurableReplica } from '../properties/models/replica-view.ts';
 import { BASE_DRIFT_PPM, MAX_DRIFT_PPM, QUIET_FROM_MICROS } from './draw-settings.ts';
 
 function exceptionsFor({ masters, chunkServers }: Pick<BarkfsOptions, 'masters' | 'chunkServers'>): SwarmExceptions {

@@ -6,13 +6,17 @@
  * directly.
  */
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
-import { checkChangeRequest } from './change-request-checks.ts';
-import { checkCompactedOnDisk, checkSnapshotBeforeCompaction } from './compaction-checks.ts';
-import { checkSilenceBeforeElection } from './election-timer-checks.ts';
-import { checkNoOtherLease } from './lease-checks.ts';
-import type { RaftEvent } from './raft-event.ts';
-import { checkEntriesAfterSnapshot, checkNextChunk } from './snapshot-transfer-checks.ts';
-import { checkLeaderStartsNoElection, checkTargetStartsElection, checkTransferStarts } from './transfer-checks.ts';
+import { checkChangeRequest } from './membership/change-request-checks.ts';
+import { checkCompactedOnDisk, checkSnapshotBeforeCompaction } from './log/compaction-checks.ts';
+import { checkSilenceBeforeElection } from './elections/election-timer-checks.ts';
+import { checkNoOtherLease } from './clients/lease-checks.ts';
+import type { RaftEvent } from './observed/raft-event.ts';
+import { checkEntriesAfterSnapshot, checkNextChunk } from './log/snapshot-transfer-checks.ts';
+import {
+  checkLeaderStartsNoElection,
+  checkTargetStartsElection,
+  checkTransferStarts,
+} from './elections/transfer-checks.ts';
 
 type Check = (event: RaftEvent) => void;
 

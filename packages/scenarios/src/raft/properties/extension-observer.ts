@@ -8,9 +8,9 @@
 import type { AppendReply, RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Observer, Reporter, WorldView } from '@barksim/authoring/protocols';
-import { checkBatchSize, checkCommitsAsTold, checkFirstProbe, checkWindows } from './append-entries-checks.ts';
-import { ApplyChecks } from './apply-checks.ts';
-import { checkRefusal } from './change-request-checks.ts';
+import { checkBatchSize, checkCommitsAsTold, checkFirstProbe, checkWindows } from './log/append-entries-checks.ts';
+import { ApplyChecks } from './log/apply-checks.ts';
+import { checkRefusal } from './membership/change-request-checks.ts';
 import {
   COMPACTION_CHECKS,
   NEW_LEADER_CHECKS,
@@ -18,22 +18,22 @@ import {
   runChecks,
   runMessageChecks,
 } from './check-lists.ts';
-import { addCommitted, newCommittedLog, removeRowsBelow, type CommittedLog } from './committed-log.ts';
-import { checkTruncatedOnDisk } from './compaction-checks.ts';
-import { durableSnapshot, hasLostDisk, hasLostDisks, lastDurableIndex } from './disk-state.ts';
-import { checkElectionAfterTimeout, onTimerReset } from './election-timer-checks.ts';
-import { checkReadWithinLease } from './lease-checks.ts';
+import { addCommitted, newCommittedLog, removeRowsBelow, type CommittedLog } from './reference/committed-log.ts';
+import { checkTruncatedOnDisk } from './log/compaction-checks.ts';
+import { durableSnapshot, hasLostDisk, hasLostDisks, lastDurableIndex } from './observed/disk-state.ts';
+import { checkElectionAfterTimeout, onTimerReset } from './elections/election-timer-checks.ts';
+import { checkReadWithinLease } from './clients/lease-checks.ts';
 import { checkMessage } from './message-checks.ts';
 import { LOST_DISK_STAYS_OUT } from './property-names.ts';
-import { messageOf, type RaftEvent } from './raft-event.ts';
-import type { SessionBounds } from './reference-sessions.ts';
-import { newReferenceStore, type ReferenceStore } from './reference-store.ts';
-import { checkRejection, checkRepairEnds } from './repair-checks.ts';
-import { checkExpiredSessions, checkReplies, checkStamps } from './reply-checks.ts';
-import { SentMessages } from './sent-messages.ts';
+import { messageOf, type RaftEvent } from './observed/raft-event.ts';
+import type { SessionBounds } from './reference/reference-sessions.ts';
+import { newReferenceStore, type ReferenceStore } from './reference/reference-store.ts';
+import { checkRejection, checkRepairEnds } from './log/repair-checks.ts';
+import { checkExpiredSessions, checkReplies, checkStamps } from './clients/reply-checks.ts';
+import { SentMessages } from './observed/sent-messages.ts';
 import { memoryOf, newStatefulChecks, restoreMemory, type StatefulChecks } from './stateful-checks.ts';
-import { checkCandidateHeard } from './term-checks.ts';
-import { checkNoRequestsDuringTransfer, checkTargetIsVoter } from './transfer-checks.ts';
+import { checkCandidateHeard } from './elections/term-checks.ts';
+import { checkNoRequestsDuringTransfer, checkTargetIsVoter } from './elections/transfer-checks.ts';
 import {
   hasHole,
   isOrdinaryStep,
@@ -45,7 +45,7 @@ import {
   watchState,
   watchVoters,
   type WatchedNode,
-} from './watched-node.ts';
+} from './observed/watched-node.ts';
 
 export interface ExtensionOptions {
   /** The Raft nodes have the first node ids. Clients follow, then operators. */

@@ -14,9 +14,9 @@ import {
 } from '@barksim/authoring/protocols';
 import type { NodeId } from '@barksim/authoring';
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
-import { MAX_SEARCH_STEPS, operationOf } from './operation-checks.ts';
+import { MAX_SEARCH_STEPS, operationOf } from './clients/operation-checks.ts';
 import { LINEARIZABLE, READ_FRESHNESS, STORES_AGREE } from './property-names.ts';
-import { digestOfStore } from './reference-store.ts';
+import { digestOfStore } from './reference/reference-store.ts';
 
 /** The harms beyond those of the Raft kit. */
 export const RAFT_HARMS: Harms = {

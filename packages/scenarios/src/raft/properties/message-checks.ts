@@ -6,10 +6,10 @@
  */
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import { checkElectionNotOverdue, onTimerReset } from './election-timer-checks.ts';
-import type { RaftEvent } from './raft-event.ts';
+import { checkElectionNotOverdue, onTimerReset } from './elections/election-timer-checks.ts';
+import type { RaftEvent } from './observed/raft-event.ts';
 import type { StatefulChecks } from './stateful-checks.ts';
-import { checkTargetIsUpToDate } from './transfer-checks.ts';
+import { checkTargetIsUpToDate } from './elections/transfer-checks.ts';
 
 export function checkMessage(
   event: RaftEvent,

@@ -1,15 +1,15 @@
 /** Creates the checks that remember earlier events. Checkpoints save the `memory` of each. */
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
-import { CampaignChecks } from './campaign-checks.ts';
-import { LeaderDutyChecks } from './leader-duty-checks.ts';
+import { CampaignChecks } from './elections/campaign-checks.ts';
+import { LeaderDutyChecks } from './log/leader-duty-checks.ts';
 import { LivenessChecks } from './liveness-checks.ts';
-import { MembershipChecks } from './membership-checks.ts';
-import { OperationChecks } from './operation-checks.ts';
-import { QuorumContactChecks } from './quorum-contact-checks.ts';
+import { MembershipChecks } from './membership/membership-checks.ts';
+import { OperationChecks } from './clients/operation-checks.ts';
+import { QuorumContactChecks } from './elections/quorum-contact-checks.ts';
 import type { ExtensionOptions } from './extension-observer.ts';
-import { ReadChecks } from './read-checks.ts';
-import { ReadDutyChecks } from './read-duty-checks.ts';
-import { StaleLeaderChecks } from './term-checks.ts';
+import { ReadChecks } from './clients/read-checks.ts';
+import { ReadDutyChecks } from './clients/read-duty-checks.ts';
+import { StaleLeaderChecks } from './elections/term-checks.ts';
 
 export type StatefulChecks = ReturnType<typeof newStatefulChecks>;
 

@@ -1,0 +1,213 @@
+/** Checks terms, votes and leaders (§5.1, §5.2, §5.4.1). */
+import { formatMicros } from '@barksim/sim-core';
+import { committedAt, findCommittedBy } from './entry-table.ts';
+import { describeEntryAt, holds, termAt, type KnownNode } from './known-node.ts';
+import { countIn, has, isQuorum, NOBODY, type Members } from '../quorums.ts';
+import { NO_TERM } from '../view-reader.ts';
+import type { RaftView } from '../views.ts';
+import type { WatchedRun } from './watched-run.ts';
+
+/** Follows a change of term, role, vote or leader. Returns whether the node has become leader. */
+export function followRole(run: WatchedRun, node: number, view: RaftView): boolean {
+  const known = run.memory.nodes[node]!;
+  const { term, role } = view;
+  run.reader.checkRole(node, view);
+  const vote = run.reader.position(node, 'votedFor', view.votedFor);
+  const isSameTerm = known.isKnown && term === known.term;
+  const isElected = role === 'leader' && !(isSameTerm && known.role === 'leader');
+  // A node may stand and give up between two views. Its vote for itself remains.
+  if (role === 'candidate' || role === 'leader' || vote === node) run.knownTerm(term).candidates |= 1 << node;
+  if (role !== 'follower') run.memory.firstElectionMicros ??= run.world.nowMicros;
+  if (term > known.term + 1) known.termJumps.push([known.term, term]);
+  if (known.role === 'candidate' && !(isSameTerm && (role === 'candidate' || role === 'leader')))
+    run.knownTerm(known.term).unseenLeaders |= 1 << node;
+  if (!isSameTerm) known.receivedVotes = 0;
+  if (known.isKnown) checkTransition(run, node, view, vote);
+  if (known.isKnown && vote !== NOBODY && !(isSameTerm && vote === known.vote)) checkNewVote(run, node, vote, view);
+  if (isElected) recordLeader(run, node, term);
+  checkFollowedLeader(run, node, view);
+  known.term = term;
+  known.role = role;
+  known.votedFor = view.votedFor;
+  known.leader = view.leader;
+  known.vote = vote;
+  return isElected;
+}
+
+function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView, vote: number): void {
+  const before = run.memory.nodes[node]!;
+  const name = run.name(node);
+  if (role !== before.role) run.sometimes(`raft/${before.role}-to-${role}`);
+  if (term < before.term)
+    run.violation('raft/monotone-term', `${name} goes from term ${before.term} to ${term}`, [node]);
+  if (before.role === 'follower' && role !== 'follower') checkSilence(run, node);
+  if (term !== before.term) return;
+  if (before.vote !== NOBODY && vote !== before.vote) {
+    const seen = `${name} changes its vote in term ${term} from ${run.name(before.vote)} to ${run.name(vote)}`;
+    run.violation('raft/vote-once', seen, [node, before.vote, vote]);
+  }
+  // A node that has stored its vote for itself may stand and win between two views, unless votes are events.
+  const mayHaveStood = before.vote === node && (run.hasProcesses || isQuorum(1 << node, before.members));
+  if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader' && !mayHaveStood)
+    run.violation('raft/role-transitions', `${name} changes from ${before.role} to leader in term ${term}`, [node]);
+}
+
+/** Runs when a follower starts an election. A message may ask it to. A quarter of the timeout leaves room for ticks. */
+function checkSilence(run: WatchedRun, node: number): void {
+  const { heardAtMicros } = run.memory.nodes[node]!;
+  if (heardAtMicros === undefined || run.world.handledFrom >= 0) return;
+  const silenceMicros = run.clockOf(node) - heardAtMicros;
+  if (silenceMicros >= run.kit.electionMicros! / 4) return;
+  const seen = `${run.name(node)} starts an election ${formatMicros(silenceMicros)} after AppendEntries of its leader`;
+  run.violation('raft/waits-for-leader', seen, [node]);
+}
+
+function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: RaftView): void {
+  const { nodes, unseenTerm } = run.memory;
+  const { term, log = [], firstIndex = 1 } = view;
+  const isUnseen = () =>
+    term <= unseenTerm || nodes[candidate]!.termJumps.some(([from, to]) => from < term && term < to);
+  const voting = `${run.name(voter)} votes for ${run.name(candidate)} in term ${term}`;
+  if (!has(run.knownTerm(term).candidates, candidate) && !isUnseen()) {
+    if (view.role === 'candidate') checkIds(run, voter, candidate);
+    run.violation('raft/votes-for-candidate', `${voting}, in which ${run.name(candidate)} never was a candidate`, [
+      voter,
+      candidate,
+    ]);
+  }
+  const [own, other] = [nodes[voter]!, nodes[candidate]!];
+  // The log of a candidate does not change during its election.
+  if (!other.isKnown || other.role !== 'candidate' || other.term !== term || voter === candidate) return;
+  const [ownEnd, otherEnd] = [endOfLog(run, own), endOfLog(run, other)];
+  if (ownEnd === undefined || otherEnd === undefined || isUpToDate(otherEnd, ownEnd)) return;
+  // The voter may have replaced entries in this event, before it voted.
+  const newEnd = { lastLogIndex: firstIndex + log.length - 1, lastLogTerm: run.reader.termOf(voter, log.at(-1)) };
+  if (log.length > 0 && isUpToDate(otherEnd, newEnd)) return;
+  const seen = `${voting}, whose log ends with ${describeEnd(otherEnd)}; its own ends with ${describeEnd(ownEnd)}`;
+  const ends = [run.entry(own.lastIndex, voter), run.entry(other.lastIndex, candidate)];
+  run.violation('raft/election-restriction', seen, [voter, candidate], 0, ...ends);
+}
+
+/**
+ * Runs if a candidate votes for another node. If that node has never asked for a vote, the candidate can only mean
+ * itself, and the kit has mistaken its id.
+ */
+function checkIds(run: WatchedRun, candidate: number, named: number): void {
+  const { nodes, terms } = run.memory;
+  if (nodes[candidate]!.vote === named || [...terms.values()].some(({ candidates }) => has(candidates, named))) return;
+  const id = run.kit.ids?.[run.name(named)] ?? run.reader.firstId + named;
+  run.reader.refuse(
+    `${run.name(candidate)} starts an election with a vote for id ${id}, which stands for ${run.name(named)}: ` +
+      "expected its own id; set the option `ids` to the implementation's id of each node",
+  );
+}
+
+interface LogEnd {
+  readonly lastLogIndex: number;
+  readonly lastLogTerm: number;
+}
+
+/** Returns undefined if no view has shown the last entry. */
+function endOfLog(run: WatchedRun, known: KnownNode): LogEnd | undefined {
+  const { lastIndex, firstIndex } = known;
+  if (lastIndex < firstIndex && lastIndex <= 0) return { lastLogIndex: lastIndex, lastLogTerm: 0 };
+  const term = lastIndex >= firstIndex ? termAt(known, lastIndex) : committedAt(run.memory.entries, lastIndex)?.term;
+  return term === undefined || term === NO_TERM ? undefined : { lastLogIndex: lastIndex, lastLogTerm: term };
+}
+
+/** Whether `one` is at least as up-to-date as `other` (§5.4.1). */
+function isUpToDate(one: LogEnd, other: LogEnd): boolean {
+  if (one.lastLogTerm !== other.lastLogTerm) return one.lastLogTerm > other.lastLogTerm;
+  return one.lastLogIndex >= other.lastLogIndex;
+}
+
+/** Whether a candidate with this end of its log is known to be at least as up-to-date as the voter. */
+export function isEligible(run: WatchedRun, candidate: LogEnd, voter: KnownNode): boolean {
+  const own = endOfLog(run, voter);
+  return own !== undefined && voter.commitIndex !== undefined && isUpToDate(candidate, own);
+}
+
+export function describeEnd({ lastLogIndex, lastLogTerm }: LogEnd): string {
+  return `entry ${lastLogIndex} of term ${lastLogTerm}`;
+}
+
+function recordLeader(run: WatchedRun, node: number, term: number): void {
+  const record = run.knownTerm(term);
+  if (record.leader !== NOBODY && record.leader !== node) {
+    const seen = `${run.name(record.leader)} was elected in term ${term}, and now ${run.name(node)} is`;
+    run.violation('raft/election-safety', seen, [record.leader, node], record.electedInEvent);
+  }
+  record.leader = node;
+  record.electedInEvent = run.world.eventCount;
+  run.memory.electionCount += 1;
+}
+
+function checkFollowedLeader(run: WatchedRun, node: number, view: RaftView): void {
+  const followed = run.reader.position(node, 'leader', view.leader);
+  if (followed === NOBODY) return;
+  const { leader, unseenLeaders } = run.knownTerm(view.term);
+  const isUnseen = view.term <= run.memory.unseenTerm || has(unseenLeaders, followed);
+  if (leader === followed || (leader === NOBODY && isUnseen)) return;
+  const seen = `${run.name(node)} follows ${run.name(followed)} in term ${view.term}, whose leader is ${run.name(leader)}`;
+  run.violation('raft/follows-leader', seen, [node, followed]);
+}
+
+/** Checks a new leader, whose log is already known. `electors` is the configuration that it had as a candidate. */
+export function checkElection(run: WatchedRun, node: number, electors: Members): void {
+  const { memory } = run;
+  const { term } = memory.nodes[node]!;
+  if (term >= memory.ledTerm) {
+    memory.ledTerm = term;
+    memory.electors = electors;
+  }
+  const votes = run.knownTerm(term).sentVotes[node]! | (1 << node);
+  if (memory.seesVotes && !isQuorum(votes, electors)) {
+    const seen = `${run.name(node)} becomes leader of term ${term} with the votes of ${countIn(votes, electors)}`;
+    run.violation('raft/elected-by-quorum', seen, [node]);
+  }
+  checkVotesKept(run, term, electors);
+  checkCompleteness(run, node);
+}
+
+/**
+ * Checks that a quorum has its vote for the leader of the term, or a later term: on the disk, if the kit can read it.
+ */
+export function checkVotesKept(run: WatchedRun, term: number, electors: Members): void {
+  const { leader, electedInEvent } = run.knownTerm(term);
+  const { reader } = run;
+  // A single voter promises nothing to others.
+  if (isQuorum(1 << leader, electors)) return;
+  const certain = run.nodesWhere((known, node) => {
+    if (known.hasEverLostData) return true;
+    if (!reader.hasDisk) {
+      const hasVote = known.votedFor === undefined || known.vote === leader;
+      return !known.isKnown || known.term > term || (known.term === term && hasVote);
+    }
+    const stored = reader.storedState(node);
+    return stored.term > term || (stored.term === term && stored.vote === leader);
+  });
+  const keepers = run.withExcused(certain, electors);
+  if (isQuorum(keepers, electors)) return;
+  const where = reader.hasDisk ? 'on the disks' : 'in the states';
+  const seen = `${run.name(leader)} was elected in term ${term}, but its votes are ${where} of only ${countIn(keepers, electors)}`;
+  run.violation('raft/elected-by-quorum', seen, [leader], electedInEvent);
+}
+
+/** The last of these entries stands for all, because of Log Matching. A late leader may lack commits of later terms. */
+export function checkCompleteness(run: WatchedRun, node: number): void {
+  const { nodes, entries } = run.memory;
+  const leader = nodes[node]!;
+  const index = findCommittedBy(entries, leader.term - 1, leader.firstIndex, Infinity);
+  const committed = committedAt(entries, index);
+  if (committed === undefined || holds(leader, index, committed.term)) return;
+  const seen =
+    `${run.name(node)} leads term ${leader.term} without entry ${index} of term ${committed.term}, which ` +
+    `${run.name(committed.committedBy)} has committed: ${describeEntryAt(leader, index)}`;
+  run.violation(
+    'raft/leader-completeness',
+    seen,
+    [node, committed.committedBy],
+    committed.committedInEvent,
+    run.entry(index),
+  );
+}

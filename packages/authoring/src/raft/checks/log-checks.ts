@@ -1,0 +1,179 @@
+/**
+ * Checks changes of logs (figure 3; §5.3, §5.4).
+ *
+ * Reads a log from its end, back to the first entry whose term has not changed. Log Matching follows by induction: each
+ * entry, and the term before it, equal the first known entry with the same index and term.
+ */
+import { addEntry, committedAt, findEntry, type KnownEntry } from './entry-table.ts';
+import { termAt, type KnownNode } from './known-node.ts';
+import { NOBODY } from '../quorums.ts';
+import { isSameData } from '../same-data.ts';
+import { NO_TERM, show } from '../view-reader.ts';
+import type { RaftView } from '../views.ts';
+import type { WatchedRun } from './watched-run.ts';
+
+/** Stands for the log of a view that has none. */
+export const NO_LOG: readonly unknown[] = [];
+
+/**
+ * Whether the log still has all known entries. A truncated log may have got as many new ones, so the last entry is
+ * compared too.
+ */
+export function continuesLog(known: KnownNode, log: readonly unknown[], firstIndex: number): boolean {
+  const { length } = known.terms;
+  return (
+    firstIndex === known.firstIndex && log?.length >= length && (length === 0 || log[length - 1] === known.lastEntry)
+  );
+}
+
+/** The node before the event. */
+interface Before {
+  readonly term: number;
+  /** Whether it has been the leader of this term during the whole event. */
+  readonly keepsLead: boolean;
+}
+
+/** Follows any change of a log. The term and role of the node are already known. Returns whether it has removed entries. */
+export function followLog(run: WatchedRun, node: number, view: RaftView, before: Before): boolean {
+  const known = run.memory.nodes[node]!;
+  const { log = NO_LOG, firstIndex: first = 1 } = view;
+  const last = first + log.length - 1;
+  let changed = first;
+  let isTruncated = false;
+  if (known.isKnown) {
+    changed = Math.min(known.lastIndex, last) + 1;
+    const floor = Math.max(first, known.firstIndex);
+    // Usually the previous last entry is still there.
+    if (changed <= known.lastIndex || changed <= floor || log[changed - 1 - first] !== known.lastEntry) {
+      while (changed > floor && termAt(known, changed - 1) !== run.reader.termOf(node, log[changed - 1 - first]))
+        changed -= 1;
+      isTruncated = changed <= known.lastIndex;
+      if (isTruncated) checkTruncation(run, node, changed, before);
+      // Another entry of the same term may have replaced this one.
+      changed -= 1;
+    }
+    if (changed < first || first < known.firstIndex) changed = first;
+  }
+  const { terms } = known;
+  if (changed > first && first > known.firstIndex) terms.splice(0, first - known.firstIndex);
+  if (terms.length !== changed - first) terms.length = changed - first;
+  const hasSkipped = first > (known.isKnown ? Math.max(known.firstIndex, (known.commitIndex ?? 0) + 1) : 0);
+  known.firstIndex = first;
+  known.lastIndex = last;
+  known.lastEntry = log.length === 0 ? undefined : log[log.length - 1];
+  followNewEntries(run, node, known, log);
+  // A snapshot has replaced the start of the log. The rest must continue the committed entries (§7).
+  const base = hasSkipped && last >= first ? committedAt(run.memory.entries, first - 1) : undefined;
+  if (base !== undefined && run.memory.shown.has('snapshotIndex')) checkEntry(run, node, first, log[0], base.term);
+  return isTruncated;
+}
+
+/** Follows the entries behind the known ones. */
+export function followNewEntries(run: WatchedRun, node: number, known: KnownNode, log: readonly unknown[]): void {
+  const { terms, firstIndex } = known;
+  for (let at = terms.length; at < log.length; at += 1) {
+    known.lastIndex = firstIndex + log.length - 1;
+    known.lastEntry = log[at];
+    terms[at] = checkEntry(run, node, firstIndex + at, known.lastEntry, at === 0 ? NO_TERM : terms[at - 1]!);
+  }
+}
+
+/** Runs before the known log changes. */
+function checkTruncation(run: WatchedRun, node: number, from: number, before: Before): void {
+  const { nodes, entries } = run.memory;
+  const known = nodes[node]!;
+  const removal = `${run.name(node)} removes or replaces entry ${from}`;
+  if (before.keepsLead)
+    run.violation('raft/leader-append-only', `${removal} while it leads term ${known.term}`, [node]);
+  const committed = committedAt(entries, from);
+  // The leader of a term before the commit may lack the entry (figure 8).
+  // A process may have removed it first, and then moved to a later term in the same event.
+  const term = run.hasProcesses ? before.term : known.term;
+  if (committed?.term === termAt(known, from) && committed.committedInTerm <= term) {
+    const seen = `${removal} of term ${committed.term}, which ${run.name(committed.committedBy)} has committed`;
+    run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent, run.entry(from, node));
+  }
+  // An ack of this event may have come after the removal.
+  const promised = known.ackedInEvent === run.world.eventCount ? known.promisedBeforeEvent : known.promisedIndex;
+  if (known.ackedTerm === known.term && from <= promised) {
+    const seen = `${removal}, although it has acknowledged entry ${promised} in this term ${known.term}`;
+    run.violation('raft/durable-ack', seen, [node]);
+  }
+  // The removal stays valid if a crash takes the node back to the term of its ack.
+  if (known.term > known.ackedTerm) known.promisedIndex = Math.min(known.promisedIndex, from - 1);
+}
+
+/** Compares an entry with the table. Returns its term. */
+function checkEntry(run: WatchedRun, node: number, index: number, entry: unknown, termBefore: number): number {
+  const { nodes, entries } = run.memory;
+  const known = nodes[node]!;
+  const term = run.reader.termOf(node, entry);
+  if (term === NO_TERM) {
+    reportHole(run, node, index);
+    return term;
+  }
+  // A crash may come between storing entries and storing their term, so a node may boot with such entries.
+  if (term < termBefore || (term > known.term && known.isKnown)) reportOrder(run, node, index, term, termBefore);
+  const same = findEntry(entries, index, term);
+  if (same !== undefined) {
+    if (same.entry !== entry || same.termBefore !== termBefore) compareEntry(run, node, index, same, entry, termBefore);
+  } else if (index >= entries.first) {
+    if (known.role !== 'leader' || known.term !== term) checkOrigin(run, node, index, term);
+    addEntry(entries, index, {
+      term,
+      entry,
+      termBefore,
+      holder: node,
+      next: undefined,
+      committedBy: NOBODY,
+      committedInTerm: 0,
+      committedInEvent: 0,
+    });
+  }
+  return term;
+}
+
+function reportHole(run: WatchedRun, node: number, index: number): void {
+  const seen = `the log of ${run.name(node)} ends at entry ${run.memory.nodes[node]!.lastIndex}, but has no entry ${index}`;
+  run.violation('raft/log-matching', seen, [node]);
+}
+
+function reportOrder(run: WatchedRun, node: number, index: number, term: number, termBefore: number): void {
+  const context = term < termBefore ? `after one of term ${termBefore}` : `in term ${run.memory.nodes[node]!.term}`;
+  run.violation('raft/log-terms-ordered', `${run.name(node)} has entry ${index} of term ${term} ${context}`, [node]);
+}
+
+function compareEntry(run: WatchedRun, node: number, index: number, same: KnownEntry, entry: unknown, before: number) {
+  if (same.termBefore === NO_TERM) same.termBefore = before;
+  const isSamePast = before === NO_TERM || before === same.termBefore;
+  if (isSamePast && hasSameContent(run, same.entry, entry)) return;
+  const [own, other] = isSamePast
+    ? [`is ${show(run.reader.contentOf(entry))}`, show(run.reader.contentOf(same.entry))]
+    : [`follows an entry of term ${before}`, `one of term ${same.termBefore}`];
+  const seen = `entry ${index} of term ${same.term} ${own} at ${run.name(node)}, and ${other} at ${run.name(same.holder)}`;
+  run.violation('raft/log-matching', seen, [node, same.holder], 0, run.entry(isSamePast ? index : index - 1));
+}
+
+export function hasSameContent({ reader }: WatchedRun, one: unknown, other: unknown): boolean {
+  return one === other || isSameData(reader.contentOf(one), reader.contentOf(other));
+}
+
+function mayShowLater(leader: KnownNode, index: number, term: number): boolean {
+  return index > leader.lastIndex || leader.term > term;
+}
+
+/** Runs for an entry that no node has held before, unless the leader of its term has it. */
+function checkOrigin(run: WatchedRun, node: number, index: number, term: number): void {
+  const { ledTerm, unseenTerm } = run.memory;
+  const { leader, unseenLeaders } = run.knownTerm(term);
+  if (leader === NOBODY && unseenLeaders !== 0) return;
+  // A process may send an entry while it stores it, and show it only afterwards.
+  if (leader !== NOBODY && run.hasProcesses && mayShowLater(run.memory.nodes[leader]!, index, term)) return;
+  // Some implementations start with entries, such as their first configuration.
+  if (ledTerm < 0 || term <= unseenTerm || leader === node) return;
+  // The view of the leader may have started after this entry.
+  if (leader !== NOBODY && index < run.memory.nodes[leader]!.firstIndex) return;
+  const reason = leader === NOBODY ? 'that term has no leader' : `its leader ${run.name(leader)} never had it`;
+  const seen = `${run.name(node)} has entry ${index} of term ${term}, but ${reason}`;
+  run.violation('raft/entries-from-leader', seen, [node, leader]);
+}

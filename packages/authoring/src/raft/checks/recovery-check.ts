@@ -1,0 +1,57 @@
+/**
+ * Checks that the cluster recovers from its faults. One moment of agreement is enough: under load, some follower lags
+ * at any fixed time.
+ */
+import { findFaultDefinition, type Micros } from '@barksim/sim-core';
+import type { KnownNode } from './known-node.ts';
+import { allOf, has, isQuorum } from '../quorums.ts';
+import type { WatchedRun } from './watched-run.ts';
+
+/** Runs after the changes of nodes, once the faults have ended. */
+export function followRecovery(run: WatchedRun): void {
+  const { memory } = run;
+  memory.recoveryIndex ??= memory.entries.lastCommitted;
+  memory.hasRecovered = memory.nodes.some(
+    (known, node) =>
+      known.role === 'leader' && known.term === memory.ledTerm && isHealthy(run, node) && hasAllMembers(run, known),
+  );
+}
+
+function isHealthy(run: WatchedRun, node: number): boolean {
+  const { isKnown, hasLostData } = run.memory.nodes[node]!;
+  return isKnown && !hasLostData && run.isUp(node);
+}
+
+function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
+  const { nodes, recoveryIndex } = run.memory;
+  // A new leader may learn what is committed only with the next request of a client (§8).
+  const goal = Math.min(recoveryIndex!, leader.commitIndex ?? -1);
+  return nodes.every((known, node) => {
+    if (!has(allOf(leader.members), node) || !run.isUp(node) || known.hasLostData) return true;
+    const index = known.lastApplied ?? known.commitIndex ?? -1;
+    return known.isKnown && known.term === leader.term && known.role !== 'candidate' && index >= goal;
+  });
+}
+
+/** Whether the faults have left a quorum of the configuration of each running node, and a network. */
+export function canRecover(run: WatchedRun): boolean {
+  const isCutOff = run.world.startedFaults.some((fault) => {
+    const { family, isMomentary = false } = findFaultDefinition(fault.kind) ?? {};
+    const isEndless = !isMomentary && (fault as { until?: Micros }).until === undefined;
+    return isEndless && (family !== 'processes' || fault.kind === 'pause');
+  });
+  const usable = run.nodesWhere((known, node) => run.isUp(node) && !known.hasLostData);
+  // A node that waits to be added may have no configuration.
+  const hasQuorum = ({ members }: KnownNode): boolean => members.voters === 0 || isQuorum(usable, members);
+  return !isCutOff && run.memory.nodes.every((known, node) => !run.isUp(node) || hasQuorum(known));
+}
+
+export function describeNodes(run: WatchedRun): string {
+  const { nodes } = run.memory;
+  const states = nodes.map(({ isKnown, role, term, commitIndex }, node) => {
+    if (!run.isUp(node) || !isKnown) return `${run.name(node)} ${run.isUp(node) ? 'has no view' : 'is down'}`;
+    const commit = commitIndex === undefined ? '' : ` with commit index ${commitIndex}`;
+    return `${run.name(node)} is ${role} of term ${term}${commit}`;
+  });
+  return states.join(', ');
+}

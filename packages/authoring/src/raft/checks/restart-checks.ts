@@ -1,0 +1,88 @@
+/** Checks what a node remembers after a boot (figure 2, "persistent state"). Its first view is already known. */
+import { checkCommitKept } from './commit-checks.ts';
+import { checkVotesKept } from './election-checks.ts';
+import { committedAt, findCommittedBy } from './entry-table.ts';
+import { describeEntryAt, holds } from './known-node.ts';
+import { NOBODY } from '../quorums.ts';
+import { show } from '../view-reader.ts';
+import type { RaftView } from '../views.ts';
+import type { WatchedRun } from './watched-run.ts';
+
+export function checkRestart(run: WatchedRun, node: number): void {
+  const { memory } = run;
+  const known = memory.nodes[node]!;
+  known.firstViewInEvent = run.world.eventCount;
+  if (run.kit.disk === 'none') {
+    // The node cannot keep any promise. A second vote and the five safety properties show whether that does harm.
+    forgive(run, node);
+  } else if (!known.hasLostData) {
+    checkTermAndVote(run, node);
+    checkAcknowledged(run, node);
+    checkOwnCommit(run, node);
+    if (memory.ledTerm >= 0) checkVotesKept(run, memory.ledTerm, memory.electors);
+    checkCommitKept(run);
+  }
+}
+
+/** The view of this node was valid before, so the fault is the node's. Runs before the view is validated. */
+export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftView): boolean {
+  if (Number.isInteger(term) || run.memory.nodes[node]!.term === 0) return false;
+  run.violation('raft/monotone-term', `${run.name(node)} restarts in term ${show(term)}`, [node]);
+  return true;
+}
+
+/** Runs when a node starts to claim that it has lost data. Without this check, a node could excuse itself. */
+export function checkLoss(run: WatchedRun, node: number): void {
+  forgive(run, node);
+  if (run.hadDiskFault(node)) return;
+  run.violation('raft/losses-have-cause', `${run.name(node)} has lost data, but its disk had no fault`, [node]);
+}
+
+function forgive(run: WatchedRun, node: number): void {
+  if (run.world.bootCountOf(run.reader.firstId + node) === 1 && run.kit.disk === 'none') return;
+  const known = run.memory.nodes[node]!;
+  known.hasEverLostData = true;
+  known.promisedIndex = -1;
+  known.ownCommitIndex = -1;
+}
+
+function checkTermAndVote(run: WatchedRun, node: number): void {
+  const { term, vote, votedFor, sentTerm, sentVote } = run.memory.nodes[node]!;
+  const restart = `${run.name(node)} restarts in term ${term}`;
+  const hasForgotten = (earlier: number): boolean => votedFor !== undefined && earlier !== NOBODY && earlier !== vote;
+  if (term < sentTerm) run.violation('raft/durable-term', `${restart}, but has sent term ${sentTerm}`, [node]);
+  if (term === sentTerm && hasForgotten(sentVote))
+    run.violation('raft/durable-vote', `${restart} without the vote that it has sent ${run.name(sentVote)}`, [node]);
+  if (!run.reader.hasDisk) return;
+  const stored = run.reader.storedState(node);
+  if (term > stored.term || (term === stored.term && !hasForgotten(stored.vote)) || run.hadDiskFault(node)) return;
+  const seen = `${restart} with a vote for ${run.name(vote)}, but its disk has term ${stored.term} and a vote for ${run.name(stored.vote)}`;
+  run.violation('raft/restores-disk', seen, [node]);
+}
+
+/** The leader of a later term may have replaced acknowledged entries, unless they were committed. */
+function checkAcknowledged(run: WatchedRun, node: number): void {
+  const { nodes, entries } = run.memory;
+  const known = nodes[node]!;
+  const { ackedTerm, promisedIndex } = known;
+  if (known.commitIndex === undefined) return;
+  const index = findCommittedBy(entries, ackedTerm, known.firstIndex, promisedIndex);
+  const committed = committedAt(entries, index);
+  if (committed !== undefined && !holds(known, index, committed.term)) {
+    const seen = `${run.name(node)} restarts without entry ${index}, which it has acknowledged: ${describeEntryAt(known, index)}`;
+    run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent);
+  }
+  if (ackedTerm !== known.term || promisedIndex <= known.lastIndex) return;
+  const seen = `${run.name(node)} restarts without entry ${promisedIndex}, which it has acknowledged in term ${ackedTerm}`;
+  run.violation('raft/durable-ack', seen, [node]);
+}
+
+/** A leader sends itself no ack, but its own copy is a part of the quorum too. */
+function checkOwnCommit(run: WatchedRun, node: number): void {
+  const known = run.memory.nodes[node]!;
+  const index = known.ownCommitIndex;
+  const committed = committedAt(run.memory.entries, index);
+  if (committed === undefined || holds(known, index, committed.term) || run.hadDiskFault(node)) return;
+  const seen = `${run.name(node)} restarts without entry ${index}, which it has stored and committed: ${describeEntryAt(known, index)}`;
+  run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent);
+}

@@ -1,0 +1,29 @@
+/**
+ * CheckQuorum: a leader without contact to a quorum steps down, so that its clients look for another one (dissertation
+ * 6.2).
+ */
+import type { RaftCore } from '../core.ts';
+import { becomeFollower } from '../roles.ts';
+import { NOBODY } from '../messages.ts';
+import type { RaftState } from '../state.ts';
+import type { RaftHost } from '../storage.ts';
+
+/** Starts a new CheckQuorum period: clears the contacts and sets the next deadline. */
+export function beginQuorumChecks(state: RaftState, host: RaftHost): void {
+  for (let node = 0; node < state.options.clusterSize; node += 1) state.contacts[node] = node === state.self;
+  state.quorumCheckAtMicros = host.clock.monotonic() + state.options.electionTimeoutMaxMicros;
+}
+
+/** Checks the contacts once per election timeout. Returns whether the node has stepped down. */
+export function stepsDownWithoutQuorum(core: RaftCore, state: RaftState, host: RaftHost): boolean {
+  if (host.clock.monotonic() < state.quorumCheckAtMicros) return false;
+  if (core.rules.hasQuorumContact(state)) {
+    beginQuorumChecks(state, host);
+    return false;
+  }
+  host.probe.sometimes('raft/stepped-down-without-quorum');
+  state.heartbeatTimer = 0;
+  becomeFollower(state, host);
+  state.leader = NOBODY;
+  return true;
+}

@@ -1,0 +1,38 @@
+/** Leadership transfer on the leader (dissertation 3.10). The target's side is in `campaign.ts`. */
+import type { RaftCore } from '../core.ts';
+import { lastLogIndex } from '../log.ts';
+import type { TransferLeadership } from '../messages.ts';
+import { NOBODY } from '../messages.ts';
+import type { RaftState } from '../state.ts';
+import type { RaftHost } from '../storage.ts';
+
+/** Starts a transfer. The leader cannot use its lease again in this term. */
+export function onTransferLeadership(
+  core: RaftCore,
+  state: RaftState,
+  message: TransferLeadership,
+  host: RaftHost,
+): void {
+  if (state.role !== 'leader' || !core.rules.mayTransferTo(state, message.target)) return;
+  state.transferTarget = message.target;
+  state.transferUntilMicros = host.clock.monotonic() + state.options.electionTimeoutMaxMicros;
+  state.isLeaseRevoked = true;
+  completeTransferIfCaughtUp(core, state, host);
+}
+
+/** Asks the target to start an election. Called again for each ack, in case the request was lost. */
+export function completeTransferIfCaughtUp(core: RaftCore, state: RaftState, host: RaftHost): void {
+  if (!core.rules.isReadyToLead(state, state.transferTarget)) return;
+  host.send(state.transferTarget, {
+    type: 'timeout-now',
+    term: state.currentTerm,
+    lastLogIndex: lastLogIndex(state),
+  });
+}
+
+/** Ends a transfer that took longer than an election timeout. The leader accepts requests again. */
+export function abortTransferIfDue(state: RaftState, host: RaftHost): void {
+  if (host.clock.monotonic() < state.transferUntilMicros) return;
+  host.probe.sometimes('raft/transfer-aborted');
+  state.transferTarget = NOBODY;
+}

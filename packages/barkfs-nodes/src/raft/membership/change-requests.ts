@@ -1,0 +1,125 @@
+/**
+ * Membership changes on the leader (dissertation, chapter 4). A configuration is a log entry that takes effect as soon
+ * as it is appended.
+ */
+import type { NodeId } from '@barksim/authoring';
+import type { RaftCore } from '../core.ts';
+import type { ChangeStep } from './change.ts';
+import type { Configuration } from './configuration.ts';
+import { onConfigurationAppended } from './in-force.ts';
+import type { ChangeRequest, LogEntry } from '../messages.ts';
+import { CONFIGURATION, NOBODY } from '../messages.ts';
+import { nextStep } from '../operator/next-step.ts';
+import { appendOwn, broadcastEntries } from '../replication.ts';
+import { becomeFollower } from '../roles.ts';
+import { votersAddedBy } from '../rules/membership.ts';
+import { timestampForEntry } from '../sessions.ts';
+import type { RaftState } from '../state.ts';
+import type { RaftHost } from '../storage.ts';
+
+export function onChangeRequest(
+  core: RaftCore,
+  state: RaftState,
+  request: ChangeRequest,
+  operator: NodeId,
+  host: RaftHost,
+): void {
+  if (state.role !== 'leader') {
+    reply(state, operator, request.sequence, 'not-leader', '', host);
+    return;
+  }
+  const reason = reasonToRefuse(core, state, request);
+  if (reason !== '') {
+    reply(state, operator, request.sequence, 'refused', reason, host);
+    return;
+  }
+  const { configuration, refusal } = core.rules.nextConfiguration(state.configuration, request);
+  if (configuration === null) reply(state, operator, request.sequence, 'refused', refusal, host);
+  else appendConfiguration(core, state, configuration, operator, request.sequence, host);
+}
+
+/**
+ * Takes the next step toward `aims` for the leader's own program, if the leader can at the moment. All voters change in
+ * one joint configuration. Returns whether a committed configuration has reached the aims.
+ */
+export function approachAims(core: RaftCore, state: RaftState, aims: readonly ChangeStep[], host: RaftHost): boolean {
+  const next = nextStep(state.configuration, aims, true);
+  if (typeof next === 'string') return next === 'done' && !core.rules.isChangeInProgress(state);
+  const basis = state.configurationIndex;
+  const request: ChangeRequest = { type: 'change-request', sequence: 0, basis, autoLeave: true, ...next };
+  if (reasonToRefuse(core, state, request) !== '') return false;
+  const { configuration } = core.rules.nextConfiguration(state.configuration, request);
+  if (configuration !== null) appendConfiguration(core, state, configuration, NOBODY, 0, host);
+  return false;
+}
+
+/** Returns an empty string if the change may start. */
+function reasonToRefuse(core: RaftCore, state: RaftState, request: ChangeRequest): string {
+  const rules = core.rules;
+  if (!rules.isBasisCurrent(state, request)) return 'another configuration stands';
+  if (!rules.acceptsProposals(state)) return 'leadership is being handed over';
+  if (rules.isChangeInProgress(state)) return 'a change is under way';
+  if (!rules.hasCommittedInTerm(state)) return 'the leader has committed nothing in its term yet';
+  if (!votersAddedBy(request.steps).every((node) => rules.isCaughtUp(state, node)))
+    return 'a new voter has not caught up';
+  return '';
+}
+
+/** Replicates a new configuration. The entry is sent to the new members. */
+function appendConfiguration(
+  core: RaftCore,
+  state: RaftState,
+  configuration: Configuration,
+  operator: NodeId,
+  sequence: number,
+  host: RaftHost,
+): void {
+  const entry: LogEntry = {
+    term: state.currentTerm,
+    client: CONFIGURATION,
+    session: operator,
+    sequence,
+    command: configuration,
+    stampMicros: timestampForEntry(state, host),
+  };
+  appendOwn(core, state, entry, host);
+  onConfigurationAppended(core, state, entry);
+  broadcastEntries(core, state, host);
+  stepDownIfRemoved(core, state, host);
+}
+
+/**
+ * Takes the next step once a configuration is committed: leaves a joint configuration, or steps down if the leader is
+ * not a voter.
+ */
+export function finishChange(core: RaftCore, state: RaftState, host: RaftHost): void {
+  if (state.role !== 'leader') return;
+  // Like other changes, leaving requires a committed entry of this term.
+  const next = core.rules.hasCommittedInTerm(state) ? core.rules.configurationAfterJoint(state) : null;
+  if (next !== null) {
+    host.probe.sometimes('raft/joint-left');
+    appendConfiguration(core, state, next, NOBODY, 0, host);
+  } else {
+    stepDownIfRemoved(core, state, host);
+  }
+}
+
+function stepDownIfRemoved(core: RaftCore, state: RaftState, host: RaftHost): void {
+  if (!core.rules.leaderStepsDown(state)) return;
+  host.probe.sometimes('raft/removed-leader-steps-down');
+  state.leader = NOBODY;
+  becomeFollower(state, host);
+}
+
+function reply(
+  state: RaftState,
+  operator: NodeId,
+  sequence: number,
+  outcome: 'refused' | 'not-leader',
+  reason: string,
+  host: RaftHost,
+): void {
+  const current = { index: state.configurationIndex, configuration: state.configuration };
+  const isCommitted = state.configurationIndex <= state.commitIndex;
+  host.send(operator, { type: 'change-reply', sequence, outcome, reason, leader: state.leader, current, isCommitted });
+}

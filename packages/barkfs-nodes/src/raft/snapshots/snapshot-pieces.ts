@@ -1,0 +1,83 @@
+/**
+ * Stores a large snapshot in several cells, so that the node handles other events while it writes (dissertation 5.1.1).
+ * The head is written last, when all pieces are durable. After a crash before that, the previous snapshot still counts.
+ */
+import { DiskError, type Disk } from '@barksim/authoring/protocols';
+import type { Snapshot } from '../messages.ts';
+import { readSealed, writeSealed } from '../sealed-cell.ts';
+
+const PIECE_PREFIX = 'raft/piece/';
+
+/** A snapshot without the items that are in its pieces. */
+export interface SnapshotHead extends Snapshot {
+  readonly pieceCount?: number;
+}
+
+/** A part of one of the `snapshotLists` of the state machine. */
+interface SnapshotPiece {
+  readonly list: string;
+  readonly items: readonly unknown[];
+}
+
+export interface SplitSnapshot {
+  readonly head: SnapshotHead;
+  readonly pieces: readonly SnapshotPiece[];
+}
+
+type Lists = Record<string, readonly unknown[]>;
+
+/** Returns undefined if `maxItems` is 0, or if no list is longer. */
+export function splitSnapshot(
+  snapshot: Snapshot,
+  lists: readonly string[],
+  maxItems: number,
+): SplitSnapshot | undefined {
+  if (maxItems <= 0) return undefined;
+  const image = snapshot.machine as Lists;
+  const heads: Lists = {};
+  const pieces: SnapshotPiece[] = [];
+  for (const list of lists) {
+    const items = image[list]!;
+    heads[list] = items.slice(0, maxItems);
+    for (let start = maxItems; start < items.length; start += maxItems)
+      pieces.push({ list, items: items.slice(start, start + maxItems) });
+  }
+  if (pieces.length === 0) return undefined;
+  return { head: { ...snapshot, machine: { ...image, ...heads }, pieceCount: pieces.length }, pieces };
+}
+
+export function writePiece(disk: Disk, { head, pieces }: SplitSnapshot, position: number): void {
+  writeSealed(disk, cellOfPiece(head, position), pieces[position]!);
+}
+
+/** Returns the whole snapshot. Throws a `DiskError` if a piece is missing or corrupt. */
+export function joinPieces(
+  disk: Disk,
+  head: SnapshotHead,
+  isIntact: (seal: number, expected: number) => boolean,
+): Snapshot {
+  if (head.pieceCount === undefined) return head;
+  const { pieceCount, ...snapshot } = head;
+  const image = snapshot.machine as Lists;
+  const joined: Record<string, unknown[]> = {};
+  for (let position = 0; position < pieceCount; position += 1) {
+    const cell = cellOfPiece(head, position);
+    const piece = readSealed<SnapshotPiece>(disk, cell, isIntact);
+    if (piece === undefined) throw new DiskError('ECORRUPT', 'read', `cell '${cell}'`);
+    const items = (joined[piece.list] ??= image[piece.list]!.slice());
+    for (const item of piece.items) items.push(item);
+  }
+  return { ...snapshot, machine: { ...image, ...joined } };
+}
+
+/** Removes the pieces of all snapshots that end before a log index, complete or not. */
+export function removePiecesBefore(disk: Disk, index: number): void {
+  for (const name of disk.cellNames()) {
+    if (name.startsWith(PIECE_PREFIX) && Number.parseInt(name.slice(PIECE_PREFIX.length), 10) < index)
+      disk.cell(name).remove();
+  }
+}
+
+function cellOfPiece({ lastIndex }: SnapshotHead, position: number): string {
+  return `${PIECE_PREFIX}${lastIndex}/${position}`;
+}

@@ -1,0 +1,128 @@
+/**
+ * Sends snapshots in chunks (dissertation 5.1, figure 5.3).
+ *
+ * A snapshot is serialized as text. The leader sends the next chunk after the reply to the previous one, and repeats an
+ * unacknowledged chunk with each heartbeat. Each reply contains the offset that the follower needs next. After a
+ * restart, the follower asks for the first chunk again.
+ *
+ * Left out: partial snapshots on disk, and several chunks in flight.
+ */
+import type { NodeId } from '@barksim/authoring';
+import type { RaftCore } from '../core.ts';
+import type { InstallSnapshotChunk, Snapshot, SnapshotChunkReply } from '../messages.ts';
+import { followLeader, moveToTerm, restartElectionTimer } from '../roles.ts';
+import { acceptSnapshot } from './snapshot.ts';
+import type { RaftState } from '../state.ts';
+import type { RaftHost } from '../storage.ts';
+
+/** Leader: a snapshot that is being sent. `offset` is that of the unacknowledged chunk. */
+export interface OutgoingSnapshot {
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  readonly text: string;
+  offset: number;
+}
+
+/** Follower: the part of a snapshot that has arrived. */
+export interface IncomingSnapshot {
+  readonly leaderTerm: number;
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  text: string;
+}
+
+/** Starts a transfer, and sends its first chunk. */
+export function sendInChunks(state: RaftState, peer: NodeId, snapshot: Snapshot, host: RaftHost): void {
+  const { lastIndex, lastTerm } = snapshot;
+  const outgoing = { lastIndex, lastTerm, text: JSON.stringify(snapshot), offset: 0 };
+  state.outgoing[peer] = outgoing;
+  sendChunk(state, peer, outgoing, host);
+}
+
+export function sendChunk(state: RaftState, peer: NodeId, outgoing: OutgoingSnapshot, host: RaftHost): void {
+  const { lastIndex, lastTerm, text, offset } = outgoing;
+  const end = offset + state.options.snapshotChunkBytes;
+  host.send(peer, {
+    type: 'install-snapshot-chunk',
+    term: state.currentTerm,
+    lastIndex,
+    lastTerm,
+    offset,
+    data: text.slice(offset, end),
+    isLast: end >= text.length,
+    memberSession: state.memberSession[peer]!,
+  });
+}
+
+export function onInstallSnapshotChunk(
+  core: RaftCore,
+  state: RaftState,
+  chunk: InstallSnapshotChunk,
+  leader: NodeId,
+  host: RaftHost,
+): void {
+  const rules = core.rules;
+  if (rules.isStaleLeader(state, chunk.term)) {
+    replyToChunk(state, chunk, 0, leader, host);
+    return;
+  }
+  followLeader(core, state, chunk.term, leader, host);
+  restartElectionTimer(state, host);
+  if (rules.beginsTransfer(state, chunk)) {
+    state.incoming = { leaderTerm: chunk.term, lastIndex: chunk.lastIndex, lastTerm: chunk.lastTerm, text: '' };
+  }
+  const { incoming } = state;
+  if (incoming === null || !rules.continuesTransfer(incoming, chunk)) {
+    host.probe.sometimes('raft/snapshot-chunk-out-of-place');
+    replyToChunk(state, chunk, rules.belongsToTransfer(incoming, chunk) ? incoming!.text.length : 0, leader, host);
+    return;
+  }
+  incoming.text += chunk.data;
+  if (!chunk.isLast) {
+    replyToChunk(state, chunk, incoming.text.length, leader, host);
+    return;
+  }
+  state.incoming = null;
+  host.probe.sometimes('raft/snapshot-chunks-complete');
+  acceptSnapshot(core, state, JSON.parse(incoming.text), chunk.memberSession, leader, host);
+}
+
+function replyToChunk(
+  state: RaftState,
+  chunk: InstallSnapshotChunk,
+  nextOffset: number,
+  leader: NodeId,
+  host: RaftHost,
+): void {
+  host.sendWhenDurable(leader, {
+    type: 'snapshot-chunk-reply',
+    term: state.currentTerm,
+    lastIndex: chunk.lastIndex,
+    lastTerm: chunk.lastTerm,
+    offset: chunk.offset,
+    nextOffset,
+    memberSession: chunk.memberSession,
+  });
+}
+
+export function onChunkReply(
+  core: RaftCore,
+  state: RaftState,
+  reply: SnapshotChunkReply,
+  peer: NodeId,
+  host: RaftHost,
+): void {
+  const rules = core.rules;
+  if (rules.isLaterTerm(state, reply.term, reply.type)) {
+    moveToTerm(core, state, reply.term, host);
+    return;
+  }
+  if (!rules.isReplyToThisTerm(state, reply.term)) return;
+  if (!rules.isOfCurrentEpoch(state, peer, reply.memberSession)) return;
+  state.contacts[peer] = true;
+  const outgoing = state.outgoing[peer]!;
+  if (outgoing === null || state.mode[peer] !== 'snapshot' || !rules.movesTransfer(outgoing, reply)) return;
+  if (reply.nextOffset < outgoing.offset) host.probe.sometimes('raft/snapshot-transfer-restarted');
+  outgoing.offset = reply.nextOffset;
+  sendChunk(state, peer, outgoing, host);
+}

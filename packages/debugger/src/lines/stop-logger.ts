@@ -1,0 +1,202 @@
+/** Executes a run once, and records its stops and the lines that send its messages and set its timers. */
+import { createHook, executionAsyncResource } from 'node:async_hooks';
+import type { TimerId, Timeline, TraceLine, Typed, World } from '@barksim/sim-core/internal';
+import { LineError } from './line-types.ts';
+import { Recording } from './stop-log.ts';
+import type { StopTracker, TrackedCall } from './stop-tracker.ts';
+
+/** Each takes about 20 bytes. */
+const MAX_STOPS = 50_000_000;
+/** Number of events between reports of progress. */
+export const EVENTS_AT_ONCE = 256;
+/** The async resources of callbacks that run once a line has asked for them. Those of sockets outlast many messages. */
+const CALLBACKS = /^(?:PROMISE|Timeout|Immediate|TickObject|Microtask|FSREQCALLBACK|WORK)$/;
+
+/** The line from which running code follows. */
+interface Origin {
+  readonly stop: number;
+  /** `relay`: a node has got a message of that line, and has sent this one without running a line, as TCP does. */
+  readonly link: 'callback' | 'message' | 'relay' | 'request';
+}
+
+/** `onEvent` may throw, to cancel. */
+export function recordStops(timeline: Timeline, tracker: StopTracker, onEvent: (event: number) => void): Recording {
+  return new Recorder(tracker).record(timeline, onEvent);
+}
+
+class Recorder {
+  readonly #recording = new Recording();
+  readonly #tracker: StopTracker;
+  readonly #functionIds = new Map<string, number>();
+  /** By message or timer, and then by the node that gets it. */
+  readonly #payloads = new WeakMap<object, Map<number, Origin | undefined>>();
+  readonly #resources = new WeakMap<object, Origin | undefined>();
+  /** The stops that have started calls, such as HTTP requests, by the id of the call. */
+  readonly #calls = new Map<string, number>();
+  #world!: World;
+  /** Of the current event. */
+  #origin: Origin | undefined;
+  #node: string | undefined;
+
+  constructor(tracker: StopTracker) {
+    this.#tracker = tracker;
+  }
+
+  record(timeline: Timeline, onEvent: (event: number) => void): Recording {
+    const hook = createHook({
+      init: (_id, type, _trigger, resource) => {
+        if (CALLBACKS.test(type)) this.#resources.set(resource, this.#findOrigin());
+      },
+    });
+    this.#tracker.current = undefined;
+    if (!timeline.hasCheckpoints) hook.enable();
+    let world: World | undefined;
+    try {
+      world = timeline.worldAt(0, (created) => this.#listenTo(created), timeline.hasCheckpoints ? undefined : {});
+      for (let event = 0; event < timeline.totalEvents; event += EVENTS_AT_ONCE) {
+        onEvent(event);
+        timeline.advance(world, Math.min(event + EVENTS_AT_ONCE, timeline.totalEvents));
+        if (this.#recording.length < MAX_STOPS) continue;
+        const limit = `${MAX_STOPS.toLocaleString('en')} lines by event ${world.eventCount}`;
+        throw new LineError(`the run executes more than ${limit}: shrink it, or end it earlier with --until`);
+      }
+      this.#startEvents();
+    } finally {
+      this.#tracker.listener = undefined;
+      hook.disable();
+      world?.dispose();
+    }
+    return this.#recording;
+  }
+
+  #listenTo(world: World): (line: TraceLine) => void {
+    this.#world = world;
+    // The code that builds the world has no stops.
+    this.#tracker.listener = { world, onStop: (call, line) => this.#addStop(call, line) };
+    for (const node of world.nodes) this.#listenToHost(node);
+    return (line) => this.#trace(line);
+  }
+
+  #listenToHost({ host, id, nodeKind }: World['nodes'][number]): void {
+    for (const name of ['send', 'sendWhenDurable'] as const) {
+      const send = host[name].bind(host);
+      host[name] = (to: number, message: Typed): void => {
+        const origin = this.#findOrigin();
+        const isOwn = origin?.link === 'callback';
+        if (isOwn && !this.#recording.receivers.has(origin.stop)) this.#recording.receivers.set(origin.stop, -1);
+        this.#note(message, to, origin && { stop: origin.stop, link: isOwn ? 'message' : 'relay' });
+        send(to, message);
+      };
+    }
+    // The timers of a process are async resources.
+    if (!nodeKind.canCheckpoint) return;
+    const timers = new Map<TimerId, Typed>();
+    const [after, whenDurable] = [host.after.bind(host), host.whenDurable.bind(host)];
+    const resetTimer = host.resetTimer.bind(host);
+    host.after = (delay, timer) => {
+      const timerId = after(delay, timer);
+      timers.set(timerId, timer);
+      this.#note(timer, id, this.#findOrigin());
+      return timerId;
+    };
+    host.whenDurable = (timer) => {
+      this.#note(timer, id, this.#findOrigin());
+      whenDurable(timer);
+    };
+    host.resetTimer = (timerId, delay) => {
+      const isPending = resetTimer(timerId, delay);
+      if (isPending) this.#note(timers.get(timerId), id, this.#findOrigin());
+      return isPending;
+    };
+  }
+
+  #note(payload: unknown, node: number, origin: Origin | undefined): void {
+    if (typeof payload !== 'object' || payload === null) return;
+    this.#payloads.set(payload, (this.#payloads.get(payload) ?? new Map()).set(node, origin));
+  }
+
+  /** Returns the running line, or else the line from which the running code follows. */
+  #findOrigin(): Origin | undefined {
+    const stop = this.#runningStop(this.#tracker.current);
+    if (stop >= 0) return { stop, link: 'callback' };
+    return this.#resources.get(executionAsyncResource()) ?? this.#origin;
+  }
+
+  #runningStop(innermost: TrackedCall | undefined): number {
+    let call = innermost;
+    while (call !== undefined && call.lastStop < 0) call = call.below;
+    return call?.lastStop ?? -1;
+  }
+
+  #trace({ kind, type, data }: TraceLine): void {
+    this.#startEvents();
+    if (kind !== 'call') return;
+    const { id } = data as { readonly id: string };
+    const running = this.#runningStop(this.#tracker.current);
+    if (type === 'start' && running >= 0) this.#calls.set(id, running);
+    // A pool may write a request in the context of another one.
+    if (type === 'arrival' && this.#calls.has(id)) this.#origin = { stop: this.#calls.get(id)!, link: 'request' };
+  }
+
+  /** Catches up with the events that the world has started. */
+  #startEvents(): void {
+    const { firstStops, times, length } = this.#recording;
+    const { eventCount, nowMicros, nodes, queue, handled } = this.#world;
+    if (firstStops.length > eventCount) return;
+    while (firstStops.length <= eventCount) {
+      firstStops.push(length);
+      times.push(nowMicros);
+    }
+    this.#tracker.current = undefined;
+    this.#node = eventCount === 0 ? undefined : nodes[queue.node]?.name;
+    this.#origin = this.#payloads.get(handled as object)?.get(queue.node);
+  }
+
+  #addStop(call: TrackedCall, line: number): void {
+    this.#startEvents();
+    const { lines, stretches, previous, next, length } = this.#recording;
+    if (length >= MAX_STOPS) return;
+    if (call.stretch < 0) this.#startStretch(call);
+    const stop = lines.push(line);
+    stretches.push(call.stretch);
+    previous.push(call.lastStop);
+    next.push(-1);
+    if (call.lastStop >= 0) next.set(call.lastStop, stop);
+    call.lastStop = stop;
+  }
+
+  #startStretch(call: TrackedCall): void {
+    const { functions, functionIds, firstStretches, callers, schedulers } = this.#recording;
+    const { file, functionName } = call;
+    const node = this.#world.nodes[this.#world.bootingNode]?.name ?? this.#node;
+    const key = `${node} ${functionName} ${file}`;
+    if (!this.#functionIds.has(key)) this.#functionIds.set(key, functions.push({ file, functionName, node }) - 1);
+    call.stretch = functionIds.push(this.#functionIds.get(key)!);
+    if (call.firstStretch < 0) call.firstStretch = call.stretch;
+    firstStretches.push(call.firstStretch);
+    const caller = this.#runningStop(call.below);
+    callers.push(caller);
+    if (caller >= 0 && call.below!.stretch < 0) this.#recording.afterAwaits.add(call.stretch);
+    if (caller >= 0) return;
+    const inherited = this.#resources.get(executionAsyncResource()) ?? this.#origin;
+    if (inherited?.link === 'callback') schedulers.set(call.stretch, inherited.stop);
+    // The reply that ends an `await` comes with the event.
+    const isResumed = call.stretch !== call.firstStretch;
+    // Only a request outlasts its event. Later code, such as the next step of a test, does not handle a reply.
+    const arrived = !isResumed && inherited?.link === 'request' ? inherited : this.#origin;
+    if (arrived !== undefined && arrived.link !== 'callback') this.#addArrival(call.stretch, arrived, node);
+  }
+
+  #addArrival(stretch: number, { stop, link }: Origin, node: string | undefined): void {
+    const { senders, receivers, requests, schedulers, length } = this.#recording;
+    // A server without lines has answered a line of this node.
+    if (link === 'relay' && this.#recording.functionOf(stop).node === node) {
+      if (!schedulers.has(stretch)) schedulers.set(stretch, stop);
+      return;
+    }
+    senders.set(stretch, stop);
+    const isBetter = link === 'request' ? !requests.has(stop) : (receivers.get(stop) ?? -1) < 0;
+    if (isBetter) receivers.set(stop, length);
+    if (link === 'request') requests.add(stop);
+  }
+}

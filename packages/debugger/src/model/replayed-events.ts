@@ -1,0 +1,133 @@
+/** The events of a part of a run, with the states of the affected nodes before and after each event. */
+import { copyData, type Micros, type Timeline, type TimelineEvent } from '@barksim/sim-core';
+import { faultStatuses, type FaultStatus, type World } from '@barksim/sim-core/internal';
+import type { ActivityRecorder } from './activity-collector.ts';
+
+export interface RecordedEvent extends TimelineEvent {
+  /** The node of the event, even if its state has not changed, and the nodes that booted. */
+  readonly changes: readonly NodeChange[];
+  /** The monotonic clock of each node after the event, by its id. Undefined for a node that is down. */
+  readonly clocksMicros: readonly (Micros | undefined)[];
+}
+
+export interface NodeChange {
+  readonly node: string;
+  readonly hasBooted: boolean;
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+export interface RecordedRun {
+  readonly events: readonly RecordedEvent[];
+  /** The states of all nodes before the first event. */
+  readonly firstStates: ReadonlyMap<string, unknown>;
+  readonly ending: Ending;
+}
+
+/** The world after the last event. */
+export interface Ending {
+  readonly states: ReadonlyMap<string, unknown>;
+  /** By the id of the node. */
+  readonly isUp: readonly boolean[];
+  readonly faults: readonly FaultStatus[];
+  /** Those of `faults` whose kind has had an effect. */
+  readonly effectiveFaults: readonly FaultStatus[];
+  /** Masks credentials in a text about states. The lines of the events are masked already. */
+  readonly mask: <Value>(value: Value) => Value;
+}
+
+export interface RecordingOptions {
+  /** Gets all of the execution. */
+  readonly activity?: ActivityRecorder | undefined;
+  /** Whether the events come with what their handlers have read. */
+  readonly withAccesses?: boolean;
+}
+
+/** Executes the run once. */
+export function recordEvents(
+  timeline: Timeline,
+  first: number,
+  last: number,
+  { activity, withAccesses = false }: RecordingOptions = {},
+): RecordedRun {
+  let firstStates = new Map<string, unknown>();
+  let ending = timeline.hasCheckpoints ? loadEnding(timeline, last) : undefined;
+  const clocks = new Map<number, RecordedEvent['clocksMicros']>();
+  const onWorld = (world: World): void => {
+    activity?.onWorld(world);
+    if (world.eventCount === first - 1) firstStates = statesOf(world);
+    if (world.eventCount >= first && world.eventCount <= last)
+      clocks.set(
+        world.eventCount,
+        world.nodes.map(({ id }) => clockMicrosOf(world, id)),
+      );
+    if (world.eventCount === last) ending ??= endingOf(world);
+  };
+  // A run that fails at boot has only event 0.
+  const events = timeline
+    .eventsBetween(Math.min(first, last), last, true, {
+      onWorld,
+      listener: activity,
+      ...(withAccesses && { accesses: {} }),
+    })
+    .filter(({ index }) => index >= first);
+  const bootStates = findBootStates(events, ending!.states);
+  const states = new Map(firstStates);
+  const recorded = events.map((event): RecordedEvent => {
+    const changes: NodeChange[] = [];
+    const { change, header } = event;
+    if (header.node !== undefined) {
+      const state = states.get(header.node);
+      const { before, after } = change ?? { before: state, after: state };
+      changes.push({ node: header.node, hasBooted: false, before, after });
+    }
+    for (const [node, after] of bootStates.get(event) ?? [])
+      changes.push({ node, hasBooted: true, before: states.get(node), after });
+    for (const { node, after } of changes) states.set(node, after);
+    return { ...event, changes, clocksMicros: clocks.get(event.index) ?? [] };
+  });
+  return { events: recorded, firstStates, ending: ending! };
+}
+
+/** Returns the monotonic clock of a node, or undefined if the node is down. */
+export function clockMicrosOf({ view }: World, node: number): Micros | undefined {
+  return view.isUp(node) ? view.monotonicClockOf(node) : undefined;
+}
+
+/** A recorded event has no changes if its handler throws. A direct run keeps those before the exception. */
+function loadEnding(timeline: Timeline, index: number): Ending {
+  const world = timeline.worldAt(index);
+  const ending = endingOf(world);
+  world.dispose();
+  return ending;
+}
+
+function endingOf(world: World): Ending {
+  const isUp = world.nodes.map((node) => node.isUp);
+  const faults = faultStatuses(world);
+  const effectiveFaults = faults.filter(({ fault }) => world.coverage.has(`effect/${fault.kind}`));
+  return { states: statesOf(world), isUp, faults, effectiveFaults, mask: world.secrets.mask };
+}
+
+/** Later events change the state of a node without checkpoints in place. */
+function statesOf({ nodes }: World): Map<string, unknown> {
+  return new Map(nodes.map(({ name, state, nodeKind }) => [name, nodeKind.canCheckpoint ? state : copyData(state)]));
+}
+
+/**
+ * The states of nodes that booted, by event. The timeline does not record them, but they are the states before the next
+ * event of the node.
+ */
+function findBootStates(
+  events: readonly TimelineEvent[],
+  finalStates: ReadonlyMap<string, unknown>,
+): Map<TimelineEvent, Map<string, unknown>> {
+  const next = new Map(finalStates);
+  const found = new Map<TimelineEvent, Map<string, unknown>>();
+  for (const event of events.toReversed()) {
+    const booted = event.lines.filter(({ kind }) => kind === 'boot').map(({ node }) => node as string);
+    if (booted.length > 0) found.set(event, new Map(booted.map((node) => [node, next.get(node)])));
+    if (event.change !== undefined) next.set(event.header.node as string, event.change.before);
+  }
+  return found;
+}

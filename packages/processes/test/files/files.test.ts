@@ -1,0 +1,202 @@
+/** `node:fs` on the disk of a node. */
+import { expect, it } from 'vitest';
+import { SECOND } from '@barksim/sim-core';
+import { runPrograms } from '../support/run-programs.ts';
+
+const CRASH = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
+
+it('loses what a program has not synced when the power fails', async () => {
+  const { output } = await runPrograms(
+    {
+      main: `
+        import fs from 'node:fs';
+        import { open } from 'node:fs/promises';
+        console.log(fs.existsSync('synced') && fs.readFileSync('synced', 'utf8'), fs.existsSync('unsynced'));
+        const file = await open('synced', 'w');
+        await file.writeFile('text');
+        await file.sync();
+        fs.writeFileSync('unsynced', 'text');
+        setInterval(() => {}, 1_000);
+      `,
+    },
+    { faults: CRASH },
+  );
+  expect(output['main']).toEqual(['false false', 'text false']);
+});
+
+it('sends nothing after fsyncSync until the data is durable', async () => {
+  const { output } = await runPrograms({
+    server: `import net from 'node:net'; net.createServer((socket) => socket.on('data', () => console.log(performance.now() > 101))).listen(7);`,
+    client: `
+      import fs from 'node:fs';
+      import net from 'node:net';
+      const socket = net.connect(7, 'server');
+      setTimeout(() => {
+        const file = fs.openSync('a', 'w');
+        fs.writeSync(file, 'text');
+        fs.fsyncSync(file);
+        socket.write('it is durable');
+      }, 100);
+    `,
+  });
+  expect(output['server']).toEqual(['true']);
+});
+
+it('keeps what a program has synced before a rename if the rename survives', async () => {
+  const main = `
+    import fs from 'node:fs';
+    console.log(fs.existsSync('state') && fs.readFileSync('state', 'utf8'));
+    fs.writeFileSync('new state', 'text', { flush: true });
+    fs.renameSync('new state', 'state');
+    setInterval(() => {}, 1_000);
+  `;
+  const names = Array.from({ length: 50 }, (_, node) => `n${node}`);
+  const during = { nodes: names.map((_, node) => node), until: SECOND };
+  const { output } = await runPrograms(Object.fromEntries(names.map((name) => [name, main])), {
+    faults: [
+      { kind: 'reordered-writes', ppm: 700_000, at: 0, ...during },
+      { kind: 'crash', at: 500, ...during },
+    ],
+  });
+  const afterCrash = names.map((name) => output[name]![1]);
+  expect(new Set(afterCrash)).toEqual(new Set(['false', 'text']));
+});
+
+it('stops a program whose synchronous sync fails', async () => {
+  const { output } = await runPrograms(
+    {
+      main: `
+        import fs from 'node:fs';
+        console.log(fs.existsSync('a') && fs.readFileSync('a', 'utf8'));
+        fs.writeFileSync('a', 'text', { flush: true });
+        setInterval(() => {}, 1_000);
+      `,
+    },
+    { faults: [{ kind: 'sync-fails', nodes: [0], ppm: 1_000_000, at: 0, until: SECOND / 2 }] },
+  );
+  expect(output['main']).toEqual([
+    'false',
+    'uncaught Error: EIO: i/o error, fsync: EIO on sync of the disk of main',
+    'false',
+  ]);
+});
+
+it('renames, lists and removes files, with the errors of Linux', async () => {
+  const { output } = await runPrograms({
+    main: `
+      import fs from 'node:fs';
+      fs.mkdirSync('logs/old', { recursive: true });
+      fs.writeFileSync('logs/a', '1');
+      fs.appendFileSync('logs/a', '2');
+      fs.writeFileSync('logs/b', 'old');
+      fs.renameSync('logs/a', 'logs/b');
+      console.log(fs.readdirSync('logs').join(), fs.readFileSync('logs/b', 'utf8'), fs.statSync('logs/b').size);
+      for (const call of [() => fs.readFileSync('logs/a'), () => fs.rmdirSync('logs'), () => fs.openSync('logs/b', 'wx')])
+        try { call(); } catch (error) { console.log(error.code, error.message); }
+    `,
+  });
+  expect(output['main']).toEqual([
+    'b,old 12 2',
+    "ENOENT ENOENT: no such file or directory, open 'logs/a'",
+    "ENOTEMPTY ENOTEMPTY: directory not empty, rmdir 'logs'",
+    "EEXIST EEXIST: file already exists, open 'logs/b'",
+  ]);
+});
+
+it('streams files', async () => {
+  const { output } = await runPrograms({
+    main: `
+      import fs from 'node:fs';
+      import { pipeline } from 'node:stream/promises';
+      fs.writeFileSync('a', 'x'.repeat(200_000));
+      await pipeline(fs.createReadStream('a', { start: 1 }), fs.createWriteStream('b'));
+      console.log(fs.statSync('b').size);
+    `,
+  });
+  expect(output['main']).toEqual(['199999']);
+});
+
+it('lets a program read the files of its package, and change a copy of them', async () => {
+  const { output } = await runPrograms(
+    {
+      main: `
+        import fs from 'node:fs';
+        const template = new URL('template.txt', import.meta.url);
+        console.log(fs.readFileSync(template, 'utf8'));
+        fs.appendFileSync(template, 'x');
+        console.log(fs.readFileSync(template, 'utf8'));
+      `,
+    },
+    { files: { 'template.txt': 'hello' } },
+  );
+  expect(output['main']).toEqual(['hello', 'hellox']);
+});
+
+it('gives programs the errors of a failing disk, and reports one that they do not catch', async () => {
+  const { report, output } = await runPrograms(
+    {
+      main: `
+        import fs from 'node:fs';
+        const write = () => fs.writeFileSync('a', 'text');
+        setTimeout(() => { try { write(); } catch (error) { console.log(error.message); } }, 1_500);
+        setTimeout(write, 2_500);
+        setInterval(() => {}, 1_000);
+      `,
+    },
+    { faults: [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: SECOND, until: 3 * SECOND }] },
+  );
+  expect(output['main']![0]).toBe("EIO: i/o error, open 'a'");
+  expect(report).toMatchObject({ violations: [{ property: 'process/no-crash' }], coverage: { 'node/exited': 1 } });
+});
+
+it('writes whole blocks on a nearly full disk, as Linux does', async () => {
+  const { output } = await runPrograms(
+    {
+      main: `
+        import fs from 'node:fs';
+        setTimeout(() => {
+          const file = fs.openSync('a', 'w');
+          console.log(fs.writeSync(file, 'x'.repeat(20_000)));
+          try { fs.writeSync(file, 'x'.repeat(5_000)); } catch ({ message }) { console.log(message); }
+        }, 1_000);
+      `,
+    },
+    { faults: [{ kind: 'disk-full', nodes: [0], capacityBytes: 10_000, at: 1, until: 5 * SECOND }] },
+  );
+  expect(output['main']).toEqual([
+    'the disk is full: a write stores only 8192 of 20000 bytes',
+    '8192',
+    'ENOSPC: no space left on device, write',
+  ]);
+});
+
+it('lets system calls overtake one another, as in a thread pool', async () => {
+  const { output } = await runPrograms({
+    main: `
+      import { writeFile } from 'node:fs/promises';
+      const ended: number[] = [];
+      await Promise.all(Array.from({ length: 20 }, (_, i) => writeFile('file' + i, '').then(() => ended.push(i))));
+      console.log(ended.length, ended.join() === ended.toSorted((a, b) => a - b).join());
+    `,
+  });
+  expect(output['main']).toEqual(['20 false']);
+});
+
+it('makes each write durable if the file was opened with O_SYNC', async () => {
+  const main = `
+    import fs from 'node:fs';
+    if (fs.existsSync('log')) console.log(fs.readFileSync('log', 'utf8'));
+    else fs.writeSync(fs.openSync('log', 'as'), 'kept');
+    setInterval(() => {}, 1_000);`;
+  expect((await runPrograms({ main }, { faults: CRASH })).output['main']).toEqual(['kept']);
+});
+
+it('shows a full disk in statfs, and lets no process give a file away', async () => {
+  const main = `
+    import fs from 'node:fs';
+    fs.chownSync('/tmp', process.getuid(), -1);
+    try { fs.chownSync('/tmp', 0, 0); } catch (error) { console.log(error.code); }
+    setTimeout(() => console.log(fs.statfsSync('/').bavail), 100);`;
+  const faults = [{ kind: 'disk-full', nodes: [0], capacityBytes: 10_000, at: 1, until: SECOND }] as const;
+  expect((await runPrograms({ main }, { faults })).output['main']).toEqual(['EPERM', '2']);
+});

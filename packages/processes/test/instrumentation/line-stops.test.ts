@@ -1,0 +1,57 @@
+import vm from 'node:vm';
+import { expect, test } from 'vitest';
+import { addLineStops, TRACKER, type StopTracker } from '../../src/code-coverage/line-stops.ts';
+
+/** Runs the body of an async function. Returns its result, and the lines at which it has stopped. */
+async function run(body: string, hasStops: boolean): Promise<{ result: unknown; lines: number[] }> {
+  const lines: number[] = [];
+  const tracker: StopTracker = {
+    addModule() {},
+    enter() {},
+    reach: (_call, line) => void lines.push(line),
+    leave: (_call, value) => value,
+    resume: (_call, value) => value,
+  };
+  const code = `(async function () { ${body} })()`;
+  const locate = (line: number, column: number) => ({ file: 'a.js', line, column });
+  const compiled = hasStops ? addLineStops(code, { sourceType: 'commonjs', locate, stopsAtTopLevel: false }) : code;
+  return { result: JSON.stringify(await vm.runInNewContext(compiled, { [TRACKER]: tracker })), lines };
+}
+
+test.each([
+  [
+    'a yield without a value',
+    'function* g() { const a = yield; yield\n yield a; } const i = g(); i.next(); i.next(3); return i.next();',
+  ],
+  ['a delegating yield', 'function* g() { return yield* [1, 2]; } return [...g()];'],
+  ['a division by an await', 'return 6/await 2;'],
+  ['an await that rejects', 'try { await Promise.reject(1); } catch (error) { return error; }'],
+  [
+    'a function that a variable declares again',
+    'function f() { var g; function g() { return 1; } return g(); } return f();',
+  ],
+  [
+    'a function that is declared twice',
+    "function f() { 'use strict'; function g() {} function g() { return 2; } return g(); } return f();",
+  ],
+  ['a call before the declaration', 'return g(); function g() { return 1; }'],
+  [
+    'a loop over an async iterator',
+    'let sum = 0; outer: for await (const n of [1, 2, 3]) if (n > 2) break outer; else sum += n; return sum;',
+  ],
+  [
+    'a derived class',
+    'class A { a = () => 1; static { this.b = 2; } } class B extends A { constructor() { super(); } } return [new B().a(), B.b];',
+  ],
+  ['lines without semicolons', 'let a = 1\n;[a] = [2]\nif (a) a++\nelse a--\ndo a++\nwhile (a < 5)\nreturn a'],
+  ['an arrow function that returns an object', 'return await (async (a) => ({ a: await a }))(1);'],
+])('code with %s has the same result with stops', async (_name, body) => {
+  const { result, lines } = await run(body, true);
+  expect(result).toBe((await run(body, false)).result);
+  expect(lines).not.toEqual([]);
+});
+
+test('each line stops once, a loop at each iteration, and a function at its closing brace', async () => {
+  const { lines } = await run('let a = 0; a += 1;\nfor (const n of [1, 2])\n a += n;\n', true);
+  expect(lines).toEqual([1, 2, 3, 3, 4]);
+});

@@ -1,0 +1,316 @@
+/** Runs small projects in Node.js and in the simulation, and compares what they print. */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { SECOND } from '@barksim/sim-core';
+import { testProcess, type TestProcessOptions } from '../support/test-process.ts';
+import { runPrograms } from '../support/run-programs.ts';
+
+/** The first file is the program. */
+type Files = Readonly<Record<string, string>>;
+
+const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-projects-')));
+afterAll(() => fs.rmSync(directory, { recursive: true }));
+
+/** Returns the path of the program. */
+function writeProject(files: Files): string {
+  const folder = fs.mkdtempSync(path.join(directory, 'project-'));
+  for (const [name, text] of Object.entries({ 'package.json': '{}', ...files })) {
+    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    fs.writeFileSync(path.join(folder, name), text);
+  }
+  return path.join(folder, Object.keys(files)[0]!);
+}
+
+async function simulate(program: string, options: TestProcessOptions = {}): Promise<readonly string[]> {
+  return (await runPrograms({ main: testProcess(program, options) })).output['main']!;
+}
+
+async function expectLikeNode(files: Files, nodeOptions: string[] = [], env: Files = {}): Promise<void> {
+  const program = writeProject(files);
+  // First, so that Node.js would see a change of the real files.
+  const simulated = await simulate(program, { nodeOptions, env });
+  const real = execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, program], {
+    cwd: path.dirname(program),
+    env,
+    encoding: 'utf8',
+  });
+  expect(simulated).toEqual(real.trimEnd().split('\n'));
+}
+
+/* oxlint-disable vitest/expect-expect -- `expectLikeNode` has the assertion */
+describe('like Node.js', () => {
+  it('loads a module that declares its own `Object`', () =>
+    expectLikeNode({ 'main.mjs': 'export var Object = 1; console.log(Object);' }));
+
+  it('finds required modules in NODE_PATH', () =>
+    expectLikeNode({ 'main.cjs': "require('greet');", 'src/greet.js': 'console.log(1);' }, [], {
+      NODE_PATH: 'lib:src',
+    }));
+
+  it('reads NODE_PATH again at _initPaths', () =>
+    expectLikeNode({
+      'main.cjs': "process.env.NODE_PATH = __dirname + '/src'; require('module')._initPaths(); require('greet');",
+      'src/greet.js': 'console.log(1);',
+    }));
+
+  it('links ES modules with CommonJS and with each other', () =>
+    expectLikeNode({
+      'main.mjs': `
+        import library, * as all from './library.cjs';
+        import * as sorted from './sorted.mjs';
+        import { late } from './cycle-a.mjs';
+        import { never } from './library.cjs';
+        import './detected.js';
+        console.log(library.isMain, library.parent, { ...all }.a, String(all[Symbol.toStringTag]), never, late);
+        console.log(Object.keys(sorted).join(), sorted === await import('./sorted.mjs?again'));
+        for (const name of ['of-es', 'of-commonjs', 'of-builtin', 'absent'])
+          console.log(await import('./' + name + '.mjs').catch((error) => error.code ?? error.name));
+        console.log(import.meta.resolve('fs'), import.meta.resolve('./none.js') === new URL('none.js', import.meta.url).href);`,
+      'library.cjs': `exports.a = 1; exports.isMain = require.main === module; exports.parent = module.parent; if (!exports.a) exports.never = 1;`,
+      'sorted.mjs': 'export const b = 1, a = 2;',
+      'cycle-a.mjs': `export * from './cycle-b.mjs'; export * from './late.mjs';`,
+      'cycle-b.mjs': `export * from './cycle-a.mjs';`,
+      'late.mjs': `export const late = 'late';`,
+      'detected.js': `import { sep } from 'node:path'; console.log(sep.length, typeof require);`,
+      'of-es.mjs': `import { missing } from './sorted.mjs';`,
+      'of-commonjs.mjs': `import { missing } from './library.cjs';`,
+      'of-builtin.mjs': `import { missing } from 'node:path';`,
+    }));
+
+  it('requires modules through the members of Module, which a program may replace', () =>
+    expectLikeNode({
+      'main.cjs': `
+        const Module = require('node:module');
+        const calls = [];
+        for (const [owner, name] of [[Module.prototype, 'require'], [Module, '_load'], [Module, '_resolveFilename'], [Module._extensions, '.js'], [Module.prototype, '_compile']]) {
+          const original = owner[name];
+          owner[name] = function (...args) { calls.push(name); return original.apply(this, args); };
+        }
+        const first = require('./child');
+        console.log(calls.join(), first.parent === module, module.children.length, module.id, require.main === module);
+        delete require.cache[require.resolve('./child')];
+        console.log(require('./child') === first, module instanceof Module, process.mainModule === module);
+        require.extensions['.txt'] = (module, file) => module._compile('module.exports = "text"', file);
+        console.log(require('./a'), require('./lib/deep/up.js'), Module.createRequire(__dirname + '/lib/')('./b.json').b);
+        console.log(require.resolve('./b', { paths: [__dirname, __dirname + '/lib'] }).slice(-6));
+        console.log(require('./default.mjs').__esModule, require('./default.mjs').default, String(process));
+        try { require('./waits.mjs'); } catch ({ code }) { console.log(code); }
+        new Function('name', 'return import(name)')('./default.mjs')
+          .then((loaded) => (console.log(loaded.default), eval("import('node:util')")))
+          .then((loaded) => console.log(typeof loaded.inspect));`,
+      'child.js': 'exports.parent = module.parent;',
+      'a.txt': '',
+      'lib/deep/up.js': `module.exports = require('..');`,
+      'lib/index.js': `module.exports = 'directory';`,
+      'lib.json': '"file"',
+      'lib/b.json': '{ "b": 2 }',
+      'default.mjs': 'export default 1;',
+      'waits.mjs': 'await 1;',
+    }));
+
+  it('shows the project in the working directory, and loads modules that the program has changed', () =>
+    expectLikeNode({
+      'main.cjs': `
+        const fs = require('node:fs');
+        const list = (name) => fs.readdirSync(name).sort().join();
+        const codeOf = (call) => { try { call(); } catch ({ code }) { return code; } };
+        console.log(list('.'), __dirname === process.cwd(), process.argv[1] === __filename);
+        fs.appendFileSync('data/a.txt', '+');
+        fs.writeFileSync('data/new.js', 'module.exports = require("../old.js") + 1');
+        fs.writeFileSync('old.js', 'module.exports = 2');
+        console.log(fs.readFileSync('data/a.txt', 'utf8'), list('data'), require('./data/new'));
+        console.log(codeOf(() => fs.rmdirSync('lib')));
+        fs.renameSync('data', 'moved');
+        fs.rmSync('lib', { recursive: true });
+        fs.mkdirSync('data');
+        console.log(list('.'), list('data').length, list('moved'), codeOf(() => require('./lib/gone.js')));
+        fs.mkdirSync('node_modules/plugin', { recursive: true });
+        fs.writeFileSync('node_modules/plugin/package.json', '{ "main": "start" }');
+        fs.writeFileSync('node_modules/plugin/start.js', 'module.exports = 4');
+        console.log(require('plugin'));
+        fs.renameSync('moved/b.txt', 'package.json');
+        console.log(fs.readFileSync('package.json', 'utf8'));`,
+      'old.js': 'module.exports = 1',
+      'data/a.txt': 'a',
+      'data/b.txt': 'b',
+      'lib/gone.js': '',
+    }));
+
+  it('takes --env-file, --require, --import and NODE_OPTIONS', () =>
+    expectLikeNode(
+      {
+        'main.cjs': 'console.log(process.env.A, process.env.B, require.main === module);',
+        '.env': 'A=file\nB=file',
+        'first.cjs': `console.log('first', process.env.A);`,
+        'second.cjs': `console.log('second');`,
+        'third.mjs': `await new Promise((resolve) => setImmediate(resolve)); console.log('third');`,
+      },
+      ['--import=./third.mjs', '--env-file', '.env', '-r', './second.cjs'],
+      { B: 'given', NODE_OPTIONS: '--require "./first.cjs" --max-old-space-size=512' },
+    ));
+});
+
+/* oxlint-enable vitest/expect-expect */
+
+describe('TypeScript', () => {
+  it('follows tsconfig.json and the files that it extends', async () => {
+    const program = writeProject({
+      'main.ts': `
+        import twice, { User, seen } from '@lib/user';
+        import compiled from './compiled.js';
+        import * as callable from './callable.js';
+        console.log(new User({ name: 'ann' }).name, twice(2), compiled, callable(), seen, __filename);`,
+      'lib/user.ts': `
+        import { early } from './cycle';
+        class Row { constructor(values: object) { Object.assign(this, values); } }
+        export class User extends Row { name!: string; }
+        export const seen = early;
+        export default (value: number) => 2 * value;`,
+      'lib/cycle.ts': `import { User } from './user'; export const early = typeof User;`,
+      'compiled.js': `exports.__esModule = true; exports.default = 'default';`,
+      'callable.js': `module.exports = () => 'called';`,
+      'tsconfig.json': '{ "extends": "./base.json" }',
+      'base.json':
+        '{ "compilerOptions": { "module": "commonjs", "target": "es2021", "paths": { "@lib/*": ["./lib/*"] } } }',
+    });
+    expect(await simulate(program)).toEqual(['ann 4 default called undefined /app/main.ts']);
+  });
+
+  it('compiles standard decorators with the esbuild of the project', async () => {
+    const program = writeProject({
+      'main.ts': `
+        const twice = (method: () => number, { name }: ClassMethodDecoratorContext) => () => String(name) + 2 * method();
+        export class A { @twice get() { return 21; } }
+        console.log(new A().get());`,
+      'tsconfig.json': '{ "compilerOptions": { "target": "esnext" } }',
+    });
+    fs.symlinkSync(path.resolve('node_modules'), path.join(program, '../node_modules'), 'junction');
+    expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['get42']);
+  });
+
+  it('runs JavaScript with imports as CommonJS under a loader', async () => {
+    const program = writeProject({
+      'main.js': "import one from './lib'; console.log(one, require('./lib').default, typeof __dirname);",
+      'lib/index.js': 'export default 1;',
+    });
+    expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['1 1 string']);
+  });
+
+  it('says what standard decorators need', async () => {
+    const program = writeProject({ 'main.ts': 'class A { @((x) => x) get() {} }', 'tsconfig.json': '{}' });
+    expect((await simulate(program))[0]).toMatch(/standard decorators in .*main\.ts need esbuild/);
+  });
+});
+
+it('takes the place of the addon of sqlite3', async () => {
+  const program = writeProject({
+    'main.cjs': fs.readFileSync(path.join(import.meta.dirname, '../support/sqlite3-calls.cjs'), 'utf8'),
+    'node_modules/sqlite3/build/Release/node_sqlite3.node': '',
+  });
+  // The output with the real addon of sqlite3 5, whose installation needs a download or a compiler.
+  expect(await simulate(program)).toEqual([
+    '[1,1]',
+    'SQLITE_CONSTRAINT: UNIQUE constraint failed: note.title',
+    '{"a":"integer","b":"real","c":1,"d":5,"e":null}',
+    '[null,null]',
+    'SQLITE_RANGE: column index out of range',
+    'SQLITE_ERROR: no such table: nothing_here',
+    '[1,0]',
+    '[2,1]',
+    '[{"id":1,"title":"a"},{"id":2,"title":"b"}]',
+    '{"id":1}',
+    '{"id":2}',
+    'null false',
+  ]);
+});
+
+describe('the project', () => {
+  const files = {
+    'main.cjs': `
+      const fs = require('node:fs');
+      console.log(fs.readdirSync('.').join(), fs.existsSync('.env'), fs.existsSync('.env'));`,
+    '.env': 'SECRET=1',
+    '.git/HEAD': '',
+    'barksim-failures/a.json': '',
+  };
+
+  it('hides local files, with one hint for settings', async () => {
+    expect(await simulate(writeProject(files))).toEqual([
+      'barksim refused reading /app/.env (name it in the option visibleFiles of nodeProcess)',
+      'main.cjs,package.json false false',
+    ]);
+  });
+
+  it('hides links to local files', async () => {
+    const main = `console.log(require('node:fs').readdirSync('.').join())`;
+    const program = writeProject({ ...files, 'main.cjs': main });
+    for (const [name, target] of Object.entries({ settings: '.env', head: '.git/HEAD', copy: 'main.cjs' }))
+      fs.symlinkSync(target, path.join(path.dirname(program), name));
+    expect(await simulate(program)).toEqual(['copy,main.cjs,package.json']);
+    expect(await simulate(program, { visibleFiles: ['settings'] })).toEqual(['copy,main.cjs,package.json,settings']);
+  });
+
+  it('has files that are one day old', async () => {
+    const main = `
+      const ageOf = (name) => Date.now() - require('node:fs').statSync(name).mtimeMs;
+      console.log(['.', 'main.cjs'].map((name) => Math.round(ageOf(name) / 3_600_000)).join());`;
+    expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['24,24']);
+  });
+
+  it('has the same paths in stack traces, wherever it is', async () => {
+    const program = writeProject({
+      'main.mjs': `console.log(JSON.stringify(new Error().stack.match(/[^ (]*main.mjs/)));`,
+    });
+    expect(await simulate(program)).toEqual(['["/app/main.mjs"]']);
+  });
+
+  it.each(['(_, calls) => calls.join()', 'undefined'])(
+    'does not see who runs it, if Error.prepareStackTrace is %s',
+    async (format) => {
+      const main = `
+      Error.prepareStackTrace = ${format};
+      Promise.resolve().then(() => {
+        const { stack } = require('node:vm').runInThisContext('new Error()', '/view.js');
+        console.log(['view.js', 'main.cjs', 'sim-core', 'file:'].filter((name) => stack.includes(name)).join());
+      });`;
+      expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['view.js,main.cjs']);
+    },
+  );
+
+  it('shows the settings that the scenario names', async () => {
+    const output = await simulate(writeProject(files), { visibleFiles: ['./.env'] });
+    expect(output).toEqual(['.env,main.cjs,package.json true true']);
+  });
+
+  it('keeps a synced change of its file after a crash', async () => {
+    const program = writeProject({
+      'main.cjs': `
+        const fs = require('node:fs');
+        console.log(fs.readFileSync('log', 'utf8'));
+        fs.appendFileSync('log', '+', { flush: true });
+        setInterval(() => {}, 1_000);`,
+      log: 'real',
+    });
+    const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
+    expect((await runPrograms({ main: testProcess(program) }, { faults })).output['main']).toEqual(['real', 'real+']);
+  });
+});
+
+it('gives a program substitutes for packages and builtin modules', async () => {
+  const program = writeProject({
+    'main.mjs': `import { hash } from 'absent'; import os from 'os'; console.log(hash(), os.hostname());`,
+    'hash.cjs': `exports.hash = () => 'hash';`,
+    'os.mjs': `import os from 'node:os'; export default { hostname: () => os.hostname() + '!' };`,
+  });
+  const substitutes = { absent: path.join(program, '../hash.cjs'), 'node:os': path.join(program, '../os.mjs') };
+  expect(await simulate(program, { substitutes })).toEqual(['hash main!']);
+});
+
+it('refuses other options of Node.js by name', () => {
+  expect(() => testProcess('src/index.ts', { nodeOptions: ['--inspect'] })).toThrow(
+    'the option --inspect of Node.js is not available',
+  );
+});

@@ -1,0 +1,269 @@
+/**
+ * Checks that the replies to clients are linearizable. Runs during the run, with bounded memory.
+ *
+ * The log itself is usually a linearization. It proves an operation if:
+ * - the reply is the one that the reference store gives at the log index of the operation, and
+ * - the index is higher than those of all operations that completed before this one started.
+ *
+ * Reads outside the log are checked by `write-history.ts`. If the log is no linearization, the checker searches for
+ * another order of the operations since the last cut, and reports its verdict.
+ */
+import type { NodeId } from '@barksim/authoring';
+import {
+  checkPrefixes,
+  contradictionOf,
+  keyValue,
+  type Operation,
+  type OperationRecord,
+  type Reporter,
+  type WorldView,
+} from '@barksim/authoring/protocols';
+import type { KeyValueCommand } from '@barksim/barkfs-nodes/raft';
+import { LINEARIZABLE, READ_FRESHNESS } from '../property-names.ts';
+import type { LastEffect, ReferenceStore } from '../reference/reference-store.ts';
+import { copyEffect, effectOf } from '../reference/reference-store.ts';
+import type { KeyWrites } from '../reference/write-history.ts';
+import { indexOfRead, removeWritesBefore } from '../reference/write-history.ts';
+
+/** Number of completed operations after which the history is cut. */
+const OPERATIONS_PER_CUT = 256;
+
+/** If a search takes more steps, the verdict is `unknown`. */
+export const MAX_SEARCH_STEPS = 1_000_000;
+
+interface OperationMemory {
+  invokedCount: number;
+  endedCount: number;
+  /** Number of ended operations in the history that were checked. */
+  checkedCount: number;
+  /** Highest log index of a completed operation. */
+  highestCompleted: number;
+  /** `highestCompleted` when the current operation of each client started. Indexed by client number. */
+  floors: number[];
+  /** The last committed index at the same time. */
+  committed: number[];
+  /** The event in which the operation of each client started. */
+  startedAtEvent: number[];
+  /** Value of each key, and last effect of each client, at the last cut. */
+  valuesAtCut: (number | null)[];
+  effectsAtCut: LastEffect[];
+  /** Operations from before the cut with an unknown outcome. They may still take effect. */
+  pending: NumberedOperation[];
+  /** Values of writes that were reported as failed. */
+  failedValues: number[];
+}
+
+function newMemory(): OperationMemory {
+  return {
+    invokedCount: 0,
+    endedCount: 0,
+    checkedCount: 0,
+    highestCompleted: 0,
+    floors: [],
+    committed: [],
+    startedAtEvent: [],
+    valuesAtCut: [],
+    effectsAtCut: [],
+    pending: [],
+    failedValues: [],
+  };
+}
+
+export class OperationChecks {
+  memory: OperationMemory = newMemory();
+  readonly #view: WorldView;
+  readonly #report: Reporter;
+  readonly #firstClient: NodeId;
+
+  constructor(view: WorldView, report: Reporter, firstClient: NodeId) {
+    this.#view = view;
+    this.#report = report;
+    this.#firstClient = firstClient;
+  }
+
+  /** Runs after an event on a client. The event may have started an operation of this client, and ended any. */
+  afterEvent(client: NodeId, store: ReferenceStore): void {
+    const { history } = this.#view;
+    const memory = this.memory;
+    if (history.endedCount !== memory.endedCount) {
+      memory.endedCount = history.endedCount;
+      this.#onEnded(store);
+    }
+    if (history.invokedCount !== memory.invokedCount) {
+      memory.invokedCount = history.invokedCount;
+      const number = client - this.#firstClient;
+      while (memory.floors.length <= number) {
+        memory.floors.push(0);
+        memory.committed.push(0);
+        memory.startedAtEvent.push(0);
+      }
+      memory.floors[number] = memory.highestCompleted;
+      memory.committed[number] = store.lastApplied;
+      memory.startedAtEvent[number] = this.#view.eventCount;
+    }
+  }
+
+  /** Returns the last index that any node had applied when the client's current operation started. */
+  committedAtStart(client: NodeId): number {
+    return this.memory.committed[client - this.#firstClient] ?? 0;
+  }
+
+  /** Returns the event in which the client's current operation started. */
+  startEventOf(client: NodeId): number {
+    return this.memory.startedAtEvent[client - this.#firstClient] ?? 0;
+  }
+
+  #onEnded(store: ReferenceStore): void {
+    const memory = this.memory;
+    const { ended } = this.#view.history;
+    for (; memory.checkedCount < ended.length; memory.checkedCount += 1) {
+      const record = ended[memory.checkedCount]!;
+      if (record.outcome === 'ok' && !this.#isProven(record, store)) this.#onUnproven(record, store);
+      else if (record.outcome === 'failed') this.#onFailed(record);
+    }
+    if (ended.length >= OPERATIONS_PER_CUT) this.#cut(store);
+  }
+
+  /** A stale read is reported even if the search exceeds its budget. */
+  #onUnproven(record: OperationRecord, store: ReferenceStore): void {
+    this.#search();
+    const command: KeyValueCommand = record.operation;
+    if (command.f === 'get') this.#checkFreshness(record, store.writes[command.key]);
+  }
+
+  #checkFreshness(record: OperationRecord, writes: KeyWrites | undefined): void {
+    if (writes === undefined) return;
+    const { values } = writes;
+    const seen = record.result === null ? -1 : values.lastIndexOf(record.result);
+    if (seen < 0 && record.result !== null) return;
+    const { key }: KeyValueCommand = record.operation;
+    for (const write of this.#view.history.ended) {
+      const { outcome, operation, result, returnedOrder, client } = write;
+      if (outcome !== 'ok' || operation.f === 'get' || operation.key !== key || result === false) continue;
+      if (returnedOrder >= record.invokedOrder || values.lastIndexOf(operation.value) <= seen) continue;
+      this.#report.violation(
+        READ_FRESHNESS,
+        `a read of key ${key} returns ${operation.value} or a later value, because the write of ${this.#view.nameOf(client)} completed before the read started`,
+        `${this.#view.nameOf(record.client)} read ${record.result ?? 'no value'}`,
+        [record.client, client],
+        { evidence: write.returnedEventIndex },
+      );
+      return;
+    }
+  }
+
+  #onFailed(record: OperationRecord): void {
+    const command: KeyValueCommand = record.operation;
+    if (command.f !== 'get') this.memory.failedValues.push(command.value);
+  }
+
+  /** Values are unique, so no other write explains the result. */
+  #reportPhantom(record: OperationRecord): void {
+    this.#report.violation(
+      LINEARIZABLE,
+      `no read returns ${record.result}, because its write was reported as failed`,
+      `${this.#view.nameOf(record.client)} read it`,
+      [record.client],
+    );
+  }
+
+  /** Whether the log proves the operation. */
+  #isProven(record: OperationRecord, store: ReferenceStore): boolean {
+    const command: KeyValueCommand = record.operation;
+    const number = record.client - this.#firstClient;
+    const effect = effectOf(store, number);
+    if (command.f === 'get' && this.memory.failedValues.includes(record.result)) this.#reportPhantom(record);
+    if (effect.session !== command.session || effect.sequence !== command.sequence) {
+      return command.f === 'get' && this.#isReadProven(command.key, record.result, number, store);
+    }
+    if (effect.index <= this.memory.floors[number]! || effect.result !== record.result) return false;
+    if (effect.index > this.memory.highestCompleted) this.memory.highestCompleted = effect.index;
+    return true;
+  }
+
+  /** Checks a read outside the log. */
+  #isReadProven(key: number, value: number | null, client: number, store: ReferenceStore): boolean {
+    const index = indexOfRead(store.writes, key, value, this.memory.floors[client]!);
+    if (index > this.memory.highestCompleted) this.memory.highestCompleted = index;
+    return index >= 0;
+  }
+
+  /** Returns a lower bound for the log indices of open and future operations. */
+  #lowestFloor(): number {
+    const { floors, highestCompleted } = this.memory;
+    let lowest = highestCompleted;
+    for (const { client, outcome } of this.#view.history.operations) {
+      if (outcome === 'open') lowest = Math.min(lowest, floors[client - this.#firstClient]!);
+    }
+    return lowest;
+  }
+
+  /** Forgets the completed operations, which are all proven. */
+  #cut(store: ReferenceStore): void {
+    const memory = this.memory;
+    const { history } = this.#view;
+    memory.effectsAtCut = store.effects.map(copyEffect);
+    memory.valuesAtCut = store.values.slice();
+    for (const record of history.ended) if (record.outcome === 'unknown') memory.pending.push(operationOf(record));
+    memory.pending = memory.pending.filter((operation) => !this.#isBeforeCut(operation));
+    memory.checkedCount = 0;
+    history.forgetEnded();
+    removeWritesBefore(store.writes, this.#lowestFloor());
+  }
+
+  /** Searches for any linearization of the operations since the last cut. */
+  #search(): void {
+    const memory = this.memory;
+    const operations: NumberedOperation[] = [];
+    for (const [key, value] of memory.valuesAtCut.entries())
+      if (value !== null) operations.push(putBeforeCut(key, value));
+    operations.push(...memory.pending);
+    for (const record of this.#view.history.operations) {
+      if (record.outcome === 'failed') continue;
+      const operation = operationOf(record);
+      if (!this.#isBeforeCut(operation)) operations.push(operation);
+    }
+    const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
+    if (verdict.verdict === 'unknown') {
+      this.#report.inconclusive(LINEARIZABLE, verdict.reason);
+    } else if (verdict.verdict === 'violation') {
+      const nodes = [...new Set(verdict.witness.map((operation) => operation.client as number))].filter(
+        (id) => id >= 0,
+      );
+      this.#report.violation(
+        LINEARIZABLE,
+        `the operations on key ${verdict.key} are linearizable`,
+        verdict.explanation,
+        nodes,
+        contradictionOf(this.#view.history, verdict.blocked, verdict.witness),
+      );
+    }
+  }
+
+  /** Whether the values at the cut include the operation, or it can no longer take effect. */
+  #isBeforeCut(operation: NumberedOperation): boolean {
+    const effect = this.memory.effectsAtCut[operation.client - this.#firstClient];
+    if (effect === undefined || operation.session > effect.session) return false;
+    return operation.session < effect.session || operation.sequence <= effect.sequence;
+  }
+}
+
+export function operationOf(record: OperationRecord): NumberedOperation {
+  const { id, client, operation, invokedOrder, outcome, result, returnedOrder } = record;
+  const command: KeyValueCommand = operation;
+  // V8 is slow at adding fields to a spread object.
+  const end = outcome === 'ok' ? returnedOrder : Infinity;
+  return Object.assign({ id, client, result, invokedOrder, returnedOrder: end }, command);
+}
+
+type NumberedOperation = Operation & {
+  readonly key: string | number;
+  readonly client: NodeId;
+  readonly session: number;
+  readonly sequence: number;
+};
+
+/** Returns a write that stands for the value of a key at the cut. */
+function putBeforeCut(key: number, value: number): NumberedOperation {
+  return { id: 0, client: -1, session: 0, sequence: 0, f: 'put', key, value, invokedOrder: 0, returnedOrder: 0 };
+}

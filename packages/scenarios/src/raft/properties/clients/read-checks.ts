@@ -1,0 +1,227 @@
+/**
+ * Checks reads that do not go through the log (dissertation 6.4, 6.4.1): a read may be served only by a confirmed
+ * leader, and only from a store that is up to date. This fails long before a client sees a stale value.
+ *
+ * Uses the read rounds and their replies as they are sent. A reply counts once the leader has recorded it too.
+ */
+import {
+  termAt,
+  type ClientReply,
+  type KeyValueClientState,
+  type RaftOptions,
+  type RaftState,
+  type ReadIndexReply,
+  type ReadRound,
+  type ReadRoundReply,
+} from '@barksim/barkfs-nodes/raft';
+import type { Micros, NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import { countIn, isQuorum, voterSetsOf } from '../observed/node-sets.ts';
+import type { OperationChecks } from './operation-checks.ts';
+import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from '../property-names.ts';
+import type { RaftEvent } from '../observed/raft-event.ts';
+import { messageOf } from '../observed/raft-event.ts';
+
+/** Number of rounds kept per leader. Says nothing about reads that are older. */
+const ROUNDS_KEPT = 32;
+const MILLION = 1_000_000;
+
+interface StartedRound {
+  readonly round: number;
+  readonly atEvent: number;
+  /** By the monotonic clock of the leader. */
+  readonly atMicros: Micros;
+}
+
+/** The read rounds of a leader in its latest term with any. */
+interface LeaderRounds {
+  term: number;
+  started: StartedRound[];
+  /** Whether earlier rounds of the term were removed. */
+  isIncomplete: boolean;
+  /** The latest round that each voter has replied to. */
+  replied: number[];
+  /** The configuration of the leader, and when it changed in this term. */
+  configurationIndex: number;
+  configuredAtMicros: Micros;
+}
+
+interface ReadMemory {
+  /** Indexed by leader. */
+  rounds: LeaderRounds[];
+  /** The last event in which a leader allowed a follower to serve a read, by client number. */
+  allowedAtEvent: number[];
+}
+
+export class ReadChecks {
+  memory: ReadMemory = { rounds: [], allowedAtEvent: [] };
+  readonly #view: WorldView;
+  readonly #report: Reporter;
+  readonly #clusterSize: number;
+  readonly #operations: OperationChecks;
+
+  constructor(view: WorldView, report: Reporter, clusterSize: number, operations: OperationChecks) {
+    this.#view = view;
+    this.#report = report;
+    this.#clusterSize = clusterSize;
+    this.#operations = operations;
+    for (let node = 0; node < clusterSize; node += 1) this.memory.rounds.push(noRounds(0, clusterSize));
+  }
+
+  onRound(leader: NodeId, { term, round }: ReadRound): void {
+    const rounds = this.#roundsOf(leader, term, this.#view.stateOf(leader));
+    const { started } = rounds;
+    if (started.length > 0 && started[started.length - 1]!.round >= round) return;
+    started.push({ round, atEvent: this.#view.eventCount, atMicros: this.#view.monotonicClockOf(leader) });
+    if (started.length <= ROUNDS_KEPT) return;
+    started.shift();
+    rounds.isIncomplete = true;
+  }
+
+  /**
+   * A reply must not name a round that the leader starts later in the same term. It would confirm that round too early.
+   */
+  onRoundReply(voter: NodeId, leader: NodeId, { term, round }: ReadRoundReply): void {
+    const rounds = this.memory.rounds[leader]!;
+    if (round === 0 || term < rounds.term) return;
+    const last = term === rounds.term ? (rounds.started.at(-1)?.round ?? 0) : 0;
+    if (round <= last) {
+      if (round > rounds.replied[voter]!) rounds.replied[voter] = round;
+      return;
+    }
+    this.#report.violation(
+      ROUNDS_OF_THIS_TERM,
+      `${this.#view.nameOf(voter)} confirms only read rounds that ${this.#view.nameOf(leader)} has started in term ${term}`,
+      `it confirms round ${round}, and ${last === 0 ? 'there is none' : `the last one is round ${last}`} in that term`,
+      [voter, leader],
+    );
+  }
+
+  /** A leader allows a follower to serve a read once it has applied `index`. */
+  onReadIndex(leader: NodeId, reply: ReadIndexReply): void {
+    const { client, index } = reply;
+    if (!isAwaitedRead(client, reply, this.#view)) return;
+    const { allowedAtEvent } = this.memory;
+    const number = client - this.#clusterSize;
+    while (allowedAtEvent.length <= number) allowedAtEvent.push(-1);
+    allowedAtEvent[number] = this.#view.eventCount;
+    this.#checkIndex(leader, client, index);
+  }
+
+  /** Runs after an event in which the node has served reads, or has allowed followers to serve them. */
+  onServed({ node, state, sent }: RaftEvent): void {
+    const { readRepliesTo, readIndexFor } = sent;
+    for (let number = 0, rest = readRepliesTo | readIndexFor; rest !== 0; number += 1, rest >>>= 1) {
+      if ((rest & 1) === 0) continue;
+      const client = this.#clusterSize + number;
+      if ((readRepliesTo & (1 << number)) !== 0) this.#checkIndex(node, client, state.lastApplied);
+      // A new leader may serve reads that its predecessor has allowed.
+      const isAllowed =
+        (readIndexFor & (1 << number)) === 0 &&
+        (this.memory.allowedAtEvent[number] ?? -1) >= this.#operations.startEventOf(client);
+      if (state.role === 'leader' && !isAllowed) this.#checkConfirmed(node, client, state);
+    }
+  }
+
+  /** Returns the first round of a leader in a term, or undefined if it was removed. */
+  firstRoundOf(leader: NodeId, term: number): StartedRound | undefined {
+    const rounds = this.memory.rounds[leader]!;
+    return rounds.term === term && !rounds.isIncomplete ? rounds.started[0] : undefined;
+  }
+
+  #roundsOf(leader: NodeId, term: number, state: RaftState): LeaderRounds {
+    let rounds = this.memory.rounds[leader]!;
+    const isNew = rounds.term !== term;
+    if (isNew) {
+      rounds = noRounds(term, this.#clusterSize);
+      this.memory.rounds[leader] = rounds;
+    }
+    const { configurationIndex } = state;
+    if (rounds.configurationIndex !== configurationIndex) {
+      rounds.configurationIndex = configurationIndex;
+      if (!isNew || termAt(state, configurationIndex) === term)
+        rounds.configuredAtMicros = this.#view.monotonicClockOf(leader);
+    }
+    return rounds;
+  }
+
+  #checkIndex(node: NodeId, client: NodeId, index: number): void {
+    const committed = this.#operations.committedAtStart(client);
+    if (index >= committed) return;
+    this.#report.violation(
+      READS_UP_TO_DATE,
+      `${this.#view.nameOf(node)} serves the read of ${this.#view.nameOf(client)} after entry ${committed}, which was committed before the read started`,
+      `it serves it after entry ${index}`,
+      [node, client],
+    );
+  }
+
+  /** A reply to a later round confirms the earlier ones, so it is enough to check the first suitable round. */
+  #checkConfirmed(leader: NodeId, client: NodeId, state: RaftState): void {
+    const voters = voterSetsOf(state.configuration);
+    if (isQuorum(1 << leader, voters)) return;
+    const rounds = this.#roundsOf(leader, state.currentTerm, state);
+    const { started } = rounds;
+    const leaseStartMicros =
+      state.options.readMode === 'lease' ? this.#view.monotonicClockOf(leader) - leaseMicros(state.options) : Infinity;
+    const startEvent = this.#operations.startEventOf(client);
+    let at = 0;
+    while (at < started.length && started[at]!.atEvent < startEvent && started[at]!.atMicros <= leaseStartMicros)
+      at += 1;
+    const round = started[at]?.round;
+    const confirmed = round === undefined ? 0 : confirmedBy(rounds, leader, round, state);
+    if (round !== undefined && isQuorum(confirmed, voters)) return;
+    // Removed rounds may have confirmed the leader, and a lease outlasts a membership change.
+    if ((at === 0 && rounds.isIncomplete) || rounds.configuredAtMicros > leaseStartMicros) return;
+    this.#report.violation(
+      READS_CONFIRMED,
+      `a quorum confirms ${this.#view.nameOf(leader)} as leader of term ${state.currentTerm} in a round that started after the read of ${this.#view.nameOf(client)}, or within the time of a lease`,
+      round === undefined
+        ? 'there is no such round'
+        : `the first such round ${round} is confirmed by ${countIn(confirmed, voters)}`,
+      [leader, client],
+    );
+  }
+}
+
+function noRounds(term: number, clusterSize: number): LeaderRounds {
+  const replied: number[] = [];
+  for (let node = 0; node < clusterSize; node += 1) replied.push(0);
+  return { term, started: [], isIncomplete: false, replied, configurationIndex: -1, configuredAtMicros: -Infinity };
+}
+
+/** Returns the nodes that have replied to the round or a later one, as far as the leader has received the replies. */
+function confirmedBy({ replied }: LeaderRounds, leader: NodeId, round: number, { answeredRounds }: RaftState): number {
+  let set = 1 << leader;
+  for (let voter = 0; voter < replied.length; voter += 1) {
+    if (replied[voter]! >= round && answeredRounds[voter]! >= round) set |= 1 << voter;
+  }
+  return set;
+}
+
+/** Returns the longest safe lease: no clock within the drift bound counts a minimum election timeout in that time. */
+export function leaseMicros({ electionTimeoutMinMicros, clockDriftBoundPpm }: RaftOptions): Micros {
+  return Math.floor((electionTimeoutMinMicros * MILLION) / (MILLION + clockDriftBoundPpm));
+}
+
+/** Identifies an operation of a client. */
+export interface OperationNumber {
+  readonly session: number;
+  readonly sequence: number;
+}
+
+/** Whether the client is waiting for this operation, and it is a read outside the log. */
+export function isAwaitedRead(client: NodeId, { session, sequence }: OperationNumber, view: WorldView): boolean {
+  if (view.kindOf(client) !== 'kv-client') return false;
+  const state: KeyValueClientState = view.stateOf(client);
+  return state.isDirect && state.command !== null && state.session === session && state.sequence === sequence;
+}
+
+/** Whether the reply belongs to the read request that the current event delivers. */
+export function isReplyToCurrentRead(to: NodeId, reply: ClientReply | ReadIndexReply, view: WorldView): boolean {
+  const request = messageOf(view);
+  if (request === undefined || view.handledFrom !== to) return false;
+  if (request.type !== 'read-request' && request.type !== 'read-index-request') return false;
+  if (request.session !== reply.session || request.sequence !== reply.sequence) return false;
+  return reply.type === 'client-reply' || (request.type === 'read-index-request' && request.client === reply.client);
+}

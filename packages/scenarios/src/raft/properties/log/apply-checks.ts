@@ -1,0 +1,139 @@
+/**
+ * Compares the store of each node with the reference store at the same applied index (figure 3, §7; dissertation 6.3).
+ */
+import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import type { LogRow, CommittedLog } from '../reference/committed-log.ts';
+import { rowAt } from '../reference/committed-log.ts';
+import { DURABILITY, EXACTLY_ONCE, SNAPSHOT_SOUND, STORES_AGREE } from '../property-names.ts';
+import type { ReferenceStore } from '../reference/reference-store.ts';
+import { ABSENT, applyToReference, digestOfExpiry, digestOfStore } from '../reference/reference-store.ts';
+import type { WatchedNode } from '../observed/watched-node.ts';
+
+export class ApplyChecks {
+  readonly #view: WorldView;
+  readonly #report: Reporter;
+  readonly #clusterSize: number;
+
+  constructor(view: WorldView, report: Reporter, clusterSize: number) {
+    this.#view = view;
+    this.#report = report;
+    this.#clusterSize = clusterSize;
+  }
+
+  /**
+   * Checks the new applied index of a running node, and updates `watched` and `store`. The table must have the entries
+   * that the node has committed.
+   */
+  onChange(node: NodeId, watched: WatchedNode, state: RaftState, table: CommittedLog, store: ReferenceStore): void {
+    const before = watched.lastApplied;
+    const { lastApplied } = state;
+    watched.lastApplied = lastApplied;
+    // The Raft kit reports these.
+    if (lastApplied < before || lastApplied > table.lastCommitted) return;
+    this.advanceReference(state, table, store);
+    if (before < state.baseIndex) this.checkSnapshot(node, state, table);
+    else this.#compareChanges(node, before, state, table);
+  }
+
+  /** Applies the committed entries up to the applied index of the node, unless the reference store has them already. */
+  advanceReference(state: RaftState, table: CommittedLog, store: ReferenceStore): void {
+    const last = Math.min(state.lastApplied, table.lastCommitted);
+    while (store.lastApplied < last) applyToReference(store, table, this.#clusterSize);
+  }
+
+  /** Compares the whole store of a node that has installed a snapshot, or booted from one. */
+  checkSnapshot(node: NodeId, state: RaftState, table: CommittedLog): void {
+    const row = rowAt(table, state.lastApplied);
+    if (row === undefined) return;
+    const isSame = digestOfStore(state.machine, state.sessions) === row.digest;
+    if (isSame && (row.expiryDigest === 0 || row.expiryDigest === digestOfExpiry(state.expiry))) return;
+    this.#report.violation(
+      SNAPSHOT_SOUND,
+      `the store of ${this.#view.nameOf(node)} is the result of the log up to entry ${state.lastApplied}`,
+      describeStore(state),
+      [node],
+    );
+  }
+
+  /** Compares the whole store at the end of a run. */
+  checkFinalStore(node: NodeId, state: RaftState, table: CommittedLog): void {
+    const row = rowAt(table, state.lastApplied);
+    if (row === undefined || row.digest === digestOfStore(state.machine, state.sessions)) return;
+    this.#report.violation(
+      DURABILITY,
+      `at the end, the store of ${this.#view.nameOf(node)} is the result of the log up to entry ${state.lastApplied}`,
+      describeStore(state),
+      [node],
+    );
+  }
+
+  /** Compares the keys and sessions that the new entries have changed, from the last entry to the first. */
+  #compareChanges(node: NodeId, before: number, state: RaftState, table: CommittedLog): void {
+    const { values }: KeyValueState = state.machine;
+    let comparedKeys = 0;
+    let comparedClients = 0;
+    for (let index = state.lastApplied; index > before; index -= 1) {
+      const row = rowAt(table, index);
+      if (row !== undefined && index === state.lastApplied && row.expiryDigest !== 0)
+        this.#compareSessions(node, row, state);
+      if (row === undefined || row.key < 0) continue;
+      const { key, entry } = row;
+      const { client } = entry;
+      if ((comparedKeys & (1 << key)) === 0) {
+        comparedKeys |= 1 << key;
+        if ((key < values.length ? (values[key] ?? ABSENT) : ABSENT) !== row.valueAfter)
+          this.#reportKey(node, row, state);
+      }
+      if (row.tookEffect && row.expiryDigest === 0 && (comparedClients & (1 << client)) === 0) {
+        comparedClients |= 1 << client;
+        const known = state.sessions[client - this.#clusterSize];
+        if (known === undefined || known.sequence !== entry.sequence || known.session !== entry.session)
+          this.#reportSession(node, row, state);
+      }
+    }
+  }
+
+  /** If sessions can expire, any entry may have closed any session. Compares all of them. */
+  #compareSessions(node: NodeId, row: LogRow, state: RaftState): void {
+    const isSame =
+      row.expiryDigest === digestOfExpiry(state.expiry) && row.digest === digestOfStore(state.machine, state.sessions);
+    if (isSame) return;
+    this.#report.violation(
+      STORES_AGREE,
+      `after entry ${row.index}, all nodes have the same values and client sessions`,
+      `${this.#view.nameOf(node)} has ${describeStore(state)}`,
+      [node],
+    );
+  }
+
+  #reportKey(node: NodeId, row: LogRow, state: RaftState): void {
+    const { index, key, tookEffect } = row;
+    const { client, session, sequence } = row.entry;
+    const value = `key ${key} is ${row.valueAfter === ABSENT ? 'absent' : row.valueAfter}`;
+    const operation = `operation ${sequence} of session ${session} of ${this.#view.nameOf(client)}`;
+    this.#report.violation(
+      tookEffect ? STORES_AGREE : EXACTLY_ONCE,
+      tookEffect
+        ? `after entry ${index}, ${operation}, ${value}`
+        : `entry ${index} has no effect, because ${operation} is a duplicate or its session has expired: ${value}`,
+      `at ${this.#view.nameOf(node)}, it is ${(state.machine as KeyValueState).values[key] ?? 'absent'}`,
+      [node],
+    );
+  }
+
+  #reportSession(node: NodeId, row: LogRow, state: RaftState): void {
+    const { client, session, sequence } = row.entry;
+    this.#report.violation(
+      EXACTLY_ONCE,
+      `after entry ${row.index}, ${this.#view.nameOf(node)} has recorded operation ${sequence} of session ${session} of ${this.#view.nameOf(client)}`,
+      `it has recorded ${JSON.stringify(state.sessions[client - this.#clusterSize])}`,
+      [node],
+    );
+  }
+}
+
+function describeStore({ machine, sessions, expiry }: RaftState): string {
+  return `values ${JSON.stringify(machine.values)}, sessions ${JSON.stringify(sessions)}, ${JSON.stringify(expiry)}`;
+}

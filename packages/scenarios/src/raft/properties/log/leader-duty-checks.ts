@@ -1,0 +1,131 @@
+/**
+ * Checks what a leader sends and commits once faults have stopped: heartbeats to every member (§5.2), the commit
+ * of acknowledged entries (§5.3), and TimeoutNow in a leadership transfer (dissertation 3.10).
+ */
+import { lastLogIndex, termAt, type RaftState } from '@barksim/barkfs-nodes/raft';
+import type { NodeId } from '@barksim/authoring';
+import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import type { CampaignChecks } from '../elections/campaign-checks.ts';
+import { membersOf } from '../observed/node-sets.ts';
+import {
+  COMMITS_WHAT_QUORUM_HOLDS,
+  LEADER_HEARD_BY_ALL,
+  LEADER_MAKES_ITSELF_KNOWN,
+  TRANSFER_CARRIED_OUT,
+} from '../property-names.ts';
+import type { RaftEvent } from '../observed/raft-event.ts';
+
+/** The current heartbeat interval of a leader. Node sets are bit sets. */
+interface HeartbeatInterval {
+  term: number;
+  heartbeatTimer: number;
+  /** Number of intervals seen in this term. The first ones may be incomplete. */
+  count: number;
+  /** The members at the start of the interval, and the nodes that were sent a message since. */
+  members: number;
+  sent: number;
+}
+
+/** Intervals at the start of a term that are not checked. */
+const INCOMPLETE_INTERVALS = 3;
+
+export class LeaderDutyChecks {
+  /** Indexed by leader. */
+  memory: HeartbeatInterval[] = [];
+  readonly #view: WorldView;
+  readonly #report: Reporter;
+  readonly #campaigns: CampaignChecks;
+
+  constructor(view: WorldView, report: Reporter, clusterSize: number, campaigns: CampaignChecks) {
+    this.#view = view;
+    this.#report = report;
+    this.#campaigns = campaigns;
+    for (let node = 0; node < clusterSize; node += 1)
+      this.memory.push({ term: -1, heartbeatTimer: 0, count: 0, members: 0, sent: 0 });
+  }
+
+  /** Runs after an event in which the node has sent AppendEntries or snapshots. */
+  onSent({ node, state, sent }: RaftEvent): void {
+    if (state.role !== 'leader') return;
+    const interval = this.memory[node]!;
+    if (state.heartbeatTimer !== interval.heartbeatTimer || state.currentTerm !== interval.term)
+      this.#startInterval(node, interval, state);
+    interval.sent |= sent.leaderMessagesTo;
+    this.#checkCommitted(node, state);
+    if (state.transferTarget >= 0) this.#checkTransfer(node, state.transferTarget, state);
+  }
+
+  onElected({ node, state, sent }: RaftEvent): void {
+    const missed = otherMembers(node, state) & ~sent.leaderMessagesTo;
+    if (missed === 0) return;
+    const peer = 31 - Math.clz32(missed);
+    this.#report.violation(
+      LEADER_MAKES_ITSELF_KNOWN,
+      `${this.#view.nameOf(node)} sends a message to every member when it becomes leader of term ${state.currentTerm}`,
+      `it sends none to ${this.#view.nameOf(peer)}`,
+      [node, peer],
+    );
+  }
+
+  /** A leader sets its heartbeat timer in the event in which it sends heartbeats. */
+  #startInterval(leader: NodeId, interval: HeartbeatInterval, state: RaftState): void {
+    const members = otherMembers(leader, state);
+    interval.count = interval.term === state.currentTerm ? interval.count + 1 : 1;
+    const missed = interval.count > INCOMPLETE_INTERVALS ? interval.members & members & ~interval.sent : 0;
+    interval.members = members;
+    interval.term = state.currentTerm;
+    interval.heartbeatTimer = state.heartbeatTimer;
+    interval.sent = 0;
+    if (missed === 0) return;
+    const peer = 31 - Math.clz32(missed);
+    this.#report.violation(
+      LEADER_HEARD_BY_ALL,
+      `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, sends a message to every member in each heartbeat interval`,
+      `it has sent none to ${this.#view.nameOf(peer)}`,
+      [leader, peer],
+    );
+  }
+
+  /** Says nothing during a membership change. The new voters may form a quorum before the next ack arrives. */
+  #checkCommitted(leader: NodeId, state: RaftState): void {
+    const { configuration, configurationIndex, commitIndex, matchIndex } = state;
+    if (configurationIndex > commitIndex) return;
+    const { voters, outgoing } = configuration;
+    let ahead = 0;
+    for (let node = 0; node < matchIndex.length; node += 1) if (matchIndex[node]! > commitIndex) ahead += 1;
+    // Usually too few nodes are ahead of the commit index.
+    if (ahead * 2 <= voters.length) return;
+    const acknowledged = Math.min(
+      acknowledgedByMajority(voters, matchIndex),
+      outgoing.length === 0 ? Infinity : acknowledgedByMajority(outgoing, matchIndex),
+    );
+    if (acknowledged <= commitIndex || termAt(state, acknowledged) !== state.currentTerm) return;
+    this.#report.violation(
+      COMMITS_WHAT_QUORUM_HOLDS,
+      `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, commits up to entry ${acknowledged}, which a quorum has acknowledged`,
+      `it has committed up to ${commitIndex}`,
+      [leader],
+    );
+  }
+
+  #checkTransfer(leader: NodeId, target: NodeId, state: RaftState): void {
+    if (state.matchIndex[target] !== lastLogIndex(state)) return;
+    if (this.#campaigns.hasTimeoutNow(target, state.currentTerm)) return;
+    this.#report.violation(
+      TRANSFER_CARRIED_OUT,
+      `${this.#view.nameOf(leader)} sends TimeoutNow to ${this.#view.nameOf(target)} once it has acknowledged entry ${lastLogIndex(state)}`,
+      'it has not sent it',
+      [leader, target],
+    );
+  }
+}
+
+function otherMembers(node: NodeId, { configuration }: RaftState): number {
+  return membersOf(configuration) & ~(1 << node);
+}
+
+/** Returns the last index that a majority of the voters has acknowledged. */
+function acknowledgedByMajority(voters: readonly NodeId[], matchIndex: readonly number[]): number {
+  const indices = voters.map((voter) => matchIndex[voter]!).sort((a, b) => b - a);
+  return indices[indices.length >> 1] ?? 0;
+}

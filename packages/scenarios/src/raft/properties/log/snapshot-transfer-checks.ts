@@ -1,0 +1,43 @@
+/** Checks how a leader handles the replies to a snapshot (§7; dissertation 5.1). */
+import type { RaftState, SnapshotChunkReply, SnapshotReply } from '@barksim/barkfs-nodes/raft';
+import type { NodeId } from '@barksim/authoring';
+import { SNAPSHOT_MODE_ENDS, TRANSFER_FOLLOWS_ANSWERS } from '../property-names.ts';
+import type { RaftEvent } from '../observed/raft-event.ts';
+
+/** A restarted follower has lost the earlier chunks, and requests the snapshot from the start. */
+export function checkNextChunk({ node, state, view, report }: RaftEvent, reply: SnapshotChunkReply): void {
+  const follower = view.handledFrom;
+  const outgoing = state.outgoing[follower] ?? null;
+  if (outgoing === null || !isCurrentReply(reply, follower, state) || state.mode[follower] !== 'snapshot') return;
+  if (reply.lastIndex !== outgoing.lastIndex || reply.lastTerm !== outgoing.lastTerm) return;
+  // If the transfer has moved on, its offset differs from that of the acknowledged chunk.
+  if (reply.offset !== outgoing.offset || reply.nextOffset === outgoing.offset) return;
+  report.violation(
+    TRANSFER_FOLLOWS_ANSWERS,
+    `${view.nameOf(node)} continues the snapshot up to entry ${outgoing.lastIndex} at offset ${reply.nextOffset}, as ${view.nameOf(follower)} requests`,
+    `it stays at offset ${outgoing.offset}`,
+    [node, follower],
+  );
+}
+
+/** The leader needs another snapshot only if it has compacted its log further in the meantime. */
+export function checkEntriesAfterSnapshot({ node, state, view, report }: RaftEvent, reply: SnapshotReply): void {
+  const follower = view.handledFrom;
+  if (!isCurrentReply(reply, follower, state) || state.mode[follower] !== 'snapshot') return;
+  if (reply.matchIndex < state.baseIndex) return;
+  report.violation(
+    SNAPSHOT_MODE_ENDS,
+    `${view.nameOf(node)} sends entries to ${view.nameOf(follower)}, which has installed a snapshot up to entry ${reply.matchIndex}`,
+    `it still sends snapshots, although its log starts after entry ${state.baseIndex}`,
+    [node, follower],
+  );
+}
+
+/** Whether the reply has the term of the leader, and the current membership epoch of the follower. */
+function isCurrentReply(
+  { term, memberSession }: SnapshotReply | SnapshotChunkReply,
+  follower: NodeId,
+  { role, currentTerm, memberSession: epochs }: RaftState,
+): boolean {
+  return role === 'leader' && term === currentTerm && memberSession === epochs[follower];
+}

@@ -1,0 +1,101 @@
+/** Collects what a node sends during an event, for the checks that need the state of the node after the event. */
+import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
+import type { NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/protocols';
+import { isAwaitedRead, isReplyToCurrentRead } from '../clients/read-checks.ts';
+
+export interface ExpiredSession {
+  readonly client: NodeId;
+  readonly session: number;
+}
+
+const NO_SESSIONS: readonly ExpiredSession[] = [];
+
+/** Sets of nodes are bit sets of node ids. Sets of clients are bit sets of client numbers, which count from 0. */
+export class SentMessages {
+  /** The sender, or -1 if nothing was collected. Only one node sends during an event. */
+  by: NodeId = -1;
+  /** Nodes that were sent entries. */
+  entriesTo = 0;
+  /** Nodes that were sent AppendEntries or snapshots. */
+  leaderMessagesTo = 0;
+  /** The node that was sent TimeoutNow, or -1. */
+  timeoutNowTo: NodeId = -1;
+  /** The node has replied to a read request in the event that delivered it. */
+  hasServedReadImmediately = false;
+  /** Clients whose reads outside the log were served. */
+  readRepliesTo = 0;
+  /** Clients whose reads a follower may now serve. */
+  readIndexFor = 0;
+  /** Clients that got the result of an operation, or the news that their session has expired. */
+  repliesTo = 0;
+  expiredSessions: readonly ExpiredSession[] = NO_SESSIONS;
+  /** Clients that were redirected to another node. */
+  redirected = 0;
+  /** Replies to an operator about a membership change. */
+  hasRepliedToOperator = false;
+  hasRefusedChange = false;
+  hasConfirmedChange = false;
+
+  /** Adds an AppendEntries message. `count` is the number of entries. */
+  addEntries(from: NodeId, to: NodeId, count: number): void {
+    if (count > 0) this.entriesTo |= 1 << to;
+    this.leaderMessagesTo |= 1 << to;
+    this.by = from;
+  }
+
+  /** Adds any other message. `firstClient` is the node id of the first client. */
+  add(from: NodeId, to: NodeId, message: RaftMessage, firstClient: NodeId, view: WorldView): void {
+    switch (message.type) {
+      case 'install-snapshot':
+      case 'install-snapshot-chunk':
+        this.leaderMessagesTo |= 1 << to;
+        break;
+      case 'timeout-now':
+        this.timeoutNowTo = to;
+        break;
+      case 'session-expired':
+        this.repliesTo |= 1 << (to - firstClient);
+        this.expiredSessions = [...this.expiredSessions, { client: to, session: message.session }];
+        break;
+      case 'change-reply':
+        this.hasRepliedToOperator = true;
+        if (message.outcome === 'done') this.hasConfirmedChange = true;
+        else this.hasRefusedChange = true;
+        break;
+      case 'not-leader':
+        this.redirected |= 1 << (to - firstClient);
+        break;
+      case 'client-reply':
+        this.repliesTo |= 1 << (to - firstClient);
+        if (isAwaitedRead(to, message, view)) this.readRepliesTo |= 1 << (to - firstClient);
+        if (isReplyToCurrentRead(to, message, view)) this.hasServedReadImmediately = true;
+        break;
+      case 'read-index-reply':
+        if (isAwaitedRead(message.client, message, view)) this.readIndexFor |= 1 << (message.client - firstClient);
+        if (isReplyToCurrentRead(to, message, view)) this.hasServedReadImmediately = true;
+        break;
+      default:
+        return;
+    }
+    this.by = from;
+  }
+
+  clear(): void {
+    this.by = -1;
+    this.entriesTo = 0;
+    this.leaderMessagesTo = 0;
+    this.timeoutNowTo = -1;
+    this.hasServedReadImmediately = false;
+    this.readRepliesTo = 0;
+    this.readIndexFor = 0;
+    if (this.repliesTo !== 0) {
+      this.repliesTo = 0;
+      this.expiredSessions = NO_SESSIONS;
+    }
+    this.redirected = 0;
+    this.hasRepliedToOperator = false;
+    this.hasRefusedChange = false;
+    this.hasConfirmedChange = false;
+  }
+}
