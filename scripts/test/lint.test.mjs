@@ -44,14 +44,14 @@ const FORBIDDEN = {
 const SIMULATED_PACKAGES = ['sim-core', 'barkfs-nodes', 'scenarios', 'checkers'];
 /** A folder, a module that it must not import, and one that it may import. */
 const IMPORTS = [
-  ['sim-core/src', '@barksim/checkers', './time.ts'],
+  ['sim-core/src', '@barksim/checkers', './values/time.ts'],
   ['fuzzer/src', '@barksim/barkfs-nodes/raft', '@barksim/sim-core/internal'],
   ['view/src', '@barksim/fuzzer', '@barksim/debugger'],
   ['scenarios/src', '@barksim/sim-core', '@barksim/authoring/protocols'],
   ['course/src', '@barksim/authoring/internal', '@barksim/authoring'],
   ['barkfs/src', '@barksim/host', 'barksim/host'],
-  ['barksim/src', '../../sim-core/src/time.ts', '@barksim/sim-core'],
-  ['barksim/test', '../../sim-core/src/time.ts', '../../src/index.ts'],
+  ['barksim/src', '../../sim-core/src/values/time.ts', '@barksim/sim-core'],
+  ['barksim/test', '../../sim-core/src/values/time.ts', '../../src/index.ts'],
 ];
 const FINE = 'packages/sim-core/src/fine.ts';
 const FLOATING = 'packages/barksim/src/floating.ts';

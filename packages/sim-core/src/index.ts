@@ -1,11 +1,11 @@
 /** The main entry: writing scenarios, running them, and going through their runs. `internal.ts` adds the engine. */
 
-export * from './time.ts';
-export type * from './node-contract.ts';
-export type * from './ids.ts';
+export * from './values/time.ts';
+export type * from './contract/node-contract.ts';
+export type * from './values/ids.ts';
 export type * from './disk/disk.ts';
-export type * from './runtime-probe.ts';
-export * from './node-kind.ts';
+export type * from './contract/runtime-probe.ts';
+export * from './contract/node-kind.ts';
 export type { Realm } from './guards/realm.ts';
 export type * from './engine/world-spec.ts';
 export type { DiskOptions } from './disk/sim-disk.ts';
@@ -14,19 +14,26 @@ export type { ShortOvertime } from './engine/overtime.ts';
 export type * from './trace/trace-line.ts';
 export { IDLE_LIMITS } from './faults/kinds/idle-drop.ts';
 export { LATEST_START_MILLIS } from './faults/kinds/start-date.ts';
-export * from './wrap-host.ts';
-export * from './payload.ts';
-export * from './scenario.ts';
-export type * from './run.ts';
-export type * from './narrator.ts';
+export * from './contract/wrap-host.ts';
+export * from './values/payload.ts';
+export * from './run/scenario.ts';
+export type * from './run/run.ts';
+export type * from './contract/narrator.ts';
 export type * from './trace/call-records.ts';
 export * from './trace/facts.ts';
 export { describeCallFault } from './engine/faults/call-interceptor.ts';
-export { NO_EXCEPTION, runSeed } from './run-seed.ts';
+export { NO_EXCEPTION, runSeed } from './run/run-seed.ts';
 export { NO_RUNAWAY } from './engine/runaway.ts';
 export { callFromEventLoop } from './guards/event-loop.ts';
 export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
-export { allowsOvertime, learnAndDraw, NO_FAULTS, seedOfTrial, trialOfSeed, usualEndMicros } from './build-world.ts';
+export {
+  allowsOvertime,
+  learnAndDraw,
+  NO_FAULTS,
+  seedOfTrial,
+  trialOfSeed,
+  usualEndMicros,
+} from './run/build-world.ts';
 export { ContractError, ScenarioError } from './validation/contract-error.ts';
 export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
 export { checkMicros, checkPpm } from './validation/check-options.ts';
@@ -84,14 +91,21 @@ export {
   type FaultWindow,
   type FieldType,
   type Target,
-} from './fault-data.ts';
+} from './values/fault-data.ts';
 export type { ProgramFaultKind } from './faults/program-faults.ts';
 export { hasFeature, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
-export { canAffect, stopsCaller, type Call, type CallAction, type CallMedium, type Interference } from './calls.ts';
+export {
+  canAffect,
+  stopsCaller,
+  type Call,
+  type CallAction,
+  type CallMedium,
+  type Interference,
+} from './values/calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';
 export type { DamageLimit, FaultBudget } from './engine/faults/fault-budget.ts';
 export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';
-export { CRASH_POINTS, type CrashPoint } from './engine/crash-points.ts';
+export { CRASH_POINTS, type CrashPoint } from './engine/node/crash-points.ts';
 
 // Triggers
 export {
@@ -118,8 +132,8 @@ export { shuffled } from './random/shuffled.ts';
 export { Stream, type RandomStream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
 export { deepFreeze } from './fingerprint/deep-freeze.ts';
-export { checkPlainData, containerOf, copyData, copyDataAndBytes } from './plain-data.ts';
-export { parseTaggedJson, toTaggedJson, type Tagged } from './tagged-json.ts';
+export { checkPlainData, containerOf, copyData, copyDataAndBytes } from './plain-data/plain-data.ts';
+export { parseTaggedJson, toTaggedJson, type Tagged } from './plain-data/tagged-json.ts';
 export { setTraps, trapModules } from './guards/traps.ts';
 
 // Credentials
@@ -143,4 +157,4 @@ export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';
 export * from './timeline/event-trail.ts';
 export type { Cause } from './timeline/causes.ts';
-export type { Patch, StateChange } from './engine/immer-runner.ts';
+export type { Patch, StateChange } from './engine/handlers/immer-runner.ts';

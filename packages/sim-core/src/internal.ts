@@ -4,10 +4,10 @@
  */
 export * from './index.ts';
 export { World } from './engine/world.ts';
-export { WorldSource } from './build-world.ts';
+export { WorldSource } from './run/build-world.ts';
 export { limitRuns } from './engine/heartbeat.ts';
 export { MAX_WAITING_WORK, waitingWorkOf } from './engine/overtime.ts';
-export { endTerminatedRun } from './engine/moment.ts';
+export { endTerminatedRun } from './engine/handlers/moment.ts';
 export { withGuards, withoutGuards } from './guards/guards.ts';
 export { placeOfCaller } from './guards/running-line.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';
@@ -20,10 +20,10 @@ export type { DiskSave } from './disk/disk-save.ts';
 export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 export * from './timeline/state-path.ts';
 export { OutsideError } from './validation/contract-error.ts';
-export { StaleTapeError, type Tape } from './tapes.ts';
-export { OpenRun } from './open-run.ts';
+export { StaleTapeError, type Tape } from './contract/tapes.ts';
+export { OpenRun } from './run/open-run.ts';
 export { Secrets } from './trace/secrets.ts';
 export * as json from './validation/json-checks.ts';
 export type { JsonCheck } from './validation/json-checks.ts';
 export { ACTIVITY_KINDS, groupByEvent } from './trace/tracer.ts';
-export { announcePreparation, listenToPreparations } from './preparations.ts';
+export { announcePreparation, listenToPreparations } from './run/preparations.ts';

@@ -2,7 +2,7 @@
  * A bounded error of clock readings. The error changes linearly from one random value to the next. It depends only on
  * the time, so reading a clock does not change it.
  */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 
 export class ClockJitter {
   /** Maximum error. 0: no jitter. */

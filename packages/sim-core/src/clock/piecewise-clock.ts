@@ -2,7 +2,7 @@
  * A clock whose rate can change. It is exact for runs of any length: fractions of a microsecond are carried over when
  * the rate changes, and products are split to stay below 2^53.
  */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 
 const PPM = 1_000_000;
 

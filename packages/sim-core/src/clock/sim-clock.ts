@@ -14,8 +14,8 @@
  * When a clock fault starts or ends, `restore` removes all faults, the `add...` methods apply the active ones, and
  * `settle` makes the change effective. Time gained or lost by drift remains. Steps and slews are undone.
  */
-import { asSmallInteger } from '../small-integer.ts';
-import type { Micros } from '../time.ts';
+import { asSmallInteger } from '../values/small-integer.ts';
+import type { Micros } from '../values/time.ts';
 import { ClockJitter, type ClockJitterSave } from './clock-jitter.ts';
 import { PiecewiseClock, FROZEN_PPM, type PiecewiseClockSave } from './piecewise-clock.ts';
 

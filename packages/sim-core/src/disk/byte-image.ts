@@ -1,4 +1,4 @@
-import { payloadText } from '../payload.ts';
+import { payloadText } from '../values/payload.ts';
 
 const EMPTY = new Uint8Array(0);
 /** V8 allocates typed arrays up to this size quickly. Larger ones are slow, so a file skips a few sizes. */

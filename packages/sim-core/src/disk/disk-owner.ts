@@ -1,6 +1,6 @@
-import type { Typed } from '../ids.ts';
+import type { Typed } from '../values/ids.ts';
 import type { Stream } from '../random/stream.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 
 /** The node, as its disk sees it. */
 export interface DiskOwner {

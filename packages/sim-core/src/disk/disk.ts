@@ -1,6 +1,6 @@
 /** The disk as a program sees it. This is a part of the node contract, so real hosts implement it too. */
-import type { Typed } from '../ids.ts';
-import type { Payload } from '../payload.ts';
+import type { Typed } from '../values/ids.ts';
+import type { Payload } from '../values/payload.ts';
 
 /**
  * The disk of a node, with logs, cells and files. Durable data survives a crash.

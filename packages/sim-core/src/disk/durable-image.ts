@@ -1,5 +1,5 @@
 /** The durable data of a disk, for observers. This is what a power loss would leave. */
-import type { Payload } from '../payload.ts';
+import type { Payload } from '../values/payload.ts';
 import type { DiskErrorCode } from './disk-error.ts';
 import type { SimCell } from './sim-cell.ts';
 import type { SimFile } from './sim-file.ts';

@@ -2,7 +2,7 @@
  * Files that a node keeps outside of the simulation, such as those of a real server. Their owner knows which changes are
  * unsynced. The faults of the node's disk decide which of them survive a power loss.
  */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import type { UnsyncedChange } from '../trace/facts.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';

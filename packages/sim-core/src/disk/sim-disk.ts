@@ -19,7 +19,7 @@ import { checkDelay } from '../network/check-link-options.ts';
 import { estimateBytes } from '../network/message-size.ts';
 import type { DelayShape } from '../network/network-options.ts';
 import type { Stream } from '../random/stream.ts';
-import { SECOND, type Micros } from '../time.ts';
+import { SECOND, type Micros } from '../values/time.ts';
 import { checkMicros, checkRange, checkSpread } from '../validation/check-options.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import { bytesOf, DiskGate } from './disk-gate.ts';

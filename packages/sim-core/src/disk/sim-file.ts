@@ -2,8 +2,8 @@
  * A file on a simulated disk, with a cached and a durable copy. Damage hides bytes until they are rewritten, or until
  * its fault ends.
  */
-import type { Typed } from '../ids.ts';
-import { payloadText, type Payload } from '../payload.ts';
+import type { Typed } from '../values/ids.ts';
+import { payloadText, type Payload } from '../values/payload.ts';
 import { ByteImage } from './byte-image.ts';
 import { applyFilePatches, cutPatches, withoutLabel, type FilePatch } from './damage.ts';
 import { DiskError } from './disk-error.ts';

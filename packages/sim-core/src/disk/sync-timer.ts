@@ -1,6 +1,6 @@
 /** Delays syncs while disk faults are active: `disk-latency`, `stalled-disk` and `sync-hangs`. */
-import { drawDelay } from '../network/delay.ts';
-import type { Micros } from '../time.ts';
+import { drawDelay } from '../random/delay.ts';
+import type { Micros } from '../values/time.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
 

@@ -1,10 +1,10 @@
 /** Adds the lines `call`, `connection`, `output`, `own-exit` and `crash` to a trace. Only a world with `activity` has them. */
-import type { NodeId } from '../ids.ts';
-import type { NamedFile } from '../node-kind.ts';
+import type { NodeId } from '../values/ids.ts';
+import type { NamedFile } from '../contract/node-kind.ts';
 import type { ActivityTrace, ConnectionStep, OutputRecord, OwnExit } from '../trace/call-records.ts';
 import type { Tracer } from '../trace/tracer.ts';
-import type { CrashLoss } from './node-life.ts';
-import type { SimNode } from './sim-node.ts';
+import type { CrashLoss } from './node/node-life.ts';
+import type { SimNode } from './node/sim-node.ts';
 
 /** A file has this many characters at most. The start and the end of a longer one remain. */
 const MAX_FILE_LENGTH = { changed: 64_000, kept: 8_000 };

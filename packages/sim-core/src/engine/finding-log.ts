@@ -1,5 +1,5 @@
 /** Keeps the first occurrence of each finding of a run, and decides which of them fail it. */
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../values/ids.ts';
 import {
   coversTitle,
   titleOf,

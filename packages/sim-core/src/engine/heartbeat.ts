@@ -1,5 +1,5 @@
 /** Lets a tool show progress during a run, or stop it. Runs are synchronous, so timers cannot do that. */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import { withoutGuards } from '../guards/guards.ts';
 import { checkRunaway, RUNAWAY_MASK } from './runaway.ts';
 import type { World } from './world.ts';

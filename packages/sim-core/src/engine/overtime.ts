@@ -10,7 +10,7 @@ import { LAST_TIE } from '../events/event-queue.ts';
 import { titleOf, type EndRules, type Suspicion } from '../properties/findings.ts';
 import type { Deadline, Patience, ReportedViolation } from '../properties/observer.ts';
 import { RECOVERED } from '../properties/rules.ts';
-import { formatDuration, MILLISECOND, SECOND, type Micros } from '../time.ts';
+import { formatDuration, MILLISECOND, SECOND, type Micros } from '../values/time.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
 import type { WorldSpec } from './world-spec.ts';
 import type { World } from './world.ts';

@@ -1,7 +1,7 @@
 /** Collects what a finished run has tested. */
-import type { ProcessStatus } from '../node-kind.ts';
+import type { ProcessStatus } from '../contract/node-kind.ts';
 import { increase, type NodeActivity, type Tested } from '../properties/tested.ts';
-import type { SimNode } from './sim-node.ts';
+import type { SimNode } from './node/sim-node.ts';
 import type { World } from './world.ts';
 
 /** Stands for the properties of an observer that does not count them itself. */

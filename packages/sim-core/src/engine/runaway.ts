@@ -3,8 +3,8 @@
  * bug in a program can cause both, and would otherwise block a campaign.
  */
 import type { EventQueue } from '../events/event-queue.ts';
-import type { NodeId } from '../ids.ts';
-import type { Micros } from '../time.ts';
+import type { NodeId } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 
 /** The property that a runaway violates. */
 export const NO_RUNAWAY = 'run/no-runaway';

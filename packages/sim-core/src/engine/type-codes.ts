@@ -2,8 +2,8 @@
  * Numbers the message and timer types, in the order in which the programs declare them. Numbering them at first use
  * would give other numbers in a world that is restored from a checkpoint.
  */
-import type { Typed } from '../ids.ts';
-import type { AnyProgram } from '../node-contract.ts';
+import type { Typed } from '../values/ids.ts';
+import type { AnyProgram } from '../contract/node-contract.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
 export class TypeCodes {

@@ -2,14 +2,14 @@
 import type { Disk } from '../disk/disk.ts';
 import type { DurableView } from '../disk/durable-image.ts';
 import { MESSAGE } from '../events/event-kind.ts';
-import type { AnyFault } from '../fault-data.ts';
+import type { AnyFault } from '../values/fault-data.ts';
 import type { History } from '../history/history.ts';
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../values/ids.ts';
 import type { WorldView } from '../properties/observer.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import { ScenarioError } from '../validation/contract-error.ts';
-import type { Execution } from './moment.ts';
-import type { SimNode } from './sim-node.ts';
+import type { Execution } from './handlers/moment.ts';
+import type { SimNode } from './node/sim-node.ts';
 
 interface ViewedWorld extends Execution {
   readonly isStateUntouched: boolean;

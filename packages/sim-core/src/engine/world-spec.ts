@@ -1,14 +1,14 @@
 /** The specification of a world: its nodes, network, disks and properties. `Scenario.build` returns one. */
 import type { DiskOptions } from '../disk/sim-disk.ts';
-import type { NodeId, Typed } from '../ids.ts';
+import type { NodeId, Typed } from '../values/ids.ts';
 import type { LivenessDemand } from '../properties/liveness.ts';
-import type { Narrator } from '../narrator.ts';
+import type { Narrator } from '../contract/narrator.ts';
 import type { DelayShape, NetworkOptions } from '../network/network-options.ts';
-import type { AnyProgram } from '../node-contract.ts';
+import type { AnyProgram } from '../contract/node-contract.ts';
 import type { EndRules } from '../properties/findings.ts';
 import type { Harms } from '../properties/harm.ts';
 import type { Deadline, ObserverFactory, WorldView } from '../properties/observer.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import type { Moments } from './faults/trigger-moments.ts';
 import type { FaultBudget } from './faults/fault-budget.ts';
 

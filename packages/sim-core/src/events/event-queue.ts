@@ -5,8 +5,8 @@
  * Most entries are due a few events after they are added, while faults and long timers wait. So the earliest entries
  * are a sorted list, which is short, and only the others are in a binary heap.
  */
-import { asSmallInteger } from '../small-integer.ts';
-import type { Micros } from '../time.ts';
+import { asSmallInteger } from '../values/small-integer.ts';
+import type { Micros } from '../values/time.ts';
 
 const TWO_TO_32 = 4_294_967_296;
 

@@ -2,9 +2,9 @@
 import type { Starvation } from '../starvation/starvation.ts';
 import { titleOf } from '../properties/findings.ts';
 import type { ReportedViolation } from '../properties/observer.ts';
-import type { RunOptions, RunReport } from '../run.ts';
-import type { Plan, Scenario } from '../scenario.ts';
-import type { Micros } from '../time.ts';
+import type { RunOptions, RunReport } from '../run/run.ts';
+import type { Plan, Scenario } from '../run/scenario.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import type { Story } from './story.ts';
 

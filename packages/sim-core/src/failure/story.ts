@@ -1,5 +1,5 @@
 /** The story of a failure: a few events that explain its violation, and the nodes involved. Plain data. */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import type { SourcePlace } from '../trace/call-records.ts';
 
 export interface Story {

@@ -1,7 +1,7 @@
 /** The definition of a kind of fault: its effect, its description, and how a swarm draws it. */
 import type { FaultEffect } from '../engine/faults/fault-effect.ts';
-import type { Target } from '../fault-data.ts';
-import type { NodeFeature } from '../node-kind.ts';
+import type { Target } from '../values/fault-data.ts';
+import type { NodeFeature } from '../contract/node-kind.ts';
 import type { FaultDrawing } from './fault-drawing.ts';
 import type { CrashFault } from './kinds/crash.ts';
 

@@ -1,9 +1,9 @@
 /** Draws random targets and times for faults. The kinds in `kinds/` use these functions in their `draw`. */
-import type { Target } from '../fault-data.ts';
-import type { NodeId } from '../ids.ts';
-import type { DateChange, NodeFeature, NodeKind } from '../node-kind.ts';
+import type { Target } from '../values/fault-data.ts';
+import type { NodeId } from '../values/ids.ts';
+import type { DateChange, NodeFeature, NodeKind } from '../contract/node-kind.ts';
 import type { RandomStream } from '../random/stream.ts';
-import { MILLISECOND, SECOND, type Micros } from '../time.ts';
+import { MILLISECOND, SECOND, type Micros } from '../values/time.ts';
 import type { CrashFault } from './kinds/crash.ts';
 
 /** The request to draw one fault of a kind. */

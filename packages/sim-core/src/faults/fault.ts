@@ -1,8 +1,8 @@
 /** The built-in kinds of faults. `kinds/` defines each one. */
 import { shapeProblem } from '../engine/faults/fault-shape.ts';
 import type { TriggerOf } from '../engine/faults/trigger.ts';
-import type { AddedFault } from '../extension-types.ts';
-import { NODES_FIELD, targetsIn, type AnyFault, type FaultField, type Target } from '../fault-data.ts';
+import type { AddedFault } from '../values/extension-types.ts';
+import { NODES_FIELD, targetsIn, type AnyFault, type FaultField, type Target } from '../values/fault-data.ts';
 import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
 import { withEffect, type ProgramFaultKind } from './program-faults.ts';
 import * as kinds from './kinds/index.ts';

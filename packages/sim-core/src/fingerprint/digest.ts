@@ -5,7 +5,7 @@
  * The digest of an object combines the digests of its parts. Strict runs hash the state after every event, and reuse
  * the digests of frozen parts, such as log entries.
  */
-import { checkPlainData, containerOf, NOT_PLAIN } from '../plain-data.ts';
+import { checkPlainData, containerOf, NOT_PLAIN } from '../plain-data/plain-data.ts';
 import { FROZEN, NO_DIGEST } from './deep-freeze.ts';
 
 const START = 0x51ed270b;

@@ -3,7 +3,7 @@
  * every operation. Strict runs also hash the contents of messages and states. Runs with different fingerprints differ.
  * The hash is not cryptographic.
  */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import { digest } from './digest.ts';
 
 const TWO_TO_32 = 4_294_967_296;

@@ -1,6 +1,6 @@
 /** The history of a run: the operations that clients recorded, for the history checkers. */
-import type { NodeId, OperationId } from '../ids.ts';
-import type { Micros } from '../time.ts';
+import type { NodeId, OperationId } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
 
 /** How an operation ended. `unknown`: it may have taken effect, or may still do so. */

@@ -3,8 +3,8 @@
  * worlds have no interventions, and then no controller.
  */
 import type { SimHistory } from '../history/history.ts';
-import type { OperationId } from '../ids.ts';
-import { SECOND, type Micros } from '../time.ts';
+import type { OperationId } from '../values/ids.ts';
+import { SECOND, type Micros } from '../values/time.ts';
 import { ContractError } from '../validation/contract-error.ts';
 import { interventionProblem, type Intervention } from './intervention.ts';
 

@@ -2,7 +2,7 @@
  * An intervention decides one outcome of a run that would otherwise be random: whether a message is lost, or when a
  * timer fires. All other outcomes keep their random numbers.
  */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 
 /**
  * An intervention of a plan. Plain JSON.

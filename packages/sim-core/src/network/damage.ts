@@ -2,7 +2,7 @@
  * Corrupts messages: flips one bit of a string or number, or inverts a boolean, in a deep copy of the message. The
  * `type` of the message and the keys of objects and Maps do not change, so that the message still reaches a handler.
  */
-import type { Typed } from '../ids.ts';
+import type { Typed } from '../values/ids.ts';
 import type { RandomStream } from '../random/stream.ts';
 
 /** Only low bits flip, so that corrupt values stay plausible. */

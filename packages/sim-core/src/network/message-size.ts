@@ -2,7 +2,7 @@
  * Estimates the size of messages on the wire, as in a compact binary encoding that includes field names. A scenario can
  * provide `messageBytes` instead.
  */
-import type { Typed } from '../ids.ts';
+import type { Typed } from '../values/ids.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
 const NUMBER_BYTES = 8;

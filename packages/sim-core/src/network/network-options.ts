@@ -1,6 +1,6 @@
 /** The options of a healthy network. */
-import type { NodeId } from '../ids.ts';
-import type { Micros } from '../time.ts';
+import type { NodeId } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 import type { BurstLoss } from './burst-loss.ts';
 import type { QueueLimit } from './send-queue.ts';
 

@@ -2,7 +2,7 @@
  * The send queue of a link with limited bandwidth. The first message is being transmitted, and the others wait. Limits
  * apply to waiting messages only.
  */
-import type { Typed } from '../ids.ts';
+import type { Typed } from '../values/ids.ts';
 import type { RandomStream } from '../random/stream.ts';
 
 /** Which message to drop when the queue is full. */

@@ -2,8 +2,8 @@
  * The findings of built-in rules. Unlike a violated check of the scenario, a finding does not stop the run, so that it
  * hides no later one.
  */
-import type { NodeId } from '../ids.ts';
-import type { Micros } from '../time.ts';
+import type { NodeId } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceFact } from '../trace/facts.ts';
 import type { WorldView } from './observer.ts';
 import type { Rule } from './rules.ts';

@@ -7,11 +7,11 @@
  */
 import { LIVENESS } from '../events/event-kind.ts';
 import { LAST_TIE, type EventQueue } from '../events/event-queue.ts';
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../values/ids.ts';
 import type { WorldView } from './observer.ts';
 import type { RandomStreams } from '../random/seeded-streams.ts';
 import type { RandomStream } from '../random/stream.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { checkMicros } from '../validation/check-options.ts';
 import { ContractError } from '../validation/contract-error.ts';

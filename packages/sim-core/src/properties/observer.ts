@@ -6,10 +6,10 @@
  */
 import type { Disk } from '../disk/disk.ts';
 import type { DurableView } from '../disk/durable-image.ts';
-import type { AnyFault } from '../fault-data.ts';
+import type { AnyFault } from '../values/fault-data.ts';
 import type { History } from '../history/history.ts';
-import type { NodeId } from '../ids.ts';
-import type { Micros } from '../time.ts';
+import type { NodeId } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceFact } from '../trace/facts.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
 import type { Harm } from './harm.ts';

@@ -1,5 +1,5 @@
 /** The built-in rules. They keep a scenario that tests nothing from passing (docs/reference/rules.md). */
-import type { AddedRule } from '../extension-types.ts';
+import type { AddedRule } from '../values/extension-types.ts';
 
 /** Those of all scenarios. An extension adds more. */
 export const RULES = [

@@ -1,6 +1,6 @@
 /** Counts what a run has tested: what the nodes did, and how often each check ran. None of it affects the run. */
-import type { AddedCounts } from '../extension-types.ts';
-import type { NodeId } from '../ids.ts';
+import type { AddedCounts } from '../values/extension-types.ts';
+import type { NodeId } from '../values/ids.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 

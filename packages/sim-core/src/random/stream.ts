@@ -2,7 +2,7 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { RandomGenerator } from 'pure-rand/types/RandomGenerator';
-import { asSmallInteger } from '../small-integer.ts';
+import { asSmallInteger } from '../values/small-integer.ts';
 
 /** The state of a stream: 128 bits, as four signed 32-bit integers. */
 export type StreamState = readonly [number, number, number, number];

@@ -1,7 +1,7 @@
 /** Merges the recordings of all nodes into one order of events, in virtual time. */
 import type { Fault } from '../faults/fault.ts';
-import type { NodeId } from '../ids.ts';
-import { SECOND, type Micros } from '../time.ts';
+import type { NodeId } from '../values/ids.ts';
+import { SECOND, type Micros } from '../values/time.ts';
 import type { EventCause, HostCall, NodeInput, RecordedBoot, Schedule, ScheduledEvent, Tag } from './recording.ts';
 
 /** Leaves time for a sync or a kill between two events. */

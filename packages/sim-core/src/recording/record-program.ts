@@ -1,8 +1,8 @@
 /** Records the events of a program. Its messages and timers carry a tag, which tells where they come from. */
-import type { Typed } from '../ids.ts';
-import type { AnyProgram, Host } from '../node-contract.ts';
-import { payloadText } from '../payload.ts';
-import type { Micros } from '../time.ts';
+import type { Typed } from '../values/ids.ts';
+import type { AnyProgram, Host } from '../contract/node-contract.ts';
+import { payloadText } from '../values/payload.ts';
+import type { Micros } from '../values/time.ts';
 import type { EventCause, RecordingEntry, Tag } from './recording.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost, type Tap } from './tapped-host.ts';
 

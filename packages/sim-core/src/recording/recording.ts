@@ -2,8 +2,8 @@
  * Recordings of real clusters. A recording has the order and the time of each node's events, and what the host returned
  * to its handlers. It does not have the contents of messages, timers and disks: a replay computes them again.
  */
-import type { NodeId, Typed } from '../ids.ts';
-import type { Micros } from '../time.ts';
+import type { NodeId, Typed } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 
 export const RECORDING_FORMAT = 'barksim-recording/1';
 

@@ -3,11 +3,11 @@
  * tells which event a handler repeats. A replay therefore has no state, and checkpoints work as in any other run.
  */
 import type { NodeSpec, WorldSpec } from '../engine/world-spec.ts';
-import type { NodeId, Typed } from '../ids.ts';
+import type { NodeId, Typed } from '../values/ids.ts';
 import type { Intervention } from '../interventions/intervention.ts';
-import type { AnyProgram, Host } from '../node-contract.ts';
+import type { AnyProgram, Host } from '../contract/node-contract.ts';
 import type { WorldView } from '../properties/observer.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './recording.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost } from './tapped-host.ts';
 

@@ -1,10 +1,10 @@
 /** Reduces the calls of a host to a few kinds, so that a recording and its replay see the same calls. */
 import type { Disk } from '../disk/disk.ts';
 import type { SimCell } from '../disk/sim-cell.ts';
-import type { NodeId, TimerId, Typed } from '../ids.ts';
-import type { AnyProgram, Host, NodeClock } from '../node-contract.ts';
-import { payloadText } from '../payload.ts';
-import { wrapHost } from '../wrap-host.ts';
+import type { NodeId, TimerId, Typed } from '../values/ids.ts';
+import type { AnyProgram, Host, NodeClock } from '../contract/node-contract.ts';
+import { payloadText } from '../values/payload.ts';
+import { wrapHost } from '../contract/wrap-host.ts';
 
 export interface Tap {
   readonly clock: NodeClock;

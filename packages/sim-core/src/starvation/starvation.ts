@@ -2,8 +2,8 @@
  * Explains why a healed core makes no progress: messages that never arrive, timers that never fire, and nodes that
  * repeat the same steps. Uses the trace of the liveness phase.
  */
-import type { SimNode } from '../engine/sim-node.ts';
-import type { Micros } from '../time.ts';
+import type { SimNode } from '../engine/node/sim-node.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { findCycle } from './cycle.ts';
 

@@ -4,9 +4,9 @@ import { SimDisk } from '../disk/sim-disk.ts';
 import type { SimFile } from '../disk/sim-file.ts';
 import type { SimLog } from '../disk/sim-log.ts';
 import { deepFreeze } from '../fingerprint/deep-freeze.ts';
-import type { Typed } from '../ids.ts';
+import type { Typed } from '../values/ids.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 
 /** A disk whose syncs end when the test says so. */
 export class ScriptedDisk implements Disk {

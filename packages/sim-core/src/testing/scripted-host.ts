@@ -5,10 +5,10 @@
 import { DiskError } from '../disk/disk-error.ts';
 import { deepFreeze } from '../fingerprint/deep-freeze.ts';
 import { SimHistory, type OperationRecord } from '../history/history.ts';
-import type { NodeId, TimerId, Typed } from '../ids.ts';
-import type { Host, NodeClock, OperationRecorder, Probe } from '../node-contract.ts';
+import type { NodeId, TimerId, Typed } from '../values/ids.ts';
+import type { Host, NodeClock, OperationRecorder, Probe } from '../contract/node-contract.ts';
 import { readAlways } from '../properties/check-result.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import { ContractError } from '../validation/contract-error.ts';
 import { ScriptedDisk } from './scripted-disk.ts';
 import { ScriptedRandom } from './scripted-random.ts';

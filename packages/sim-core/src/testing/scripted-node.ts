@@ -1,8 +1,8 @@
 /** A node for unit tests of its program. The test delivers messages, fires timers and ends syncs. */
-import { learnAndDraw } from '../build-world.ts';
-import type { NodeId, Typed } from '../ids.ts';
-import type { NodeProgram } from '../node-contract.ts';
-import type { Scenario } from '../scenario.ts';
+import { learnAndDraw } from '../run/build-world.ts';
+import type { NodeId, Typed } from '../values/ids.ts';
+import type { NodeProgram } from '../contract/node-contract.ts';
+import type { Scenario } from '../run/scenario.ts';
 import { ScriptedHost } from './scripted-host.ts';
 
 /** A single node whose messages, timers and disk the test controls. */

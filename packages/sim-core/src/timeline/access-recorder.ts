@@ -3,11 +3,11 @@
  * disk, and what has awaited a sync. Only state machines are followed.
  */
 import { isDraft } from 'immer';
-import { NOTIFICATION } from '../engine/awaiting-sync-queue.ts';
-import { ImmerRunner } from '../engine/immer-runner.ts';
-import type { SimNode } from '../engine/sim-node.ts';
+import { NOTIFICATION } from '../engine/node/awaiting-sync-queue.ts';
+import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
+import type { SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
-import type { Typed } from '../ids.ts';
+import type { Typed } from '../values/ids.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import type { StatePath } from './state-path.ts';
 import { StateWatcher, type WatchOptions } from './state-watcher.ts';

@@ -4,11 +4,11 @@
  *
  * A corrupted message has no known cause, because corruption replaces the message object.
  */
-import type { SimNode } from '../engine/sim-node.ts';
+import type { SimNode } from '../engine/node/sim-node.ts';
 import type { EventQueue } from '../events/event-queue.ts';
-import type { TimerId, Typed } from '../ids.ts';
+import type { TimerId, Typed } from '../values/ids.ts';
 import type { InterventionController } from '../interventions/intervention-controller.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { EVENT_KINDS } from '../trace/tracer.ts';
 

@@ -8,12 +8,12 @@ import type { InterventionSave } from '../interventions/intervention-controller.
 import type { LivenessSave } from '../properties/liveness.ts';
 import type { QueueEntry } from '../events/event-queue.ts';
 import type { OvertimeState } from '../engine/overtime.ts';
-import type { NodeSave, SimNode } from '../engine/sim-node.ts';
+import type { NodeSave, SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import type { NetworkSave } from '../network/network.ts';
 import type { Violation } from '../properties/observer.ts';
 import type { StreamsSave } from '../random/seeded-streams.ts';
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 
 export interface Checkpoint {
   readonly eventCount: number;

@@ -6,15 +6,15 @@
  * The hash covers the strict fingerprint, the trace lines of the event, the node's pending timers and its random
  * streams. So the runs diverge where a handler first does something else, not where its message arrives.
  */
-import { WorldSource } from '../build-world.ts';
-import { ImmerRunner } from '../engine/immer-runner.ts';
-import type { SimNode } from '../engine/sim-node.ts';
+import { WorldSource } from '../run/build-world.ts';
+import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
+import type { SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
-import { execute } from '../run-seed.ts';
-import type { RunOptions } from '../run.ts';
-import type { Scenario } from '../scenario.ts';
-import type { Micros } from '../time.ts';
+import { execute } from '../run/run-seed.ts';
+import type { RunOptions } from '../run/run.ts';
+import type { Scenario } from '../run/scenario.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { EVENT_KINDS } from '../trace/tracer.ts';
 import { ContractError } from '../validation/contract-error.ts';

@@ -1,8 +1,8 @@
 /** Explains an event: what caused it, and which earlier events wrote the state that its handler read. */
-import type { SimNode } from '../engine/sim-node.ts';
+import type { SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
-import type { NodeId } from '../ids.ts';
+import type { NodeId } from '../values/ids.ts';
 import { AccessRecorder } from './access-recorder.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { shownState } from './inspection.ts';

@@ -7,8 +7,8 @@ import type { QueueEntry } from '../events/event-queue.ts';
 import type { World } from '../engine/world.ts';
 import type { Fault } from '../faults/fault.ts';
 import type { Intervention } from '../interventions/intervention.ts';
-import type { Plan } from '../scenario.ts';
-import type { Micros } from '../time.ts';
+import type { Plan } from '../run/scenario.ts';
+import type { Micros } from '../values/time.ts';
 import type { Checkpoint } from './checkpoint.ts';
 
 /** A change of these fields affects a run from its start. */

@@ -10,17 +10,17 @@
  * If a kind of node cannot be checkpointed (`NodeKind`), each world is executed from the start. The events of such a
  * run are recorded all at once, with their causes.
  */
-import { WorldSource } from '../build-world.ts';
+import { WorldSource } from '../run/build-world.ts';
 import type { ActivityOptions } from '../engine/activity-tracer.ts';
-import { ImmerRunner, type StateChange } from '../engine/immer-runner.ts';
+import { ImmerRunner, type StateChange } from '../engine/handlers/immer-runner.ts';
 import type { World, WorldOptions } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
 import type { BrokenRule } from '../properties/harm.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
-import { execute, NO_EXCEPTION, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run-seed.ts';
-import type { RunOptions } from '../run.ts';
-import type { Plan, Scenario } from '../scenario.ts';
-import type { Micros } from '../time.ts';
+import { execute, NO_EXCEPTION, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run/run-seed.ts';
+import type { RunOptions } from '../run/run.ts';
+import type { Plan, Scenario } from '../run/scenario.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { ACTIVITY_KINDS, EVENT_KINDS, groupByEvent } from '../trace/tracer.ts';
 import { AccessRecorder, type Accesses, type AccessListener } from './access-recorder.ts';

@@ -3,8 +3,8 @@
  *
  * A fact is plain JSON. The engine carries facts of any type, such as those of a database server, and knows only these.
  */
-import type { Call, CallAction } from '../calls.ts';
-import type { Micros } from '../time.ts';
+import type { Call, CallAction } from '../values/calls.ts';
+import type { Micros } from '../values/time.ts';
 import type { SourcePlace } from './call-records.ts';
 
 export interface TraceFact {

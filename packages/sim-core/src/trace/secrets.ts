@@ -3,7 +3,7 @@
  * properties see the real values, so masking never changes a run. The engine walks through data, and the `TextMask` of the
  * scenario decides what a credential is.
  */
-import { containerOf } from '../plain-data.ts';
+import { containerOf } from '../plain-data/plain-data.ts';
 import type { TraceLine } from './trace-line.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;

@@ -1,5 +1,5 @@
 /** The lines of a trace, and the position of their event in the run. */
-import type { Micros } from '../time.ts';
+import type { Micros } from '../values/time.ts';
 import type { TraceFact } from './facts.ts';
 
 /**

@@ -1,5 +1,5 @@
 /** Validates times, counts and probabilities in the options of a scenario. */
-import { WIDEST_SPREAD, type Micros } from '../time.ts';
+import { WIDEST_SPREAD, type Micros } from '../values/time.ts';
 import { ContractError } from './contract-error.ts';
 
 const MILLION = 1_000_000;

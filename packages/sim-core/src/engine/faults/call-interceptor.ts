@@ -6,14 +6,14 @@ import {
   type Call,
   type CallAction,
   type Interference,
-} from '../../calls.ts';
-import type { FaultWindow, Target } from '../../fault-data.ts';
-import type { NodeId, Typed } from '../../ids.ts';
-import { formatMicros, MILLISECOND, type Micros } from '../../time.ts';
+} from '../../values/calls.ts';
+import type { FaultWindow, Target } from '../../values/fault-data.ts';
+import type { NodeId, Typed } from '../../values/ids.ts';
+import { formatMicros, MILLISECOND, type Micros } from '../../values/time.ts';
 import type { CallFaultFact } from '../../trace/facts.ts';
-import { StopSignal } from '../exit-signal.ts';
-import { endOutage, pauseNode, resumeNode } from '../node-life.ts';
-import type { SimNode } from '../sim-node.ts';
+import { StopSignal } from '../handlers/exit-signal.ts';
+import { endOutage, pauseNode, resumeNode } from '../node/node-life.ts';
+import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
 /** A held call waits this long after the start of another kind of call, so that the other one arrives first. */

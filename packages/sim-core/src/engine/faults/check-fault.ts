@@ -1,7 +1,7 @@
 /** Checks the faults of a plan against the scenario, before the run starts. */
-import { targetsIn, type AnyFault } from '../../fault-data.ts';
+import { targetsIn, type AnyFault } from '../../values/fault-data.ts';
 import { shapeProblem } from './fault-shape.ts';
-import type { NodeId } from '../../ids.ts';
+import type { NodeId } from '../../values/ids.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import type { FaultEffects } from './fault-effect.ts';
 

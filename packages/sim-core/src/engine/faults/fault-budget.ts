@@ -5,8 +5,8 @@
  * The budget is checked when a fault starts, because roles are resolved only then. A fault that exceeds the budget is
  * skipped. A node counts as damaged from its first damaging fault until the end of the run.
  */
-import { targetsIn, type AnyFault } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import { targetsIn, type AnyFault } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import type { WorldView } from '../../properties/observer.ts';
 import { allowsImpairment, type ImpairmentLimit, type ResolvedFault, type StartedFault } from './impairment-limit.ts';
 

@@ -3,16 +3,16 @@
  * it affects, and applies all active faults again.
  */
 import { FAULT, HEAL, STEP } from '../../events/event-kind.ts';
-import { targetsIn, type AnyFault, type FaultWindow, type Target } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import { targetsIn, type AnyFault, type FaultWindow, type Target } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import type { Link } from '../../network/link.ts';
 import type { LivenessCore } from '../../properties/liveness.ts';
 import type { WorldView } from '../../properties/observer.ts';
-import type { Micros } from '../../time.ts';
+import type { Micros } from '../../values/time.ts';
 import { ContractError } from '../../validation/contract-error.ts';
-import { refreshHost } from '../crash-points.ts';
-import { settleClock } from '../node-clock.ts';
-import type { SimNode } from '../sim-node.ts';
+import { refreshHost } from '../node/crash-points.ts';
+import { settleClock } from '../node/node-clock.ts';
+import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 import { CallInterceptor, type InterceptorSave } from './call-interceptor.ts';
 import { checkFault, checkNode } from './check-fault.ts';

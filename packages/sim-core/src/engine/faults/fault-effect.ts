@@ -6,10 +6,10 @@
  */
 import type { SimClock } from '../../clock/sim-clock.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
-import type { FaultField, Target } from '../../fault-data.ts';
+import type { FaultField, Target } from '../../values/fault-data.ts';
 import type { Link } from '../../network/link.ts';
-import type { Micros } from '../../time.ts';
-import type { SimNode } from '../sim-node.ts';
+import type { Micros } from '../../values/time.ts';
+import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
 export interface FaultEffect<F = any> {

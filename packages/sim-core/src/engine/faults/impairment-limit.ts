@@ -4,10 +4,10 @@
  * Protocols assume that enough nodes are up and reach each other. Of the nodes that are up, the largest group whose
  * members all reach each other is healthy. All other nodes are cut off.
  */
-import type { AnyFault } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import type { AnyFault } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import type { WorldView } from '../../properties/observer.ts';
-import type { Micros } from '../../time.ts';
+import type { Micros } from '../../values/time.ts';
 import type { FaultEffect } from './fault-effect.ts';
 
 export interface ImpairmentLimit {

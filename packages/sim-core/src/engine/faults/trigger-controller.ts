@@ -2,11 +2,11 @@
  * Watches the moments of the nodes, and adds the faults of triggers to the run. Each is an ordinary fault with a time,
  * so the resolved plan repeats the run without any trigger. Checkpoints therefore need none of this state.
  */
-import { TARGET_FIELDS, targetsIn, type AnyFault, type Target } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import { TARGET_FIELDS, targetsIn, type AnyFault, type Target } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import { shuffled } from '../../random/shuffled.ts';
 import type { RandomStream } from '../../random/stream.ts';
-import type { Micros } from '../../time.ts';
+import type { Micros } from '../../values/time.ts';
 import { ScenarioError } from '../../validation/contract-error.ts';
 import type { WorldSpec } from '../world-spec.ts';
 import type { World } from '../world.ts';

@@ -2,9 +2,9 @@
  * Triggers start faults when something happens to a node, such as its election. Faults that are drawn by time seldom
  * hit such a moment (docs/reference/faults.md, Triggers).
  */
-import type { AnyFault } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
-import type { Micros } from '../../time.ts';
+import type { AnyFault } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
+import type { Micros } from '../../values/time.ts';
 import { anything, count, fields, listOf, text, trueOrFalse, type JsonCheck } from '../../validation/json-checks.ts';
 import type { FaultEffects } from './fault-effect.ts';
 import { shapeProblem } from './fault-shape.ts';

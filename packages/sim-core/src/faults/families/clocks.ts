@@ -1,6 +1,6 @@
 /** Common parts of clock faults: each node has a wall clock and a monotonic clock, and a fault affects one or both. */
 import type { ClockChoice } from '../../clock/sim-clock.ts';
-import type { FaultField } from '../../fault-data.ts';
+import type { FaultField } from '../../values/fault-data.ts';
 import type { FaultDrawing } from '../fault-drawing.ts';
 
 export interface WithClock {

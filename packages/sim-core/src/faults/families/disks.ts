@@ -1,6 +1,6 @@
 /** Common parts of disk faults: they affect all stored data, or data whose name starts with a prefix. */
 import type { Places } from '../../disk/damage-at-rest.ts';
-import type { FaultField } from '../../fault-data.ts';
+import type { FaultField } from '../../values/fault-data.ts';
 
 const DEFAULT_NOTE = 'absent: none, unless all three prefixes are absent';
 

@@ -1,7 +1,7 @@
 /** Common parts of link faults: they affect all links, or those with certain senders or receivers. */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
-import type { FaultField, Target } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import type { FaultField, Target } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import { drawNodes, type FaultDrawing } from '../fault-drawing.ts';
 
 /** Absent: every node. */

@@ -1,7 +1,7 @@
 /** Common parts of load faults: they affect only nodes with a limited capacity. */
 import type { World } from '../../engine/world.ts';
-import type { Target } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import type { Target } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import type { FaultDrawing } from '../fault-drawing.ts';
 
 /** Checks that the nodes have a capacity. Roles are not resolved yet, and are not checked. */

@@ -7,11 +7,11 @@
  */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
 import type { World } from '../../engine/world.ts';
-import type { FaultField, FaultWindow } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import type { FaultField, FaultWindow } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import type { Link } from '../../network/link.ts';
 import type { RandomStream } from '../../random/stream.ts';
-import type { Micros } from '../../time.ts';
+import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import type { FaultDrawing } from '../fault-drawing.ts';
 

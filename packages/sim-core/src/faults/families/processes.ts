@@ -1,6 +1,6 @@
 /** Common parts of process faults: a process dies alone, or together with the power of its machine. */
-import type { CrashLoss } from '../../engine/node-life.ts';
-import type { FaultField, Target } from '../../fault-data.ts';
+import type { CrashLoss } from '../../engine/node/node-life.ts';
+import type { FaultField, Target } from '../../values/fault-data.ts';
 import { drawNodes, type FaultDrawing } from '../fault-drawing.ts';
 
 export interface WithLoss {

@@ -1,7 +1,7 @@
 import { candidates, randomRecord } from '../../disk/damage-at-rest.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
 import type { SimFile } from '../../disk/sim-file.ts';
-import type { FaultWindow, Target } from '../../fault-data.ts';
+import type { FaultWindow, Target } from '../../values/fault-data.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import { PLACE_FIELDS, placesOf } from '../families/disks.ts';
 import type { FaultDefinition } from '../fault-definition.ts';

@@ -1,6 +1,6 @@
-import { beginOutageFor, endOutageFor } from '../../engine/node-life.ts';
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
-import { MILLISECOND, type Micros } from '../../time.ts';
+import { beginOutageFor, endOutageFor } from '../../engine/node/node-life.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
+import { MILLISECOND, type Micros } from '../../values/time.ts';
 import { drawLoss, LOSS_FIELD, type WithLoss } from '../families/processes.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';

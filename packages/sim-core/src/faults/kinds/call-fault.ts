@@ -1,4 +1,4 @@
-import { ACTIONS_BY_MEDIUM, CALL_ACTIONS, stopsCaller } from '../../calls.ts';
+import { ACTIONS_BY_MEDIUM, CALL_ACTIONS, stopsCaller } from '../../values/calls.ts';
 import type { CallFault } from '../../engine/faults/call-interceptor.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServer } from '../fault-drawing.ts';

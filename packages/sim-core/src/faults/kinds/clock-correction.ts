@@ -1,5 +1,5 @@
-import type { FaultWindow, Target } from '../../fault-data.ts';
-import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../time.ts';
+import type { FaultWindow, Target } from '../../values/fault-data.ts';
+import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { clockStep } from './clock-step.ts';
 

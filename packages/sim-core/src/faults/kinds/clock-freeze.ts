@@ -1,4 +1,4 @@
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import { CLOCK_FIELD, drawClock, type WithClock } from '../families/clocks.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';

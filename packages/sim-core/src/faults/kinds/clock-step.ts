@@ -1,5 +1,5 @@
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
-import { MINUTE, SECOND, type Micros } from '../../time.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
+import { MINUTE, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes, hasFeature } from '../fault-drawing.ts';
 

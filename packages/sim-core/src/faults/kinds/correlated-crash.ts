@@ -1,7 +1,7 @@
-import { beginOutageFor, endOutageFor } from '../../engine/node-life.ts';
-import type { SimNode } from '../../engine/sim-node.ts';
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
-import { MILLISECOND, WIDEST_SPREAD, type Micros } from '../../time.ts';
+import { beginOutageFor, endOutageFor } from '../../engine/node/node-life.ts';
+import type { SimNode } from '../../engine/node/sim-node.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
+import { MILLISECOND, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import { drawLoss, LOSS_FIELD, type WithLoss } from '../families/processes.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 

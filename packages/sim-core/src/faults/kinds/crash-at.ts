@@ -1,6 +1,6 @@
-import { armCrash, CRASH_POINTS, disarmCrash, type CrashPoint } from '../../engine/crash-points.ts';
-import { endOutageFor } from '../../engine/node-life.ts';
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { armCrash, CRASH_POINTS, disarmCrash, type CrashPoint } from '../../engine/node/crash-points.ts';
+import { endOutageFor } from '../../engine/node/node-life.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import { drawLoss, LOSS_FIELD, type WithLoss } from '../families/processes.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 

@@ -3,11 +3,11 @@
  * SIGKILL after the grace period. Its successor starts when it has ended. The next instance follows when the whole group
  * is ready, so deploys that overlap never stop two instances at once.
  */
-import { endOutage, killProcess } from '../../engine/node-life.ts';
-import type { SimNode } from '../../engine/sim-node.ts';
+import { endOutage, killProcess } from '../../engine/node/node-life.ts';
+import type { SimNode } from '../../engine/node/sim-node.ts';
 import type { World } from '../../engine/world.ts';
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
-import { MILLISECOND, SECOND, type Micros } from '../../time.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
+import { MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { findUnknownVersion } from './restart-as.ts';
 

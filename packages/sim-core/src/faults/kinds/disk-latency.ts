@@ -1,6 +1,6 @@
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { DelayShape } from '../../network/network-options.ts';
-import { MILLISECOND, SECOND } from '../../time.ts';
+import { MILLISECOND, SECOND } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServers } from '../fault-drawing.ts';
 

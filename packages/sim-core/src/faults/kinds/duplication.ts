@@ -1,5 +1,5 @@
-import type { FaultWindow } from '../../fault-data.ts';
-import { MILLISECOND, WIDEST_SPREAD, type Micros } from '../../time.ts';
+import type { FaultWindow } from '../../values/fault-data.ts';
+import { MILLISECOND, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 

@@ -2,9 +2,9 @@
  * A NAT gateway or a firewall forgets idle connections. Real devices do so after minutes, and most runs last seconds. A
  * swarm therefore uses a short limit too, but only for connections that are known to stay idle beyond the real one.
  */
-import type { Target } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
-import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../time.ts';
+import type { Target } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
+import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 
 export interface IdleDropFault {

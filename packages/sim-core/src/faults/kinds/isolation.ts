@@ -1,4 +1,4 @@
-import type { Target } from '../../fault-data.ts';
+import type { Target } from '../../values/fault-data.ts';
 import { definePartition, drawPartitionWindow, type PartitionWindow } from '../families/partitions.ts';
 import { drawNodes } from '../fault-drawing.ts';
 

@@ -1,4 +1,4 @@
-import type { FaultWindow, Target } from '../../fault-data.ts';
+import type { FaultWindow, Target } from '../../values/fault-data.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawEveryNode, drawNodes } from '../fault-drawing.ts';
 

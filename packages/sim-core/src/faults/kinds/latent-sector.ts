@@ -1,5 +1,5 @@
 import { loseSector } from '../../disk/damage-at-rest.ts';
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import { PLACE_FIELDS, placesOf } from '../families/disks.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServer, endBeforeRestarts } from '../fault-drawing.ts';

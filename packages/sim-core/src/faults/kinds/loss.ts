@@ -1,4 +1,4 @@
-import type { FaultWindow } from '../../fault-data.ts';
+import type { FaultWindow } from '../../values/fault-data.ts';
 import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 

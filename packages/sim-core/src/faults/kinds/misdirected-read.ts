@@ -1,4 +1,4 @@
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import { operationFields, type OperationFilter } from '../families/disks.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServerId } from '../fault-drawing.ts';

@@ -1,5 +1,5 @@
-import type { Target } from '../../fault-data.ts';
-import type { NodeId } from '../../ids.ts';
+import type { Target } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
 import { definePartition, drawPartitionWindow, groupOf, type PartitionWindow } from '../families/partitions.ts';
 import { drawEveryNode } from '../fault-drawing.ts';
 

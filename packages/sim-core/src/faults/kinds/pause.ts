@@ -1,5 +1,5 @@
-import { pauseNode, resumeNode } from '../../engine/node-life.ts';
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { pauseNode, resumeNode } from '../../engine/node/node-life.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawNodes } from '../fault-drawing.ts';
 

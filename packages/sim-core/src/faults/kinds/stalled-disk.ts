@@ -1,4 +1,4 @@
-import { NODES_FIELD, type FaultWindow, type Target } from '../../fault-data.ts';
+import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServers } from '../fault-drawing.ts';
 

@@ -2,8 +2,8 @@
  * Chooses the date at which a run starts. Nodes boot before the first fault, so the scenario reads the date from the plan
  * when it builds them. As a fault, the date is part of stories and failure files, and the shrinker can remove it.
  */
-import type { FaultWindow } from '../../fault-data.ts';
-import { formatDuration, MILLISECOND } from '../../time.ts';
+import type { FaultWindow } from '../../values/fault-data.ts';
+import { formatDuration, MILLISECOND } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 
 export interface StartDateFault extends FaultWindow {

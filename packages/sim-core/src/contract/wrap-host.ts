@@ -1,0 +1,82 @@
+/** Changes what a program does through its host, without changing the program. */
+import type { Typed } from '../values/ids.ts';
+import type { Host, NodeProgram } from './node-contract.ts';
+
+type HostChanges<Message extends Typed, Timer extends Typed> = Partial<Omit<Host<Message, Timer>, 'resolvesNames'>>;
+
+/**
+ * Returns a host that passes every call on to `host`, except for the members in `changes`.
+ *
+ * @example
+ * import { wrapHost, type Host } from 'barksim/protocols';
+ *
+ * const muted = (host: Host) => wrapHost(host, { send() {} });
+ */
+export function wrapHost<Message extends Typed, Timer extends Typed>(
+  host: Host<Message, Timer>,
+  changes: NoInfer<HostChanges<Message, Timer>>,
+): Host<Message, Timer> {
+  return Object.assign(new ForwardingHost(host), changes);
+}
+
+/** A class, because V8 makes an object literal with a getter a slow dictionary. */
+class ForwardingHost implements Host {
+  readonly id: Host['id'];
+  readonly clock: Host['clock'];
+  readonly random: Host['random'];
+  readonly disk: Host['disk'];
+  readonly probe: Host['probe'];
+  readonly history: Host['history'];
+  readonly #host: Host;
+
+  constructor(host: Host) {
+    this.#host = host;
+    this.id = host.id;
+    this.clock = host.clock;
+    this.random = host.random;
+    this.disk = host.disk;
+    this.probe = host.probe;
+    this.history = host.history;
+  }
+
+  get resolvesNames(): boolean {
+    return this.#host.resolvesNames ?? true;
+  }
+
+  readonly send: Host['send'] = (to, message) => this.#host.send(to, message);
+  readonly sendWhenDurable: Host['sendWhenDurable'] = (to, message) => this.#host.sendWhenDurable(to, message);
+  readonly whenDurable: Host['whenDurable'] = (timer) => this.#host.whenDurable(timer);
+  readonly after: Host['after'] = (delay, timer) => this.#host.after(delay, timer);
+  readonly resetTimer: Host['resetTimer'] = (id, delay) => this.#host.resetTimer(id, delay);
+  readonly cancelTimer: Host['cancelTimer'] = (id) => this.#host.cancelTimer(id);
+  readonly exit: Host['exit'] = (code) => this.#host.exit(code);
+}
+
+/**
+ * Returns a program whose handlers all get a wrapped host. `changesOf` runs once for each host.
+ *
+ * @example
+ * import { withWrappedHost, type AnyProgram } from 'barksim/protocols';
+ *
+ * const withEarlyReplies = (program: AnyProgram) =>
+ *   withWrappedHost(program, (host) => ({ sendWhenDurable: (to, message) => host.send(to, message) }));
+ */
+export function withWrappedHost<State, Message extends Typed, Timer extends Typed, Options>(
+  program: NodeProgram<State, Message, Timer, Options>,
+  changesOf: NoInfer<(host: Host<Message, Timer>) => HostChanges<Message, Timer>>,
+): NodeProgram<State, Message, Timer, Options> {
+  const hosts = new WeakMap<Host<Message, Timer>, Host<Message, Timer>>();
+  const wrapped = (host: Host<Message, Timer>): Host<Message, Timer> => {
+    if (!hosts.has(host)) hosts.set(host, wrapHost(host, changesOf(host)));
+    return hosts.get(host)!;
+  };
+  return {
+    ...program,
+    start: (host, options) => program.start(wrapped(host), options),
+    onMessage: (state, message, from, host) => program.onMessage(state, message, from, wrapped(host)),
+    onTimer: (state, timer, host) => program.onTimer(state, timer, wrapped(host)),
+    ...(program.onSyncFailed && {
+      onSyncFailed: (state, error, host) => program.onSyncFailed!(state, error, wrapped(host)),
+    }),
+  };
+}

@@ -1,0 +1,31 @@
+import { DiskError } from '../../disk/disk-error.ts';
+import type { CrashLoss } from '../node/node-life.ts';
+
+/** Thrown by `host.exit` to end a program. Programs must not catch it. */
+export class ExitSignal extends Error {
+  readonly code: number;
+
+  constructor(code: number) {
+    super(`exited with code ${code}`);
+    this.name = 'ExitSignal';
+    this.code = code;
+  }
+}
+
+/** Thrown by a fault that takes a node down in the middle of a handler, and that ends the outage itself. */
+export class StopSignal extends Error {
+  readonly loss: CrashLoss;
+
+  constructor(loss: CrashLoss) {
+    super('stopped by a fault');
+    this.name = 'StopSignal';
+    this.loss = loss;
+  }
+}
+
+/** An error that stops a program without violating a property. */
+export type ProgramEnd = DiskError | ExitSignal | StopSignal;
+
+export function isProgramEnd(error: unknown): error is ProgramEnd {
+  return error instanceof DiskError || error instanceof ExitSignal || error instanceof StopSignal;
+}

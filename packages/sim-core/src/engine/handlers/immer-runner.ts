@@ -1,0 +1,146 @@
+/**
+ * Runs handlers through Immer. This keeps the state before each event, and records the changes as patches.
+ *
+ * It is about fifteen times slower than a direct run. The debugger uses it for the events that it shows, and tests use
+ * it to check that both modes give the same run.
+ */
+import { Immer, current, enableMapSet, enablePatches, isDraft, type Draft, type Patch } from 'immer';
+import { digest } from '../../fingerprint/digest.ts';
+import { copyData } from '../../plain-data/plain-data.ts';
+import { CrashSignal } from './crash-signal.ts';
+import { isProgramEnd, type ProgramEnd } from './exit-signal.ts';
+
+enableMapSet();
+enablePatches();
+
+// oxlint-disable-next-line eslint/no-restricted-globals -- handlers get another `structuredClone`
+const GLOBALS = globalThis;
+
+// Freezing would also affect objects that the state shares with disks and messages.
+const immer = new Immer({ autoFreeze: false });
+
+export type { Patch };
+
+/** The change that one event made to the state of its node. */
+export interface StateChange {
+  readonly before: unknown;
+  readonly after: unknown;
+  /** Immer patches from `before` to `after`: `{ op, path, value }`. None if the node has no checkpoints. */
+  readonly patches: readonly Patch[];
+  /** Immer patches from `after` to `before`. */
+  readonly inversePatches: readonly Patch[];
+}
+
+/** Calls the handlers of a world. */
+export interface HandlerRunner {
+  /** The exit, disk error or crash that interrupted the last handler, if the runner caught it. */
+  readonly escaped: ProgramEnd | CrashSignal | undefined;
+  /** Calls a handler with a state. Returns the new state. */
+  run(state: unknown, handler: (state: any) => void): unknown;
+  /** Calls a handler with the state itself, because the program finds the rest of its memory by that object. */
+  runInPlace(state: object, handler: (state: any) => void): void;
+}
+
+export class ImmerRunner implements HandlerRunner {
+  /** The change made by the last handler. */
+  lastChange: StateChange | undefined = undefined;
+  /** The exit, disk error or crash that interrupted the last handler. The changes before it remain, as in a direct run. */
+  escaped: ProgramEnd | CrashSignal | undefined = undefined;
+  readonly #withPatches: boolean;
+  /** The last copy of each state that is changed in place. */
+  readonly #copies = new WeakMap<object, { readonly digest: number; readonly copy: unknown }>();
+
+  constructor(withPatches: boolean) {
+    this.#withPatches = withPatches;
+  }
+
+  /** Runs `recipe` on a draft of the state, and returns the new state. */
+  run(state: unknown, recipe: (draft: any) => void): unknown {
+    this.escaped = undefined;
+    if (!this.#withPatches) {
+      return immer.produce(state, (draft: Draft<unknown>) => {
+        this.#runRecipe(recipe, draft);
+      });
+    }
+    const [after, patches, inversePatches] = immer.produceWithPatches(state, (draft: Draft<unknown>) => {
+      this.#runRecipe(recipe, draft);
+    });
+    this.lastChange = { before: state, after, patches, inversePatches };
+    return after;
+  }
+
+  runInPlace(state: object, handler: (state: any) => void): void {
+    if (!this.#withPatches) return handler(state);
+    const before = this.#copyOf(state);
+    try {
+      handler(state);
+    } finally {
+      this.lastChange = { before, after: this.#copyOf(state), patches: [], inversePatches: [] };
+    }
+  }
+
+  /** Returns the same copy until the state changes. */
+  #copyOf(state: object): unknown {
+    const now = digest(state, 'state');
+    if (this.#copies.get(state)?.digest !== now) this.#copies.set(state, { digest: now, copy: copyData(state) });
+    return this.#copies.get(state)!.copy;
+  }
+
+  #runRecipe(recipe: (draft: any) => void, draft: unknown): void {
+    const { structuredClone } = GLOBALS;
+    // The original rejects drafts.
+    GLOBALS.structuredClone = (value, options) => structuredClone(undraft(value), options);
+    try {
+      recipe(draft);
+    } catch (error) {
+      if (!(isProgramEnd(error) || error instanceof CrashSignal)) throw error;
+      this.escaped = error;
+    } finally {
+      GLOBALS.structuredClone = structuredClone;
+    }
+  }
+}
+
+/**
+ * Replaces Immer drafts in a value by their current contents. A handler may pass parts of its draft to the host, and a
+ * draft is invalid once the handler has returned. Returns the same object if it contains no drafts.
+ */
+export function undraft<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (isDraft(value)) return current(value as Draft<T & object>) as T;
+  if (Array.isArray(value)) return undraftArray(value) as T;
+  if (value instanceof Map) {
+    const entries = [...value];
+    const plain = undraftArray(entries);
+    return plain === entries ? value : (new Map(plain) as T);
+  }
+  if (value instanceof Set) {
+    const items = [...value];
+    const plain = undraftArray(items);
+    return plain === items ? value : (new Set(plain) as T);
+  }
+  let copy: Record<string, unknown> | undefined;
+  for (const key of Object.keys(value)) {
+    const item = (value as Record<string, unknown>)[key];
+    const plain = undraft(item);
+    if (plain !== item) {
+      copy ??= { ...(value as Record<string, unknown>) };
+      copy[key] = plain;
+    }
+  }
+  return (copy as T | undefined) ?? value;
+}
+
+/** Returns the same array if it contains no drafts. */
+function undraftArray<T>(items: T[]): T[] {
+  let copy: T[] | undefined;
+  for (let i = 0; i < items.length; i += 1) {
+    const item = items[i] as T;
+    const plain = undraft(item);
+    if (plain !== item) {
+      copy ??= items.slice();
+      copy[i] = plain;
+    }
+  }
+  return copy ?? items;
+}

@@ -1,0 +1,106 @@
+/** Describes which handler is running, for error messages. */
+import { MESSAGE, TIMER } from '../../events/event-kind.ts';
+import type { EventQueue } from '../../events/event-queue.ts';
+import { callSite } from '../../guards/call-site.ts';
+import { liftGuards } from '../../guards/guards.ts';
+import { takePromise } from '../../guards/promise-watch.ts';
+import type { NodeId, Typed } from '../../values/ids.ts';
+import { formatMicros, type Micros } from '../../values/time.ts';
+import { ContractError } from '../../validation/contract-error.ts';
+import type { SimNode } from '../node/sim-node.ts';
+
+/** The event that a world is executing. `World` implements this interface. */
+export interface Execution {
+  readonly nodes: readonly SimNode[];
+  /** Contains the fields of the event. */
+  readonly queue: EventQueue;
+  readonly eventCount: number;
+  readonly nowMicros: Micros;
+  readonly isInHandler: boolean;
+  /** The node that is booting, or -1. */
+  readonly bootingNode: NodeId;
+  /** The message or timer that the event handles, if any. */
+  readonly handled: unknown;
+  readonly overtime: { readonly awaited: string | undefined };
+  dispose(): void;
+}
+
+/** The node whose handler is running. Undefined for events without a node, such as faults. */
+export function runningNode({ nodes, bootingNode, queue }: Execution): SimNode | undefined {
+  return nodes[bootingNode >= 0 ? bootingNode : queue.node];
+}
+
+/**
+ * Returns text such as `in onMessage of n2 (raft), on 'vote' from n1, event 14 at 0.000212s`. Returns undefined if no
+ * handler is running.
+ */
+function describeMoment(world: Execution): string | undefined {
+  const { queue } = world;
+  const at = `event ${world.eventCount} at ${formatMicros(world.nowMicros)}`;
+  const node = runningNode(world);
+  if (node === undefined) return undefined;
+  const whose = `of ${node.name} (${node.program.kind})`;
+  if (world.bootingNode >= 0) return `in boot ${whose}, ${at}`;
+  const type = (world.handled as Typed | undefined)?.type;
+  if (queue.kind === MESSAGE)
+    return `in onMessage ${whose}, on '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
+  return `in onTimer ${whose}${queue.kind === TIMER ? `, on '${type}'` : ''}, ${at}`;
+}
+
+/** Adds the overtime, which may be the reason why a run takes long. */
+function describeLongRun(world: Execution): string | undefined {
+  const moment = world.isInHandler ? describeMoment(world) : undefined;
+  const { awaited } = world.overtime;
+  if (awaited === undefined) return moment;
+  const waiting = `in overtime, because ${awaited} does not hold yet. If it is only long, raise its time limit`;
+  return moment === undefined ? waiting : `${moment}. It is ${waiting}`;
+}
+
+let watched: Execution | undefined;
+
+// The fuzzer calls this through the inspector if a run does not end.
+// oxlint-disable-next-line eslint/no-restricted-globals -- defines a global, and reads none
+Object.defineProperty(globalThis, Symbol.for('barksim.runningHandler'), {
+  value: () => watched && describeLongRun(watched),
+  configurable: true,
+});
+
+/** Runs `body`, which executes events of the world. Meanwhile, another thread can ask which handler is running. */
+export function watchHandlers<Result>(world: Execution, body: () => Result): Result {
+  const outer = watched;
+  watched = world;
+  try {
+    return body();
+  } finally {
+    watched = outer;
+  }
+}
+
+/** Cleans up after a run whose execution was terminated, which skips all `finally` blocks. */
+export function endTerminatedRun(): void {
+  const world = watched;
+  watched = undefined;
+  liftGuards();
+  world?.dispose();
+}
+
+/** Throws ContractError if a handler of a strict run has created a promise. */
+export function refusePromises(world: Execution): void {
+  const stack = takePromise();
+  if (stack === undefined) return;
+  throw new ContractError(
+    withMoment(
+      world,
+      'a handler created a promise: expected it to finish before it returns, without async functions or await',
+      stack,
+    ),
+  );
+}
+
+/** Adds the running handler to an error message, and the file and line if the stack contains them. */
+export function withMoment(world: Execution, message: string, stack: string | undefined): string {
+  const moment = describeMoment(world);
+  const site = callSite(stack);
+  const where = [moment, site === undefined ? undefined : `at ${site}`].filter((part) => part !== undefined).join(', ');
+  return where === '' ? message : `${message} (${where})`;
+}

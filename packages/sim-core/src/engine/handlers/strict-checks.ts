@@ -1,0 +1,37 @@
+/** Checks of strict runs after each event. Also hashes the contents of messages and states into the fingerprint. */
+import { digest } from '../../fingerprint/digest.ts';
+import type { Fingerprint } from '../../fingerprint/fingerprint.ts';
+import type { NodeId } from '../../values/ids.ts';
+import { ContractError } from '../../validation/contract-error.ts';
+import type { AliasDetector } from './alias-detector.ts';
+import { refusePromises, type Execution } from './moment.ts';
+import type { SimNode } from '../node/sim-node.ts';
+
+interface StrictRun extends Execution {
+  readonly fingerprint: Fingerprint;
+  readonly history: { readonly endedCount: number };
+  readonly aliasDetector: AliasDetector | null;
+}
+
+/**
+ * `nodeId` is -1 if the event had no node. Throws ContractError if the handler created a promise, or if the state is
+ * not plain data.
+ */
+export function checkStrictly(nodeId: NodeId, world: StrictRun): void {
+  refusePromises(world);
+  const { fingerprint } = world;
+  fingerprint.mixDigest(digest(world.handled));
+  const node = world.nodes[nodeId];
+  if (node !== undefined) fingerprint.mixDigest(digestState(node));
+  fingerprint.mixDigest(world.history.endedCount);
+  if (node !== undefined) world.aliasDetector?.afterEvent(node);
+}
+
+function digestState(node: SimNode): number {
+  try {
+    return digest(node.state, 'state');
+  } catch (error) {
+    if (!(error instanceof ContractError)) throw error;
+    throw new ContractError(`in ${node.name} (${node.program.kind}), ${error.message}`);
+  }
+}

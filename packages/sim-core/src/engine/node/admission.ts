@@ -1,0 +1,211 @@
+/**
+ * Decides whether an event reaches its handler now. A paused or stalled node parks its events. A gray failure holds some
+ * requests. A late message waits until the node has changed. A node with limited capacity queues events until a worker
+ * is free.
+ *
+ * Nodes without any of these are open (`SimNode.isOpen`), and skip these checks.
+ */
+import { MESSAGE, RELEASE, WORK } from '../../events/event-kind.ts';
+import type { EventQueue } from '../../events/event-queue.ts';
+import type { NodeId, Typed } from '../../values/ids.ts';
+import type { Network } from '../../network/network.ts';
+import type { RandomStreams } from '../../random/seeded-streams.ts';
+import type { Micros } from '../../values/time.ts';
+import type { SimNode } from './sim-node.ts';
+import type { ParkedEvent } from './work-queue.ts';
+
+/** Ticket of a message that has arrived, and then waited at the node. Later partitions do not affect it. */
+export const ARRIVED = 1;
+
+/** The requests that a gray failure holds. A node's messages to itself are never held. */
+export interface StuckRequests {
+  /** Codes of the message types. Undefined: all types. */
+  readonly codes: readonly number[] | undefined;
+  /** The senders. Undefined: all senders. */
+  readonly from: readonly number[] | undefined;
+  /** Whether the requests are handled when the fault ends. Otherwise they are dropped. */
+  readonly released: boolean;
+}
+
+export interface StuckEvent {
+  readonly event: ParkedEvent;
+  readonly rule: StuckRequests;
+}
+
+/** The parts of `World` that this file uses. */
+interface Surroundings {
+  readonly queue: EventQueue;
+  readonly nowMicros: Micros;
+  readonly network: Pick<Network, 'trace' | 'link'>;
+  readonly streams: RandomStreams;
+  readonly faults: { isHealed(node: NodeId): boolean };
+  sometimes(name: string): void;
+}
+
+export class Admission {
+  readonly #world: Surroundings;
+
+  constructor(world: Surroundings) {
+    this.#world = world;
+  }
+
+  /** Whether the popped event is handled now. Otherwise it has been stored at the node. The node is not open. */
+  admits(node: SimNode): boolean {
+    const { kind, source, payload } = this.#world.queue;
+    if (this.#isStopped(node)) {
+      if (kind === MESSAGE) node.nodeKind.onMessageDuringPause?.(node.state, payload as Typed, source, node.host);
+      this.#park(node, this.#poppedEvent());
+      return false;
+    }
+    if (node.late.faults.length > 0 && this.#isLate(node)) return false;
+    if (kind === MESSAGE && node.stuckRequests.length > 0) {
+      const { code } = this.#world.queue;
+      const rule = node.stuckRequests.find((each) => isStuck(each, node, source, code));
+      if (rule !== undefined) {
+        node.stuckEvents.push({ event: this.#poppedEvent(), rule });
+        this.#world.sometimes('effect/gray-failure');
+        return false;
+      }
+    }
+    const { work } = node;
+    if (!work.needsWorker(kind, source, node.id)) return true;
+    const dropped = work.add(this.#poppedEvent());
+    if (dropped !== undefined) this.#drop(node, dropped, 'overload');
+    this.startWork(node);
+    if (work.isUnderFaults) for (const kind of work.faultsInEffect()) this.#world.sometimes(`effect/${kind}`);
+    return false;
+  }
+
+  /** Whether the node is paused or stalled. Ends a stall that is over. */
+  #isStopped(node: SimNode): boolean {
+    if (node.stalledUntilMicros !== 0 && node.stalledUntilMicros <= this.#world.nowMicros) {
+      node.stalledUntilMicros = 0;
+      node.refreshOpen();
+    }
+    return node.pauseCount > 0 || node.stalledUntilMicros !== 0;
+  }
+
+  /** Delivers the late messages that are due. Returns whether the popped event has become a late message. */
+  #isLate(node: SimNode): boolean {
+    const { queue, network, streams } = this.#world;
+    const { kind, source, ticket, payload } = queue;
+    this.deliverParked(node, node.late.takeDue(node.incarnation));
+    if (kind !== MESSAGE || ticket === ARRIVED || source === node.id) return false;
+    if (network.link(source, node.id).fifo) return false;
+    const changes = node.late.drawChanges(streams.stream(`late-delivery/${node.name}`));
+    if (changes === 0) return false;
+    node.late.hold(this.#poppedEvent(), changes);
+    this.#world.sometimes('effect/late-delivery');
+    network.trace?.onBlock(source, node.id, payload as Typed);
+    return true;
+  }
+
+  #park(node: SimNode, event: ParkedEvent): void {
+    if (node.pauseCount === 0) {
+      this.deliverParked(node, [event], node.stalledUntilMicros);
+      return;
+    }
+    node.parked.push(event);
+    this.#world.sometimes('effect/pause');
+  }
+
+  /**
+   * Whether the program learns now that a sync has ended. Otherwise a RELEASE event with this code has been stored at
+   * the node. The node is not open.
+   */
+  releases(node: SimNode, code: number): boolean {
+    // The sync of a killed process has no program to wait for.
+    if (!node.isUp) return true;
+    const release = { kind: RELEASE, source: node.id, code, ticket: node.bootCount, payload: undefined };
+    if (this.#isStopped(node)) {
+      this.#park(node, release);
+      return false;
+    }
+    if (!node.work.needsWorker(RELEASE, node.id, node.id)) return true;
+    node.work.add(release);
+    this.startWork(node);
+    return false;
+  }
+
+  #drop(node: SimNode, { source, payload }: ParkedEvent, reason: 'overload' | 'stuck'): void {
+    this.#world.sometimes(`load/${reason}`);
+    this.#world.network.trace?.onDrop(source, node.id, payload as Typed, reason);
+  }
+
+  #poppedEvent(): ParkedEvent {
+    const { kind, source, code, payload } = this.#world.queue;
+    const ticket = kind === MESSAGE ? ARRIVED : this.#world.queue.ticket;
+    return { kind, source, code, ticket, payload };
+  }
+
+  /** Gives queued events to free workers. */
+  startWork(node: SimNode): void {
+    const { work } = node;
+    const { queue, nowMicros } = this.#world;
+    for (let job = work.begin(); job !== undefined; job = work.begin()) {
+      queue.push(nowMicros + job.micros, job.tie, WORK, node.id, job.worker, 0, job.ticket, undefined);
+    }
+  }
+
+  /**
+   * Replaces a popped WORK entry by the event that the worker has served. Returns false if the node is paused or the
+   * job was cancelled.
+   */
+  finishWork(node: SimNode): boolean {
+    const { queue } = this.#world;
+    if (this.#isStopped(node)) {
+      this.#park(node, { kind: WORK, source: queue.source, code: 0, ticket: queue.ticket, payload: undefined });
+      return false;
+    }
+    const event = node.work.end(queue.source, queue.ticket);
+    if (event === undefined) return false;
+    this.startWork(node);
+    queue.kind = event.kind;
+    queue.source = event.source;
+    queue.code = event.code;
+    queue.ticket = event.ticket;
+    queue.payload = event.payload;
+    return true;
+  }
+
+  /** Queues events, by default for now, in their order and before all other events at this time. */
+  deliverParked(node: SimNode, events: readonly ParkedEvent[], atMicros = this.#world.nowMicros): void {
+    const { queue } = this.#world;
+    for (const { kind, source, code, ticket, payload } of events) {
+      queue.push(atMicros, 0, kind, node.id, source, code, ticket, payload);
+    }
+  }
+
+  /** Releases stored events that no longer have to wait. Call this after faults of the node start or end. */
+  settle(node: SimNode): void {
+    const freed = node.stuckEvents.filter(({ rule }) => !node.stuckRequests.some((each) => equals(each, rule)));
+    if (freed.length > 0) {
+      const isReleased = ({ rule }: StuckEvent): boolean => rule.released || this.#world.faults.isHealed(node.id);
+      node.stuckEvents = node.stuckEvents.filter((stuck) => !freed.includes(stuck));
+      this.deliverParked(
+        node,
+        freed.filter(isReleased).map(({ event }) => event),
+      );
+      for (const stuck of freed) if (!isReleased(stuck)) this.#drop(node, stuck.event, 'stuck');
+    }
+    if (node.late.faults.length === 0) this.deliverParked(node, node.late.takeAll());
+    if (node.work.isUnlimited) this.deliverParked(node, node.work.drain());
+    else this.startWork(node);
+    node.refreshOpen();
+  }
+}
+
+function isStuck({ codes, from }: StuckRequests, node: SimNode, source: number, code: number): boolean {
+  if (source === node.id) return false;
+  return (codes === undefined || codes.includes(code)) && (from === undefined || from.includes(source));
+}
+
+/** Compares by value, because each change of the node's faults creates new rule objects. */
+function equals(a: StuckRequests, b: StuckRequests): boolean {
+  return a.released === b.released && sameList(a.codes, b.codes) && sameList(a.from, b.from);
+}
+
+function sameList(a: readonly number[] | undefined, b: readonly number[] | undefined): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  return a.length === b.length && a.every((each, i) => each === b[i]);
+}

@@ -1,0 +1,398 @@
+/** The host that a simulated node program uses. Each node has one. */
+import { type Violation } from '../../properties/observer.ts';
+import type { Call, Interference } from '../../values/calls.ts';
+import type { SimClock } from '../../clock/sim-clock.ts';
+import type { Disk } from '../../disk/disk.ts';
+import type { ExternalFiles, ExternalSyncs } from '../../disk/external-files.ts';
+import { SYNC, TIMER } from '../../events/event-kind.ts';
+import type { EventQueue } from '../../events/event-queue.ts';
+import type { AddedCounts } from '../../values/extension-types.ts';
+import type { AnyFault } from '../../values/fault-data.ts';
+import type { Fingerprint } from '../../fingerprint/fingerprint.ts';
+import { rememberCaller } from '../../guards/call-site.ts';
+import type { SimHistory } from '../../history/history.ts';
+import type { NodeId, OperationId, TimerId, Typed } from '../../values/ids.ts';
+import type { InterventionController } from '../../interventions/intervention-controller.ts';
+import type { Host, NodeClock, OperationRecorder, Probe } from '../../contract/node-contract.ts';
+import { readAlways } from '../../properties/check-result.ts';
+import type { RuleFinding } from '../../properties/findings.ts';
+import { addCounts, increase, type Tally } from '../../properties/tested.ts';
+import type { RandomStream } from '../../random/stream.ts';
+import type { RuntimeProbe } from '../../contract/runtime-probe.ts';
+import type { Tape, Tapes } from '../../contract/tapes.ts';
+import type { Micros } from '../../values/time.ts';
+import type { ActivityTrace } from '../../trace/call-records.ts';
+import type { TraceFact } from '../../trace/facts.ts';
+import type { Secrets, Variables } from '../../trace/secrets.ts';
+import type { Tracer } from '../../trace/tracer.ts';
+import { ContractError } from '../../validation/contract-error.ts';
+import { NOTIFICATION } from './awaiting-sync-queue.ts';
+import { ExitSignal } from '../handlers/exit-signal.ts';
+import type { FaultController } from '../faults/fault-controller.ts';
+import type { FindingLog } from '../finding-log.ts';
+import type { SimNode } from './sim-node.ts';
+import type { TypeCodes } from '../type-codes.ts';
+
+/** Prepares values that a handler passes to its host: unwraps Immer drafts, and freezes in strict runs. Null: no-op. */
+export type Sealing = (<T>(value: T) => T) | null;
+
+/** The parts of `World` that handlers affect through their host. */
+interface Surroundings {
+  readonly nowMicros: Micros;
+  readonly eventCount: number;
+  readonly queue: EventQueue;
+  readonly codes: TypeCodes;
+  readonly sealing: Sealing;
+  readonly history: SimHistory;
+  readonly fingerprint: Fingerprint;
+  readonly tally: Tally;
+  readonly nodes: readonly SimNode[];
+  readonly tracer: Tracer | null;
+  readonly activity: ActivityTrace | undefined;
+  readonly secrets: Secrets;
+  readonly tapes: Tapes;
+  readonly interventions: InterventionController | null;
+  readonly faults: Pick<FaultController, 'calls' | 'fired'>;
+  readonly findings: FindingLog;
+  transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
+  /** Throws ContractError if the node does not exist. */
+  checkReceiver(to: NodeId): NodeId;
+  violation(
+    property: string,
+    expected: string,
+    seen: string,
+    nodes: readonly NodeId[],
+    more: Pick<Violation, 'about'>,
+  ): void;
+  giveUp(property: string, reason: string): void;
+  sometimes(name: string): void;
+}
+
+export class NodeHost implements Host {
+  readonly id: NodeId;
+  readonly disk: Disk;
+  readonly random: RandomStream;
+  readonly clock: NodeClock;
+  readonly probe: Probe;
+  readonly history: OperationRecorder;
+  readonly #world: Surroundings;
+  readonly #node: SimNode;
+
+  constructor(world: Surroundings, node: SimNode) {
+    this.id = node.id;
+    this.disk = node.disk;
+    this.random = node.random;
+    this.clock = new HostClock(world, node.clock);
+    this.probe = new HostProbe(world, node);
+    this.history = new HostHistory(world, node);
+    this.#world = world;
+    this.#node = node;
+  }
+
+  get resolvesNames(): boolean {
+    return this.#node.resolvesNames;
+  }
+
+  send(to: NodeId, message: Typed): void {
+    const world = this.#world;
+    const sealed = world.sealing === null ? message : world.sealing(message);
+    world.transmit(this.#node.id, to, world.codes.message(sealed), sealed);
+  }
+
+  sendWhenDurable(to: NodeId, message: Typed): void {
+    const disk = this.#node.disk;
+    if (disk.isClean) {
+      this.send(to, message);
+      return;
+    }
+    const world = this.#world;
+    const sealed = world.sealing === null ? message : world.sealing(message);
+    this.#node.awaitingSync.add(disk.writtenCount, world.checkReceiver(to), world.codes.message(sealed), sealed);
+    disk.sync();
+  }
+
+  whenDurable(timer: Typed): void {
+    const world = this.#world;
+    const node = this.#node;
+    const sealed = world.sealing === null ? timer : world.sealing(timer);
+    const code = world.codes.timer(sealed);
+    if (node.disk.isClean) {
+      this.#arm(sealed, code, 0);
+      return;
+    }
+    node.awaitingSync.add(node.disk.writtenCount, NOTIFICATION, code, sealed);
+    node.disk.sync();
+  }
+
+  after(delay: Micros, timer: Typed): TimerId {
+    const world = this.#world;
+    const sealed = world.sealing === null ? timer : world.sealing(timer);
+    return this.#arm(sealed, world.codes.timer(sealed), this.#toVirtual(delay, timer));
+  }
+
+  #arm(timer: Typed, code: number, virtualDelay: Micros): TimerId {
+    const { timers, id } = this.#node;
+    const deadline = this.#world.nowMicros + virtualDelay;
+    const slot = timers.add(timer, code, deadline);
+    this.#world.queue.push(deadline, this.#tie(), TIMER, id, slot, code, timers.slots[slot]!.ticket, undefined);
+    return timers.idOf(slot);
+  }
+
+  resetTimer(id: TimerId, delay: Micros): boolean {
+    const { timers } = this.#node;
+    const slot = timers.slotOf(id);
+    if (slot < 0) return false;
+    const pending = timers.slots[slot]!;
+    const deadline = this.#world.nowMicros + this.#toVirtual(delay, pending.timer!);
+    pending.deadline = deadline;
+    if (deadline < pending.queuedFor) {
+      pending.queuedFor = deadline;
+      const ticket = timers.newTicket(slot);
+      this.#world.queue.push(deadline, this.#tie(), TIMER, this.id, slot, pending.code, ticket, undefined);
+    }
+    return true;
+  }
+
+  cancelTimer(id: TimerId): void {
+    const { timers } = this.#node;
+    const slot = timers.slotOf(id);
+    if (slot >= 0) timers.release(slot);
+  }
+
+  exit(code: number): never {
+    throw new ExitSignal(code);
+  }
+
+  /** Checks the delay of a timer, and converts it to virtual time. */
+  #toVirtual(delay: Micros, timer: Typed): Micros {
+    if (!Number.isInteger(delay) || delay < 0) refuseDelay(this.#node, delay);
+    const { interventions, nowMicros } = this.#world;
+    const decided = interventions === null ? delay : interventions.nextTimerDelay(this.#node.name, timer.type, delay);
+    return this.#node.clock.toVirtual(decided, nowMicros);
+  }
+
+  #tie(): number {
+    return this.#node.schedule.next() >>> 12;
+  }
+
+  // Called by the disk.
+
+  seal<T>(value: T): T {
+    return this.#world.sealing === null ? value : this.#world.sealing(value);
+  }
+
+  scheduleSyncEnd(delay: Micros, tie: number): void {
+    const node = this.#node;
+    this.#world.queue.push(
+      this.#world.nowMicros + delay,
+      tie,
+      SYNC,
+      node.id,
+      0,
+      0,
+      node.disk.powerLossCount,
+      undefined,
+    );
+  }
+
+  scheduleReadEnd(timer: Typed, delay: Micros): TimerId {
+    const sealed = this.seal(timer);
+    return this.#arm(sealed, this.#world.codes.timer(sealed), delay);
+  }
+}
+
+function refuseDelay({ name }: SimNode, delay: unknown): never {
+  throw new ContractError(
+    `${name} set a timer with a delay of ${String(delay)}: expected microseconds, an integer >= 0`,
+  );
+}
+
+class HostClock implements NodeClock {
+  readonly #virtual: { readonly nowMicros: Micros };
+  readonly #clock: SimClock;
+
+  constructor(virtual: { readonly nowMicros: Micros }, clock: SimClock) {
+    this.#virtual = virtual;
+    this.#clock = clock;
+  }
+
+  wall(): Micros {
+    return this.#clock.wall(this.#virtual.nowMicros);
+  }
+
+  monotonic(): Micros {
+    return this.#clock.monotonic(this.#virtual.nowMicros);
+  }
+}
+
+class HostProbe implements RuntimeProbe {
+  readonly #world: Surroundings;
+  readonly #node: SimNode;
+
+  constructor(world: Surroundings, node: SimNode) {
+    this.#world = world;
+    this.#node = node;
+  }
+
+  always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {
+    const { tally } = this.#world;
+    // Code may call this only to fail. Correct runs would not list such a check: see `Failure.isCheckListed`.
+    if (condition === true || tally.checks.has(name)) tally.countCheck(name);
+    if (condition === true && typeof name === 'string') return;
+    // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
+    const wrong = readAlways(condition, name, seen, () => rememberCaller(this.always)());
+    if (wrong !== undefined && this.#world.findings.isChecked(name, this.#node.id))
+      this.#world.violation(name, expected ?? name, wrong, [this.#node.id], about ? { about } : {});
+  }
+
+  declareCheck(name: string): void {
+    this.#world.tally.countCheck(name, 0);
+  }
+
+  report(finding: RuleFinding): void {
+    const { findings, eventCount, nowMicros } = this.#world;
+    findings.add(finding, this.#node.id, { eventIndex: eventCount, atMicros: nowMicros });
+  }
+
+  giveUp(property: string, reason: string): void {
+    this.#world.giveUp(property, reason);
+  }
+
+  count(counts: AddedCounts): void {
+    const { tally } = this.#world;
+    tally.added = addCounts(tally.added, counts);
+  }
+
+  countRequest(target: NodeId | string): (outcome: string) => void {
+    const { tally, nodes } = this.#world;
+    return tally.countRequest(this.#node.id, typeof target === 'string' ? target : nodes[target]!.program.kind);
+  }
+
+  beginCall(call: Call): Interference | undefined {
+    const { calls } = this.#world.faults;
+    return calls.isActive ? calls.interceptCall(this.#node, call) : undefined;
+  }
+
+  activityTrace(): ActivityTrace | undefined {
+    return this.#world.activity;
+  }
+
+  countWork(events: number): void {
+    this.#world.tally.extraWork += events;
+  }
+
+  countAction(): void {
+    increase(this.#world.tally.actions, this.#node.id);
+  }
+
+  lookUp(node: NodeId): ReturnType<RuntimeProbe['lookUp']> {
+    const { addressChanges, replacement } = this.#world.nodes[node]!;
+    return { addressChanges, isInRotation: replacement === undefined };
+  }
+
+  stateOf(node: NodeId): unknown {
+    const { isUp, state } = this.#world.nodes[node]!;
+    return isUp ? state : undefined;
+  }
+
+  isUndisturbed(): boolean {
+    const { faults, interventions, nodes } = this.#world;
+    const hasFailed = ({ bootCount, downCount, hasExited }: SimNode): boolean =>
+      bootCount > 1 || (downCount > 0 && !hasExited);
+    return faults.fired.length === 0 && interventions?.isEmpty !== false && !nodes.some(hasFailed);
+  }
+
+  acceptsConnections(): boolean {
+    return this.#node.acceptsConnections;
+  }
+
+  programFaults(): readonly AnyFault[] {
+    return this.#node.programFaults;
+  }
+
+  openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T {
+    return this.#world.tapes.open(this.#node.name, create);
+  }
+
+  attachFiles(files: ExternalFiles): ExternalSyncs {
+    return this.#node.disk.attachFiles(files);
+  }
+
+  stall(delay: Micros): void {
+    const { nowMicros } = this.#world;
+    this.#node.stalledUntilMicros = nowMicros + this.#node.clock.toVirtual(delay, nowMicros);
+    this.#node.refreshOpen();
+  }
+
+  sometimes(name: string): void {
+    this.#world.sometimes(name);
+  }
+
+  note(text: string | (() => string), isDetail = false): void {
+    const { tracer } = this.#world;
+    if (tracer === null) return;
+    const data = typeof text === 'string' ? text : text();
+    tracer.within('note', { node: this.#node.name, ...(isDetail && { type: 'detail' }), data });
+  }
+
+  tell<Fact extends TraceFact>(create: () => Fact, inWords: (fact: Fact) => string, isDetail = false): void {
+    const { tracer } = this.#world;
+    if (tracer === null) return;
+    const fact = create();
+    tracer.within('note', { node: this.#node.name, ...(isDetail && { type: 'detail' }), data: inWords(fact), fact });
+  }
+
+  maskSecrets(variables: Variables): <T>(value: T) => T {
+    const { secrets } = this.#world;
+    secrets.texts?.watch(this.#node.name, variables);
+    return secrets.mask;
+  }
+
+  noteSecret(value: string): void {
+    this.#world.secrets.texts?.add(value);
+  }
+
+  searchForSecrets(text: string): void {
+    this.#world.secrets.texts?.search(text);
+  }
+}
+
+class HostHistory implements OperationRecorder {
+  readonly #world: Surroundings;
+  readonly #node: SimNode;
+
+  constructor(world: Surroundings, node: SimNode) {
+    this.#world = world;
+    this.#node = node;
+  }
+
+  invoke(operation: unknown): OperationId {
+    const world = this.#world;
+    const sealed = world.sealing === null ? operation : world.sealing(operation);
+    const id = world.history.invoke(this.#node.id, sealed);
+    world.interventions?.nextOperation(this.#node.name, id);
+    world.tracer?.within('invoke', { node: this.#node.name, data: { id, operation: sealed } });
+    return id;
+  }
+
+  ok(id: OperationId, result: unknown): void {
+    this.#end(id, 'ok', result);
+  }
+
+  fail(id: OperationId, reason: string): void {
+    this.#end(id, 'failed', reason);
+  }
+
+  unknown(id: OperationId, reason: string): void {
+    this.#end(id, 'unknown', reason);
+  }
+
+  #end(id: OperationId, outcome: 'ok' | 'failed' | 'unknown', result: unknown): void {
+    const world = this.#world;
+    const sealed = world.sealing === null ? result : world.sealing(result);
+    world.history.end(this.#node.id, id, outcome, sealed);
+    // The results of processes may contain texts that differ between versions of Node.js, such as error messages.
+    world.fingerprint.mixOutcome(outcome, this.#node.nodeKind.canCheckpoint ? sealed : undefined);
+    world.tracer?.within('return', { node: this.#node.name, type: outcome, data: { id, result: sealed } });
+  }
+}

@@ -1,0 +1,151 @@
+/**
+ * Crashes, restarts, pauses and resumes nodes. Overlapping outages and pauses are counted: a node boots or resumes when
+ * the last one ends.
+ */
+import { findLostWrites } from '../../disk/lost-writes.ts';
+import { MILLISECOND, type Micros } from '../../values/time.ts';
+import type { LostWritesFact, ProgramEndFact } from '../../trace/facts.ts';
+import { RESTART } from '../../events/event-kind.ts';
+import { ExitSignal, StopSignal, type ProgramEnd } from '../handlers/exit-signal.ts';
+import type { SimNode } from './sim-node.ts';
+import type { World } from '../world.ts';
+
+/** The kind of crash. `process`: loses the state and the timers. `power`: loses unsynced writes too. */
+export type CrashLoss = 'process' | 'power';
+
+/** The time from the end of a process that a deploy has stopped to the start of its successor. */
+const SUCCESSOR_MICROS: Micros = 50 * MILLISECOND;
+
+/** The delay of a restart that backs off is the time since the end of the faults, divided by this. */
+const BACKOFF_DIVISOR = 4;
+
+/** Begins an outage in which the node loses power. Unsynced writes are lost even if the process was already dead. */
+export function losePower(node: SimNode, world: World): void {
+  const endRecord = node.hasPower ? world.activity?.beginCrash(node, 'power') : undefined;
+  // The record of the crash has the files of a process.
+  const isTraced = world.tracer !== null && node.nodeKind.inspector.filesOf === undefined;
+  const contents = isTraced ? node.disk.contents() : undefined;
+  node.disk.losePower();
+  endRecord?.();
+  const writes = contents === undefined ? [] : findLostWrites(contents, node.disk.contents());
+  const external = node.disk.external?.losePower() ?? [];
+  if (writes.length + external.length > 0) {
+    const fact: LostWritesFact = { type: 'lost-writes', writes: [...writes, ...external] };
+    world.tracer?.within('lost-writes', { node: node.name, fact });
+  }
+  node.hasPower = false;
+  if (node.hasExited) {
+    // The node boots when power returns, as if its program had still been running.
+    node.hasExited = false;
+    node.downCount -= 1;
+  }
+  stopProcess(node, world);
+}
+
+/** Begins an outage in which only the process dies. The disk keeps its cache, and a sync in progress continues. */
+export function killProcess(node: SimNode, world: World): void {
+  if (node.isUp) world.activity?.beginCrash(node, 'process')();
+  endProcess(node, world);
+}
+
+function endProcess(node: SimNode, world: World): void {
+  if (node.isUp) {
+    node.disk.killProcess();
+    const { nodeKind } = node;
+    if (nodeKind.onProcessEnd !== undefined && node.state !== undefined) {
+      world.isInHandler = true;
+      nodeKind.onProcessEnd(node.state, node.host);
+      world.isInHandler = false;
+    }
+  }
+  stopProcess(node, world);
+}
+
+export function beginOutage(node: SimNode, loss: CrashLoss, world: World): void {
+  if (loss === 'power') losePower(node, world);
+  else killProcess(node, world);
+}
+
+function stopProcess(node: SimNode, world: World): void {
+  node.downCount += 1;
+  if (node.downCount > 1) return;
+  node.disposeProgram();
+  node.handOver();
+  node.timers.clear();
+  node.awaitingSync.clear();
+  node.parked = [];
+  node.stalledUntilMicros = 0;
+  node.refreshOpen();
+  node.work.drain();
+  node.stuckEvents = [];
+  node.awaitsBoot = false;
+  world.history.abandon(node.id);
+}
+
+/** Stops a program that has exited or did not catch a disk error. Schedules its restart, if its policy allows one. */
+export function endProgram(node: SimNode, world: World, reason: ProgramEnd): void {
+  if (reason instanceof StopSignal) return beginOutage(node, reason.loss, world);
+  const isExit = reason instanceof ExitSignal;
+  const fact: ProgramEndFact = isExit
+    ? { type: 'exit', code: reason.code }
+    : { type: 'disk-error', message: reason.message };
+  world.tracer?.within('exit', { node: node.name, fact });
+  world.sometimes(isExit ? 'node/exited' : 'node/stopped-by-disk-error');
+  const isReplaced = node.replacement?.phase === 'stopping';
+  if (isExit && reason.code === 0) endProcess(node, world);
+  else killProcess(node, world);
+  if (isExit && !isReplaced && !node.restartsAfter(reason.code)) {
+    node.hasExited = true;
+    return;
+  }
+  const tie = world.streams.stream(`schedule/restart/${node.name}`).next() >>> 12;
+  const delay = isReplaced ? SUCCESSOR_MICROS : restartDelayOf(node, world);
+  world.queue.push(world.nowMicros + delay, tie, RESTART, node.id, 0, 0, 0, undefined);
+}
+
+/** A process that still crashes in overtime backs off, as under a supervisor. Its boots would make the run very slow. */
+function restartDelayOf({ disk, nodeKind }: SimNode, { overtime, nowMicros, quietFromMicros }: World): Micros {
+  const backsOff = overtime.isPending && nodeKind.features.includes('signals');
+  return Math.max(disk.restartMicros, backsOff ? Math.floor((nowMicros - quietFromMicros) / BACKOFF_DIVISOR) : 0);
+}
+
+/** Ends one outage. After the last one, the node boots, or waits for the end of its pause. */
+export function endOutage(node: SimNode, world: World): void {
+  node.downCount -= 1;
+  if (node.downCount > 0) return;
+  if (node.pauseCount > 0) node.awaitsBoot = true;
+  else world.bootNode(node);
+}
+
+/** Begins an outage that `endOutageFor` ends. For faults that take a node down several times, or only maybe. */
+export function beginOutageFor(label: string, node: SimNode, loss: CrashLoss, world: World): void {
+  node.downFor.push(label);
+  beginOutage(node, loss, world);
+}
+
+/** Ends the outage that `beginOutageFor` began with this label, if there is one. */
+export function endOutageFor(label: string, node: SimNode, world: World): void {
+  const place = node.downFor.indexOf(label);
+  if (place < 0) return;
+  node.downFor.splice(place, 1);
+  endOutage(node, world);
+}
+
+export function pauseNode(node: SimNode): void {
+  node.pauseCount += 1;
+  node.refreshOpen();
+}
+
+/** Ends one pause. After the last one, the node handles its parked events, before all other events at this time. */
+export function resumeNode(node: SimNode, world: World): void {
+  node.pauseCount -= 1;
+  if (node.pauseCount > 0) return;
+  node.refreshOpen();
+  if (node.awaitsBoot) {
+    node.awaitsBoot = false;
+    world.bootNode(node);
+  }
+  const { parked } = node;
+  node.parked = [];
+  world.admission.deliverParked(node, parked);
+}

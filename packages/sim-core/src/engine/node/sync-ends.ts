@@ -1,0 +1,64 @@
+/** Ends a sync: releases the messages and notifications that awaited it, or tells the program that the sync failed. */
+import { DiskError } from '../../disk/disk-error.ts';
+import { sendReleased } from './crash-points.ts';
+import { checkResult, runThrough } from '../handlers/handlers.ts';
+import type { HandlerRunner } from '../handlers/immer-runner.ts';
+import { NOTIFICATION } from './awaiting-sync-queue.ts';
+import type { SimNode } from './sim-node.ts';
+import type { World } from '../world.ts';
+
+/** Code of a RELEASE event after a failed sync. */
+const FAILED = 1;
+
+/** Handles the end of a sync. If the node is paused or busy, the program learns of it later (`resumeAfterSync`). */
+export function endSync(node: SimNode, world: World): void {
+  world.tracer?.within('sync', { node: node.name });
+  const isFailed = !node.disk.endSync();
+  if (!node.isOpen && !world.admission.releases(node, isFailed ? FAILED : 0)) return;
+  if (isFailed) reportFailedSync(node, world);
+  else releaseAwaitingSync(node, world);
+}
+
+/** Handles a RELEASE event: tells the program of a sync that ended earlier. */
+export function resumeAfterSync(node: SimNode, code: number, world: World): void {
+  world.tracer?.within('release', { node: node.name });
+  if (code === FAILED) reportFailedSync(node, world);
+  else releaseAwaitingSync(node, world);
+}
+
+/** Releases everything that awaited the writes that are now durable. */
+function releaseAwaitingSync(node: SimNode, world: World): void {
+  if (node.awaitingSync.length === 0) return;
+  if (world.runner === null) releaseInto(node, node.state, world);
+  else releaseIntoDraft(node, world.runner, world);
+}
+
+function releaseIntoDraft(node: SimNode, runner: HandlerRunner, world: World): void {
+  runThrough(runner, node, (draft) => releaseInto(node, draft, world));
+}
+
+/** Calls `onSyncFailed`. Throws DiskError, which stops the program, if there is no such handler. */
+function reportFailedSync(node: SimNode, world: World): void {
+  // Also drops what the program has queued since the failure: it may depend on the lost writes.
+  node.awaitingSync.clear();
+  node.disk.markFailureReported();
+  if (!node.isUp) return;
+  const error = new DiskError('EIO', 'sync', `the disk of ${node.name}`);
+  world.tracer?.within('sync-failed', { node: node.name });
+  if (node.program.onSyncFailed === undefined) throw error;
+  world.isStateUntouched = false;
+  if (world.runner === null) checkResult(node, node.program.onSyncFailed(node.state, error, node.programHost));
+  else runThrough(world.runner, node, (draft) => node.program.onSyncFailed?.(draft, error, node.programHost));
+}
+
+function releaseInto(node: SimNode, state: unknown, world: World): void {
+  const { awaitingSync, disk } = node;
+  for (let item; (item = awaitingSync.take(disk.durableCount)) !== null;) {
+    const { to, code, payload } = item;
+    if (to === NOTIFICATION) {
+      world.isStateUntouched = false;
+      checkResult(node, node.program.onTimer(state, payload, node.programHost));
+    } else if (world.watchesHandlers) sendReleased(node, world, to, code, payload);
+    else world.transmit(node.id, to, code, payload);
+  }
+}

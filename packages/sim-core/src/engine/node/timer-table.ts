@@ -1,0 +1,101 @@
+/**
+ * The pending timers of a node.
+ *
+ * Postponing a timer does not touch the event queue. The timer gets a later deadline, and is queued again when the old
+ * entry is due. Otherwise, each heartbeat would leave a dead entry of the election timer in the queue.
+ *
+ * The id of a timer is `token * SLOTS + slot`. The token is 0 once the timer has fired or was cancelled. A queue entry
+ * fires the timer only if it has the ticket of the slot.
+ */
+import type { TimerId, Typed } from '../../values/ids.ts';
+import type { Micros } from '../../values/time.ts';
+
+/** Maximum number of pending timers of a node. Programs that reach it leak timers. */
+const SLOTS = 4096;
+
+export interface TimerSlot {
+  token: number;
+  ticket: number;
+  deadline: Micros;
+  /** Time of the queue entry: at or before the deadline. */
+  queuedFor: Micros;
+  code: number;
+  /** Undefined if the slot is free. */
+  timer: Typed | undefined;
+}
+
+export class TimerTable {
+  slots: TimerSlot[] = [];
+  #free: number[] = [];
+  #nextToken = 1;
+  #nextTicket = 1;
+
+  /** Adds a timer and returns its slot. The caller must queue an entry with the ticket of the slot. */
+  add(timer: Typed, code: number, deadline: Micros): number {
+    const slot = this.#free.pop() ?? this.#addSlot();
+    const pending = this.slots[slot]!;
+    pending.token = this.#nextToken++;
+    pending.ticket = this.#nextTicket++;
+    pending.deadline = deadline;
+    pending.queuedFor = deadline;
+    pending.code = code;
+    pending.timer = timer;
+    return slot;
+  }
+
+  #addSlot(): number {
+    if (this.slots.length === SLOTS)
+      throw new RangeError(
+        `a node has ${SLOTS} pending timers: expected it to cancel or reset timers it no longer needs`,
+      );
+    return this.slots.push({ token: 0, ticket: 0, deadline: 0, queuedFor: 0, code: 0, timer: undefined }) - 1;
+  }
+
+  idOf(slot: number): TimerId {
+    return this.slots[slot]!.token * SLOTS + slot;
+  }
+
+  /** Returns -1 if the timer has fired or was canceled. */
+  slotOf(id: TimerId): number {
+    const slot = id % SLOTS;
+    const token = (id - slot) / SLOTS;
+    return token !== 0 && this.slots[slot]?.token === token ? slot : -1;
+  }
+
+  /** Invalidates the queue entry of a slot. Returns the ticket for a new entry. */
+  newTicket(slot: number): number {
+    return (this.slots[slot]!.ticket = this.#nextTicket++);
+  }
+
+  release(slot: number): void {
+    const pending = this.slots[slot]!;
+    pending.token = 0;
+    pending.ticket = 0;
+    pending.timer = undefined;
+    this.#free.push(slot);
+  }
+
+  /** Cancels all timers. Tokens are not reused, so an old id never identifies a new timer. */
+  clear(): void {
+    for (const [slot, { token }] of this.slots.entries()) if (token !== 0) this.release(slot);
+  }
+
+  save(): TimerTableSave {
+    const slots = this.slots.map((each) => ({ ...each }));
+    return { slots, free: [...this.#free], nextToken: this.#nextToken, nextTicket: this.#nextTicket };
+  }
+
+  load(saved: TimerTableSave): void {
+    this.slots = saved.slots.map((each) => ({ ...each }));
+    this.#free = [...saved.free];
+    this.#nextToken = saved.nextToken;
+    this.#nextTicket = saved.nextTicket;
+  }
+}
+
+export interface TimerTableSave {
+  readonly slots: readonly Readonly<TimerSlot>[];
+  readonly free: readonly number[];
+  readonly nextToken: number;
+  readonly nextTicket: number;
+}

@@ -1,0 +1,157 @@
+/**
+ * The definition of plain data: null, undefined, booleans, numbers, strings, and arrays, plain objects, Maps and Sets of
+ * these. The engine copies, hashes, stores and shows only plain data. It refuses everything else, with the path to it.
+ */
+import { isDraft } from 'immer';
+import { ContractError } from '../validation/contract-error.ts';
+
+export type Container = 'array' | 'object' | 'map' | 'set';
+
+/** Returns undefined if the object is not one of plain data, such as a Date, a Buffer or an instance of a class. */
+export function containerOf(value: object): Container | undefined {
+  const prototype = Object.getPrototypeOf(value) as object | null;
+  if (prototype === Object.prototype || prototype === null) return 'object';
+  if (prototype === Array.prototype) return 'array';
+  if (prototype === Map.prototype) return 'map';
+  if (prototype === Set.prototype) return 'set';
+  if (isDraft(value)) return value instanceof Map ? 'map' : 'set';
+  // Another realm has prototypes of its own.
+  return value instanceof Object ? undefined : FOREIGN_CONTAINERS.get(classOf(value));
+}
+
+const FOREIGN_CONTAINERS = new Map<string, Container>([
+  ['Object', 'object'],
+  ['Array', 'array'],
+  ['Map', 'map'],
+  ['Set', 'set'],
+]);
+
+function classOf(value: object): string {
+  return (Object.getPrototypeOf(value) as { constructor?: { name?: string } }).constructor?.name || 'class instance';
+}
+
+/**
+ * Returns a deep copy. Throws ContractError if the value is not plain data. `name` starts the path in the message.
+ *
+ * @example
+ * import { copyData } from 'barksim/protocols';
+ *
+ * const snapshot = copyData({ values: new Map([['x', 1]]) }, 'state');
+ */
+export function copyData<T>(value: T, name = 'value'): T {
+  try {
+    return copyOf(value) as T;
+  } catch (error) {
+    // A cycle overflows the stack.
+    if (error === NOT_PLAIN || error instanceof RangeError) checkPlainData(value, name);
+    throw error;
+  }
+}
+
+let acceptsBytes = false;
+
+/** Like `copyData`, but a Buffer or Uint8Array becomes a string with one character for each byte. */
+export function copyDataAndBytes(value: unknown, name: string): unknown {
+  acceptsBytes = true;
+  try {
+    return copyData(value, name);
+  } finally {
+    acceptsBytes = false;
+  }
+}
+
+function bytesAsText({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
+  return new Uint8Array(buffer, byteOffset, byteLength).reduce((text, byte) => text + String.fromCharCode(byte), '');
+}
+
+/** Thrown without a path, which is searched only after an error. */
+export const NOT_PLAIN = new TypeError('not plain data');
+
+function copyOf(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) {
+    if (isPlainLeaf(value)) return value;
+    throw NOT_PLAIN;
+  }
+  switch (containerOf(value)) {
+    case 'object': {
+      // A spread keeps a key named `__proto__`, which an assignment to an empty object would lose.
+      const copy: Record<string, unknown> = { ...value };
+      for (const key in copy) {
+        const item = copy[key];
+        // A process may have added a member to `Object.prototype`.
+        if (typeof item !== 'string' && typeof item !== 'number' && Object.hasOwn(copy, key)) copy[key] = copyOf(item);
+      }
+      return copy;
+    }
+    case 'array':
+      // The array may have a method `map` of its own, as those of seamless-immutable do.
+      return Array.prototype.map.call(value, copyOf);
+    case 'map':
+      return new Map(Array.from(value as Map<unknown, unknown>, ([key, item]) => [copyOf(key), copyOf(item)]));
+    case 'set':
+      return new Set(Array.from(value as Set<unknown>, copyOf));
+    case undefined:
+      if (acceptsBytes && ArrayBuffer.isView(value)) return bytesAsText(value);
+      throw NOT_PLAIN;
+  }
+}
+
+function isPlainLeaf(value: unknown): boolean {
+  return typeof value !== 'function' && typeof value !== 'bigint' && typeof value !== 'symbol';
+}
+
+export interface PlainDataLimits {
+  /** Whether to refuse what JSON would change: Map, Set, undefined, NaN and Infinity. */
+  readonly isJson?: boolean;
+  /** Objects that are known to be plain data. */
+  readonly checked?: { has(value: object): boolean };
+}
+
+/** Throws ContractError if the value is not plain data. `name` starts the path in the message. */
+export function checkPlainData(value: unknown, name: string, limits: PlainDataLimits = {}): void {
+  const problem = findProblem(value, limits, []);
+  if (problem !== undefined) throw new ContractError(`${name}${problem}`);
+}
+
+const EXPECTED = 'expected plain data (objects, arrays, Map, Set, strings, numbers, booleans, null, undefined)';
+const EXPECTED_JSON =
+  'expected what a failure file can store (objects, arrays, strings, finite numbers, booleans, null)';
+
+/** Returns the rest of the path, and what is wrong there. `parents` are the objects on the way to the value. */
+function findProblem(value: unknown, limits: PlainDataLimits, parents: object[]): string | undefined {
+  const expected = limits.isJson === true ? EXPECTED_JSON : EXPECTED;
+  if (typeof value !== 'object' || value === null) {
+    if (!isPlainLeaf(value)) return ` is a ${typeof value}: ${expected}${adviceFor(value)}`;
+    const isLost = value === undefined || (typeof value === 'number' && !Number.isFinite(value));
+    return isLost && limits.isJson === true ? ` is ${String(value)}: ${expected}` : undefined;
+  }
+  if (limits.checked?.has(value) === true || (acceptsBytes && ArrayBuffer.isView(value))) return undefined;
+  if (parents.includes(value)) return ' is an object that contains itself: expected data without cycles';
+  const container = containerOf(value);
+  if (container === undefined || (limits.isJson === true && (container === 'map' || container === 'set')))
+    return ` is ${/^[AEIO]/.test(classOf(value)) ? 'an' : 'a'} ${classOf(value)}: ${expected}${adviceFor(value)}`;
+  parents.push(value);
+  const entries = container === 'object' ? Object.entries(value) : (value as Map<unknown, unknown>).entries();
+  let position = 0;
+  for (const [key, item] of entries) {
+    const ofKey = container === 'map' ? findProblem(key, limits, parents) : undefined;
+    if (ofKey !== undefined) return `.keys()[${position}]${ofKey}`;
+    const problem = findProblem(item, limits, parents);
+    if (problem !== undefined) return `${stepTo(container, key, position)}${problem}`;
+    position += 1;
+  }
+  parents.pop();
+  return undefined;
+}
+
+function stepTo(container: Container, key: unknown, position: number): string {
+  if (container === 'map') return `.get(${JSON.stringify(key)})`;
+  if (container !== 'object') return `[${position}]`;
+  return /^[A-Za-z_$][\w$]*$/.test(key as string) ? `.${key as string}` : `[${JSON.stringify(key)}]`;
+}
+
+function adviceFor(value: unknown): string {
+  if (ArrayBuffer.isView(value)) return "; pass bytes as text, such as buffer.toString('latin1')";
+  if (typeof value === 'bigint') return '; pass a number or a string';
+  return typeof value === 'object' && classOf(value!) === 'Date' ? '; pass date.getTime()' : '';
+}

@@ -1,0 +1,91 @@
+/**
+ * Draws delays from 32 random bits.
+ *
+ * Logarithms and powers may differ between platforms. The quantile functions of the exponential and Pareto
+ * distributions are therefore tables with 256 steps and linear interpolation. Both distributions are self-similar:
+ * their tails use the same table, shifted or scaled.
+ */
+import type { Micros } from '../values/time.ts';
+import type { DelayShape } from '../network/network-options.ts';
+
+const STEPS = 256;
+const SCALE = 65_536;
+
+/** -ln(1 - i/256), in units of 1/65,536. */
+const EXPONENTIAL: readonly number[] = Array.from({ length: STEPS }, (_, i) =>
+  Math.round(minusLogOneMinus(i / STEPS) * SCALE),
+);
+/** ln 256, in units of 1/65,536. Shifts the table for the tail. */
+const EXPONENTIAL_ROUND = 363_409;
+
+/** (1 - i/256)^(-1/2), in units of 1/65,536. IEEE 754 defines the exact result of square roots. */
+const PARETO: readonly number[] = Array.from({ length: STEPS }, (_, i) => Math.round(SCALE / Math.sqrt(1 - i / STEPS)));
+/** 256^(1/2). Scales the table for the tail. */
+const PARETO_ROUND = 16;
+
+/** Returns -ln(1 - x), the sum of x^k / k. */
+function minusLogOneMinus(x: number): number {
+  let sum = 0;
+  let power = x;
+  // For x = 255/256, this takes about 7,000 terms.
+  for (let k = 1; power > 1e-12; k += 1) {
+    sum += power / k;
+    power *= x;
+  }
+  return sum;
+}
+
+/** `fraction` is in units of 1/65,536. */
+function interpolate(table: readonly number[], index: number, fraction: number): number {
+  const low = table[index] as number;
+  return low + Math.floor((((table[index + 1] as number) - low) * fraction) / SCALE);
+}
+
+/** An exponential value with mean 1, in units of 1/65,536. */
+export function exponentialQuantile(bits: number): number {
+  const index = bits >>> 24;
+  if (index < STEPS - 1) return interpolate(EXPONENTIAL, index, (bits >>> 8) & 0xffff);
+  // The distribution is memoryless, so the tail is the whole distribution, shifted.
+  const rest = (bits >>> 16) & 0xff;
+  const within = rest < STEPS - 1 ? interpolate(EXPONENTIAL, rest, bits & 0xffff) : (EXPONENTIAL[STEPS - 1] as number);
+  return EXPONENTIAL_ROUND + within;
+}
+
+/** A Pareto value with exponent 2 and minimum 1, in units of 1/65,536. */
+export function paretoQuantile(bits: number): number {
+  const index = bits >>> 24;
+  if (index < STEPS - 1) return interpolate(PARETO, index, (bits >>> 8) & 0xffff);
+  // The tail is the whole distribution, scaled.
+  const rest = (bits >>> 16) & 0xff;
+  const within = rest < STEPS - 1 ? interpolate(PARETO, rest, bits & 0xffff) : (PARETO[STEPS - 1] as number);
+  return PARETO_ROUND * within;
+}
+
+/** A uniform integer from `min` to `max`, inclusive. */
+function uniform(bits: number, min: Micros, max: Micros): Micros {
+  return min + Math.floor(((bits >>> 0) * (max - min + 1)) / 4_294_967_296);
+}
+
+export function drawDelay(shape: DelayShape, bits: number): Micros {
+  switch (shape.kind) {
+    case 'uniform':
+      return uniform(bits, shape.minMicros, shape.maxMicros);
+    case 'constant':
+      return shape.micros;
+    case 'exponential': {
+      const delay = shape.minMicros + Math.floor((shape.meanMicros * exponentialQuantile(bits)) / SCALE);
+      return delay < shape.maxMicros ? delay : shape.maxMicros;
+    }
+    case 'heavy-tailed': {
+      const delay = Math.floor((shape.minMicros * paretoQuantile(bits)) / SCALE);
+      return delay < shape.maxMicros ? delay : shape.maxMicros;
+    }
+    case 'bimodal': {
+      // A hash of the bits chooses the mode. The bits themselves choose the value within it.
+      const chooser = Math.imul(bits, 0x9e3779b1) >>> 12;
+      return chooser * 1_000_000 < shape.slowPpm * 1_048_576
+        ? uniform(bits, shape.slowMinMicros, shape.slowMaxMicros)
+        : uniform(bits, shape.fastMinMicros, shape.fastMaxMicros);
+    }
+  }
+}

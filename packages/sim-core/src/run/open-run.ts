@@ -1,0 +1,92 @@
+/** A run whose caller decides, as it goes, how long it lasts and when a node boots. Scenarios learn from such runs. */
+import { WorldSource } from './build-world.ts';
+import { boot, format } from '../engine/node/boot.ts';
+import { beginOutage, endOutage } from '../engine/node/node-life.ts';
+import { runningProcesses, testedBy } from '../engine/report-tested.ts';
+import type { World } from '../engine/world.ts';
+import type { NodeId } from '../values/ids.ts';
+import type { WorldView } from '../properties/observer.ts';
+import { execute } from './run-seed.ts';
+import type { RunReport } from './run.ts';
+import type { Plan, Scenario } from './scenario.ts';
+import type { Micros } from '../values/time.ts';
+
+/** The methods throw like `runSeed`. They do nothing after a violation. Call `dispose` in any case. */
+export class OpenRun {
+  readonly #world: World;
+
+  constructor(scenario: Scenario, seed: string, plan: Plan) {
+    this.#world = new WorldSource(scenario, seed, { plan, untilMicros: 0 }).create();
+  }
+
+  /** Boots the nodes. The node `late` has no power until `bootLate`. */
+  boot(late?: NodeId): void {
+    const world = this.#world;
+    this.#execute(() => {
+      for (const node of world.nodes) {
+        format(node, world);
+        if (node.id === late) beginOutage(node, 'power', world);
+        else boot(node, world);
+      }
+    });
+  }
+
+  bootLate(node: NodeId): void {
+    this.#execute(() => endOutage(this.#world.nodes[node]!, this.#world));
+  }
+
+  /** Continues until this time, or until `isDone` returns true after an event. */
+  runUntil(untilMicros: Micros, isDone: () => boolean = () => false): void {
+    const world = this.#world;
+    this.#execute(() => {
+      while (world.step(untilMicros)) if (isDone()) return;
+      world.runUntil(Math.max(untilMicros, world.nowMicros));
+    });
+  }
+
+  get hasFailed(): boolean {
+    return this.#world.firstViolation !== null;
+  }
+
+  get view(): WorldView {
+    return this.#world.view;
+  }
+
+  get nowMicros(): Micros {
+    return this.#world.nowMicros;
+  }
+
+  get events(): number {
+    return this.#world.eventCount;
+  }
+
+  get extraWork(): RunReport['extraWork'] {
+    return Math.ceil(this.#world.tally.extraWork);
+  }
+
+  get fingerprint(): string {
+    return this.#world.fingerprint.toString();
+  }
+
+  get processes(): RunReport['processes'] {
+    return runningProcesses(this.#world.nodes);
+  }
+
+  get tested(): RunReport['tested'] {
+    return testedBy(this.#world, false);
+  }
+
+  dispose(): void {
+    this.#world.dispose();
+  }
+
+  #execute(body: () => void): void {
+    if (this.hasFailed) return;
+    try {
+      execute(this.#world, body);
+    } catch (error) {
+      this.#world.secrets.maskError(error);
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,309 @@
+/** Runs one seed of a scenario from start to end, and reports the result. */
+import { usualEndMicros, WorldSource } from './build-world.ts';
+import type { FaultController } from '../engine/faults/fault-controller.ts';
+import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
+import { watchHandlers, withMoment } from '../engine/handlers/moment.ts';
+import { runningProcesses, testedBy } from '../engine/report-tested.ts';
+import type { SimNode } from '../engine/node/sim-node.ts';
+import type { World } from '../engine/world.ts';
+import type { Fault } from '../faults/fault.ts';
+import { withGuards, withoutGuards } from '../guards/guards.ts';
+import type { CodeCoverage } from '../guards/realm.ts';
+import { StarvationWatch } from '../starvation/starvation.ts';
+import type { Network } from '../network/network.ts';
+import { nodeKindsOf } from '../contract/node-kind.ts';
+import { titleOf } from '../properties/findings.ts';
+import type { ReportedViolation, Violation } from '../properties/observer.ts';
+import { isRuleOn } from '../properties/rules.ts';
+import { increase } from '../properties/tested.ts';
+import type { RunOptions, RunReport } from './run.ts';
+import { withoutTapes, type Plan, type Scenario } from './scenario.ts';
+import type { Micros } from '../values/time.ts';
+import type { TraceLine } from '../trace/trace-line.ts';
+import { LastEvents } from '../trace/tracer.ts';
+import { ContractError, ScenarioError } from '../validation/contract-error.ts';
+
+/** The property that a handler violates if it throws. */
+export const NO_EXCEPTION = 'node/no-exception';
+
+/**
+ * Runs one seed. The same scenario, seed and options give the same report.
+ *
+ * Throws ContractError if a program or the scenario breaks the rules of the engine, and any error that the scenario
+ * throws. An exception in a handler is not thrown: it violates `node/no-exception`.
+ */
+export function runSeed(scenario: Scenario, seed: string, options: RunOptions = {}): RunReport {
+  const run = (): EndedRun => runToEnd(new WorldSource(scenario, seed, options), options);
+  // Drawing, building and running each need guards. To install them once saves as much as a hundred events take.
+  const hasSameGuards = options.strict !== true && nodeKindsOf(scenario).every(({ realm }) => realm === undefined);
+  const { source, world, last, watch, thrown, codeCoverage } = hasSameGuards ? withGuards(run) : run();
+  const [violation] = world.findings.violations;
+  const exception = violation?.title === undefined ? thrown : world.findings.errorOf(violation);
+  world.secrets.maskError(exception);
+  const isStarved = violation !== undefined && violation.property === world.liveness?.property;
+  const starvation = isStarved ? watch?.conclude(world.nodes, world.nowMicros) : undefined;
+  const lines = last === undefined ? [] : linesUpToViolation(world, last, source);
+  const usual = reportRun(source, world, { lastEvents: lines, starvation, exception });
+  const tapes = options.savesTapes === true ? world.tapes.save() : undefined;
+  const report = tapes === undefined ? usual : { ...usual, tapes };
+  return options.codeCoverage === true ? { ...report, codeCoverage } : report;
+}
+
+interface EndedRun {
+  readonly source: WorldSource;
+  readonly world: World;
+  readonly last: LastEvents | undefined;
+  readonly watch: StarvationWatch | undefined;
+  /** The exception of a handler. */
+  readonly thrown: unknown;
+  readonly codeCoverage: CodeCoverage;
+}
+
+function runToEnd(source: WorldSource, options: RunOptions): EndedRun {
+  const last =
+    options.lastEvents === undefined || options.lastEvents === 0 ? undefined : new LastEvents(options.lastEvents);
+  const watch = last === undefined || source.plan.liveness === undefined ? undefined : new StarvationWatch();
+  const batches = options.trace === undefined ? undefined : new TraceBatches(options.trace, () => world.secrets);
+  const { peek } = options;
+  const mask = <T>(value: T): T => world.secrets.mask(value);
+  const trace = joinSinks(batches, last, watch, peek && ((line) => peek(line, mask)));
+  const world: World = source.create({ strict: options.strict ?? false, ...(trace === undefined ? {} : { trace }) });
+  if (options.handlers === 'immer') world.runThroughImmer(new ImmerRunner(false));
+  const counting = options.codeCoverage === true ? world.realms : [];
+  for (const realm of counting) realm.startCodeCoverage?.();
+  let codeCoverage: CodeCoverage = {};
+  let thrown: unknown;
+  try {
+    thrown = execute(world, () => {
+      world.bootAll();
+      if (options.maxEvents === undefined) world.runUntil(source.untilMicros);
+      else runEvents(world, source.untilMicros, options.maxEvents, options.checksEnd);
+      world.finish(options.checksEnd);
+    });
+  } catch (error) {
+    withoutGuards(() => world.secrets.maskError(error));
+    throw error;
+  } finally {
+    world.dispose();
+    for (const realm of counting) codeCoverage = { ...codeCoverage, ...realm.endCodeCoverage?.() };
+    batches?.flush();
+  }
+  return { source, world, last, watch, thrown, codeCoverage };
+}
+
+/** A run that checks its end is not cut off in overtime, because its violation is dated back to its start. */
+function runEvents(world: World, untilMicros: Micros, maxEvents: number, checksEnd = true): void {
+  while (world.eventCount < maxEvents || (checksEnd && world.overtime.isRunning))
+    if (!world.step(untilMicros)) return world.runUntil(untilMicros);
+}
+
+/** If a check found the violation after the run had continued, repeats the run up to the event of the violation. */
+function linesUpToViolation(
+  { findings, eventCount, strict, secrets }: World,
+  last: LastEvents,
+  source: WorldSource,
+): readonly TraceLine[] {
+  const [violation] = findings.violations;
+  if (violation === undefined || violation.eventIndex === eventCount) return secrets.maskAgain(last.lines());
+  const earlier = new LastEvents(last.eventCount);
+  const world = source.create({ strict, trace: (line) => earlier.add(line) });
+  try {
+    execute(world, () => {
+      world.bootAll();
+      while (world.eventCount < violation.eventIndex && world.step(source.untilMicros)) {
+        // One event per iteration.
+      }
+      if (!world.findings.has(titleOf(violation)))
+        world.violation(violation.property, violation.expected, violation.seen, violation.nodes);
+    });
+  } finally {
+    world.dispose();
+  }
+  return earlier.lines();
+}
+
+/** Runs `body`, which executes events of the world, with guards. Reports exceptions like `reportExceptions`. */
+export function execute(world: World, body: () => void): unknown {
+  return watchHandlers(world, () => withGuards(() => reportExceptions(world, body), world.strict, world.realms));
+}
+
+/**
+ * Runs `body`. Turns an exception in a handler into a violation, and returns it. Rethrows other exceptions, such as
+ * those of observers, because they are errors of the harness. After an ignored rule, they only make the run
+ * inconclusive.
+ */
+export function reportExceptions(world: World, body: () => void): unknown {
+  try {
+    body();
+    return undefined;
+  } catch (error) {
+    const { firstIgnored } = world.findings;
+    if (!world.isInHandler && firstIgnored !== undefined) {
+      world.giveUp(
+        firstIgnored.rule,
+        `a check could not go on after this broken rule: ${String(error).split('\n', 1)[0]}`,
+      );
+      return undefined;
+    }
+    if (!world.isInHandler || error instanceof ScenarioError) throw error;
+    if (error instanceof ContractError) {
+      error.message = withMoment(world, error.message, error.stack);
+      throw error;
+    }
+    const node = world.bootingNode >= 0 ? world.bootingNode : world.queue.node;
+    const why = world.aliasDetector?.explain(error, node);
+    const seen =
+      (error instanceof Error ? `${error.name}: ${error.message}` : String(error)) +
+      (why === undefined ? '' : ` (${why})`);
+    world.violation(NO_EXCEPTION, 'every handler returns', seen, [node]);
+    return error;
+  }
+}
+
+const TRACE_BATCH = 256;
+
+/** Passes trace lines on in batches. To remove the guards for each line would take longer than its event. */
+class TraceBatches {
+  readonly #sink: (line: TraceLine) => void;
+  readonly #secrets: () => World['secrets'];
+  #lines: TraceLine[] = [];
+
+  constructor(sink: (line: TraceLine) => void, secrets: () => World['secrets']) {
+    this.#sink = sink;
+    this.#secrets = secrets;
+  }
+
+  add(line: TraceLine): void {
+    this.#lines.push(line);
+    if (this.#lines.length >= TRACE_BATCH) this.flush();
+  }
+
+  flush(): void {
+    const lines = this.#secrets().maskAgain(this.#lines);
+    this.#lines = [];
+    withoutGuards(() => {
+      for (const line of lines) this.#sink(line);
+    });
+  }
+}
+
+/** Returns a sink that passes each trace line on to all given sinks, or undefined if there are none. */
+function joinSinks(
+  batches: TraceBatches | undefined,
+  last: LastEvents | undefined,
+  watch: StarvationWatch | undefined,
+  peek: ((line: TraceLine) => void) | undefined,
+): ((line: TraceLine) => void) | undefined {
+  if (batches === undefined && last === undefined) return peek;
+  return (line) => {
+    peek?.(line);
+    last?.add(line);
+    watch?.add(line);
+    batches?.add(line);
+  };
+}
+
+/** Masks the texts again, because a run may go on after its violation. */
+export function reportViolation({ nodes, secrets }: World, violation: Violation): ReportedViolation {
+  const { expected, seen, about } = violation;
+  const texts = secrets.mask({ expected, seen, ...(about && { about }) });
+  return { ...violation, ...texts, nodes: violation.nodes.map((id) => (nodes[id] as SimNode).name) };
+}
+
+/** Returns the plan of a finished run, with nodes instead of roles, and with faults instead of triggers. */
+export function resolvedPlan(given: Plan, { faults, liveness }: World): Plan {
+  const { triggers = [], ...plan } = withoutTapes(given);
+  const phase = liveness === null ? {} : { liveness: liveness.phase };
+  const drawn = triggers.length === 0 ? {} : { drawn: { faults: plan.faults, triggers } };
+  return { ...plan, faults: [...(faults.faults as Fault[])], ...phase, ...drawn };
+}
+
+function networkCoverage({ counts }: Network): [string, number][] {
+  const rows: [string, number][] = [
+    ['network/lost', counts.lost],
+    ['network/cut', counts.cut],
+    ['network/duplicated', counts.duplicated],
+    ['network/reordered', counts.reordered],
+    ['network/to-down-node', counts.toDownNode],
+    ['network/lost-in-burst', counts.lostInBurst],
+    ['network/corrupted', counts.corrupted],
+    ['network/replayed', counts.replayed],
+    ['network/queue-full', counts.queueFull],
+    ['network/held', counts.blocked],
+  ];
+  return rows.filter(([, count]) => count > 0);
+}
+
+/** Counts faults that did not start (`unfired/<kind>`), and marks kinds that had no effect (`idle/<kind>`). */
+function faultCoverage({ faults, fired }: FaultController, coverage: ReadonlyMap<string, number>): [string, number][] {
+  const hasFired = new Set(fired);
+  const unfired = new Map<string, number>();
+  const idle = new Set<string>();
+  faults.forEach(({ kind }, position) => {
+    if (!hasFired.has(position)) increase(unfired, kind);
+    else if (!coverage.has(`effect/${kind}`)) idle.add(kind);
+  });
+  return [
+    ...Array.from(unfired, ([kind, count]): [string, number] => [`unfired/${kind}`, count]),
+    ...Array.from(idle, (kind): [string, number] => [`idle/${kind}`, 1]),
+  ];
+}
+
+/** Returns what a failure keeps of its tapes. They cannot be masked, and a run cannot use only some of them. */
+function reportTapes(world: World, plan: Plan): Pick<RunReport, 'tapes' | 'tapesWithCredentials' | 'withheldTapes'> {
+  const withheldTapes = world.tapes.findPrivateValues((text) => world.secrets.texts?.hasPrivateValue(text) === true);
+  if (withheldTapes.length > 0) return { withheldTapes };
+  const [tapes, tapesWithCredentials] = [world.tapes.save(), findCredentials(world, plan)];
+  return { ...(tapes && { tapes }), ...(tapesWithCredentials.length > 0 && { tapesWithCredentials }) };
+}
+
+/** The plan of a trial keeps data of other runs, as a tape does. It counts for the node that has found the violation. */
+function findCredentials({ tapes, secrets, findings, nodes }: World, plan: Plan): string[] {
+  const found = tapes.findCredentials(secrets.mask);
+  if (found.length > 0 || plan.trialSeed === undefined) return found;
+  const text = JSON.stringify(withoutTapes(plan));
+  return secrets.mask(text) === text ? [] : findings.violations[0]!.nodes.map((id) => nodes[id]!.name);
+}
+
+function reportRun(
+  source: WorldSource,
+  world: World,
+  { lastEvents, starvation, exception }: Pick<RunReport, 'lastEvents' | 'starvation' | 'exception'>,
+): RunReport {
+  const { findings, faults, coverage } = world;
+  const { violations } = findings;
+  const hasFailed = violations.length > 0;
+  const { scenario, plan, untilMicros } = source;
+  const isCutShort = !hasFailed && (untilMicros < usualEndMicros(scenario, plan) || world.overtime.isPending);
+  const tested = testedBy(world, isCutShort && isRuleOn(scenario.disabledRules, 'run/complete'));
+  const tapes = hasFailed ? reportTapes(world, plan) : {};
+  const isInconclusive = world.inconclusive.length > 0 || Object.keys(tested.skipped).length > 0;
+  return {
+    scenario: scenario.name,
+    seed: source.seed,
+    bug: source.bug,
+    untilMicros,
+    verdict: hasFailed ? 'violation' : isInconclusive ? 'inconclusive' : 'pass',
+    violations: violations.map((violation) => reportViolation(world, violation)),
+    remarks: [...findings.remarks.values()],
+    inconclusive: [...new Set(world.inconclusive)],
+    tested,
+    processes: runningProcesses(world.nodes),
+    events: world.eventCount,
+    extraWork: Math.ceil(world.tally.extraWork),
+    simulatedMicros: world.nowMicros,
+    fingerprint: world.fingerprint.toString(),
+    ...(hasFailed && { fingerprintsAt: findings.fingerprints }),
+    strict: world.strict,
+    coverage: Object.fromEntries([...coverage, ...networkCoverage(world.network), ...faultCoverage(faults, coverage)]),
+    plan: resolvedPlan(plan, world),
+    faultsFired: faults.fired.map((position) => faults.faults[position] as Fault),
+    affectedCalls: faults.calls.affectedCalls,
+    unmatchedInterventions: plan.interventions === undefined ? [] : (world.interventions?.unmatched ?? []),
+    lastEvents,
+    starvation,
+    exception,
+    ...tapes,
+    ...(world.tapes.areLeft && { hasLeftTapes: true }),
+  };
+}

@@ -1,0 +1,257 @@
+import { describe, expect, it } from 'vitest';
+import type { DiskError } from '../../src/index.ts';
+import type { SimDisk } from '../../src/disk/sim-disk.ts';
+import { worldOf } from '../support/recorder.ts';
+import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
+
+type Lay = Partial<{
+  keepsPrefix: boolean;
+  tears: boolean;
+  tearsCells: boolean;
+  scatterPpm: number;
+  scattersData: boolean;
+}>;
+
+/** Returns the distinct results of reads after a power loss, over many seeds. */
+function outcomes(lay: Lay, write: (disk: SimDisk) => void, read: (disk: SimDisk) => unknown, seeds = 60): unknown[] {
+  const seen = new Map<string, unknown>();
+  for (let seed = 0; seed < seeds; seed += 1) {
+    const { disk } = diskOfItsOwn(String(seed));
+    write(disk);
+    Object.assign(disk.addConditions(), lay);
+    disk.losePower();
+    const result = read(disk);
+    seen.set(JSON.stringify(result), result);
+  }
+  return [...seen.keys()].toSorted().map((key) => seen.get(key));
+}
+
+function readLog(disk: SimDisk, name = 'wal'): unknown[] {
+  const log = disk.log(name);
+  return Array.from({ length: log.lastIndex - log.firstIndex + 1 }, (_, i) => {
+    try {
+      return log.get(log.firstIndex + i);
+    } catch (error) {
+      return (error as DiskError).code;
+    }
+  });
+}
+
+const abc = (disk: SimDisk): void => {
+  for (const record of ['a', 'b', 'c']) disk.log('wal').append(record);
+};
+
+describe('a power loss', () => {
+  it('discards all unsynced writes of a healthy disk', () => {
+    expect(outcomes({}, abc, readLog)).toEqual([[]]);
+  });
+
+  it('with partial-sync keeps any number of the oldest writes', () => {
+    expect(outcomes({ keepsPrefix: true }, abc, readLog)).toEqual([['a', 'b', 'c'], ['a', 'b'], ['a'], []]);
+  });
+
+  it('keeps nothing after a barrier if a write before it is lost', () => {
+    const write = (disk: SimDisk): void => {
+      disk.cell('a').write(1);
+      disk.cell('b').write(1);
+      disk.barrier();
+      disk.cell('c').write(1);
+    };
+    expect(outcomes({ scatterPpm: 500_000, scattersData: true }, write, (disk) => disk.cellNames().join(''))).toEqual([
+      '',
+      'a',
+      'ab',
+      'abc',
+      'b',
+    ]);
+  });
+
+  it('with torn-write leaves an unreadable record after those that survived', () => {
+    expect(outcomes({ tears: true }, abc, readLog)).toEqual([
+      ['ETORN'],
+      ['a', 'ETORN'],
+      ['a', 'b', 'ETORN'],
+      ['a', 'b', 'c'],
+    ]);
+  });
+
+  it('with reordered-writes leaves gaps in a log, but never at its end', () => {
+    const all = outcomes({ scatterPpm: 500_000 }, abc, readLog) as string[][];
+    expect(all).toContainEqual(['ETORN', 'b']);
+    expect(all).toContainEqual(['a', 'ETORN', 'c']);
+    expect(all.every((records) => records.length === 0 || records.at(-1) !== 'ETORN')).toBe(true);
+    expect(all).toHaveLength(8);
+  });
+
+  it('with reordered-writes can keep a new name without the data of its file', () => {
+    const write = (disk: SimDisk): void => {
+      disk.file('data').write(0, new Uint8Array(3));
+      disk.cell('names').write('data');
+    };
+    const read = (disk: SimDisk): unknown => [disk.cell('names').read(), disk.file('data').length];
+    expect(outcomes({ scatterPpm: 1_000_000, scattersData: false }, write, read)).toEqual([['data', 0]]);
+  });
+
+  it('with reordered-writes restores truncated records only if nothing was appended in their place', () => {
+    const write = (disk: SimDisk): void => {
+      abc(disk);
+      syncNow(disk);
+      disk.log('wal').truncateFrom(2);
+      disk.log('wal').append('x');
+    };
+    expect(outcomes({ scatterPpm: 500_000 }, write, readLog)).toEqual([['a', 'b', 'c'], ['a', 'x'], ['a']]);
+  });
+
+  it('leaves a cell old or new, or unreadable if cells can be torn', () => {
+    const write = (disk: SimDisk): void => {
+      disk.cell('term').write('old');
+      syncNow(disk);
+      disk.cell('term').write('new');
+    };
+    const read = (disk: SimDisk): unknown => {
+      try {
+        return disk.cell('term').read();
+      } catch (error) {
+        return (error as DiskError).code;
+      }
+    };
+    expect(outcomes({ tears: true }, write, read)).toEqual(['new', 'old']);
+    expect(outcomes({ tears: true, tearsCells: true }, write, read)).toEqual(['ECORRUPT', 'new']);
+  });
+
+  it('tears a file write into sectors that are new, old or garbled', () => {
+    const fates = new Set<string>();
+    for (let seed = 0; seed < 60; seed += 1) {
+      const { disk } = diskOfItsOwn(String(seed));
+      disk.file('data').write(0, new Uint8Array(2_048).fill(1));
+      syncNow(disk);
+      // Starts in the middle of the first sector.
+      disk.file('data').write(256, new Uint8Array(1_792).fill(2));
+      disk.addConditions().tears = true;
+      disk.losePower();
+      const bytes = disk.file('data').read(0, 2_048);
+      expect(bytes).toHaveLength(2_048);
+      expect(bytes.subarray(0, 256).every((byte) => byte === 1)).toBe(true);
+      for (const [from, to] of [
+        [256, 512],
+        [512, 1_024],
+        [1_024, 1_536],
+        [1_536, 2_048],
+      ] as const) {
+        const sector = bytes.subarray(from, to);
+        fates.add(sector.every((byte) => byte === 2) ? 'new' : sector.every((byte) => byte === 1) ? 'old' : 'noise');
+      }
+    }
+    expect([...fates].toSorted()).toEqual(['new', 'noise', 'old']);
+  });
+
+  it('discards writes of a lying sync, unless a later sync made them durable', () => {
+    const { disk } = diskOfItsOwn();
+    disk.addConditions().syncLies.push(1_000_000);
+    disk.log('wal').append('a');
+    expect([syncNow(disk), disk.isClean, disk.durable.logLastIndex('wal')]).toEqual([true, true, 0]);
+    disk.restore();
+    disk.log('wal').append('b');
+    syncNow(disk);
+    expect(disk.durable.logLastIndex('wal')).toBe(2);
+    disk.addConditions().syncLies.push(1_000_000);
+    disk.log('wal').append('c');
+    syncNow(disk);
+    disk.losePower();
+    expect(readLog(disk)).toEqual(['a', 'b']);
+  });
+});
+
+describe('the death of a process', () => {
+  it('keeps its writes readable but not durable, until the next process syncs', () => {
+    const { disk } = diskOfItsOwn();
+    abc(disk);
+    disk.killProcess();
+    expect([readLog(disk), disk.isClean, disk.durable.logLastIndex('wal')]).toEqual([['a', 'b', 'c'], false, 0]);
+    syncNow(disk);
+    expect(disk.durable.logLastIndex('wal')).toBe(3);
+  });
+
+  it('completes the sync in progress, but not the next one', () => {
+    const { disk, delays } = diskOfItsOwn();
+    disk.log('wal').append('a');
+    disk.sync();
+    disk.log('wal').append('b');
+    disk.sync();
+    disk.killProcess();
+    disk.endSync();
+    expect([disk.durable.logLastIndex('wal'), delays.length]).toEqual([1, 1]);
+  });
+
+  it('does not protect unsynced writes from a later power loss', () => {
+    const { disk } = diskOfItsOwn();
+    abc(disk);
+    disk.killProcess();
+    disk.losePower();
+    expect(readLog(disk)).toEqual([]);
+  });
+});
+
+describe('a stalled disk', () => {
+  const write = (world: ReturnType<typeof worldOf>): void => {
+    world.nodes[0]!.disk.cell('term').write(1);
+    world.nodes[0]!.disk.sync();
+  };
+  const durableAt = (faults: readonly object[], writeAt: number): number => {
+    const world = worldOf({ faults: faults as never });
+    world.runUntil(writeAt);
+    write(world);
+    while (world.view.durableDiskOf(0).readCell('term') !== 1) world.runUntil(world.nowMicros + 1);
+    return world.nowMicros;
+  };
+  const stall = { kind: 'stalled-disk', nodes: [0] };
+
+  // Syncs take 1,000 microseconds.
+  it('completes an earlier sync after its remaining time', () => {
+    expect(durableAt([{ ...stall, at: 400, until: 3_400 }], 0)).toBe(4_000);
+    expect(durableAt([{ ...stall, at: 400, until: 600 }], 0)).toBe(1_200);
+    expect(
+      durableAt(
+        [
+          { ...stall, at: 400, until: 600 },
+          { ...stall, at: 800, until: 900 },
+        ],
+        0,
+      ),
+    ).toBe(1_300);
+    expect(
+      durableAt(
+        [
+          { ...stall, at: 400, until: 700 },
+          { ...stall, at: 500, until: 900 },
+        ],
+        0,
+      ),
+    ).toBe(1_500);
+  });
+
+  it('starts a new sync when the stall ends', () => {
+    expect(durableAt([{ ...stall, at: 400, until: 3_400 }], 1_000)).toBe(4_400);
+  });
+
+  it('with hanging syncs delays a sync until both faults end', () => {
+    const faults = [
+      { ...stall, at: 100, until: 3_000 },
+      { kind: 'sync-hangs', at: 200, until: 5_000, nodes: [0] },
+    ];
+    expect(durableAt(faults, 1_000)).toBe(6_000);
+  });
+
+  it('loses the sync in a power loss', () => {
+    const world = worldOf({
+      faults: [{ ...stall, at: 400, until: 3_400 } as never, { kind: 'crash', at: 500, until: 600, nodes: [0] }],
+    });
+    world.runUntil(10);
+    write(world);
+    world.runUntil(9_000);
+    expect([world.view.durableDiskOf(0).readCell('term'), world.nodes[0]!.disk.contents().syncInProgress]).toEqual([
+      undefined,
+      false,
+    ]);
+  });
+});

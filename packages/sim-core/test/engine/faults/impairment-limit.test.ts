@@ -1,0 +1,177 @@
+import { describe, expect, it } from 'vitest';
+import {
+  FAULT_DEFINITIONS,
+  MILLISECOND,
+  SECOND,
+  SeededStreams,
+  type Fault,
+  type ImpairmentLimit,
+  type NodeId,
+  type World,
+} from '../../../src/internal.ts';
+import { recorder, worldOf } from '../../support/recorder.ts';
+
+const END_MICROS = 3 * SECOND;
+const RECOVERY_MICROS = 100 * MILLISECOND;
+
+/** Allows one of the nodes 0 to 2 to be impaired. Nodes 3 and 4 are unlimited. */
+const limit: ImpairmentLimit = { nodes: [0, 1, 2], mostImpaired: 1, recoveryMicros: RECOVERY_MICROS };
+
+/** A program that handles an event every five milliseconds. */
+const ticking = recorder({
+  start: (host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
+  onTimer: (_state, _timer, host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
+});
+
+function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[]): World {
+  return worldOf({ programs: Array.from({ length: 5 }, () => ticking), faults, spec: { budget: { limits } } });
+}
+
+/** The start times of the faults that the limit allows. */
+function startedAt(faults: readonly Fault[], limits: readonly ImpairmentLimit[] = [limit]): number[] {
+  const world = worldWith(faults, limits);
+  world.runUntil(END_MICROS);
+  return world.faults.fired.map((position) => faults[position]!.at);
+}
+
+/** Random faults of all kinds that nodes without capacity and versions can have. */
+function drawFaults(seed: number): Fault[] {
+  const random = new SeededStreams(`${seed}`).stream('faults');
+  const servers = [0, 1, 2, 3, 4];
+  const cluster = { nodeCount: 5, servers, roles: [], endMicros: END_MICROS, trustsMonotonicClocks: false };
+  const kinds = FAULT_DEFINITIONS.filter(
+    ({ kind, family, needs }) => family !== 'load' && kind !== 'restart-as' && needs === undefined,
+  );
+  return Array.from({ length: 12 }, () => {
+    const at = random.int(0, 2 * SECOND);
+    const until = at + random.int(MILLISECOND, SECOND / 2);
+    return random.pick(kinds).draw({ random, cluster, at, until }) as readonly Fault[];
+  }).flat();
+}
+
+function isStopped({ nodes }: World, node: NodeId): boolean {
+  const { isUp, pauseCount, stuckRequests } = nodes[node]!;
+  return !isUp || pauseCount > 0 || stuckRequests.length > 0;
+}
+
+function isCut({ network }: World, from: NodeId, to: NodeId): boolean {
+  const link = network.link(from, to);
+  return link.cuts > 0 || (link.hasImpairments && link.impairments.blocks + link.impairments.flaps.length > 0);
+}
+
+/** Whether both nodes are up and reach each other. */
+function isWorking(world: World, [one, other]: readonly [NodeId, NodeId]): boolean {
+  const isConnected = !isCut(world, one, other) && !isCut(world, other, one);
+  return isConnected && !isStopped(world, one) && !isStopped(world, other);
+}
+
+describe('an impairment limit', () => {
+  it('keeps two of three nodes up and connected at every moment, with time to recover in between', () => {
+    const pairs = [
+      [0, 1],
+      [0, 2],
+      [1, 2],
+    ] as const;
+    const exceeded: string[] = [];
+    for (let seed = 0; seed < 40; seed += 1) {
+      const world = worldWith(drawFaults(seed), [limit]);
+      const lastImpairedAt = pairs.map(() => -Infinity);
+      while (world.step(END_MICROS)) {
+        for (const [at, pair] of pairs.entries()) if (!isWorking(world, pair)) lastImpairedAt[at] = world.nowMicros;
+        if (world.nowMicros - Math.min(...lastImpairedAt) <= RECOVERY_MICROS)
+          exceeded.push(`seed ${seed}, event ${world.eventCount}`);
+      }
+    }
+    expect(exceeded).toEqual([]);
+  });
+
+  it('skips few faults, and no kind entirely', () => {
+    const drawn: string[] = [];
+    const started: string[] = [];
+    for (let seed = 0; seed < 120; seed += 1) {
+      const faults = drawFaults(seed);
+      const world = worldWith(faults, [limit]);
+      world.runUntil(END_MICROS);
+      drawn.push(...faults.map(({ kind }) => kind));
+      started.push(...world.faults.fired.map((position) => faults[position]!.kind));
+    }
+    expect(new Set(started)).toEqual(new Set(drawn));
+    expect(started.length / drawn.length).toBeGreaterThan(0.8);
+  });
+
+  it('skips a fault that would impair a second node, until the first has recovered', () => {
+    const faults: readonly Fault[] = [
+      { kind: 'crash', at: 100_000, until: 200_000, nodes: [0] },
+      { kind: 'pause', at: 150_000, until: 160_000, nodes: [1] },
+      { kind: 'kill', at: 250_000, until: 260_000, nodes: [1] },
+      { kind: 'restart', at: 270_000, nodes: [0] },
+      { kind: 'isolation', at: 400_000, until: 500_000, nodes: [1] },
+    ];
+    expect(startedAt(faults)).toEqual([100_000, 270_000, 400_000]);
+  });
+
+  it('counts a fault without an end until the end of the run', () => {
+    const faults: readonly Fault[] = [
+      { kind: 'crash', at: 100_000, nodes: [0] },
+      { kind: 'crash', at: 2_900_000, until: 2_910_000, nodes: [1] },
+    ];
+    expect(startedAt(faults)).toEqual([100_000]);
+  });
+
+  it('does not count slow nodes, lossy links and other nodes', () => {
+    const faults: readonly Fault[] = [
+      { kind: 'crash', at: 100_000, nodes: [0, 3, 4] },
+      { kind: 'slow-node', at: 200_000, nodes: [1, 2], handlerMicros: 200 },
+      { kind: 'loss', at: 300_000, ppm: 999_999 },
+      { kind: 'clock-freeze', at: 400_000, nodes: [1, 2], clock: 'wall' },
+      { kind: 'pause', at: 500_000, nodes: [3, 4] },
+    ];
+    expect(startedAt(faults)).toHaveLength(faults.length);
+  });
+
+  const all: ImpairmentLimit = { nodes: [0, 1, 2, 3, 4], mostImpaired: 1 };
+  it.each<[string, Fault, number]>([
+    [
+      'the smaller side of a partition',
+      {
+        kind: 'partition',
+        at: 0,
+        groups: [
+          [3, 0],
+          [1, 2, 4],
+        ],
+      },
+      2,
+    ],
+    ['all but the largest of several groups', { kind: 'partition', at: 0, groups: [[0], [1], [2, 3, 4]] }, 2],
+    ['one node of a separated pair', { kind: 'partial-partition', at: 0, pairs: [[0, 1]] }, 1],
+    ['one node that several others do not reach', { kind: 'one-way-partition', at: 0, from: [0], to: [1, 2, 3] }, 1],
+    ['nodes behind links that lose every message', { kind: 'loss', at: 0, ppm: 1_000_000, to: [0, 1] }, 2],
+    ['nodes behind clogged links', { kind: 'clog', at: 0 }, 4],
+  ])('counts %s as impaired', (_, fault, impaired) => {
+    expect(startedAt([fault], [{ ...all, mostImpaired: impaired }])).toEqual([0]);
+    expect(startedAt([fault], [{ ...all, mostImpaired: impaired - 1 }])).toEqual([]);
+  });
+
+  it('counts a node that is cut off from a node that it needs', () => {
+    const fault: Fault = { kind: 'partition', at: 0, groups: [[0, 1, 2], [3]] };
+    expect(startedAt([fault], [limit])).toEqual([0]);
+    expect(startedAt([fault], [{ ...limit, mustReach: [4] }])).toEqual([0]);
+    expect(startedAt([fault], [{ ...limit, mustReach: [3] }])).toEqual([]);
+  });
+
+  it('counts a program that has stopped because of a disk error', () => {
+    const stopping = recorder({
+      onTimer: (_state, _timer, { disk }) => disk.cell('a').write(1),
+      start: (host) => void host.after(100_000, { type: 'Tick' }),
+    });
+    const faults: readonly Fault[] = [
+      { kind: 'write-errors', at: 50_000, until: 110_000, nodes: [0], ppm: 1_000_000 },
+      { kind: 'crash', at: 500_000, until: 600_000, nodes: [1] },
+      { kind: 'crash', at: 1_500_000, until: 1_600_000, nodes: [1] },
+    ];
+    const world = worldOf({ programs: [stopping, ticking, ticking], faults, spec: { budget: { limits: [limit] } } });
+    world.runUntil(END_MICROS);
+    expect(world.faults.fired).toEqual([0, 2]);
+  });
+});

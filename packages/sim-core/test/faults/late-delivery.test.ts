@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import type { Fault, World } from '../../src/internal.ts';
+import { hostOf, note, received, worldOf, type RecorderState, type Setup } from '../support/recorder.ts';
+
+const late: Fault = { kind: 'late-delivery', nodes: [1], ppm: 1_000_000, at: 0, until: 100_000 };
+
+/** Sends a message to the second node, which arrives at 100. */
+function withMessage(setup: Setup, fifo = false): World {
+  const world = worldOf({ link: { delay: { kind: 'constant', micros: 100 }, fifo }, ...setup });
+  world.runUntil(0);
+  hostOf(world, 0).send(1, note('late'));
+  return world;
+}
+
+/** Lets the second node handle a timer at each of these times. Returns when it has received messages. */
+function arrivals(world: World, timersAtMicros: readonly number[]): number[] {
+  for (const atMicros of timersAtMicros) {
+    world.runUntil(atMicros);
+    hostOf(world, 1).after(0, { type: 'Tick' });
+  }
+  world.runUntil(200_000);
+  return received(world, 1).map(({ atMicros }) => atMicros);
+}
+
+describe('a late message', () => {
+  const epochOfTimers = [undefined, { epoch: ({ fired }: RecorderState) => fired.length }];
+
+  it('survives a crash of its receiver, and arrives with the first event after the restart', () => {
+    const world = withMessage({ faults: [late, { kind: 'crash', nodes: [1], at: 2_000, until: 3_000 }] });
+    expect(arrivals(world, [1_000, 4_000])).toEqual([4_000]);
+  });
+
+  it('arrives with the first event after the epoch of its receiver has changed', () => {
+    expect(arrivals(withMessage({ faults: [late], nodes: epochOfTimers }), [1_000, 2_000, 3_000])).toEqual([2_000]);
+  });
+
+  it('can wait for several changes', () => {
+    const world = withMessage({ faults: [{ ...late, changes: 2 }], nodes: epochOfTimers });
+    expect(arrivals(world, [1_000, 2_000, 3_000])).toEqual([3_000]);
+  });
+
+  it('arrives at the end of the fault if its receiver has not changed', () => {
+    expect(arrivals(withMessage({ faults: [late] }), [1_000])).toEqual([100_000]);
+  });
+
+  it('does not occur on a FIFO link', () => {
+    expect(arrivals(withMessage({ faults: [late] }, true), [])).toEqual([100]);
+  });
+});

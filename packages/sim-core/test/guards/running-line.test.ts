@@ -1,0 +1,19 @@
+import fs from 'node:fs';
+import { expect, it, vi } from 'vitest';
+import { placeOfCaller, runSeed, type TraceLine } from '../../src/internal.ts';
+import { note, recorder, scenarioOf } from '../support/recorder.ts';
+
+it('names the line of the node that sends, and no line of the engine or of the code that starts the run', () => {
+  const sender = recorder({ start: (host) => host.send(1, note('hello')) });
+  // A function of this file would itself be the innermost line.
+  const peek = vi.fn<(line: TraceLine) => unknown>(placeOfCaller);
+  runSeed(scenarioOf({ programs: [sender, recorder()] }), '1', { strict: true, peek });
+  const placeAt = (kind: string): any =>
+    peek.mock.results[peek.mock.calls.findIndex(([line]) => line.kind === kind)]!.value;
+
+  const { file, line } = placeAt('send');
+  expect(file).toBe('test/guards/running-line.test.ts');
+  expect(fs.readFileSync(file, 'utf8').split('\n')[line - 1]).toContain("note('hello')");
+  expect(placeAt('boot')).toBeUndefined();
+  expect(placeAt('message')).toBeUndefined();
+});
