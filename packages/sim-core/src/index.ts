@@ -41,6 +41,7 @@ export { didYouMean, similarNames } from './validation/did-you-mean.ts';
 export { checkName, checkOptionNames, type OptionNames } from './validation/option-names.ts';
 export { DiskError, type DiskErrorCode, type DiskOperation } from './disk/disk-error.ts';
 export * from './network/network-options.ts';
+export type { DelayShape } from './random/delay.ts';
 export { checkLinkOptions } from './network/check-link-options.ts';
 
 // Properties

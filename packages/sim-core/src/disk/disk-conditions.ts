@@ -1,5 +1,5 @@
 /** The combined effects of the active faults on one disk. Rebuilt whenever such a fault starts or ends. */
-import type { DelayShape } from '../network/network-options.ts';
+import type { DelayShape } from '../random/delay.ts';
 
 /** A probability for each operation on files, logs and cells with this prefix. */
 export interface OperationChance {

@@ -2,7 +2,7 @@
  * Applies faults to single reads and writes: errors, misdirected reads and a full disk. Only programs are affected, not
  * observers. A healthy disk does not use this class.
  */
-import { estimateBytes } from '../network/message-size.ts';
+import { estimateBytes } from '../plain-data/estimate-bytes.ts';
 import type { RandomStream } from '../random/stream.ts';
 import { SECTOR_BYTES } from './damage.ts';
 import type { DiskConditions, OperationChance } from './disk-conditions.ts';

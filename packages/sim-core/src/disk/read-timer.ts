@@ -1,7 +1,6 @@
 /** Delays the timers of `File.prefetch`, as a disk delays reads. */
 import type { Typed } from '../values/ids.ts';
-import { drawDelay } from '../random/delay.ts';
-import type { DelayShape } from '../network/network-options.ts';
+import { drawDelay, type DelayShape } from '../random/delay.ts';
 import type { Micros } from '../values/time.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';

@@ -15,9 +15,8 @@
  *
  * Writes are numbered. A write is durable once `durableCount` has reached its number.
  */
-import { checkDelay } from '../network/check-link-options.ts';
-import { estimateBytes } from '../network/message-size.ts';
-import type { DelayShape } from '../network/network-options.ts';
+import { estimateBytes } from '../plain-data/estimate-bytes.ts';
+import { checkDelay, type DelayShape } from '../random/delay.ts';
 import type { Stream } from '../random/stream.ts';
 import { SECOND, type Micros } from '../values/time.ts';
 import { checkMicros, checkRange, checkSpread } from '../validation/check-options.ts';

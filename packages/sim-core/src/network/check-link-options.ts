@@ -1,8 +1,9 @@
 /** Checks the network options of a scenario before the run starts. */
-import { checkCount, checkMicros, checkPpm, checkRange, checkSpread } from '../validation/check-options.ts';
+import { checkDelay } from '../random/delay.ts';
+import { checkCount, checkPpm, checkSpread } from '../validation/check-options.ts';
 import { ContractError } from '../validation/contract-error.ts';
 import { DROP_POLICIES } from './send-queue.ts';
-import type { BurstLoss, DelayShape, LinkOptions, QueueLimit } from './network-options.ts';
+import type { BurstLoss, LinkOptions, QueueLimit } from './network-options.ts';
 
 /** `where` names the link in error messages. Throws ContractError. */
 export function checkLinkOptions(options: LinkOptions, where: string): void {
@@ -26,33 +27,5 @@ function checkQueueLimit({ messages, bytes, drop }: QueueLimit, where: string): 
   if (bytes !== undefined) checkCount(bytes, 0, `${where}.bytes`);
   if (!DROP_POLICIES.includes(drop)) {
     throw new ContractError(`${where}.drop is '${String(drop)}': expected one of ${DROP_POLICIES.join(', ')}`);
-  }
-}
-
-/** `where` names the owner of the delay in error messages. Throws ContractError. */
-export function checkDelay(delay: DelayShape, where: string): void {
-  const name = `${where}: a ${delay.kind} delay's`;
-  switch (delay.kind) {
-    case 'constant':
-      checkMicros(delay.micros, `${name} micros`);
-      return;
-    case 'uniform':
-    case 'heavy-tailed':
-      checkRange(delay.minMicros, delay.maxMicros, `${name} minMicros and maxMicros`);
-      return;
-    case 'exponential':
-      checkRange(delay.minMicros, delay.maxMicros, `${name} minMicros and maxMicros`);
-      checkMicros(delay.meanMicros, `${name} meanMicros`);
-      return;
-    case 'bimodal':
-      checkRange(delay.fastMinMicros, delay.fastMaxMicros, `${name} fastMinMicros and fastMaxMicros`);
-      checkRange(delay.slowMinMicros, delay.slowMaxMicros, `${name} slowMinMicros and slowMaxMicros`);
-      checkPpm(delay.slowPpm, `${name} slowPpm`);
-      return;
-    default:
-      throw new ContractError(
-        `${where}: the delay is of kind '${(delay as { kind: string }).kind}': ` +
-          'expected constant, uniform, exponential, heavy-tailed or bimodal',
-      );
   }
 }

@@ -1,37 +1,7 @@
-/**
- * Estimates the size of messages on the wire, as in a compact binary encoding that includes field names. A scenario can
- * provide `messageBytes` instead.
- */
+/** Measures messages, with an estimate or with the scenario's `messageBytes`. */
+import { estimateBytes } from '../plain-data/estimate-bytes.ts';
 import type { Typed } from '../values/ids.ts';
 import { ContractError } from '../validation/contract-error.ts';
-
-const NUMBER_BYTES = 8;
-const FRAMING_BYTES = 2;
-
-export function estimateBytes(value: unknown): number {
-  switch (typeof value) {
-    case 'number':
-      return NUMBER_BYTES;
-    case 'string':
-      return FRAMING_BYTES + value.length;
-    case 'object':
-      return value === null ? 1 : FRAMING_BYTES + estimateParts(value);
-    default:
-      return 1;
-  }
-}
-
-function estimateParts(value: object): number {
-  let bytes = 0;
-  if (Array.isArray(value) || value instanceof Set) {
-    for (const item of value) bytes += estimateBytes(item);
-  } else if (value instanceof Map) {
-    for (const [key, item] of value) bytes += estimateBytes(key) + estimateBytes(item);
-  } else {
-    for (const key in value) bytes += key.length + estimateBytes((value as Record<string, unknown>)[key]);
-  }
-  return bytes;
-}
 
 /** Caches the size of the last message, because broadcasts send the same object several times. */
 export class MessageSizer {

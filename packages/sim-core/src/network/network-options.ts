@@ -1,32 +1,9 @@
 /** The options of a healthy network. */
+import type { DelayShape } from '../random/delay.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 import type { BurstLoss } from './burst-loss.ts';
 import type { QueueLimit } from './send-queue.ts';
-
-/** The distribution of a delay. */
-export type DelayShape =
-  | { readonly kind: 'constant'; readonly micros: Micros }
-  /** Both ends are included. */
-  | { readonly kind: 'uniform'; readonly minMicros: Micros; readonly maxMicros: Micros }
-  /** `minMicros` plus an exponential delay with mean `meanMicros`, limited to `maxMicros`. */
-  | {
-      readonly kind: 'exponential';
-      readonly minMicros: Micros;
-      readonly meanMicros: Micros;
-      readonly maxMicros: Micros;
-    }
-  /** Pareto with exponent 2 and minimum `minMicros`, limited to `maxMicros`. The mean is about twice the minimum. */
-  | { readonly kind: 'heavy-tailed'; readonly minMicros: Micros; readonly maxMicros: Micros }
-  /** Uniform in the fast range, or in the slow range with probability `slowPpm`. */
-  | {
-      readonly kind: 'bimodal';
-      readonly fastMinMicros: Micros;
-      readonly fastMaxMicros: Micros;
-      readonly slowMinMicros: Micros;
-      readonly slowMaxMicros: Micros;
-      readonly slowPpm: number;
-    };
 
 /** How a link delays, loses and changes messages. */
 export interface LinkOptions {

@@ -1,12 +1,37 @@
 /**
- * Draws delays from 32 random bits.
+ * Distributions of delays, for links, disks and work. A delay is drawn from 32 random bits.
  *
  * Logarithms and powers may differ between platforms. The quantile functions of the exponential and Pareto
  * distributions are therefore tables with 256 steps and linear interpolation. Both distributions are self-similar:
  * their tails use the same table, shifted or scaled.
  */
+import { checkMicros, checkPpm, checkRange } from '../validation/check-options.ts';
+import { ContractError } from '../validation/contract-error.ts';
 import type { Micros } from '../values/time.ts';
-import type { DelayShape } from '../network/network-options.ts';
+
+/** The distribution of a delay. */
+export type DelayShape =
+  | { readonly kind: 'constant'; readonly micros: Micros }
+  /** Both ends are included. */
+  | { readonly kind: 'uniform'; readonly minMicros: Micros; readonly maxMicros: Micros }
+  /** `minMicros` plus an exponential delay with mean `meanMicros`, limited to `maxMicros`. */
+  | {
+      readonly kind: 'exponential';
+      readonly minMicros: Micros;
+      readonly meanMicros: Micros;
+      readonly maxMicros: Micros;
+    }
+  /** Pareto with exponent 2 and minimum `minMicros`, limited to `maxMicros`. The mean is about twice the minimum. */
+  | { readonly kind: 'heavy-tailed'; readonly minMicros: Micros; readonly maxMicros: Micros }
+  /** Uniform in the fast range, or in the slow range with probability `slowPpm`. */
+  | {
+      readonly kind: 'bimodal';
+      readonly fastMinMicros: Micros;
+      readonly fastMaxMicros: Micros;
+      readonly slowMinMicros: Micros;
+      readonly slowMaxMicros: Micros;
+      readonly slowPpm: number;
+    };
 
 const STEPS = 256;
 const SCALE = 65_536;
@@ -87,5 +112,33 @@ export function drawDelay(shape: DelayShape, bits: number): Micros {
         ? uniform(bits, shape.slowMinMicros, shape.slowMaxMicros)
         : uniform(bits, shape.fastMinMicros, shape.fastMaxMicros);
     }
+  }
+}
+
+/** `where` names the owner of the delay in error messages. Throws ContractError. */
+export function checkDelay(delay: DelayShape, where: string): void {
+  const name = `${where}: a ${delay.kind} delay's`;
+  switch (delay.kind) {
+    case 'constant':
+      checkMicros(delay.micros, `${name} micros`);
+      return;
+    case 'uniform':
+    case 'heavy-tailed':
+      checkRange(delay.minMicros, delay.maxMicros, `${name} minMicros and maxMicros`);
+      return;
+    case 'exponential':
+      checkRange(delay.minMicros, delay.maxMicros, `${name} minMicros and maxMicros`);
+      checkMicros(delay.meanMicros, `${name} meanMicros`);
+      return;
+    case 'bimodal':
+      checkRange(delay.fastMinMicros, delay.fastMaxMicros, `${name} fastMinMicros and fastMaxMicros`);
+      checkRange(delay.slowMinMicros, delay.slowMaxMicros, `${name} slowMinMicros and slowMaxMicros`);
+      checkPpm(delay.slowPpm, `${name} slowPpm`);
+      return;
+    default:
+      throw new ContractError(
+        `${where}: the delay is of kind '${(delay as { kind: string }).kind}': ` +
+          'expected constant, uniform, exponential, heavy-tailed or bimodal',
+      );
   }
 }

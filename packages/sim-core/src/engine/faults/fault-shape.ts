@@ -1,6 +1,6 @@
 /** Checks a fault against its definition. People edit faults in failure files, so every field is checked. */
 import type { FaultField } from '../../values/fault-data.ts';
-import { checkDelay } from '../../network/check-link-options.ts';
+import { checkDelay } from '../../random/delay.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
 

@@ -1,5 +1,5 @@
 /** Validates the capacity of a node. */
-import { checkDelay } from '../../network/check-link-options.ts';
+import { checkDelay } from '../../random/delay.ts';
 import { checkCount } from '../../validation/check-options.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import type { CapacityOptions } from '../world-spec.ts';

@@ -10,8 +10,7 @@
  */
 import { MESSAGE } from '../../events/event-kind.ts';
 import type { NodeId } from '../../values/ids.ts';
-import { drawDelay } from '../../random/delay.ts';
-import type { DelayShape } from '../../network/network-options.ts';
+import { drawDelay, type DelayShape } from '../../random/delay.ts';
 import type { SeededStreams } from '../../random/seeded-streams.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { Micros } from '../../values/time.ts';

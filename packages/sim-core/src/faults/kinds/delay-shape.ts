@@ -1,5 +1,5 @@
 import type { FaultWindow } from '../../values/fault-data.ts';
-import type { DelayShape } from '../../network/network-options.ts';
+import type { DelayShape } from '../../random/delay.ts';
 import { MILLISECOND } from '../../values/time.ts';
 import { drawLinks, LINK_FIELDS, matchesLink, type LinkFilter } from '../families/links.ts';
 import type { FaultDefinition } from '../fault-definition.ts';

@@ -1,5 +1,5 @@
 import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
-import type { DelayShape } from '../../network/network-options.ts';
+import type { DelayShape } from '../../random/delay.ts';
 import { MILLISECOND, SECOND } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawServers } from '../fault-drawing.ts';
