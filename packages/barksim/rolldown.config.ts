@@ -236,7 +236,7 @@ function digestOfBuild(): string {
 export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
-    'jest-child': fileAt('dist/jest-child.js') + TRACEABLE,
+    'jest-child': fileAt('dist/test-runners/jest-child.js') + TRACEABLE,
     ...entryFiles('js'),
   },
   platform: 'node',
@@ -304,8 +304,8 @@ function pageProgram(name: string, input: string, plugins: readonly Plugin[]): B
 /** Build these after `code`, which empties the directory. */
 export const page: readonly BuildOptions[] = [
   pageProgram('program', '../view/dist/page/main.js', [styles]),
-  pageProgram('built-in-simulator', 'dist/page/built-in-simulator.js', []),
-  pageProgram('packed-simulator', 'dist/page/packed-simulator.js', []),
+  pageProgram('built-in-simulator', 'dist/cli/page/built-in-simulator.js', []),
+  pageProgram('packed-simulator', 'dist/cli/page/packed-simulator.js', []),
 ];
 
 const declarations: BuildOptions = {
@@ -327,7 +327,7 @@ const declarations: BuildOptions = {
  * The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it.
  * Node.js preloads the recorder with `--require`.
  */
-const COMMON_JS_ENTRIES = ['entries/jest', 'jest-refusal', 'entries/inside', 'record/recorder'];
+const COMMON_JS_ENTRIES = ['entries/jest', 'test-runners/jest-refusal', 'entries/inside', 'record/recorder'];
 
 /** Build these after `code`, which empties the directory. */
 export const commonJs: readonly BuildOptions[] = COMMON_JS_ENTRIES.map((name) => ({

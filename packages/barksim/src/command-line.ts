@@ -1,13 +1,19 @@
 /** The command line: chooses and runs a command, and prints its errors. */
 import yargs, { type Arguments, type Argv } from 'yargs';
-import type { Catalog } from './catalog.ts';
-import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './commands/command.ts';
-import { EXIT, type ExitStatus } from './exit-status.ts';
-import { HarnessError, InterruptedError, isDivergenceError, isTimeoutError, isUsageError } from './harness-error.ts';
-import { explainUsage } from './commands/explain-usage.ts';
-import { withCheckedOutput } from './output/checked-output.ts';
+import type { Catalog } from './project/catalog.ts';
+import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './cli/command.ts';
+import { EXIT, type ExitStatus } from './errors/exit-status.ts';
+import {
+  HarnessError,
+  InterruptedError,
+  isDivergenceError,
+  isTimeoutError,
+  isUsageError,
+} from './errors/harness-error.ts';
+import { explainUsage } from './cli/explain-usage.ts';
+import { withCheckedOutput } from './cli/checked-output.ts';
 import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
-import { UncheckedFailureError, UsageError } from './usage-error.ts';
+import { UncheckedFailureError, UsageError } from './errors/usage-error.ts';
 
 /** The commands, by their heading in `--help`. */
 const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
@@ -25,7 +31,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     {
       usage: 'list',
       summary: 'List scenarios, known bugs and kinds of faults',
-      load: async () => (await import('./commands/list.ts')).listCommand,
+      load: async () => (await import('./commands/list/list.ts')).listCommand,
     },
     {
       usage: 'run <scenario..>',
@@ -35,7 +41,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     {
       usage: 'fuzz <scenario..>',
       summary: 'Run many seeds, and save the failures',
-      load: async () => (await import('./commands/fuzz.ts')).fuzzCommand,
+      load: async () => (await import('./commands/fuzz/fuzz.ts')).fuzzCommand,
     },
     {
       usage: 'merge <directories..>',
@@ -45,14 +51,14 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     {
       usage: 'explore <scenario>',
       summary: 'Try every order of events in a small cluster',
-      load: async () => (await import('./commands/explore.ts')).exploreCommand,
+      load: async () => (await import('./commands/explore/explore.ts')).exploreCommand,
     },
   ],
   'Understand a failure': [
     {
       usage: 'replay <file>',
       summary: 'Run a saved failure again',
-      load: async () => (await import('./commands/replay.ts')).replayCommand,
+      load: async () => (await import('./commands/replay/replay.ts')).replayCommand,
     },
     {
       usage: 'shrink <file>',
@@ -62,7 +68,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     {
       usage: 'debug [target..]',
       summary: 'Step forward and back through a run, here or in an editor',
-      load: async () => (await import('./commands/debug.ts')).debugCommand,
+      load: async () => (await import('./commands/debug/debug.ts')).debugCommand,
     },
     {
       usage: 'view <target..>',
@@ -79,12 +85,12 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     {
       usage: 'learn [topic]',
       summary: 'Build distributed systems in small exercises, or see a demonstration',
-      load: async () => (await import('./commands/learn.ts')).learnCommand,
+      load: async () => (await import('./commands/learn/learn.ts')).learnCommand,
     },
     {
       usage: 'gallery [entry]',
       summary: 'Reproduce real defects and well-known outages',
-      load: async () => (await import('./commands/gallery.ts')).galleryCommand,
+      load: async () => (await import('./commands/gallery/gallery.ts')).galleryCommand,
     },
   ],
 };

@@ -14,11 +14,11 @@ export {
 } from '@barksim/services';
 
 // Tests and projects
-export { assertHolds } from './assert-holds.ts';
-export { defineConfig } from './config/config.ts';
+export { assertHolds } from './test-runners/assert-holds.ts';
+export { defineConfig } from './project/config.ts';
 
 // Scripts: single seeds, campaigns, failures and exhaustive search
-export { replayFailure, runCampaign, runSeed, shrinkFailure } from './runs.ts';
+export { replayFailure, runCampaign, runSeed, shrinkFailure } from './runs/runs.ts';
 export { describeFailure } from '@barksim/debugger';
 export { explore } from '@barksim/explorer';
 export { firstSeeds, readFailureFile, verdictOf, writeFailureFile } from '@barksim/fuzzer';

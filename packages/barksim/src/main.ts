@@ -4,7 +4,7 @@ import { Console } from 'node:console';
 import fs from 'node:fs';
 import path from 'node:path';
 import { runCommandLine } from './command-line.ts';
-import { EXIT } from './exit-status.ts';
+import { EXIT } from './errors/exit-status.ts';
 import { createTerminal, printHarnessError } from './output/terminal.ts';
 
 /** Returns the command that starts this program again. */

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { printable, wrapped } from '@barksim/debugger';
-import { findProject, findUpwards } from '../config/project.ts';
-import { findScenarioFiles, loadScenarioFiles } from '../config/scenario-files.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
+import { findProject, findUpwards } from '../project/project.ts';
+import { findScenarioFiles, loadScenarioFiles } from '../project/scenario-files.ts';
+import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
 import { Consent } from '../init/consent.ts';
 import type { Finding } from '../init/examine-service.ts';
 import { systemPackagesOf } from '../init/find-servers.ts';
@@ -19,7 +19,7 @@ import { alignedRows } from '../output/tables.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
 import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from '../templates.ts';
-import { defineCommand, type Command, type CommandContext } from './command.ts';
+import { defineCommand, type Command, type CommandContext } from '../cli/command.ts';
 
 /** A command to try next, and what it does. */
 type Hint = [command: string, effect: string];

@@ -9,13 +9,13 @@ import {
   shrunkFileOf,
   withCampaignGaps,
 } from '@barksim/fuzzer';
-import { findRecordedScenario } from '../catalog.ts';
+import { findRecordedScenario } from '../project/catalog.ts';
 import type { CampaignReport } from '../output/campaign-report.ts';
-import { currentCommit } from '../repository/commit.ts';
-import { UsageError } from '../usage-error.ts';
-import { CampaignReports, REPORT_OPTIONS } from './campaign-reports.ts';
-import { defineCommand } from './command.ts';
-import { SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
+import { currentCommit } from '../project/commit.ts';
+import { UsageError } from '../errors/usage-error.ts';
+import { CampaignReports, REPORT_OPTIONS } from '../cli/campaign-reports/campaign-reports.ts';
+import { defineCommand } from '../cli/command.ts';
+import { SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
 
 export const mergeCommand = defineCommand({
   positionals: {

@@ -4,10 +4,10 @@ import path from 'node:path';
 import { allowingMissingRecordings, confirmsWrite, isWrite } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { graphQlOperation } from '@barksim/wire';
-import { findProject } from '../config/project.ts';
-import { findScenarioFiles, loadScenarioFiles } from '../config/scenario-files.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { InterruptedError } from '../harness-error.ts';
+import { findProject } from '../project/project.ts';
+import { findScenarioFiles, loadScenarioFiles } from '../project/scenario-files.ts';
+import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
+import { InterruptedError } from '../errors/harness-error.ts';
 import { counted } from '../output/numbers.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, type Terminal } from '../output/terminal.ts';
@@ -18,8 +18,8 @@ import { checkReplaceable, replaceFile } from '../record/saved-files.ts';
 import { describeGaps, describeMail, NO_REQUESTS, NO_WRITES, ONLY_REDIRECTS } from '../record/session-text.ts';
 import { recordSession, type Session } from '../record/session.ts';
 import { surroundingsOf, type Surroundings } from '../record/surroundings.ts';
-import { unknownName, UsageError } from '../usage-error.ts';
-import { defineCommand, type Command } from './command.ts';
+import { unknownName, UsageError } from '../errors/usage-error.ts';
+import { defineCommand, type Command } from '../cli/command.ts';
 
 /** Absolute paths. */
 interface Files {

@@ -19,9 +19,9 @@ import {
   type RunReport,
   type Verdict,
 } from '@barksim/sim-core/internal';
-import { bugOf } from '../catalog.ts';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { asHarnessError } from '../harness-error.ts';
+import { bugOf } from '../project/catalog.ts';
+import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
+import { asHarnessError } from '../errors/harness-error.ts';
 import { asSeed } from '../input/option-values.ts';
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { replayLine, runLine } from '../output/command-lines.ts';
@@ -33,9 +33,9 @@ import { describeOtherViolations, describeRun } from '../output/run-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
-import { defineCommand } from './command.ts';
-import { runLimited, type LimitedRun } from './limited-run.ts';
-import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT } from './named-scenario.ts';
+import { defineCommand } from '../cli/command.ts';
+import { runLimited, type LimitedRun } from '../cli/limited-run.ts';
+import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT } from '../cli/named-scenario.ts';
 import {
   COVERAGE_OPTION,
   DETAILS_OPTION,
@@ -47,7 +47,7 @@ import {
   SEED_TIME_OPTION,
   seedOptions,
   TRACE_OPTION,
-} from './shared-options.ts';
+} from '../cli/shared-options.ts';
 
 export const runCommand = defineCommand({
   positionals: SCENARIO_ARGUMENT,

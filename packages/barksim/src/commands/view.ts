@@ -15,20 +15,20 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import type { Catalog } from '../catalog.ts';
-import { EXIT } from '../exit-status.ts';
-import { asHarnessError } from '../harness-error.ts';
-import { isFailureFile, readFailure } from '../input/failure-file.ts';
+import type { Catalog } from '../project/catalog.ts';
+import { EXIT } from '../errors/exit-status.ts';
+import { asHarnessError } from '../errors/harness-error.ts';
+import { isFailureFile, readFailure } from '../cli/failure-file.ts';
 import { asPath, asSeed } from '../input/option-values.ts';
-import { pageFileOf, renderFailurePage, renderSeedPage } from '../output/failure-page.ts';
+import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
 import { checkWritable, describeFileError } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
-import { UsageError } from '../usage-error.ts';
-import { defineCommand, refuseOptions, type CommandContext } from './command.ts';
-import { runLimited } from './limited-run.ts';
-import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from './named-scenario.ts';
-import { JSON_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from './shared-options.ts';
+import { UsageError } from '../errors/usage-error.ts';
+import { defineCommand, refuseOptions, type CommandContext } from '../cli/command.ts';
+import { runLimited } from '../cli/limited-run.ts';
+import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
+import { JSON_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
 
 const SMALL_ENDING = '.small.json';
 

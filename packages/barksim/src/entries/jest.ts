@@ -5,9 +5,9 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { serialize } from 'node:v8';
-import type { SimulationOptions } from '../simulation-test/options.ts';
-import { SimulationError } from '../simulation-test/simulation-error.ts';
-import { whenAwaited } from '../simulation-test/when-awaited.ts';
+import type { SimulationOptions } from '../test-runners/options.ts';
+import { SimulationError } from '../test-runners/simulation-error.ts';
+import { whenAwaited } from '../test-runners/when-awaited.ts';
 
 const CHILD = path.join(import.meta.dirname, 'jest-child.js');
 

@@ -2,12 +2,12 @@
 import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { trapModules, type Scenario } from '@barksim/sim-core';
-import { findProject } from '../config/project.ts';
+import { findProject } from '../project/project.ts';
 import { quoted } from '../output/command-lines.ts';
-import { checkSeeds } from '../simulation-test/check-seeds.ts';
-import { checkArguments, type SimulationOptions } from '../simulation-test/options.ts';
-import { checkRecordedFailure, recordedFailuresOf } from '../simulation-test/recorded-failure.ts';
-import { explainUsage } from '../simulation-test/simulation-error.ts';
+import { checkSeeds } from '../test-runners/check-seeds.ts';
+import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';
+import { checkRecordedFailure, recordedFailuresOf } from '../test-runners/recorded-failure.ts';
+import { explainUsage } from '../test-runners/simulation-error.ts';
 
 // Before a scenario can keep a reference to a function of Node.js.
 trapModules();

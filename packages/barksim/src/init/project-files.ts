@@ -7,7 +7,7 @@ import { describeFileError } from '../output/out-directory.ts';
 import { alignedRows } from '../output/tables.ts';
 import { print, type Terminal } from '../output/terminal.ts';
 import { isFile } from '../repository/packages.ts';
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../errors/usage-error.ts';
 
 /** Texts by absolute path. */
 export type Files = Readonly<Record<string, string>>;

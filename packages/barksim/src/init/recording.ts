@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isFile } from '../repository/packages.ts';
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../errors/usage-error.ts';
 
 export const RECORDED_REQUESTS = 'sim/service.har';
 /** By the option of a database that takes the file. */

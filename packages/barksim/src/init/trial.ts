@@ -10,7 +10,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { loadScenarioFile } from '../config/scenario-files.ts';
+import { loadScenarioFile } from '../project/scenario-files.ts';
 import type { Address } from './find-servers.ts';
 
 export interface Connection extends Address {

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manager-detector';
 import { glob } from 'tinyglobby';
-import { findUpwards } from '../config/project.ts';
+import { findUpwards } from '../project/project.ts';
 import { findFiles, readPackage, type Package } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
 

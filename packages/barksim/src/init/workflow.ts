@@ -1,7 +1,7 @@
 /** The workflow for GitHub Actions that `barksim init` writes. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { DEFAULT_OUT_DIRECTORY, findProject } from '../config/project.ts';
+import { DEFAULT_OUT_DIRECTORY, findProject } from '../project/project.ts';
 import { readTemplate } from '../templates.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { commandLine, type UserProject } from './user-project.ts';

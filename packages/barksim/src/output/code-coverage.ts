@@ -3,7 +3,7 @@ import path from 'node:path';
 import { printable } from '@barksim/debugger';
 import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
 import { nodeKindsOf, safeFileName, type CodeCoverage, type Scenario } from '@barksim/sim-core';
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../errors/usage-error.ts';
 import { counted, grouped } from './numbers.ts';
 import { checkOutDirectory, describeFileError } from './out-directory.ts';
 import { alignedRows } from './tables.ts';

@@ -13,7 +13,7 @@ import {
   type NodeActivity,
   type Tested,
 } from '@barksim/sim-core';
-import { ALL_FAULTS } from '../fault-kinds.ts';
+import { ALL_FAULTS } from '../project/fault-kinds.ts';
 import { counted, grouped } from './numbers.ts';
 import { describeUnknownSteps } from './remarks-text.ts';
 import { alignedRows } from './tables.ts';

@@ -8,8 +8,8 @@
 import fs from 'node:fs';
 import { temporaryName } from '@barksim/fuzzer';
 import { toPlainJson, type TraceLine } from '@barksim/sim-core';
-import { EXIT, type ExitStatus } from '../exit-status.ts';
-import { UsageError } from '../usage-error.ts';
+import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
+import { UsageError } from '../errors/usage-error.ts';
 import { describeFileError } from './out-directory.ts';
 import { printError, type Terminal } from './terminal.ts';
 

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { writeAtomically } from '@barksim/fuzzer';
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../errors/usage-error.ts';
 
 const MARK = '`barksim record` replaces this file until you edit it.';
 const MARKED_LINE = new RegExp(`^.*${MARK}.*\n`, 'm');

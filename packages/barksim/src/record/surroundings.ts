@@ -9,7 +9,7 @@ import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { isFile } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../errors/usage-error.ts';
 
 export interface Surroundings {
   /** That of the service's package. */

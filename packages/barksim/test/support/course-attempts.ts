@@ -6,7 +6,7 @@ import { exercisePrograms, readExerciseFile, withHolesOf, type Exercise } from '
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { transform } from 'sucrase';
 import { temporaryFolder } from '../../../../test-kit.ts';
-import { isScenario } from '../../src/config/scenario-files.ts';
+import { isScenario } from '../../src/project/scenario-files.ts';
 
 const EXERCISES = new URL('../../../course/exercises/', import.meta.url);
 const COMPILED = new URL('../../dist/', import.meta.url);

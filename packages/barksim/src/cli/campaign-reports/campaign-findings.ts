@@ -1,0 +1,112 @@
+/** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
+import { describeFailure, printable, storyInLines } from '@barksim/debugger';
+import { countFailedSeeds } from '@barksim/fuzzer';
+import { HARMS, titleOf, type Failure } from '@barksim/sim-core';
+import {
+  failuresByTitle,
+  gapsLine,
+  type CampaignReport,
+  type FailureGroup,
+  type RecordedFailure,
+} from '../../output/campaign-report.ts';
+import { brokenSeedLine, replayLine, runLine } from '../../output/command-lines.ts';
+import { atCommit } from '../../output/commit-text.ts';
+import { harmLine } from './harm-text.ts';
+import { counted, grouped } from '../../output/numbers.ts';
+import type { Terminal } from '../../output/terminal.ts';
+
+export interface CampaignFinding {
+  readonly kind: 'violation' | 'error' | 'inconclusive';
+  /** The title of the violation, or the kind of the problem. */
+  readonly name: string;
+  /** One line. */
+  readonly summary: string;
+  /** Several lines. They do not have the command. */
+  readonly details: string;
+  /** Reproduces the finding in another clone, without a failure file of this campaign. */
+  readonly command: string | undefined;
+  /** The story of the violation, in sentences. */
+  readonly story?: readonly string[];
+}
+
+/** Nondeterminism comes first. Violations follow: those of recorded failures, and then one for each title. */
+export function findingsOf(terminal: Terminal, report: CampaignReport): CampaignFinding[] {
+  const { result, options } = report;
+  const { scenario, broken, nondeterministic, undecided, seedsRun } = result;
+  const findings: CampaignFinding[] = [];
+  const add = (kind: CampaignFinding['kind'], name: string, what: string, why: string, command?: string): void => {
+    findings.push({ kind, name, summary: printable(`${what}: ${why}`), details: why, command });
+  };
+  const [different] = nondeterministic;
+  if (different !== undefined) {
+    const command = runLine(terminal, scenario, different.seed, { ...options, strict: true });
+    const what = `two runs differ for ${counted(nondeterministic.length, 'seed')}`;
+    add('error', 'nondeterminism', what, different.divergence.summary, command);
+  }
+  findings.push(
+    ...report.recorded.flatMap((recorded) => recurrence(terminal, recorded)),
+    ...failuresByTitle(result).map((failures) => violation(terminal, report, failures)),
+  );
+  const harm = report.harm?.found;
+  if (harm !== undefined) {
+    const { violation: found } = harm.failure;
+    const command = harmLine(terminal, report, harm);
+    const summary = printable(`${HARMS[found.harm!].verdict}: ${found.seen}`);
+    const details = describeFailure(harm.failure, undefined);
+    findings.push({ kind: 'violation', name: found.property, summary, details, command, ...storyOf(harm.failure) });
+  }
+  if (broken !== undefined) {
+    const command = brokenSeedLine(terminal, scenario, broken, options);
+    if (broken.isTimedOut === true)
+      add('inconclusive', 'time limit', `seed ${broken.seed} does not end`, broken.message, command);
+    else add('error', 'harness error', `seed ${broken.seed} cannot run`, broken.message, command);
+  }
+  if (result.endedBy === 'interrupted') {
+    add('error', 'interrupted', 'the campaign was interrupted', `only ${counted(seedsRun, 'seed')} ran`);
+  }
+  for (const { rule, text } of result.gaps) add('inconclusive', rule, 'not tested', text, gapsLine(terminal, report));
+  const [open] = undecided;
+  if (open !== undefined) {
+    const what = `a check could not be decided for ${grouped(undecided.length)} of ${counted(seedsRun, 'seed')}`;
+    const command = runLine(terminal, scenario, open.seed, options);
+    add('inconclusive', 'inconclusive', what, open.reasons.join('\n'), command);
+  }
+  return findings.map(({ command, ...others }) => ({
+    ...others,
+    command: command && atCommit(report.commit, command),
+  }));
+}
+
+function recurrence(terminal: Terminal, { recordedFile: file, failure }: RecordedFailure): CampaignFinding[] {
+  if (failure === undefined) return [];
+  const { expected, seen } = failure.violation;
+  const command = replayLine(terminal, file);
+  const summary = printable(`the failure in ${file} is not fixed: expected ${expected}; seen ${seen}`);
+  const details = describeFailure(failure, undefined);
+  return [{ kind: 'violation', name: titleOf(failure.violation), summary, details, command, ...storyOf(failure) }];
+}
+
+function violation(terminal: Terminal, report: CampaignReport, failures: FailureGroup): CampaignFinding {
+  const [{ seed, title, failure }] = failures;
+  const { scenario, seedsRun } = report.result;
+  const command = runLine(terminal, scenario, seed, {
+    ...report.options,
+    ...(failure?.options.strict === true ? { strict: true } : {}),
+  });
+  const count = `${grouped(countFailedSeeds(failures))} of ${counted(seedsRun, 'seed')} failed`;
+  // A nondeterministic seed may not fail again.
+  if (failure === undefined) return { kind: 'violation', name: title, summary: count, details: count, command };
+  const { expected, seen } = failure.violation;
+  return {
+    kind: 'violation',
+    name: title,
+    summary: printable(`${count}: expected ${expected}; seen ${seen}`),
+    details: describeFailure(failure, undefined),
+    command,
+    ...storyOf(failure),
+  };
+}
+
+function storyOf({ story }: Failure): Pick<CampaignFinding, 'story'> {
+  return story === undefined ? {} : { story: storyInLines(story) };
+}

@@ -1,0 +1,70 @@
+/**
+ * Reports a campaign to GitHub Actions: findings as annotations, and the whole report as a job summary. See "Workflow
+ * commands for GitHub Actions" in the documentation of GitHub.
+ */
+import fs from 'node:fs';
+import { escapeMarkup, PLAIN } from '@barksim/debugger';
+import { maskPrivateValues } from '@barksim/wire';
+import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
+import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
+import { describeTotals } from './campaign-text.ts';
+import { describeCommit } from '../../output/commit-text.ts';
+import { describeFileError } from '../../output/out-directory.ts';
+import { printError, type Terminal } from '../../output/terminal.ts';
+
+/** GitHub shows at most ten errors per step. */
+const MAX_ANNOTATIONS = 10;
+
+export const githubReporter: CampaignReporter = {
+  isDocument: false,
+  report(report, terminal) {
+    const findings = findingsOf(terminal, report);
+    writeSummary(terminal, summaryOf(terminal, report, findings));
+    const commit = report.commit === undefined ? [] : [`Found at ${describeCommit(report.commit)}.`];
+    return findings
+      .slice(0, MAX_ANNOTATIONS)
+      .map(({ name, summary, story = [], command }) => {
+        const reproduce = command === undefined ? [] : [`Reproduce: ${command}`];
+        const lines = [summary, ...story, ...commit, ...reproduce];
+        return annotation(`${report.result.scenario}: ${name}`, lines.join('\n'));
+      })
+      .join('\n');
+  },
+  reportError: (scenario, message) => annotation(scenario, message),
+};
+
+function annotation(title: string, message: string): string {
+  const escapedTitle = escapeData(title).replaceAll(':', '%3A').replaceAll(',', '%2C');
+  return `::error title=${escapedTitle}::${escapeData(message)}`;
+}
+
+function escapeData(text: string): string {
+  return text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
+}
+
+function writeSummary(terminal: Terminal, markdown: string): void {
+  const file = process.env['GITHUB_STEP_SUMMARY'];
+  if (file === undefined || file === '') return;
+  try {
+    fs.appendFileSync(file, maskPrivateValues(markdown));
+  } catch (error) {
+    printError(terminal, `barksim: cannot write the job summary ${file}: ${describeFileError(error)}`);
+  }
+}
+
+/** Uses HTML elements, because text in them needs no escaping for Markdown. */
+function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonly CampaignFinding[]): string {
+  const uncovered = report.uncovered.length === 0 ? [] : [`Not covered: ${report.uncovered.join(', ')}`];
+  const figures = [describeTotals({ ...terminal, style: PLAIN }, report), ...uncovered].join('\n');
+  const sections = findings.map(({ name, summary, details, command }) => {
+    const title = `<b>${escapeMarkup(name)}</b>: ${escapeMarkup(summary)}`;
+    const folded = `<details><summary>${title}</summary>\n\n${preformatted(details)}\n\n</details>`;
+    return command === undefined ? folded : `${folded}\n\n${preformatted(command)}`;
+  });
+  const title = `### barksim: ${report.result.scenario}`;
+  return `${[title, preformatted(figures), ...sections].join('\n\n')}\n\n`;
+}
+
+function preformatted(text: string): string {
+  return `<pre>${escapeMarkup(text)}</pre>`;
+}

@@ -1,0 +1,62 @@
+/**
+ * Reports a campaign as JUnit XML, which most CI services read. The schema is that of Jenkins (`junit-10.xsd`). There is
+ * one test case for each finding, and one for the campaign, which fails if the campaign was not complete.
+ */
+import { escapeMarkup, PLAIN } from '@barksim/debugger';
+import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
+import type { CampaignReporter } from '../../output/campaign-report.ts';
+import { describeTotals } from './campaign-text.ts';
+
+export const junitReporter: CampaignReporter = {
+  isDocument: true,
+  report(report, terminal) {
+    const { scenario, wallMillis } = report.result;
+    const output = describeTotals({ ...terminal, style: PLAIN }, report);
+    return testSuites(scenario, findingsOf(terminal, report), output, wallMillis);
+  },
+  reportError: (scenario, message) =>
+    testSuites(
+      scenario,
+      [{ kind: 'error', name: 'error', summary: message, details: message, command: undefined }],
+      '',
+      0,
+    ),
+};
+
+function testSuites(
+  scenario: string,
+  findings: readonly CampaignFinding[],
+  output: string,
+  wallMillis: number,
+): string {
+  const violations = findings.filter(({ kind }) => kind === 'violation');
+  const problems = findings.filter(({ kind }) => kind !== 'violation');
+  const errors = problems.filter(({ kind }) => kind === 'error').length;
+  const seconds = (wallMillis / 1_000).toFixed(3);
+  const counts = `tests="${violations.length + 1}" failures="${findings.length - errors}" errors="${errors}" time="${seconds}"`;
+  const testCase = (name: string, content: readonly string[], time = ''): string[] => [
+    `    <testcase classname="${escapeMarkup(scenario)}" name="${escapeMarkup(name)}"${time}>`,
+    ...content,
+    '    </testcase>',
+  ];
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites name="barksim" ${counts}>`,
+    `  <testsuite name="${escapeMarkup(scenario)}" ${counts}>`,
+    ...testCase(
+      'campaign',
+      [...problems.map(problem), `      <system-out>${escapeMarkup(output)}</system-out>`],
+      ` time="${seconds}"`,
+    ),
+    ...violations.flatMap((finding) => testCase(finding.name, [problem(finding)])),
+    '  </testsuite>',
+    '</testsuites>',
+  ].join('\n');
+}
+
+function problem({ kind, name, summary, details, command }: CampaignFinding): string {
+  const text = command === undefined ? details : `${details}\n\nReproduce: ${command}`;
+  const element = kind === 'error' ? 'error' : 'failure';
+  const attributes = `type="${escapeMarkup(name)}" message="${escapeMarkup(summary)}"`;
+  return `      <${element} ${attributes}>${escapeMarkup(text)}</${element}>`;
+}

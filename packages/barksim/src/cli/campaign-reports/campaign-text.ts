@@ -1,0 +1,249 @@
+/** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
+import { describeFailure, describeFocus, printable, wrapped } from '@barksim/debugger';
+import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, type CampaignResult } from '@barksim/fuzzer';
+import { countFaults, IGNORED, titleOf, type Failure } from '@barksim/sim-core';
+import { findingsOf } from './campaign-findings.ts';
+import {
+  failuresByTitle,
+  gapsLine,
+  reproduceLine,
+  type CampaignReport,
+  type CampaignReporter,
+  type FailureGroup,
+} from '../../output/campaign-report.ts';
+import { describeCodeCoverage } from '../../output/code-coverage.ts';
+import { brokenSeedLine, replayLine, shrinkFurtherLines } from '../../output/command-lines.ts';
+import { describeCommit } from '../../output/commit-text.ts';
+import { describeDivergence } from '../../output/divergence-text.ts';
+import { faultTable, withoutFaults } from './fault-table.ts';
+import { describeHarm } from './harm-text.ts';
+import { counted, grouped, span } from '../../output/numbers.ts';
+import { describeRemarks } from '../../output/remarks-text.ts';
+import { alignedRows, coverageTable } from '../../output/tables.ts';
+import { splitAtQuotes, type Terminal } from '../../output/terminal.ts';
+import { describeFirstRun, describeGaps, describeSerialRuns, describeTested } from '../../output/tested-text.ts';
+import { describeUnexpected } from '../../output/unexpected-text.ts';
+
+export const SHOWN_PER_TITLE = 3;
+/** A run with as many faults is worth a second story only with less than this share of the events. */
+const SMALLER_SHARE = 0.9;
+
+export const textReporter: CampaignReporter = {
+  isDocument: false,
+  report(report, terminal) {
+    const { bug, result, codeCoverage, showsDetails } = report;
+    const sections = [
+      brokenSeed(terminal, report),
+      firstFailure(terminal, report),
+      describeHarm(terminal, report),
+      ...gaps(terminal, report),
+      recordedFailures(terminal, report),
+      describeTotals(terminal, report),
+      ...whatWasTested(terminal, report),
+      codeCoverage === undefined ? '' : describeCodeCoverage(terminal, codeCoverage, showsDetails),
+      ...failureGroups(terminal, report),
+      ...describeRemarks(terminal, result.remarks, report.unseen),
+      describeUnexpected(terminal, bug, result.failures),
+      inconclusiveSeeds(terminal, report),
+      diagnosis(terminal, result),
+      commandsForOthers(terminal, report),
+    ];
+    return sections.filter((section) => section !== '').join('\n\n');
+  },
+};
+
+function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
+  const { result, uncovered, showsDetails } = report;
+  if (result.seedsRun === 0) return [];
+  // Failures end runs early, so what these have not reached means little.
+  const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
+  const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
+  return [
+    hasFailed && !showsDetails ? '' : describeTested(terminal, result, showsDetails),
+    describeSerialRuns(terminal, result.tested),
+    ...(showsDetails ? details(terminal, result) : []),
+    isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
+  ];
+}
+
+function details({ style, width }: Terminal, { faults, coverage }: CampaignResult): string[] {
+  return [
+    Object.keys(faults).length === 0 ? '' : `${style.strong('Faults')} (number of runs)\n${faultTable(faults, width)}`,
+    `${style.strong('Coverage')} (total of all runs)\n${coverageTable(withoutFaults(coverage, faults), width)}`,
+  ];
+}
+
+function gaps(terminal: Terminal, report: CampaignReport): string[] {
+  if (report.result.gaps.length === 0) return [];
+  const command = gapsLine(terminal, report);
+  return [
+    describeGaps(terminal, report.result.gaps),
+    command === undefined ? '' : `${terminal.style.strong('Reproduce:')} ${command}`,
+  ];
+}
+
+/** The verdict and the figures of a campaign. */
+export function describeTotals({ style }: Terminal, report: CampaignReport): string {
+  const { result, options, workers, commit, showsDetails } = report;
+  const verdict = describeVerdict(style, result);
+  const bug = options.bug === undefined ? '' : ` with bug ${options.bug} planted`;
+  return [
+    `${style.strong(result.scenario)}${bug}: ${verdict}${result.endedBy === 'interrupted' ? style.bad(' (interrupted)') : ''}`,
+    `  ${counted(result.events, 'event')}, ${span(result.simulatedMicros)} of virtual time`,
+    `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}`,
+    ...(commit === undefined ? [] : [`  at ${describeCommit(commit)}`]),
+    ...(showsDetails ? [`  fingerprint of all seeds together: ${result.fingerprint}`] : []),
+    ...(options.onlyHarm === true ? [describeIgnored(result)] : []),
+    ...(result.verifiedSeeds === 0
+      ? []
+      : [`  each seed ran twice, and ${grouped(result.verifiedSeeds)} also through Immer and in another process`]),
+  ].join('\n');
+}
+
+function describeIgnored({ coverage }: CampaignResult): string {
+  const rules = Object.keys(coverage).flatMap((name) => (name.startsWith(IGNORED) ? name.slice(IGNORED.length) : []));
+  return `  only harm was checked${rules.length === 0 ? '' : `; broken rules that were ignored: ${printable(rules.join(', '))}`}`;
+}
+
+function describeVerdict(style: Terminal['style'], result: CampaignResult): string {
+  const { failures, nondeterministic, broken } = result;
+  const seeds = counted(result.seedsRun, 'seed');
+  if (nondeterministic.length > 0)
+    return style.bad(`two runs differ for ${grouped(nondeterministic.length)} of ${seeds}`);
+  const failed = countFailedSeeds(failures);
+  if (result.endedBy === 'first-run' || (failed === 0 && failures.length > 0))
+    return style.bad(describeFirstRun(result));
+  if (failed > 0) return style.bad(`${grouped(failed)} of ${seeds} failed`);
+  if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
+  if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);
+  return result.seedsRun === 0 ? style.bad('no seed has run') : style.strong(`${seeds}, no failures`);
+}
+
+function firstFailure(terminal: Terminal, report: CampaignReport): string {
+  const recorded = report.recorded.find(({ failure }) => failure !== undefined);
+  if (recorded?.failure !== undefined)
+    return describeFailure(recorded.failure, replayLine(terminal, recorded.file), terminal);
+  const first = failuresByTitle(report.result)
+    .flat()
+    .find(({ failure }) => failure !== undefined);
+  if (first?.failure === undefined) return '';
+  const file = report.files.get(keyOfFailure(first));
+  const { told } = report;
+  const command = reproduceLine(terminal, report, first);
+  return [
+    told !== undefined && isNearlyEqual(first.failure, told)
+      ? referToStory(terminal, first.failure, command)
+      : describeFailure(first.failure, command, terminal),
+    ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, first.failure)),
+  ].join('\n');
+}
+
+function isNearlyEqual(failure: Failure, told: Failure): boolean {
+  return (
+    failure.failingSeed?.seed === told.seed &&
+    titleOf(failure.violation) === titleOf(told.violation) &&
+    countFaults(failure.plan) === countFaults(told.plan) &&
+    failure.violation.eventIndex >= SMALLER_SHARE * told.violation.eventIndex
+  );
+}
+
+function referToStory({ style }: Terminal, { violation, foundIn, story }: Failure, command: string): string {
+  return [
+    `${style.bad('Violation')} ${style.strong(printable(titleOf(violation)))}`,
+    `  Its story is above.${foundIn === undefined ? '' : ' Shrinking has found no run that is much smaller.'}`,
+    // Its events may have other numbers than those above.
+    ...(story?.focus === undefined ? [] : [`  In the saved run, look at ${describeFocus(story)}.`]),
+    `${style.strong('Replay:')} ${command}`,
+  ].join('\n');
+}
+
+/** These lines come last, where the reader of a log looks first. */
+function commandsForOthers(terminal: Terminal, report: CampaignReport): string {
+  const violations = findingsOf(terminal, report).filter(({ kind }) => kind === 'violation');
+  const commands = new Set(violations.map(({ command }) => `  ${command}`));
+  if (commands.size === 0) return '';
+  const changes = report.commit?.isDirty === true ? ', with your uncommitted changes' : '';
+  return [terminal.style.strong(`To reproduce on another machine${changes}:`), ...commands].join('\n');
+}
+
+function recordedFailures({ style }: Terminal, { recorded }: CampaignReport): string {
+  if (recorded.length === 0) return '';
+  const rows = recorded.flatMap(({ file, failure }) =>
+    failure ? [[printable(titleOf(failure.violation)), file]] : [],
+  );
+  const title = style.strong('Recorded failures');
+  if (rows.length === 0) return `${title}: ${recorded.length} fixed`;
+  return `${title}: ${style.bad(`${rows.length} of ${recorded.length} not fixed`)}\n${alignedRows(rows)}`;
+}
+
+function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
+  const { failures } = report.result;
+  const isFirst = report.recorded.every(({ failure }) => failure === undefined);
+  // A single failure has already been reported in full.
+  const isReported = isFirst && failures.length === 1 && failures[0]?.failure !== undefined;
+  const groups = isReported ? [] : failuresByTitle(report.result);
+  const advice =
+    "If you can live with a finding, give its title and your reason to the scenario: rules: { accept: { 'title': 'reason' } }";
+  return [
+    ...groups.map((group, place) => describeGroup(terminal, report, group, isFirst && place === 0)),
+    failures.some(({ property, title }) => property !== title)
+      ? terminal.style.faint(wrapped(advice, terminal.width))
+      : '',
+  ];
+}
+
+/** `isReported`: whether its first failure has been shown in full. */
+function describeGroup(
+  terminal: Terminal,
+  report: CampaignReport,
+  failures: FailureGroup,
+  isReported: boolean,
+): string {
+  const { style, width } = terminal;
+  const [first] = failures;
+  const shown = failures.slice(0, SHOWN_PER_TITLE);
+  const rows = shown.map((each) => [
+    `seed ${each.seed}`,
+    `event ${grouped(each.eventIndex)}`,
+    report.files.get(keyOfFailure(each)) ?? '',
+  ]);
+  const { violation, story, plan } = first.failure ?? {};
+  const lines = [...(violation?.seen.split('\n') ?? []), ...(story?.overlap ?? [])];
+  // The later lines of an assertion are a long diff. Those of a trial have the rows that differ.
+  const seen = plan?.trialSeed === undefined ? lines.slice(0, 1) : lines;
+  return [
+    `${style.bad(printable(first.title))}${first.title === first.property ? ':' : ','} ${counted(failures.length, 'seed')}`,
+    ...(isReported ? [] : seen.map((line) => wrapped(printable(line), width, '  ', '  '))),
+    alignedRows(rows),
+    ...(failures.length > shown.length ? [`  and ${counted(failures.length - shown.length, 'more seed')}`] : []),
+    `  ${style.strong('Replay:')} ${reproduceLine(terminal, report, first)}`,
+  ].join('\n');
+}
+
+function inconclusiveSeeds({ width, style }: Terminal, { result }: CampaignReport): string {
+  const { undecided: seeds } = result;
+  if (seeds.length === 0) return '';
+  const shown = seeds
+    .slice(0, SHOWN_PER_TITLE)
+    .map(({ seed, reasons }) => wrapped(`seed ${seed}: ${reasons.join('; ')}`, width, '  ', '    '));
+  return [`${style.strong('Inconclusive')}: ${counted(seeds.length, 'seed')}`, ...shown].join('\n');
+}
+
+function diagnosis({ style, width }: Terminal, { nondeterministic: [first] }: CampaignResult): string {
+  if (first?.dependence === undefined) return '';
+  const cause = `It depends on ${first.dependence}: ${DEPENDENCE_IN_WORDS[first.dependence]}.`;
+  return describeDivergence({ errorStyle: style, width }, first.divergence, cause);
+}
+
+function brokenSeed(terminal: Terminal, { result, options }: CampaignReport): string {
+  if (result.broken === undefined) return '';
+  const { seed, message, isEndless = false, isTimedOut = false } = result.broken;
+  const [problem = '', ...quoted] = splitAtQuotes(message);
+  const { style, width } = terminal;
+  return [
+    `${style.bad(isTimedOut ? 'Inconclusive' : 'Harness error')}: seed ${seed} ${isEndless ? 'does not end' : 'cannot run'}; the campaign stopped`,
+    wrapped(problem, width, '  ', '  '),
+    ...quoted.map(printable),
+    `  ${style.strong('Reproduce:')} ${brokenSeedLine(terminal, result.scenario, result.broken, options)}`,
+  ].join('\n');
+}

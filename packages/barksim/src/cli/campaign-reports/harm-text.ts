@@ -1,0 +1,34 @@
+/** Reports whether a broken rule leads to harm. */
+import { describeFailure, printable, wrapped } from '@barksim/debugger';
+import { HARMS } from '@barksim/sim-core';
+import type { CampaignReport, FoundHarm } from '../../output/campaign-report.ts';
+import { replayLine, runLine } from '../../output/command-lines.ts';
+import { counted } from '../../output/numbers.ts';
+import type { Terminal } from '../../output/terminal.ts';
+
+/** Returns an empty string if there was no search. */
+export function describeHarm(terminal: Terminal, report: CampaignReport): string {
+  if (report.harm === undefined) return '';
+  const { style, width } = terminal;
+  const { rule, runs, found, problem } = report.harm;
+  if (problem !== undefined) {
+    const stopped = `The search for harm stopped after ${counted(runs, 'run')}, and the rule is still broken.`;
+    return `${style.strong(stopped)}\n${wrapped(printable(problem.split('\n', 1)[0]!), width)}`;
+  }
+  if (found === undefined) {
+    const advice = `That doesn't make '${printable(rule)}' safe to break. To search longer, add --only-harm.`;
+    const verdict = style.strong(`No harm found in ${counted(runs, 'run')}, and the rule is still broken.`);
+    return `${verdict}\n${wrapped(advice, width)}`;
+  }
+  const { failure, file, smallFile } = found;
+  const saved = smallFile ?? file;
+  const command = saved === undefined ? harmLine(terminal, report, found) : replayLine(terminal, saved);
+  const verdict = style.bad(`${HARMS[failure.violation.harm!].verdict}.`);
+  return `${verdict} This run ignores the rules, and goes on until the harm is done:\n\n${describeFailure(failure, command, { ...terminal, showsFingerprint: false })}`;
+}
+
+/** Returns the command that runs the harm again, as it was found. */
+export function harmLine(terminal: Terminal, { result, options }: CampaignReport, { failure }: FoundHarm): string {
+  const { liveness: _liveness, strict: _strict, ...shared } = options;
+  return runLine(terminal, result.scenario, failure.failingSeed!.seed, { ...shared, onlyHarm: true });
+}

@@ -1,0 +1,43 @@
+/** Rewrites an error of the argument parser, so that it says what was expected. */
+import { didYouMean } from '@barksim/sim-core';
+import { nameOfCommand, type ListedCommand } from './command.ts';
+import { unknownName, UsageError } from '../errors/usage-error.ts';
+
+/** Words that users may take for commands. */
+const MODES = new Map([
+  ['verify', 'fuzz --verify'],
+  ['export', 'view --format'],
+]);
+
+/** `message` is the parser's own. `args` are the arguments that the user typed. */
+export function explainUsage(message: string, args: readonly string[], commands: readonly ListedCommand[]): UsageError {
+  const names = commands.map(nameOfCommand);
+  const typed = args.find((word) => !word.startsWith('-'));
+  if (typed === undefined)
+    return new UsageError(`missing command: expected one of ${names.join(', ')}; see \`barksim --help\``);
+  const command = commands.find((candidate) => nameOfCommand(candidate) === typed);
+  if (command !== undefined) return new UsageError(explainArguments(message, args, command));
+  if (MODES.has(typed)) return new UsageError(`unknown command "${typed}"; did you mean ${MODES.get(typed)}?`);
+  return unknownName('command', typed, names);
+}
+
+function explainArguments(message: string, args: readonly string[], command: ListedCommand): string {
+  const usage = `usage: \`barksim ${command.usage}\``;
+  const help = `see \`barksim ${nameOfCommand(command)} --help\``;
+  const [, unknown] = /^Unknown arguments?: ([^,]+)/.exec(message) ?? [];
+  if (unknown !== undefined) {
+    const isOption = args.some((word) => /^-+/.test(word) && word.replace(/^-+/, '').split('=')[0] === unknown);
+    if (!isOption) return `unexpected argument ${JSON.stringify(unknown)}; ${usage} [options]`;
+    const near = didYouMean(unknown, Object.keys(command.options ?? {})).replaceAll(/(mean | or )/g, '$1--');
+    return `unknown option --${unknown} for ${nameOfCommand(command)}${near || `; ${help}`}`;
+  }
+  if (message.startsWith('Not enough non-option arguments'))
+    return `missing ${Object.keys(command.positionals ?? {})[0]}; ${usage}`;
+  const [, name, given, choices] = /^Invalid values:\s+Argument: (\S+), Given: (.*), Choices: (.*)/.exec(message) ?? [];
+  if (name !== undefined) return `invalid --${name} ${given}: expected one of ${choices!.replaceAll('"', '')}`;
+  const problem = message
+    .replace(/^Not enough arguments following: (\S+)$/, '--$1 needs a value')
+    .replace(/^Arguments (\S+) and (\S+) are mutually exclusive$/, '--$1 cannot be used with --$2')
+    .replace(/^(?:Missing dependent arguments|Implications failed):\s+(\S+) -> (\S+).*/s, '--$1 needs --$2');
+  return `${problem}; ${help}`;
+}

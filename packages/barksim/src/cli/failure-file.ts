@@ -1,0 +1,95 @@
+/** Reads a failure file for a command, and finds its scenario. */
+import fs from 'node:fs';
+import {
+  adaptFailure,
+  describeError,
+  InputFileError,
+  readFailureFile,
+  runStoppable,
+  SEED_LIMIT_MILLIS,
+  withUsableTapes,
+  type Stoppable,
+} from '@barksim/fuzzer';
+import {
+  callFromEventLoop,
+  replayOptions,
+  ScenarioError,
+  WorldSource,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core/internal';
+import { findBug, findRecordedScenario, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
+import { printError, type Terminal } from '../output/terminal.ts';
+import { UsageError } from '../errors/usage-error.ts';
+
+/** Time limit for building a world, which normally takes some milliseconds. */
+const MAX_BUILD_MILLIS = 10_000;
+
+export interface FailureWithScenario extends FoundScenario {
+  readonly failure: Failure;
+}
+
+/** Tells a failure file from a scenario, for a command that takes both. */
+export function isFailureFile(name: string): boolean {
+  if (isSourceFile(name)) return false;
+  return name.endsWith('.json') || fs.statSync(name, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+/**
+ * Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. `terminal` is told if
+ * the run leaves its tapes.
+ */
+export async function readFailure(catalog: Catalog, file: string, terminal?: Terminal): Promise<FailureWithScenario> {
+  const read = await readFailureToReplay(catalog, file);
+  const failure = await adaptTapes(read.scenario, read.failure);
+  if (terminal !== undefined && failure.plan.tapes !== read.failure.plan.tapes)
+    printError(terminal, 'barksim: this run leaves the tape in its file, so it uses the installed servers');
+  return { ...read, failure };
+}
+
+/** Like `readFailure`, but runs nothing. A replay tries the tapes itself, so that none of its runs is hidden. */
+export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
+  const { failure, ...found } = await readWithScenario(catalog, file);
+  return { failure: adaptPlan(found.scenario, failure, file), ...found };
+}
+
+async function adaptTapes(scenario: Scenario, failure: Failure): Promise<Failure> {
+  if (failure.plan.tapes === undefined) return failure;
+  const ended = await callFromEventLoop(() =>
+    runStoppable(() => withUsableTapes(scenario, failure), SEED_LIMIT_MILLIS),
+  );
+  return ended.end === 'done' ? ended.result : failure;
+}
+
+async function readWithScenario(catalog: Catalog, file: string): Promise<FailureWithScenario> {
+  try {
+    const failure = readFailureFile(file);
+    const found = await findRecordedScenario(catalog, failure.scenario);
+    if (failure.options.bug !== null) findBug(found.scenario, failure.options.bug);
+    return { failure, ...found };
+  } catch (error) {
+    if (error instanceof InputFileError) throw new UsageError(error.message);
+    if (error instanceof UsageError) throw new UsageError(`cannot run ${file}: ${error.message}`);
+    throw error;
+  }
+}
+
+/**
+ * Adapts the failure to the current nodes of the scenario. Throws UsageError if no world can be built from the plan, for
+ * example because a user edited it.
+ */
+function adaptPlan(scenario: Scenario, failure: Failure, file: string): Failure {
+  const invalid = (why: string): UsageError => new UsageError(`invalid plan of ${scenario.name} in ${file}: ${why}`);
+  let built: Stoppable<Failure>;
+  try {
+    built = runStoppable(() => {
+      const adapted = adaptFailure(scenario, failure);
+      new WorldSource(scenario, failure.seed, replayOptions(adapted)).create();
+      return adapted;
+    }, MAX_BUILD_MILLIS);
+  } catch (error) {
+    throw invalid(error instanceof ScenarioError ? error.problem : describeError(error));
+  }
+  if (built.end !== 'done') throw invalid(`the world is not built after ${MAX_BUILD_MILLIS / 1_000} s`);
+  return built.result;
+}

@@ -1,0 +1,128 @@
+/** The HTML page of a failure, or of any seed. */
+import { nameRun, withStory } from '@barksim/debugger';
+import { adaptFailure, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
+import {
+  callFromEventLoop,
+  failureOf,
+  replayOptions,
+  runSeed,
+  withoutTapes,
+  type Failure,
+  type RunReport,
+} from '@barksim/sim-core';
+import {
+  filesOfFocus,
+  readSources,
+  RECORDING_STEPS,
+  recordRun,
+  renderPage,
+  type SavedRun,
+  type ShownRun,
+} from '@barksim/view';
+import { maskText } from '@barksim/wire';
+import type { FoundScenario } from '../../project/catalog.ts';
+import { findChangedSources } from '../../project/changed-sources.ts';
+import { findSimulator } from './find-simulator.ts';
+import { readPagePart } from './page-parts.ts';
+import { replayLine, runLine } from '../../output/command-lines.ts';
+import { createPageProgress, withProgress } from '../../output/progress.ts';
+import type { Terminal } from '../../output/terminal.ts';
+
+type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
+
+interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'> {
+  /** May execute the run. */
+  readonly load: () => SavedRun;
+}
+
+/** Returns the path of the page beside a failure file. */
+export function pageFileOf(file: string): string {
+  return file.replace(/(\.small)?(\.json)?$/, '.html');
+}
+
+/** `files` has the failure files that the page shows, with the shrunk one first. */
+export function renderFailurePage(
+  terminal: Terminal,
+  found: PageScenario,
+  files: readonly [string, ...string[]],
+): Promise<string> {
+  const runs = files.map((file, position): RunToShow => {
+    const saved = adaptFailure(found.scenario, readFailureFile(file));
+    return {
+      title: saved.foundIn === undefined ? 'Run as found' : 'Smallest run',
+      name: nameRun(saved),
+      command: replayLine(terminal, file),
+      load() {
+        const failure = withUsableTapes(found.scenario, saved);
+        const needsStory = failure.story === undefined ? position === 0 : hasMovedLines(found, failure, file);
+        return savedRunOf(needsStory ? withStory(found.scenario, failure) : failure);
+      },
+    };
+  });
+  return renderRuns(terminal, found, runs);
+}
+
+/** Whether an edit has kept the run, as a new comment does. The lines in its story may be others now. */
+function hasMovedLines({ scenario }: PageScenario, failure: Failure, file: string): boolean {
+  if (findChangedSources(file, scenario.locate?.()).length === 0) return false;
+  return runSeed(scenario, failure.seed, replayOptions(failure)).fingerprint === failure.fingerprint;
+}
+
+/** Returns the page of a seed, with or without a violation. `options` are those of the run. */
+export function renderSeedPage(
+  terminal: Terminal,
+  found: PageScenario,
+  report: RunReport,
+  options: SeedOptions,
+): Promise<string> {
+  const { scenario, seed, bug = null, untilMicros, plan, events, simulatedMicros, fingerprint } = report;
+  const passed = {
+    scenario,
+    seed,
+    options: { bug, untilMicros, strict: false },
+    plan,
+    events,
+    simulatedMicros,
+    fingerprint,
+  };
+  const failure = failureOf(found.scenario, report, options);
+  const run: RunToShow = {
+    title: `Seed ${seed}`,
+    name: nameRun({ ...passed, failingSeed: { ...options, seed } }),
+    command: runLine(terminal, scenario, seed, options),
+    load: () => (failure === undefined ? passed : savedRunOf(withStory(found.scenario, failure))),
+  };
+  return renderRuns(terminal, found, [run]);
+}
+
+/** The page shows all events, so it needs no list of the last ones. */
+function savedRunOf({ lastEvents: _lastEvents, ...saved }: Failure): SavedRun {
+  return saved;
+}
+
+async function renderRuns(terminal: Terminal, found: PageScenario, wanted: readonly RunToShow[]): Promise<string> {
+  const { scenario } = found;
+  const runs: ShownRun[] = [];
+  let simulator: string | undefined;
+  await withProgress(createPageProgress(terminal, wanted.length * (1 + RECORDING_STEPS.length)), async (onProgress) => {
+    for (const [position, { load, ...words }] of wanted.entries()) {
+      const onStep = (step: string): void => onProgress({ run: words.title, step });
+      onStep('loading');
+      const saved = await callFromEventLoop(load);
+      if (position === 0) simulator = await findSimulator(found, saved);
+      const content =
+        simulator === undefined
+          ? await callFromEventLoop(() => recordRun(scenario, saved, onStep))
+          : { sources: readSources(filesOfFocus(saved.story), maskText) };
+      // The page has no use for tapes, which are not masked.
+      runs.push({ ...words, saved: { ...saved, plan: withoutTapes(saved.plan) }, ...content });
+    }
+  });
+  const parts = {
+    styles: readPagePart('page.css'),
+    program: readPagePart('program.js'),
+    simulator,
+    notices: readPagePart('program-notices.txt') + readPagePart('built-in-simulator-notices.txt'),
+  };
+  return renderPage({ summary: scenario.description.split('\n', 1)[0]!, runs }, parts);
+}

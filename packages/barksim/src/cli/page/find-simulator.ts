@@ -1,0 +1,52 @@
+/** Chooses the program of the page's worker. */
+import vm from 'node:vm';
+import { nodeKindsOf } from '@barksim/sim-core';
+import type {
+  DifferentRun,
+  OpenRun,
+  SavedRun,
+  SimulatorAnswer,
+  SimulatorCall,
+  WorkerScope,
+} from '@barksim/view/simulator';
+import { maskText } from '@barksim/wire';
+import type { FoundScenario } from '../../project/catalog.ts';
+import { packScenario } from './pack-scenario.ts';
+import { readPagePart } from './page-parts.ts';
+
+/**
+ * Returns undefined if the page cannot execute the run, because the scenario needs Node.js or contains a
+ * credential. `catalogUrl` names the scenario file of the user, if there is one.
+ */
+export async function findSimulator(
+  { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
+  saved: SavedRun,
+): Promise<string | undefined> {
+  if (!nodeKindsOf(scenario).every(({ runsOn }) => runsOn.includes('browser'))) return undefined;
+  const file = URL.canParse(catalogUrl) ? new URL(catalogUrl).searchParams.get('file') : null;
+  if (file === null) return readPagePart('built-in-simulator.js');
+  try {
+    const packed = packScenario(file);
+    // Masked code may not run, and the page would show the credentials that the code computes.
+    if (maskText(packed) !== packed) return undefined;
+    const program = packed + readPagePart('packed-simulator.js');
+    return 'run' in (await openLikeBrowser(program, saved)) ? program : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Executes the run with nothing but what browsers have too. */
+function openLikeBrowser(program: string, saved: SavedRun): Promise<OpenRun | DifferentRun> {
+  return new Promise((resolve, reject) => {
+    const scope: WorkerScope = {
+      onmessage: null,
+      postMessage({ result, error }: SimulatorAnswer) {
+        if (error === undefined) resolve(result as OpenRun | DifferentRun);
+        else reject(new Error(error));
+      },
+    };
+    vm.runInNewContext(program, Object.assign(scope, { structuredClone, TextDecoder, TextEncoder, URL, atob, btoa }));
+    scope.onmessage?.({ data: { id: 0, name: 'open', args: [saved] } satisfies SimulatorCall });
+  });
+}

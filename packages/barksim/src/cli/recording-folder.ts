@@ -1,0 +1,77 @@
+/** Reads the recording of a real cluster: a folder with a file for each boot of each node. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { mergeRecordings, RECORDING_FORMAT, SeededStreams } from '@barksim/sim-core';
+import type { MergedRecording, Micros, Plan, RecordedBoot, RecordingHeader } from '@barksim/sim-core';
+import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../project/catalog.ts';
+import { UsageError } from '../errors/usage-error.ts';
+
+const FILE_NAME = /\.\d+\.jsonl$/;
+
+export interface RecordedRun extends FoundScenario {
+  readonly seed: string;
+  readonly options: { readonly plan: Plan; readonly untilMicros: Micros; readonly bug?: string };
+  readonly omittedCount: number;
+}
+
+export function isRecordingFolder(name: string): boolean {
+  return (
+    fs.existsSync(name) && fs.statSync(name).isDirectory() && fs.readdirSync(name).some((file) => FILE_NAME.test(file))
+  );
+}
+
+/** Throws UsageError if the recording is incomplete, or does not fit its scenario. */
+export async function readRecording(catalog: Catalog, folder: string): Promise<RecordedRun> {
+  const [header, { untilMicros, omittedCount, ...recorded }] = readFolder(folder);
+  const found = await findRecordedScenario(catalog, header.scenario).catch((error: unknown) => {
+    throw error instanceof UsageError ? new UsageError(`cannot run ${folder}: ${error.message}`) : error;
+  });
+  const { scenario } = found;
+  const plan = {
+    settings: header.settings ?? (scenario.drawSettings ?? scenario.draw)(new SeededStreams('0')).settings,
+    ...recorded,
+  };
+  const names = scenario
+    .build(plan)
+    .nodes.map(({ name }) => name)
+    .join(', ');
+  if (names !== header.nodes.join(', '))
+    throw new UsageError(
+      `${folder} has the nodes ${header.nodes.join(', ')}: expected those of ${scenario.name}, ${names}`,
+    );
+  const bug = header.bug === undefined ? {} : { bug: findBug(scenario, header.bug) };
+  return { ...found, seed: '0', options: { plan, untilMicros, ...bug }, omittedCount };
+}
+
+function readFolder(folder: string): [RecordingHeader, MergedRecording] {
+  try {
+    const files = fs.readdirSync(folder).filter((file) => FILE_NAME.test(file));
+    const boots = files.flatMap((file) => readBoot(path.join(folder, file)));
+    boots.sort((left, right) => left.header.boot - right.header.boot);
+    if (boots.length === 0) throw new Error('it has no events');
+    const { header } = boots[0]!;
+    const byNode = header.nodes.map((node) => {
+      const own = boots.filter((boot) => boot.header.node === node);
+      const expected = Array.from({ length: own.at(-1)?.header.boot ?? 1 }, (_, boot) => `${node}.${boot + 1}.jsonl`);
+      const missing = own.length === 0 ? expected[0] : expected.find((file) => !files.includes(file));
+      if (missing !== undefined) throw new Error(`${missing} is missing or empty. Collect the files of all machines`);
+      return own;
+    });
+    return [header, mergeRecordings(byNode)];
+  } catch (error) {
+    throw new UsageError(`cannot read the recording in ${folder}: ${(error as Error).message}`);
+  }
+}
+
+/** Returns nothing for a process that died before its first event. */
+function readBoot(file: string): RecordedBoot[] {
+  // The last line is empty or incomplete.
+  const [header, ...lines] = fs
+    .readFileSync(file, 'utf8')
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => JSON.parse(line));
+  if (lines.length === 0) return [];
+  if (header.format !== RECORDING_FORMAT) throw new Error(`${file} does not have the format ${RECORDING_FORMAT}`);
+  return [{ header, entries: lines.flat() }];
+}

@@ -1,0 +1,171 @@
+/** `barksim debug`: steps forward and back through a run, in the terminal or in an editor. */
+import fs from 'node:fs';
+import type { InferredOptionTypes, Options } from 'yargs';
+import {
+  nameTarget,
+  printable,
+  startDebugAdapter,
+  startDebugSession,
+  startScreen,
+  targetOfFailure,
+  targetOfSeed,
+  type ScreenRun,
+} from '@barksim/debugger';
+import { shrunkFileOf } from '@barksim/fuzzer';
+import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { asHarnessError } from '../../errors/harness-error.ts';
+import { findChangedSources } from '../../project/changed-sources.ts';
+import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
+import { asSeed } from '../../input/option-values.ts';
+import { isRecordingFolder, readRecording } from '../../cli/recording-folder.ts';
+import { lineSourceOf } from './line-source.ts';
+import { UsageError } from '../../errors/usage-error.ts';
+import { completeOption, defineCommand, refuseOptions, type CommandContext } from '../../cli/command.ts';
+import { installExtension } from './install-extension.ts';
+import { runLimited } from '../../cli/limited-run.ts';
+import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
+import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
+
+/** These choose the run. An editor sends them in its launch request. */
+const TARGET_OPTIONS = {
+  seed: { coerce: asSeed, describe: 'Any text or number', defaultDescription: '0' },
+  until: RUN_OPTIONS.until,
+  bug: RUN_OPTIONS.bug,
+  liveness: RUN_OPTIONS.liveness,
+  'only-harm': RUN_OPTIONS['only-harm'],
+  ...SCENARIO_OPTIONS,
+} as const;
+
+type TargetArguments = Partial<InferredOptionTypes<typeof TARGET_OPTIONS>>;
+
+export const debugCommand = defineCommand({
+  positionals: {
+    target: {
+      type: 'string',
+      array: true,
+      describe: 'A failure file, the folder with a recording, a scenario, or program files',
+    },
+  },
+  options: {
+    ...TARGET_OPTIONS,
+    lines: { type: 'boolean', describe: 'Type commands line by line, instead of using the whole terminal' },
+    'seed-time': SEED_TIME_OPTION,
+    'install-extension': {
+      type: 'string',
+      requiresArg: false,
+      conflicts: [...Object.keys(TARGET_OPTIONS), 'lines', 'seed-time', 'dap'],
+      describe: 'Install the extension in VS Code, or in the editor with the command =COMMAND',
+    },
+    dap: {
+      type: 'boolean',
+      conflicts: [...Object.keys(TARGET_OPTIONS), 'lines', 'seed-time'],
+      describe: 'Serve an editor on standard input and output (Debug Adapter Protocol). The editor chooses the run',
+    },
+  },
+  examples: [
+    ['$0 debug sim/failures/FILE.json', 'Debug a saved failure'],
+    ['$0 debug raft/figure-8 --bug R1', 'Debug a scenario'],
+    ['$0 debug raft/steady < commands.txt', 'Read the commands of the debugger from a file'],
+  ],
+  async execute(context, args) {
+    const { target: words = [] } = args;
+    if (args['install-extension'] !== undefined) return installExtension(context.terminal, args['install-extension']);
+    if (args.dap === true && words.length > 0)
+      throw new UsageError('--dap takes no target: the editor chooses the run');
+    if (args.dap === true) return serveEditor(context);
+    const { input, output, hasColor, hasScreen } = context.terminal;
+    const isScreen = hasScreen && args.lines !== true;
+    const runs = await findRuns(context, words, args, isScreen);
+    const { target, catalogUrl } = runs[0];
+    const { scenario, seed, name: _name, recorded: _recorded, story: _story, lineSource: _source, ...options } = target;
+    const start = (): { readonly ended: Promise<number> } => {
+      const ended = isScreen
+        ? startScreen({ runs, input, output, hasColor }).then(() => 0)
+        : startDebugSession({ target, input, output, hasColor });
+      // Nothing awaits a session that the time limit has stopped.
+      ended.catch(() => undefined);
+      return { ended };
+    };
+    // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
+    const { ended } = await runLimited(
+      { scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] },
+      start,
+    ).catch(asHarnessError(`cannot run ${nameTarget(target)}`));
+    return (await ended) === 0 ? EXIT.pass : EXIT.usage;
+  },
+});
+
+async function serveEditor(context: CommandContext): Promise<ExitStatus> {
+  const { input, output } = context.terminal;
+  await startDebugAdapter({
+    input,
+    output,
+    async findTarget(launch) {
+      const { target } = launch;
+      if (typeof target !== 'string' || target === '')
+        throw new UsageError('missing "target" in the launch configuration: expected a failure file or a scenario');
+      const given = Object.entries<Options>(TARGET_OPTIONS).filter(([name]) => launch[name] !== undefined);
+      const args = given.map(([name, option]) => {
+        const { array, coerce = Boolean } = completeOption(name, option);
+        return [name, coerce(array === true ? [launch[name]].flat() : launch[name])];
+      });
+      const [run] = await findRuns(context, [target], Object.fromEntries(args), true);
+      return run.target;
+    },
+  });
+  return EXIT.pass;
+}
+
+interface FoundRun extends ScreenRun {
+  readonly catalogUrl: string;
+}
+
+/** Returns the run to debug. For the screen, a smaller run comes first if the shrinker has found one. */
+async function findRuns(
+  context: CommandContext,
+  words: readonly string[],
+  args: TargetArguments,
+  isScreen: boolean,
+): Promise<[FoundRun, ...FoundRun[]]> {
+  const [name] = words;
+  if (name === undefined) throw new UsageError('missing target; usage: `barksim debug <target>`');
+  if (words.length > 1 || !(isRecordingFolder(name) || isFailureFile(name))) {
+    refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a recording: ${name} is a scenario itself`);
+    const { scenario, catalogUrl } = await openScenario(context, words, args);
+    const target = {
+      ...targetOfSeed(scenario, args.seed ?? '0', seedOptions(scenario, args)),
+      lineSource: lineSourceOf(catalogUrl),
+    };
+    return [{ target, description: printable(nameTarget(target)), catalogUrl }];
+  }
+  const kind = isRecordingFolder(name) ? 'a recording' : 'a failure file';
+  refuseOptions(
+    args,
+    ['seed', 'until', 'bug', 'liveness', 'only-harm'],
+    `cannot be used with ${kind}: ${name} has a value of its own`,
+  );
+  const { catalog } = await withScenarioOptions(context, args);
+  if (isRecordingFolder(name)) {
+    const { scenario, seed, options, catalogUrl } = await readRecording(catalog, name);
+    return [
+      {
+        target: { scenario, seed, name: `${scenario.name}, recorded`, ...options },
+        description: printable(name),
+        catalogUrl,
+      },
+    ];
+  }
+  const open = async (file: string, suffix = ''): Promise<FoundRun> => {
+    const { failure, scenario, catalogUrl } = await readFailure(catalog, file, context.terminal);
+    const target = {
+      ...targetOfFailure(scenario, failure),
+      changedSources: findChangedSources(file, scenario.locate?.()),
+      lineSource: lineSourceOf(catalogUrl),
+    };
+    const warning = target.changedSources.length > 0 ? ' (the source has changed since)' : '';
+    return { target, description: `${printable(nameTarget(target))}${suffix}${warning}`, catalogUrl };
+  };
+  const small = shrunkFileOf(name);
+  if (!isScreen || !fs.existsSync(small)) return [await open(name)];
+  return [await open(small, ': smallest run'), await open(name, ': run as found')];
+}

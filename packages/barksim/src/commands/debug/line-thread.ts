@@ -1,0 +1,31 @@
+/** The thread of the line debugger. It loads the scenario with stops in its code, and answers `LineDebugger`. */
+import { Console } from 'node:console';
+import module from 'node:module';
+import { Writable } from 'node:stream';
+import v8 from 'node:v8';
+import { serveLines, StopTracker } from '@barksim/debugger';
+import { isExposing, trackStops } from '@barksim/processes';
+import type { Scenario } from '@barksim/sim-core';
+import { registerTypeScriptHooks } from '../../project/import-user-module.ts';
+
+/** Undefined in Node.js 20. */
+const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
+
+// The output of the scenario was shown when the main thread ran it. Here it would pile up with each execution.
+globalThis.console = new Console(new Writable({ write: (_chunk, _encoding, done) => done() }));
+
+// Optimized code does not allocate a scope that nothing keeps. The inspector then finds no variables in its frame.
+v8.setFlagsFromString('--no-turbo-escape');
+if (Number.parseInt(process.versions.v8) >= 13) v8.setFlagsFromString('--no-maglev-escape-analysis');
+
+const tracker = new StopTracker(isExposing);
+trackStops(tracker);
+// Later hooks get the results of earlier ones.
+await registerTypeScriptHooks();
+if (registerHooks === undefined) module.register(import.meta.resolve('./stop-hooks.js'));
+else registerHooks(await import('./stop-hooks.ts'));
+
+await serveLines(tracker, async (catalogUrl, name) => {
+  const catalog = (await import(catalogUrl)) as { findScenario(name: string): Scenario | undefined };
+  return catalog.findScenario(name);
+});

@@ -1,0 +1,69 @@
+/** Reports the violations of a campaign, and the story of the first one, ahead of shrinking, which may take minutes. */
+import { describeFailure, printable, wrapped } from '@barksim/debugger';
+import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
+import type { Failure } from '@barksim/sim-core';
+import { replayLine, runLine } from '../../output/command-lines.ts';
+import { counted } from '../../output/numbers.ts';
+import type { Terminal } from '../../output/terminal.ts';
+
+export class EarlyReport {
+  readonly #terminal: Terminal;
+  readonly #scenario: string;
+  readonly #options: SeedOptions;
+  /** The first one of each title. */
+  readonly #violations = new Map<string, string>();
+  readonly #files = new Map<string, string>();
+  #seedsRun = 0;
+  #told: Failure | undefined;
+
+  constructor(terminal: Terminal, scenario: string, options: SeedOptions) {
+    this.#terminal = terminal;
+    this.#scenario = scenario;
+    this.#options = options;
+  }
+
+  /** Returns the lines to print now, or undefined if an earlier seed had the same title. */
+  addViolation({ seed, title, seen, isStrict }: ViolatingSeed): string | undefined {
+    if (this.#violations.has(title)) return undefined;
+    const terminal = this.#terminal;
+    const options = isStrict ? { ...this.#options, strict: true } : this.#options;
+    const text = [
+      `${terminal.errorStyle.bad(`Seed ${seed} fails:`)} ${printable(title)}`,
+      wrapped(printable(seen.split('\n', 1)[0]!), terminal.width, '  ', '  '),
+      `  ${runLine(terminal, this.#scenario, seed, options)}`,
+    ].join('\n');
+    this.#violations.set(title, text);
+    return text;
+  }
+
+  /** The failure whose story `tell` has returned. */
+  get told(): Failure | undefined {
+    return this.#told;
+  }
+
+  /** Returns the story to print now, or undefined if a failure has been told already. */
+  tell(failure: Failure, file: string | undefined): string | undefined {
+    if (this.#told !== undefined) return undefined;
+    this.#told = failure;
+    const terminal = this.#terminal;
+    const options = { style: terminal.errorStyle, width: terminal.width, showsFingerprint: false };
+    const report = describeFailure(failure, file && replayLine(terminal, file), options);
+    return `\n${report}\n\nThat's the run as barksim found it. The final report follows.\n`;
+  }
+
+  addFile(title: string, file: string): void {
+    if (!this.#files.has(title)) this.#files.set(title, file);
+  }
+
+  update({ seedsRun }: CampaignProgress): void {
+    this.#seedsRun = seedsRun;
+  }
+
+  /** Returns the text that replaces the report if a signal leaves no time for that. */
+  summarize(): string {
+    const findings = counted(this.#violations.size, 'finding');
+    const totals = `${this.#scenario}: ${findings} in ${counted(this.#seedsRun, 'seed')} (interrupted)`;
+    const saved = [...this.#files.values()].map((file) => `Saved: ${printable(file)}`);
+    return [totals, ...this.#violations.values(), ...saved].join('\n');
+  }
+}

@@ -1,0 +1,387 @@
+/** `barksim fuzz`: runs a campaign over many seeds of a scenario, or of program files. */
+import os from 'node:os';
+import path from 'node:path';
+import type { InferredOptionTypes } from 'yargs';
+import { printable } from '@barksim/debugger';
+import { callFromEventLoop, NO_FAULTS, titleOf, type Failure } from '@barksim/sim-core';
+import {
+  describeError,
+  findRecordedFailures,
+  findUnshrunkFailures,
+  firstSeeds,
+  groupRecordedFailures,
+  identifyCampaign,
+  keyOfFailure,
+  SEED_LIMIT_MILLIS,
+  seedsOfShard,
+  writeAtomically,
+  writeShardFile,
+  type BrokenSeed,
+  type CampaignFailure,
+  type CampaignResult,
+  type SeedOptions,
+  type SeedSequence,
+} from '@barksim/fuzzer';
+import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
+import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { ignoreTimeout, isTimeoutError } from '../../errors/harness-error.ts';
+import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
+import { replayRecordedFile } from '../../runs/recorded-file.ts';
+import { failuresByTitle, type CampaignReport, type RecordedFailure } from '../../output/campaign-report.ts';
+import { checkCodeCoverage } from '../../output/code-coverage.ts';
+import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';
+import { counted } from '../../output/numbers.ts';
+import { checkOutDirectory, describeFileError, saveFailure } from '../../output/out-directory.ts';
+import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
+import { EarlyReport } from './early-report.ts';
+import { pageFileOf, renderFailurePage } from '../../cli/page/failure-page.ts';
+import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
+import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
+import { currentCommit } from '../../project/commit.ts';
+import { runCampaign } from '../../runs/runs.ts';
+import { UsageError } from '../../errors/usage-error.ts';
+import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
+import { defineCommand } from '../../cli/command.ts';
+import { findHarm } from './harm.ts';
+import { untilInterrupted } from '../../cli/interruption.ts';
+import { runLimited } from '../../cli/limited-run.ts';
+import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from '../../cli/named-scenario.ts';
+import { COVERAGE_OPTION, OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
+import { saveShrunk, shrinkWithProgress } from '../shrink.ts';
+
+const DEFAULT_SEEDS = 1_000;
+const DEFAULT_SEEDS_OF_PROGRAMS = 100;
+const DEFAULT_VERIFY_EVERY = 64;
+const MAX_WORKERS = 256;
+
+const OPTIONS = {
+  seeds: {
+    coerce: asSeeds,
+    describe: 'Number of seeds, starting at 0, or a range such as 100..199',
+    defaultDescription: `${DEFAULT_SEEDS} (program files: ${DEFAULT_SEEDS_OF_PROGRAMS}), or no limit with --time`,
+  },
+  shard: {
+    coerce: asShard,
+    describe: 'Run only a part of the seeds, such as 2/4. Then `merge` the --out directories of all parts',
+  },
+  time: { coerce: asMillis, describe: 'Start no new seeds after this much time, such as 30s' },
+  bail: { type: 'boolean', describe: 'Stop at the first failing seed' },
+  shrink: {
+    type: 'boolean',
+    default: true,
+    describe: 'Find a smaller run for each finding, and look for harm behind a broken rule. --no-shrink saves time',
+  },
+  ...RUN_OPTIONS,
+  verify: { type: 'boolean', describe: 'Like --strict, but compare more runs, and find the cause if they differ' },
+  'verify-every': {
+    coerce: asInteger(1, 1_000_000),
+    implies: 'verify',
+    describe: 'Also run every Nth seed through Immer, and in another process',
+    defaultDescription: String(DEFAULT_VERIFY_EVERY),
+  },
+  'seed-time': SEED_TIME_OPTION,
+  workers: {
+    coerce: asInteger(1, MAX_WORKERS),
+    describe: 'Number of threads',
+    defaultDescription: 'one per core, if they fit into memory',
+  },
+  out: OUT_OPTION,
+  coverage: COVERAGE_OPTION,
+  ...REPORT_OPTIONS,
+  ...PROGRAM_OPTIONS,
+} as const;
+
+type FuzzArguments = InferredOptionTypes<typeof OPTIONS>;
+
+export const fuzzCommand = defineCommand({
+  positionals: SCENARIO_ARGUMENT,
+  options: OPTIONS,
+  examples: [
+    ['$0 fuzz raft/swarm --seeds 2000', 'Run 2,000 seeds'],
+    ['$0 fuzz raft/swarm --bug E9 --bail', 'See how fast a known bug is found'],
+    ['$0 fuzz raft/swarm --bug R1 --only-harm --bail', 'Ignore broken rules, and search until data is lost'],
+    ['$0 fuzz n1,n2,n3=src/server.ts --env PEERS=n1,n2,n3 --faults crash', 'Run a program on three hosts'],
+    ['$0 fuzz barkfs/swarm --verify --seeds 200', 'Check that the runs are deterministic'],
+    ['$0 fuzz barkfs/swarm --time 30s --reporter junit=results.xml', 'Run in a CI job'],
+    ['$0 fuzz raft/swarm --time 10m --shard 2/4', 'Run in the second of four CI jobs'],
+  ],
+  async execute(context, args) {
+    const plan = readPlan(await openScenario(context, args.scenario, args), args);
+    return untilInterrupted((signal, leaveSummary) => fuzz(context.catalog, { ...plan, signal, leaveSummary }));
+  },
+});
+
+interface FuzzPlan extends OpenScenario {
+  readonly args: FuzzArguments;
+  /** The seeds of all shards. */
+  readonly seeds: SeedSequence;
+  readonly options: SeedOptions;
+  /** Becomes smaller if the default number does not fit into memory. */
+  workers: number;
+  readonly out: string;
+  /** Aborted by Ctrl-C or SIGTERM. */
+  readonly signal: AbortSignal;
+  /** Sets the text that is printed if a run outlasts the time to react to a signal. */
+  readonly leaveSummary: (text: string) => void;
+}
+
+function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'signal' | 'leaveSummary'> {
+  const { shard } = args;
+  const usualCount = opened.isPrograms ? DEFAULT_SEEDS_OF_PROGRAMS : DEFAULT_SEEDS;
+  const seeds = args.seeds ?? firstSeeds(args.time === undefined ? usualCount : undefined);
+  const count = seeds.count ?? Infinity;
+  if (shard !== undefined && shard.count > count)
+    throw new UsageError(
+      `--shard ${shard.number}/${shard.count} has no seeds: expected at most ${count} shards for ${count} seeds`,
+    );
+  return {
+    ...opened,
+    args,
+    seeds,
+    options: seedOptions(opened.scenario, { ...args, strict: args.verify === true || args.strict }),
+    // A worker without a seed would only take time to start.
+    workers: Math.min(args.workers ?? os.availableParallelism(), Math.ceil(count / (shard?.count ?? 1))),
+    out: args.out ?? opened.failures,
+  };
+}
+
+async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
+  const { terminal, scenario, args, options } = plan;
+  const reports = new CampaignReports(terminal, args);
+  checkOutDirectory(plan.out);
+  if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
+  const commit = currentCommit();
+  const files = new Map<string, string>();
+  const early = new EarlyReport(terminal, scenario.name, options);
+  let recorded: RecordedFailure[];
+  let result: CampaignResult;
+  try {
+    warnOfUnshrunk(plan);
+    await warnOfUnknownScenarios(catalog, plan);
+    recorded = await withRunProgress(terminal, 'replaying saved failures', () => replayRecorded(plan));
+    result = await runPlan(plan, files, early);
+    if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    if (isTimeoutError(error)) {
+      const message = `cannot replay the saved failures of ${scenario.name}: ${error.message}`;
+      printProblem(terminal, message);
+      reports.reportError(scenario.name, message);
+      return EXIT.inconclusive;
+    }
+    reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
+    return EXIT.harness;
+  }
+  const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
+  const { failures, smallFiles } = await shrinkFirstFailures(plan, result, recorded, files);
+  const limits = { out: plan.out, seedLimitMillis: args['seed-time'], signal: plan.signal };
+  const harm = mayRunAgain(plan, result) ? await findHarm(terminal, scenario, result, limits) : undefined;
+  const campaign = {
+    result: { ...result, failures },
+    recorded,
+    files,
+    smallFiles,
+    harm,
+    told: terminal.isOneStream ? early.told : undefined,
+    commit,
+    options,
+    workers: plan.workers,
+  };
+  const status = reports.report(scenario, campaign);
+  plan.leaveSummary('');
+  // No pages in the project, where the failure files are kept as tests. They come last, because they may take long.
+  if (args.out !== undefined) await writePages(plan, campaign);
+  if (plan.signal.aborted) return EXIT.interrupted;
+  return isSaved ? status : EXIT.harness;
+}
+
+/** Names the seed, unless it is the run without faults, with which every campaign starts. */
+function usageErrorOf({ terminal, scenario, options }: FuzzPlan, broken: BrokenSeed): UsageError {
+  const { seed, message } = broken;
+  if (seed === NO_FAULTS) return new UsageError(message);
+  const command = brokenSeedLine(terminal, scenario.name, broken, options);
+  return new UsageError(`${scenario.name} cannot run seed ${seed}: ${message}\n  | Reproduce: ${command}`);
+}
+
+/** Shards do not run recorded failures: each would report the same ones. */
+function replaysRecorded({ shard, bug }: FuzzArguments): boolean {
+  return shard === undefined && bug === undefined;
+}
+
+/** Prints to standard error, so that the line appears with every reporter. */
+function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void {
+  const files = replaysRecorded(args) ? findUnshrunkFailures(failures, scenario.name) : [];
+  if (files[0] === undefined) return;
+  const skipped = `skipped ${counted(files.length, 'saved failure')} in ${failures}`;
+  const reason = 'only shrunk ones are replayed';
+  const remedy = "Delete what you don't need. To keep a file as a test, shrink it while it still fails";
+  printError(
+    terminal,
+    printable(`barksim: ${skipped}, because ${reason}. ${remedy}: ${shrinkLine(terminal, files[0])}`),
+  );
+}
+
+/** This is not an error, because a test file may define the scenario, and replay its failures. */
+async function warnOfUnknownScenarios(
+  catalog: Catalog,
+  { terminal, scenario, failures, args }: FuzzPlan,
+): Promise<void> {
+  if (!replaysRecorded(args)) return;
+  for (const [name, files] of groupRecordedFailures(failures)) {
+    if (name === scenario.name || !(await isUnknownScenario(catalog, name))) continue;
+    const skipped = `skipped ${counted(files.length, 'saved failure')} of the unknown scenario ${JSON.stringify(name)}`;
+    const remedy = 'If you renamed it, change "scenario" in each file. If you removed it, delete them';
+    printError(terminal, printable(`barksim: ${skipped}. ${remedy}: ${files.join(', ')}`));
+  }
+}
+
+async function replayRecorded({
+  terminal,
+  scenario,
+  catalogUrl,
+  failures,
+  args,
+}: FuzzPlan): Promise<RecordedFailure[]> {
+  if (!replaysRecorded(args)) return [];
+  const limits = { catalogUrl, limitMillis: args['seed-time'] };
+  const recorded: RecordedFailure[] = [];
+  for (const file of findRecordedFailures(failures, scenario.name)) {
+    const { replay, similar } = await replayRecordedFile(scenario, file, (run, work) =>
+      runLimited({ ...run, ...limits }, work),
+    );
+    if (replay.divergence !== undefined) throw new Error(`nondeterminism: ${replay.divergence.summary}`);
+    const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
+    recorded.push({ recordedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
+  }
+  return recorded;
+}
+
+/** Runs the campaign. Saves each failure as soon as it is found, so that an interruption loses none. */
+function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport): Promise<CampaignResult> {
+  const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
+  const { shard, time: timeBudgetMillis } = args;
+  const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
+  const progress = createProgress(terminal, { seeds: seeds.count, timeBudgetMillis });
+  const reportsAtOnce = args.bail === true && !args.shrink;
+  const save = (found: CampaignFailure): void => {
+    const file = found.failure && saveFailure(terminal, plan.out, found.failure);
+    const story = reportsAtOnce ? undefined : found.failure && early.tell(found.failure, file);
+    if (story !== undefined) progress.print(story);
+    if (file === undefined) return;
+    files.set(keyOfFailure(found), file);
+    early.addFile(found.title, file);
+    plan.leaveSummary(early.summarize());
+  };
+  const onFewerWorkers = (count: number): void => {
+    plan.workers = count;
+    progress.print(`barksim: going on with ${counted(count, 'worker')}, because more may not fit into memory`);
+  };
+  return withProgress(progress, (showProgress) =>
+    runCampaign({
+      scenario,
+      seeds,
+      isShard: shard !== undefined,
+      run: plan.options,
+      returnsBroken: true,
+      bail: args.bail === true,
+      codeCoverage: args.coverage === true,
+      workers: {
+        count: workers,
+        catalogUrl,
+        seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS,
+        ...(args.workers === undefined && { onFewerWorkers }),
+      },
+      signal,
+      onProgress(totals) {
+        showProgress(totals);
+        early.update(totals);
+        plan.leaveSummary(early.summarize());
+      },
+      onViolation(violation) {
+        const text = early.addViolation(violation);
+        if (text === undefined) return;
+        progress.print(text);
+        plan.leaveSummary(early.summarize());
+      },
+      onFailure: save,
+      ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
+      ...(args.verify === true && { verify: { every: args['verify-every'] ?? DEFAULT_VERIFY_EVERY, catalogUrl } }),
+    }),
+  );
+}
+
+/** Whether to look for smaller runs, and for harm. Such a run of a nondeterministic scenario would not fail again. */
+function mayRunAgain({ args, signal }: FuzzPlan, result: CampaignResult): boolean {
+  return args.shrink && !signal.aborted && result.nondeterministic.length === 0;
+}
+
+/**
+ * Replaces the first failure of each finding with a smaller one, which is saved beside it. Skips the finding of a
+ * recorded failure, because that is small already.
+ */
+async function shrinkFirstFailures(
+  plan: FuzzPlan,
+  result: CampaignResult,
+  recorded: readonly RecordedFailure[],
+  files: ReadonlyMap<string, string>,
+): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
+  const smallFiles = new Map<string, string>();
+  const shrunk = new Map<string, Failure>();
+  const { terminal, scenario, args, signal } = plan;
+  if (!mayRunAgain(plan, result)) return { failures: result.failures, smallFiles };
+  const known = recorded.map(({ failure }) => failure && titleOf(failure.violation));
+  for (const [first] of failuresByTitle(result)) {
+    const [{ title, failure }, key] = [first, keyOfFailure(first)];
+    const file = files.get(key);
+    if (failure === undefined || file === undefined || signal.aborted || known.includes(title)) continue;
+    const small = await shrinkWithProgress(terminal, scenario, failure, {
+      seedLimitMillis: args['seed-time'],
+      signal,
+    }).catch(ignoreTimeout);
+    const smallFile = small && saveShrunk(terminal, file, small);
+    if (smallFile === undefined) continue;
+    shrunk.set(key, small as Failure);
+    smallFiles.set(key, smallFile);
+  }
+  const failures = result.failures.map((each) => ({
+    ...each,
+    failure: shrunk.get(keyOfFailure(each)) ?? each.failure,
+  }));
+  return { failures, smallFiles };
+}
+
+/** Writes a page for each failure that the report names. Pages for hundreds of similar ones would only take space. */
+async function writePages(
+  plan: FuzzPlan,
+  { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,
+): Promise<void> {
+  const { terminal } = plan;
+  const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
+  const saved = named.map(keyOfFailure).map((key) => ({ file: files.get(key), smallFile: smallFiles.get(key) }));
+  for (const { file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
+    if (file === undefined || plan.signal.aborted) continue;
+    try {
+      const shown = [smallFile ?? [], file].flat() as [string];
+      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown));
+    } catch (error) {
+      printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));
+    }
+  }
+}
+
+/** Writes the result of a shard for `merge`. Returns false if this fails. */
+function saveShard(
+  { terminal, scenario, seeds, args: { shard }, options, workers, out }: FuzzPlan,
+  result: CampaignResult,
+  files: ReadonlyMap<string, string>,
+): boolean {
+  if (shard === undefined) return true;
+  const campaign = identifyCampaign(scenario, seeds, options);
+  try {
+    writeShardFile(out, { shard, campaign, workers, result, files });
+    return true;
+  } catch (error) {
+    printError(terminal, `barksim: cannot write the result of the shard to ${out}: ${describeFileError(error)}`);
+    return false;
+  }
+}

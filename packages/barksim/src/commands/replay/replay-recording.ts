@@ -1,0 +1,60 @@
+/** `barksim replay <folder>`: repeats the recording of a real cluster, and checks the properties of its scenario. */
+import { describeFailure, withStory } from '@barksim/debugger';
+import {
+  failureOf,
+  FOLLOWS_RECORDING,
+  formatMicros,
+  LAST_EVENTS_KEPT,
+  runSeed,
+  type RunReport,
+} from '@barksim/sim-core';
+import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { asHarnessError } from '../../errors/harness-error.ts';
+import { readRecording } from '../../cli/recording-folder.ts';
+import { replayLine } from '../../output/command-lines.ts';
+import { Narration, tracingFor } from '../../output/narration.ts';
+import { saveFailure } from '../../output/out-directory.ts';
+import { print, printError, printJson } from '../../output/terminal.ts';
+import { TraceFile } from '../../output/trace-file.ts';
+import type { CommandContext } from '../../cli/command.ts';
+import { runLimited } from '../../cli/limited-run.ts';
+import type { ReplayArguments } from './replay.ts';
+
+export async function replayRecording(
+  { catalog, terminal }: CommandContext,
+  args: ReplayArguments,
+): Promise<ExitStatus> {
+  const { file: folder } = args;
+  const run = await readRecording(catalog, folder);
+  const { scenario, seed, options, omittedCount } = run;
+  if (omittedCount > 0)
+    printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not recorded`);
+  const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
+  const narration = args.notes === true ? new Narration() : undefined;
+  const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>
+    runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT, ...tracingFor({ trace, narration }) }),
+  )
+    .catch(asHarnessError(`cannot replay ${folder}`))
+    .finally(() => narration?.print(terminal, run));
+  const { violations, events } = report;
+  const verdict = violations[0]?.property === FOLLOWS_RECORDING ? 'inconclusive' : report.verdict;
+  const failure = verdict === 'violation' ? withStory(scenario, failureOf(scenario, report)!) : undefined;
+  const file = failure && saveFailure(terminal, args.out ?? run.failures, failure);
+  const shown = { ...terminal, events: args.events };
+  if (args.json === true)
+    printJson(terminal, { scenario: scenario.name, verdict, violations, events, file: file ?? null });
+  else if (failure === undefined) print(terminal, describeEnd(report));
+  else print(terminal, describeFailure(failure, replayLine(terminal, file ?? folder), shown));
+  return trace?.report(terminal, EXIT[verdict]) ?? EXIT[verdict];
+}
+
+function describeEnd({ violations: [divergence], inconclusive, events, simulatedMicros }: RunReport): string {
+  const repeated = `Repeated ${formatMicros(simulatedMicros)} of the cluster, in ${events} events.`;
+  if (divergence === undefined) return [`${repeated} No property is violated.`, ...inconclusive].join('\n');
+  return [
+    `${repeated} Then ${divergence.nodes[0]} does not follow the recording.`,
+    `  expected  ${divergence.expected}`,
+    `  seen      ${divergence.seen}`,
+    'A replay needs the code that was recorded. It cannot repeat disk errors and power losses.',
+  ].join('\n');
+}

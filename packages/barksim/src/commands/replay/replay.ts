@@ -1,0 +1,140 @@
+/** `barksim replay <file>`: runs a saved failure again, and compares it with the file. */
+import path from 'node:path';
+import { performance } from 'node:perf_hooks';
+import type { InferredOptionTypes } from 'yargs';
+import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
+import type { ReplayOutcome } from '@barksim/fuzzer';
+import { callFromEventLoop, replayOptions } from '@barksim/sim-core';
+import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { asHarnessError } from '../../errors/harness-error.ts';
+import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
+import { asInteger, parseValue } from '../../input/option-values.ts';
+import { isRecordingFolder } from '../../cli/recording-folder.ts';
+import { describeDivergence } from '../../output/divergence-text.ts';
+import { Narration } from '../../output/narration.ts';
+import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
+import { withRunProgress } from '../../output/progress.ts';
+import { describeReplay, outcomeOf, replayAsJson } from '../../output/replay-text.ts';
+import { print, printError, printJson, type Terminal } from '../../output/terminal.ts';
+import { TraceFile } from '../../output/trace-file.ts';
+import { replayAndSearch, type Limiter } from '../../runs/replay-and-search.ts';
+import { currentCommit } from '../../project/commit.ts';
+import { UsageError } from '../../errors/usage-error.ts';
+import { defineCommand, refuseOptions } from '../../cli/command.ts';
+import { runLimited } from '../../cli/limited-run.ts';
+import { SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
+import { replayRecording } from './replay-recording.ts';
+import {
+  EVENTS_OPTION,
+  FILE_ARGUMENT,
+  JSON_OPTION,
+  NOTES_OPTION,
+  OUT_OPTION,
+  SEED_TIME_OPTION,
+  TRACE_OPTION,
+} from '../../cli/shared-options.ts';
+
+const OPTIONS = {
+  'inspect-brk': {
+    type: 'string',
+    requiresArg: false,
+    conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json'],
+    describe: 'Wait for a debugger such as Chrome or VS Code. Stop in your code, in the first event or in =EVENT',
+  },
+  trace: TRACE_OPTION,
+  notes: NOTES_OPTION,
+  events: EVENTS_OPTION,
+  'seed-time': SEED_TIME_OPTION,
+  out: { ...OUT_OPTION, defaultDescription: 'beside the file; for a recording, as in `run`' },
+  json: JSON_OPTION,
+  ...SCENARIO_OPTIONS,
+} as const;
+
+export type ReplayArguments = InferredOptionTypes<typeof OPTIONS> & { readonly file: string };
+
+export const replayCommand = defineCommand({
+  positionals: {
+    file: { ...FILE_ARGUMENT.file, describe: 'A failure file, or the folder with the recording of a real cluster' },
+  },
+  options: OPTIONS,
+  examples: [
+    ['$0 replay sim/failures/FILE.json', 'Run the failure again'],
+    ['$0 replay sim/failures/FILE.json --inspect-brk', 'Stop at breakpoints in your files'],
+    ['$0 replay sim/failures/FILE.json --inspect-brk=4711', 'Stop at the first line of your code in event 4711'],
+  ],
+  async execute(given, args) {
+    const { catalog, terminal } = await withScenarioOptions(given, args);
+    if (args.out !== undefined) checkOutDirectory(args.out);
+    if (isRecordingFolder(args.file)) {
+      refuseOptions(args, ['inspect-brk'], 'needs a failure file: replay the recording without it first');
+      return replayRecording({ catalog, terminal }, args);
+    }
+    const { file, 'inspect-brk': breakAt } = args;
+    if (breakAt !== undefined) return replayInInspector(terminal, await readFailure(catalog, file, terminal), breakAt);
+    return replay(terminal, await readFailureToReplay(catalog, file), args);
+  },
+});
+
+const STATUS: Readonly<Record<ReplayOutcome, ExitStatus>> = {
+  reproduced: EXIT.violation,
+  different: EXIT.violation,
+  gone: EXIT.pass,
+  unchecked: EXIT.inconclusive,
+  inconclusive: EXIT.inconclusive,
+  nondeterministic: EXIT.harness,
+};
+
+async function replay(terminal: Terminal, read: FailureWithScenario, args: ReplayArguments): Promise<ExitStatus> {
+  const { scenario, failure, catalogUrl } = read;
+  const { file } = args;
+  const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
+  const narration = args.notes === true ? new Narration() : undefined;
+  const limit: Limiter = (run, work) => runLimited({ ...run, catalogUrl, limitMillis: args['seed-time'] }, work);
+  const startedAt = performance.now();
+  const recorded = { scenario, seed: failure.seed, options: replayOptions(failure) };
+  const seed = failure.failingSeed?.seed ?? null;
+  const { replay: replayed, similar } = await withRunProgress(terminal, 'replaying', () =>
+    replayAndSearch(scenario, failure, limit, { trace, narration }),
+  )
+    .then((ended) => {
+      narration?.addTurningPoints(recorded);
+      return ended;
+    })
+    .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
+    .finally(() => narration?.print(terminal, recorded));
+  const directory = args.out ?? path.dirname(file);
+  const other = similar && { failure: similar.failure, file: saveFailure(terminal, directory, similar.failure) };
+  const report = { recorded: failure, file, replay: replayed, commit: currentCommit(), other };
+  if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
+  else
+    print(
+      terminal,
+      describeReplay({ ...terminal, events: args.events, describe: payloadDescriberOf(scenario, failure) }, report),
+    );
+  if (replayed.divergence !== undefined) printError(terminal, describeDivergence(terminal, replayed.divergence));
+  const status = STATUS[outcomeOf(report)];
+  return trace?.report(terminal, status) ?? status;
+}
+
+/** `typed` is empty if the option has no value. */
+async function replayInInspector(
+  terminal: Terminal,
+  { scenario, failure }: FailureWithScenario,
+  typed: string,
+): Promise<ExitStatus> {
+  const breakAt = typed === '' ? 1 : parseValue('--inspect-brk', typed, asInteger(1, failure.events));
+  const target = targetOfFailure(scenario, failure);
+  const announce = (line: string): void => printError(terminal, line);
+  (await import('@barksim/processes')).keepSourceMaps();
+  await callFromEventLoop(() => replayWithBreak({ target, breakAt, isUserCode, announce })).catch((error: unknown) => {
+    throw error instanceof RangeError ? new UsageError(`--inspect-brk: ${error.message}`) : error;
+  });
+  return EXIT.violation;
+}
+
+/** The folder of the bundle is not in `node_modules` if the package is linked. */
+function isUserCode(url: string): boolean {
+  return (
+    url.startsWith('file:') && !url.includes('/node_modules/') && !url.startsWith(new URL('.', import.meta.url).href)
+  );
+}

@@ -1,0 +1,79 @@
+/** Loads the scenarios that the files of a project export. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { glob } from 'tinyglobby';
+import type { Scenario } from '@barksim/sim-core';
+import { UsageError } from '../errors/usage-error.ts';
+import { importUserModule } from './import-user-module.ts';
+import type { Project } from './project.ts';
+
+/** The scenarios of a file. */
+export interface ScenarioFile {
+  /** Absolute path. */
+  readonly file: string;
+  readonly scenarios: readonly Scenario[];
+}
+
+/** Returns the absolute paths of the files that the configuration of the project matches. */
+export async function findScenarioFiles({ directory, scenarios }: Project): Promise<string[]> {
+  const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
+  return files.sort().map((file) => path.normalize(file));
+}
+
+/**
+ * Loads all scenario files of the project. Throws UsageError if two scenarios have the same name, or if a file is broken.
+ * Skips broken files if another one has the scenario `wanted`.
+ */
+export async function loadScenarioFiles(project: Project, wanted?: string): Promise<ScenarioFile[]> {
+  const loaded: ScenarioFile[] = [];
+  const fileOf = new Map<string, string>();
+  const errors: unknown[] = [];
+  for (const file of await findScenarioFiles(project)) {
+    const next = await loadScenarioFile(file, project.directory).catch((error) => void errors.push(error));
+    if (next === undefined) continue;
+    for (const { name } of next.scenarios) {
+      const other = fileOf.get(name);
+      if (other !== undefined) {
+        const places = [...new Set([other, next.file])].flatMap((each) => placesOfName(each, name));
+        throw new UsageError(
+          `two scenarios are named ${JSON.stringify(name)}: rename one of them, in ${places.join(' or ')}`,
+        );
+      }
+      fileOf.set(name, next.file);
+    }
+    loaded.push(next);
+  }
+  if (errors.length > 0 && (wanted === undefined || !fileOf.has(wanted))) throw errors[0];
+  return loaded;
+}
+
+/** Loads the default export and the named exports that are scenarios. Throws UsageError if there is none. */
+export async function loadScenarioFile(file: string, directory: string): Promise<ScenarioFile> {
+  if (!fs.existsSync(file)) throw new UsageError(`cannot load ${path.relative('', file)}: no such file`);
+  const exported = await importUserModule(file, directory);
+  // The default export of a CommonJS module is its `module.exports`.
+  const values = [...Object.values(exported), ...Object.values(exported['default'] ?? {})];
+  const scenarios = [...new Set(values)].filter(isScenario);
+  if (scenarios.length > 0) return { file, scenarios };
+  throw new UsageError(
+    `no scenario in ${path.relative('', file)}: expected an export such as \`export default defineScenario({ … })\``,
+  );
+}
+
+export function isScenario(value: unknown): value is Scenario {
+  const { name, draw, build } = (value ?? {}) as Partial<Scenario>;
+  return typeof name === 'string' && typeof draw === 'function' && typeof build === 'function';
+}
+
+/** Returns the lines that give a scenario this name, or only the file if there is none. */
+function placesOfName(file: string, name: string): string[] {
+  const shown = path.relative('', file);
+  const quoted = [`'${name}'`, `"${name}"`, `\`${name}\``];
+  const places = fs
+    .readFileSync(file, 'utf8')
+    .split('\n')
+    .flatMap((line, at) =>
+      line.includes('name') && quoted.some((text) => line.includes(text)) ? [`${shown}:${at + 1}`] : [],
+    );
+  return places.length === 0 ? [shown] : places;
+}

@@ -1,0 +1,49 @@
+/** Replays a failure, for `replay`, `fuzz` and tests. If it is gone, searches similar runs for it. */
+import { withStory } from '@barksim/debugger';
+import { runsAfterChange, type Replay, type RunToLimit } from '@barksim/fuzzer';
+import {
+  failureOf,
+  LAST_EVENTS_KEPT,
+  replayOptions,
+  runSeed,
+  titleOf,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core';
+import { tracingFor, type RunOutputs } from '../output/narration.ts';
+import type { TraceFile } from '../output/trace-file.ts';
+import { replayWithStory } from './runs.ts';
+
+/** Calls `work`, which executes `run`, with a time limit. */
+export type Limiter = <Result>(
+  run: RunToLimit & { readonly trace?: TraceFile | undefined },
+  work: () => Result,
+) => Promise<Result>;
+
+export interface SearchedReplay {
+  readonly replay: Replay;
+  /** The same violation in another run, and the exception of that run. Only if the recorded one is gone. */
+  readonly similar?: { readonly failure: Failure; readonly exception: unknown };
+}
+
+/** After a change of the code, messages may arrive at other times, so that the recorded run misses the bug. */
+export async function replayAndSearch(
+  scenario: Scenario,
+  failure: Failure,
+  limit: Limiter,
+  { trace, narration }: RunOutputs = {},
+): Promise<SearchedReplay> {
+  const recorded = { scenario, seed: failure.seed, options: replayOptions(failure), trace };
+  const replay = await limit(recorded, () => replayWithStory(scenario, failure, tracingFor({ trace, narration })));
+  // The same run cannot hide the bug.
+  if (replay.isSameRun || replay.failure !== undefined || replay.divergence !== undefined) return { replay };
+  for (const { seed, options } of runsAfterChange(scenario, failure)) {
+    const similar = await limit({ scenario, seed, options }, () => {
+      const report = runSeed(scenario, seed, { ...options, lastEvents: LAST_EVENTS_KEPT });
+      if (!report.violations.some((found) => titleOf(found) === titleOf(failure.violation))) return undefined;
+      return { failure: withStory(scenario, failureOf(scenario, report, options)!), exception: report.exception };
+    });
+    if (similar !== undefined) return { replay, similar };
+  }
+  return { replay };
+}

@@ -1,0 +1,51 @@
+/** `assertHolds` checks a scenario in any test runner. For vitest, `barksim/vitest` has `simTest`. */
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Scenario } from '@barksim/sim-core';
+import { findScenario, type Catalog } from '../project/catalog.ts';
+import { findProject } from '../project/project.ts';
+import { quoted } from '../output/command-lines.ts';
+import { checkSeeds } from './check-seeds.ts';
+import { checkArguments, type SimulationOptions } from './options.ts';
+import { checkRecordedFailure, recordedFailuresOf } from './recorded-failure.ts';
+import { withoutUsageStack } from './simulation-error.ts';
+import { whenAwaited } from './when-awaited.ts';
+
+export type { SimulationOptions } from './options.ts';
+
+/**
+ * Runs a scenario with its recorded failures, and then with many seeds. Rejects if a seed violates a property or cannot
+ * run, if two runs of a seed differ, or if the seeds did not reach what the options expect. The message explains the
+ * failure.
+ *
+ * `scenario` may also be the name of a scenario of the project, or the path of a file that exports one scenario.
+ * Await or return the result, and give the test a time limit that is long enough.
+ *
+ * @example
+ * import { test } from 'node:test';
+ * import { assertHolds } from 'barksim';
+ * import scenario from './counter.sim.ts';
+ *
+ * test('the counter holds', () => assertHolds(scenario, { seeds: 200 }));
+ */
+export function assertHolds(scenario: Scenario | string | URL, options: SimulationOptions = {}): Promise<void> {
+  return whenAwaited(() => check(scenario, options).catch(withoutUsageStack));
+}
+
+const howToRepeat = (): string => 'run this test again';
+
+async function check(wanted: Scenario | string | URL, typedOptions: SimulationOptions): Promise<void> {
+  const scenario = await resolveScenario(wanted);
+  const { failures } = await findProject(process.cwd());
+  const options = checkArguments(scenario, typedOptions, path.relative('', failures));
+  for (const file of recordedFailuresOf({ scenario, options }))
+    await checkRecordedFailure({ scenario, options, howToRepeat }, file);
+  await checkSeeds({ scenario, options, howToRepeat: (seed) => `${howToRepeat()} with BARKSIM_SEED=${quoted(seed)}` });
+}
+
+async function resolveScenario(wanted: Scenario | string | URL): Promise<Scenario> {
+  if (wanted instanceof URL) return resolveScenario(fileURLToPath(wanted));
+  if (typeof wanted !== 'string') return wanted;
+  const catalog: Catalog = { directory: process.cwd(), loadBuiltIn: async () => ({ scenarios: [], url: '' }) };
+  return (await findScenario(catalog, wanted)).scenario;
+}

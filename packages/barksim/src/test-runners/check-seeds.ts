@@ -1,0 +1,162 @@
+/** Runs the campaign of a simulation test, and turns its verdict into the result of the test. */
+import { PLAIN } from '@barksim/debugger';
+import { SEED_LIMIT_MILLIS, verdictOf, type CampaignResult, type CampaignVerdict } from '@barksim/fuzzer';
+import {
+  callFromEventLoop,
+  didYouMean,
+  NO_FAULTS,
+  replayOptions,
+  runSeed,
+  type Failure,
+  type RunOptions,
+} from '@barksim/sim-core';
+import { failuresByTitle } from '../output/campaign-report.ts';
+import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
+import { describeDivergence } from '../output/divergence-text.ts';
+import { counted } from '../output/numbers.ts';
+import { describeRemarks, describeUnknownSteps, findUnseen } from '../output/remarks-text.ts';
+import { describeOtherViolations } from '../output/run-text.ts';
+import { describeFirstRun, describeGaps, describeSerialRuns } from '../output/tested-text.ts';
+import { runCampaign } from '../runs/runs.ts';
+import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
+import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
+import { explainUsage, SimulationError } from './simulation-error.ts';
+
+/** Maximum number of undecided seeds in a message. */
+const SHOWN_UNDECIDED = 5;
+
+const OUTPUT = { style: PLAIN, width: TEXT_WIDTH };
+
+interface FinishedTest extends SimulationTest {
+  readonly choice: SeedChoice;
+  readonly run: RunOptions;
+  readonly result: CampaignResult;
+}
+
+/** Stops at the first seed that fails. Rejects with SimulationError unless the test passes. */
+export async function checkSeeds(test: SimulationTest): Promise<void> {
+  const { scenario, options } = test;
+  const choice = explainUsage(() => chooseSeeds(options));
+  const run = explainUsage(() => runOptions(scenario, options));
+  const { codeCoverage = false } = options;
+  if (codeCoverage) explainUsage(() => checkCodeCoverage('codeCoverage', scenario));
+  const result = await runCampaign({
+    scenario,
+    seeds: choice.seeds,
+    run,
+    timeBudgetMillis: choice.timeMillis,
+    seedLimitMillis: options.seedLimitMillis ?? SEED_LIMIT_MILLIS,
+    bail: options.violates ?? true,
+    codeCoverage,
+    returnsBroken: true,
+  });
+  const saved = explainUsage(() => result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage));
+  if (saved !== undefined) process.stderr.write(`${describeCodeCoverage({ style: PLAIN }, saved, true)}\n`);
+  await CONCLUSIONS[verdictOf(result)]({ ...test, choice, run, result });
+}
+
+/** Each function throws, unless the options of the test accept the verdict. */
+const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Promise<void> | void>> = {
+  interrupted({ scenario }) {
+    throw new SimulationError(`${scenario.name} was interrupted`);
+  },
+  nondeterministic({ result, howToRepeat }) {
+    const { seed, divergence } = result.nondeterministic[0]!;
+    const text = describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, divergence);
+    throw new SimulationError(`${text}\n\nReplay: ${howToRepeat(seed)}`);
+  },
+  async broken(test) {
+    const { seed, message, needsStrict = false, isUsageError = false } = test.result.broken!;
+    // Every campaign starts with the run without faults, so its usage errors need no seed.
+    if (isUsageError && seed === NO_FAULTS) throw new SimulationError(message);
+    const cause = isUsageError ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
+    throw new SimulationError(
+      `${test.scenario.name} cannot run seed ${seed}: ${message}\n\nReplay: ${test.howToRepeat(seed)}`,
+      cause,
+    );
+  },
+  async violation(test) {
+    const { result, options, choice } = test;
+    if (result.failures.some(({ property, title }) => property === options.violates || title === options.violates))
+      return;
+    const [failure, ...others] = failuresByTitle(result).map(([first]) => first.failure) as [Failure, ...Failure[]];
+    const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
+    const how =
+      result.endedBy === 'first-run'
+        ? describeFirstRun(result)
+        : `fails with seed ${failure.seed}${result.endedBy === 'bail' ? describeProgress(result.seedsRun - 1, choice.seeds.count) : ''}`;
+    const also = describeOtherViolations(
+      OUTPUT,
+      others.map(({ violation }) => violation),
+    );
+    throw new SimulationError([await describeFailingSeed(test, failure, how), ...also].join('\n\n'), cause);
+  },
+  timeout({ scenario, result, howToRepeat }) {
+    const { seed, message } = result.broken!;
+    throw new SimulationError(
+      `${scenario.name} does not end with seed ${seed}: ${message}\n\nReplay: ${howToRepeat(seed)}`,
+    );
+  },
+  untested({ result, howToRepeat }) {
+    const gaps = describeGaps(OUTPUT, result.gaps);
+    throw new SimulationError(
+      result.endedBy === 'first-run'
+        ? `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
+        : `${result.scenario} ran ${counted(result.seedsRun, 'seed')} without a violation, but tested too little\n\n${gaps}`,
+    );
+  },
+  inconclusive(test) {
+    if (test.options.allowsUndecided !== true) throw new SimulationError(describeUndecided(test.result));
+    checkExpectations(test);
+  },
+  pass: checkExpectations,
+};
+
+/** `count` is undefined if only the time limits the seeds. */
+function describeProgress(passed: number, count: number | undefined): string {
+  if (count === 1) return '';
+  const all = count === undefined ? '' : ` of ${count}`;
+  return passed === 0 ? `, the first${all}` : `, after ${passed}${all} seeds passed`;
+}
+
+/** Runs a seed again, and returns what it throws. The result of a campaign has no stack traces. */
+function exceptionOf({ scenario }: SimulationTest, seed: string, options: RunOptions): Promise<unknown> {
+  return callFromEventLoop(() => runSeed(scenario, seed, options).exception).catch((error: unknown) => error);
+}
+
+function checkExpectations({ scenario, options, choice, result }: FinishedTest): void {
+  const { violates, mustCover = [] } = options;
+  const { variable, expectedCount } = choice;
+  const isCutShort = result.seedsRun < expectedCount;
+  const ran = isCutShort
+    ? `${result.scenario} ran only ${result.seedsRun} of ${expectedCount} seeds (${variable} is set)`
+    : `${result.scenario} ran ${counted(result.seedsRun, 'seed')}`;
+  if (violates !== undefined)
+    throw new SimulationError(`${ran} without a violation of ${violates}; expected at least one`);
+  const reached = Object.keys(result.coverage);
+  const missing = mustCover.filter((name) => !reached.includes(name));
+  // A single seed repeats a failure. It passes when the bug is fixed.
+  if (missing.length > 0 && variable !== 'BARKSIM_SEED') {
+    const names = missing.map((name) => `\n  ${name}${didYouMean(name, reached)}`);
+    throw new SimulationError(`${ran}, but none reached these names of mustCover:${names.join('')}`);
+  }
+  const notes = [
+    ...[describeSerialRuns(OUTPUT, result.tested)].filter((text) => text !== ''),
+    ...describeUnknownSteps(OUTPUT, result.tested),
+    ...describeRemarks(OUTPUT, result.remarks, findUnseen(scenario, result)),
+  ];
+  if (!isCutShort && missing.length + notes.length === 0) return;
+  process.stderr.write(
+    `${[`barksim: ${ran}${missing.length === 0 ? '' : '; mustCover was not checked'}`, ...notes].join('\n')}\n`,
+  );
+}
+
+function describeUndecided({ scenario, seedsRun, undecided }: CampaignResult): string {
+  const more = undecided.length - SHOWN_UNDECIDED;
+  return [
+    `${scenario} ran ${counted(seedsRun, 'seed')} without a violation, but could not decide ${undecided.length} of them:`,
+    ...undecided.slice(0, SHOWN_UNDECIDED).map(({ seed, reasons }) => `  seed ${seed}: ${reasons.join('; ')}`),
+    ...(more > 0 ? [`  and ${more} more`] : []),
+    'Set the option allowsUndecided to accept them.',
+  ].join('\n');
+}

@@ -1,0 +1,70 @@
+/** Explains a failing seed to the user, and saves it. */
+import { describeFailure } from '@barksim/debugger';
+import { writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
+import type { Failure, Scenario } from '@barksim/sim-core';
+import { maskPrivateValues } from '@barksim/wire';
+import { ignoreTimeout } from '../errors/harness-error.ts';
+import { largerBudgetFor, quoted } from '../output/command-lines.ts';
+import { describeCredentials, describeFileError } from '../output/out-directory.ts';
+import { withCommit } from '../project/commit.ts';
+import { shrinkFailure } from '../runs/runs.ts';
+import type { SimulationTest } from './options.ts';
+
+/** Maximum number of characters in a line. */
+export const TEXT_WIDTH = 100;
+
+/**
+ * Shrinks the failure. Writes a failure file for the seed and one for the smaller run. Returns a message with the
+ * violation, its story and what to do next. `how` is, for example, `fails with seed 7`.
+ */
+export async function describeFailingSeed(test: SimulationTest, failure: Failure, how: string): Promise<string> {
+  const { scenario, howToRepeat } = test;
+  const { violates, shrink = true, seedLimitMillis } = test.options;
+  const options = { ...(typeof shrink === 'object' && shrink), seedLimitMillis };
+  const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, options).catch(ignoreTimeout);
+  const lines = [
+    `${failure.scenario} ${how}`,
+    ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),
+    '',
+    describeFailure(shrunk ?? failure, howToRepeat(failure.seed), { width: TEXT_WIDTH }),
+    saveFailure(test, failure, shrunk),
+  ];
+  return maskPrivateValues(lines.join('\n'));
+}
+
+/** Returns the command that opens the smallest failure. If it cannot be written, returns the reason. */
+export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Failure): string {
+  const { scenario, replaysFailures = true, howToOpen = (file) => debugLine(scenario, file) } = test;
+  const directory = test.options.failures;
+  try {
+    const file = writeFailureFile(directory, withCommit(failure));
+    const lines = [howToOpen(shrunk === undefined ? file : writeShrunkFailure(file, withCommit(shrunk)))];
+    if (shrunk !== undefined) lines.unshift(...howToShrinkFurther(scenario, file, shrunk));
+    // A planted bug is never fixed.
+    if (shrunk !== undefined && replaysFailures && failure.options.bug === null)
+      lines.push('This file is a test from now on. Commit it with the fix.');
+    const warning = describeCredentials(failure, file);
+    if (warning !== undefined) lines.push(`${warning}.`);
+    return lines.join('\n');
+  } catch (error) {
+    return `Cannot write a failure file to ${directory}: ${describeFileError(error)}`;
+  }
+}
+
+export function debugLine(scenario: Scenario, file: string): string {
+  if (isInTestFile(scenario)) return `Saved:  ${file}. To debug it, move the scenario to a file sim/*.sim.ts.`;
+  return `Debug:  npx barksim debug ${quoted(file)}`;
+}
+
+/** Returns no line unless a limit has ended the search. A test shrinks again only when the smaller file is gone. */
+function howToShrinkFurther(scenario: Scenario, file: string, shrunk: Failure): string[] {
+  const maxEvents = largerBudgetFor(shrunk);
+  if (maxEvents === undefined) return [];
+  if (!isInTestFile(scenario)) return [`Shrink further: npx barksim shrink ${quoted(file)} --max-events ${maxEvents}`];
+  return [`Shrink further: delete the saved file, and set the option shrink: { maxEvents: ${maxEvents} }`];
+}
+
+/** The command line cannot load a scenario that a test file defines. */
+function isInTestFile(scenario: Scenario): boolean {
+  return /\.(?:test|spec)\.\w+:/.test(scenario.locate?.() ?? '');
+}

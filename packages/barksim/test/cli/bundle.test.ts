@@ -1,0 +1,46 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { SourceMap, type SourceMapping } from 'node:module';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { barksim, filesIn, workingDirectory } from '../support/spawn-barksim.ts';
+
+/** Number of files that Node loads for a command. Its coverage report lists them. */
+async function countLoadedFiles(args: readonly string[]): Promise<number> {
+  const { status } = await barksim(args, { env: { NODE_V8_COVERAGE: 'coverage' } });
+  expect(status).toBe(0);
+  const report = path.join(workingDirectory(), 'coverage', filesIn('coverage')[0]!);
+  const { result } = JSON.parse(readFileSync(report, 'utf8')) as { result: readonly { url: string }[] };
+  return result.filter(({ url }) => url.startsWith('file:')).length;
+}
+
+describe('the bundled command line', () => {
+  it.each([
+    { args: ['--help'], mostFiles: 20 },
+    { args: ['run', 'raft/steady'], mostFiles: 60 },
+  ])('loads at most $mostFiles files for $args', async ({ args, mostFiles }) => {
+    const count = await countLoadedFiles(args);
+    expect(count).toBeGreaterThan(1);
+    expect(count).toBeLessThanOrEqual(mostFiles);
+  });
+
+  it('names TypeScript sources in the stack trace of an internal error', async () => {
+    const breakOutput = 'data:text/javascript,JSON.stringify=()=>{throw%20new%20Error("broken")}';
+    const { status, stderr } = await barksim(['list', '--json'], { env: { NODE_OPTIONS: `--import=${breakOutput}` } });
+    expect(status).toBe(3);
+    expect(stderr).toMatch(/at Object\.execute \(.*packages\/barksim\/src\/commands\/list\.ts:\d+:\d+\)/);
+  });
+
+  it('maps each `throw` of the engine to its line, although the build moves functions', () => {
+    const bundle = new URL('../../bundle/', import.meta.url);
+    const read = (file: string): string => readFileSync(new URL(file, bundle), 'utf8');
+    const engine = readdirSync(bundle).find((file) => /^engine-.*\.js$/.test(file))!;
+    const map = new SourceMap(JSON.parse(read(`${engine}.map`)));
+    expect.hasAssertions();
+    for (const [line, text] of read(engine).split('\n').entries()) {
+      const column = text.indexOf('throw new ContractError');
+      if (column < 0) continue;
+      const { originalSource, originalLine } = map.findEntry(line, column) as SourceMapping;
+      expect(read(originalSource).split('\n')[originalLine]).toContain('throw');
+    }
+  });
+});

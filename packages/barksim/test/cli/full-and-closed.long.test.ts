@@ -1,0 +1,127 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { barksim, filesIn, inShell, ODD_MAIN, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+
+/** Shell command after which writes to files fail, as on a full disk. */
+const FULL_DISK = 'ulimit -f 0; ';
+
+describe.skipIf(process.platform !== 'linux')('a full standard output', () => {
+  it.each([
+    'run raft/steady',
+    'run raft/steady --bug E3',
+    'list --json',
+    '--help',
+    'debug raft/steady --until 10ms < /dev/null',
+  ])('gives exit status 3 and one message: %s', (args) => {
+    const { status, stderr } = inShell(`$BARKSIM ${args} > /dev/full`);
+    expect(status).toBe(3);
+    expect(stderr).toMatch(
+      /^barksim: standard output is incomplete: no space left on device; the exit status would have been [01]\n$/,
+    );
+  });
+
+  it('gives exit status 3 if part of the text was written', () => {
+    expect(inShell('ulimit -f 1; $BARKSIM list --json > list.json').status).toBe(3);
+    expect(fs.statSync(path.join(workingDirectory(), 'list.json')).size).toBeGreaterThan(0);
+  });
+
+  it('does not change a usage error', () => {
+    expect(inShell('$BARKSIM run raft/stedy > /dev/full 2> /dev/full').status).toBe(2);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('a reader that stops early', () => {
+  it('causes exit status 3 without a message', () => {
+    const ended = inShell('$BARKSIM list --built-in | head -n 1; exit ${PIPESTATUS[0]}');
+    expect(ended).toMatchObject({ status: 3, stderr: '' });
+  });
+
+  it('ends a debug session', () => {
+    expect(inShell('yes step | $BARKSIM debug raft/steady | true; exit ${PIPESTATUS[1]}')).toMatchObject({
+      status: 3,
+      stderr: '',
+    });
+  });
+
+  it('does not end a campaign: every failure file is written', () => {
+    const ended = inShell(
+      '$BARKSIM fuzz raft/steady --bug E3 --seeds 20 --no-shrink --workers 1 2>&1 | true; exit ${PIPESTATUS[0]}',
+    );
+    expect(ended).toMatchObject({ status: 3, stdout: '', stderr: '' });
+    expect(filesIn('barksim-failures')).toHaveLength(20);
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('on a full disk', () => {
+  it.each(['run raft/steady --bug E3', 'fuzz raft/steady --bug E3 --seeds 1 --no-shrink'])(
+    'a violation is reported without a failure file: %s',
+    (args) => {
+      const { status, stdout, stderr } = inShell(`${FULL_DISK}$BARKSIM ${args}`);
+      expect(status).toBe(1);
+      expect(stdout).toMatch(/^Violation raft\//);
+      expect(stdout).toMatch(/Replay: .* run raft\/steady --seed 0 --bug E3/);
+      expect(stderr).toMatch(/^barksim: cannot write the failure file of seed 0: /m);
+      expect(filesIn('barksim-failures')).toEqual([]);
+    },
+  );
+
+  it('a run is reported without a trace', () => {
+    const pass = inShell(`${FULL_DISK}$BARKSIM run raft/steady --trace run.jsonl`);
+    expect(pass).toMatchObject({
+      status: 3,
+      stdout: expect.stringMatching(/^Pass/),
+      stderr: expect.stringMatching(/^barksim: cannot write the trace run\.jsonl: /),
+    });
+    const violation = inShell(`${FULL_DISK}$BARKSIM run raft/steady --bug E3 --trace run.jsonl`);
+    expect(violation).toMatchObject({ status: 1, stdout: expect.stringMatching(/^Violation/) });
+    expect(filesIn('.')).toEqual(['barksim-failures']);
+  });
+
+  it('the result of check is printed without a new page, and the old page remains', () => {
+    fs.writeFileSync(path.join(workingDirectory(), 'page.html'), 'old');
+    fs.writeFileSync(
+      path.join(workingDirectory(), 'history.edn'),
+      '{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n',
+    );
+    const { status, stdout, stderr } = inShell(`${FULL_DISK}$BARKSIM check history.edn --out page.html`);
+    expect(status).toBe(3);
+    expect(stdout).toMatch(/^history\.edn: ok/);
+    expect(stderr).toMatch(/^barksim: cannot write the page page\.html: /);
+    expect(fs.readFileSync(path.join(workingDirectory(), 'page.html'), 'utf8')).toBe('old');
+    expect(filesIn('.')).toEqual(['history.edn', 'page.html']);
+  });
+});
+
+describe('an uncaught error', () => {
+  it('gives exit status 3, not 1', async () => {
+    fs.writeFileSync(
+      path.join(workingDirectory(), 'late.mjs'),
+      "process.once('beforeExit', () => { throw new RangeError('too late'); });",
+    );
+    const { status, stderr } = await barksim(['list'], { env: { NODE_OPTIONS: '--import=./late.mjs' } });
+    expect(status).toBe(3);
+    expect(stderr).toMatch(/^barksim: internal error: RangeError: too late\n/);
+  });
+});
+
+describe('a run that does not end', () => {
+  it('is stopped after --seed-time, and the message names the loop', async () => {
+    const ended = await barksim(['run', 'odd/spinning', '--seed-time', '500ms', '--trace', 'run.jsonl', '--json'], {
+      main: ODD_MAIN,
+    });
+    expect(ended.status).toBe(4);
+    expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.5 s of .*in build \(.*odd-catalog\.mjs:\d+\)/);
+    expect(parsed(ended)).toMatchObject({ verdict: 'error', violations: [] });
+    expect(filesIn('.')).toEqual([]);
+  });
+
+  it('cannot be debugged', async () => {
+    const ended = await barksim(['debug', 'odd/spinning', '--seed-time', '500ms'], { main: ODD_MAIN });
+    expect(ended).toMatchObject({
+      status: 4,
+      stdout: '',
+      stderr: expect.stringMatching(/in build \(.*odd-catalog\.mjs:\d+\)/),
+    });
+  });
+});

@@ -1,0 +1,50 @@
+/** Runs that exceed their time limit. Each would go on for ever, so the speed of the machine changes no result. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { barksim, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+
+/** `spin` has no counter, and `work` takes some milliseconds. */
+const PRELUDE = `
+  import { AsyncResource } from 'node:async_hooks';
+  function spin() { const all = new Set([1]); for (const one of all) all.delete(one), all.add(one); }
+  function work() { for (const one of new Uint8Array(300_000)) Math.sqrt(one); }
+`;
+
+const PROGRAMS = {
+  slow: 'setInterval(work, 1);',
+  scope: "setTimeout(() => new AsyncResource('inner').runInAsyncScope(spin), 100);",
+  reaction: 'setTimeout(async () => { await null; spin(); }, 100);',
+  queued: `setTimeout(() => {
+    void Promise.resolve().then(spin);
+    void Promise.reject(new Error('unhandled'));
+    process.nextTick(spin);
+    spin();
+  }, 100);`,
+};
+const LIMIT = ['--faults', 'none', '--seed-time', '1s'];
+
+beforeEach(() => {
+  for (const [name, text] of Object.entries(PROGRAMS))
+    fs.writeFileSync(path.join(workingDirectory(), `${name}.mjs`), PRELUDE + text);
+});
+
+describe('a slow run stops between events', () => {
+  const STOPPED = /no result after 1 s of processor time\. The run was stopped after event \d+, .* --seed-time/;
+
+  it.each(['run', 'debug'])('in %s', async (command) => {
+    const { status, stderr } = await barksim([command, 'app=slow.mjs', ...LIMIT]);
+    expect([status, stderr]).toEqual([4, expect.stringMatching(STOPPED)]);
+  });
+
+  it('in a worker', async () => {
+    const ended = await barksim(['fuzz', 'app=slow.mjs', '--workers', '1', '--json', ...LIMIT]);
+    expect(parsed(ended)).toMatchObject({ verdict: 'timeout', error: { message: expect.stringMatching(STOPPED) } });
+    expect(ended.status).toBe(4);
+  });
+});
+
+it.each(['scope', 'reaction', 'queued'])('a handler that never returns is terminated and named: %s', async (name) => {
+  const { status, stderr } = await barksim(['run', `app=${name}.mjs`, ...LIMIT]);
+  expect([status, stderr]).toEqual([4, expect.stringMatching(/may be in an infinite loop\. It is in spin \(/)]);
+});

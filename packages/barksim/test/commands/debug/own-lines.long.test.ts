@@ -1,0 +1,134 @@
+/** The lines at which the debugger stops, and the one at which it opens. */
+import { spawn, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import type { Failure, Focus } from '@barksim/sim-core';
+import { expect, onTestFinished, test } from 'vitest';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { Editor } from '../../../../debugger/test/support/editor.ts';
+import manifest from '../../../package.json' with { type: 'json' };
+import { linkPackages } from '../../support/install-packages.ts';
+import { barksim, MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const COUNTER = `import { expose } from 'barksim/inside';
+let count = 0;
+expose('count', () => count);
+setInterval(() => {
+  for (const step of [1, 2, 3]) {
+    count += Math.min(
+      step,
+      10,
+    );
+  }
+}, 100);
+`;
+
+const SCENARIO = `import { always, defineScenario, nodeProcess } from 'barksim';
+function isSmall(count) {
+  return (count ?? 0) < 15;
+}
+export default defineScenario({
+  name: 'counter',
+  nodes: { counter: nodeProcess('./counter.mjs') },
+  duration: '1s',
+  faults: [],
+  checks: [always('the count is small', ({ counter }) => isSmall(counter.state.exposed.count))],
+});
+`;
+
+const inProject = (file: string): string => path.join(workingDirectory(), file);
+
+/** Saves the failure of the counter, whose third timer violates the check. Its story gets a focus in the second one. */
+async function saveFailure(): Promise<string[]> {
+  fs.writeFileSync(inProject('counter.mjs'), COUNTER);
+  fs.writeFileSync(inProject('counter.sim.mjs'), SCENARIO);
+  const { stdout, stderr } = await barksim(['run', 'counter.sim.mjs', '--seed', '0', '--out', 'out']);
+  expect(stdout + stderr).toContain('the count is small');
+  const file = path.join(
+    'out',
+    fs.readdirSync(inProject('out')).find((name) => name.endsWith('.json'))!,
+  );
+  const failure = JSON.parse(fs.readFileSync(inProject(file), 'utf8')) as Failure;
+  const eventIndex = failure.violation.eventIndex - 1;
+  // A stack trace may name a line in the middle of a statement.
+  const focus: Focus = { eventIndex, node: 'counter', place: { file: 'counter.mjs', line: 7 } };
+  fs.writeFileSync(inProject(file), JSON.stringify({ ...failure, story: { lines: [], nodes: [], focus } }));
+  return [file, '--scenario', 'counter.sim.mjs'];
+}
+
+test('the terminal opens at the last time that the event of the focus runs its line, and never stops in a check', async () => {
+  const commands = ['print [step, count]', 'violation', 'back over', 'break counter.sim.mjs:3'];
+  const { stdout } = await barksim(['debug', ...(await saveFailure())], { input: `${commands.join('\n')}\n` });
+  const [, values, , last, refused] = stdout.split(/^\(\d+\) .*\n/m);
+  expect(values).toBe('[ 3, 9 ]\n');
+  expect(last).toContain('setInterval callback (counter.mjs:11)');
+  expect(refused).toContain('no node reaches line 3');
+});
+
+test('an editor opens at the line of the focus, has one thread, and continues to the violation', async () => {
+  const [target, , scenario] = await saveFailure();
+  const adapter = spawn(process.execPath, [MAIN, 'debug', '--dap'], { cwd: workingDirectory() });
+  onTestFinished(() => void adapter.kill());
+  const editor = new Editor(adapter);
+  await editor.request('launch', { target, scenario });
+  const topFrameAfter = async (command: string): Promise<any> => {
+    await editor.request(command);
+    return (await editor.request('stackTrace', await editor.event('stopped'))).stackFrames[0];
+  };
+  const { id: frameId, line } = await topFrameAfter('configurationDone');
+  expect(line).toBe(6);
+  expect(await editor.request('evaluate', { frameId, expression: 'count' })).toMatchObject({ result: '9' });
+  expect((await editor.request('threads')).threads).toHaveLength(1);
+  const { scopes } = await editor.request('scopes', { frameId });
+  expect((await editor.request('variables', scopes.at(-1))).variables).toMatchObject([
+    { name: 'counter', value: 'up' },
+  ]);
+  expect(await topFrameAfter('continue')).toMatchObject({ line: 11, source: { name: 'counter.mjs' } });
+  await editor.request('disconnect');
+  await editor.ended;
+});
+
+test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug, with the names of the source', () => {
+  const installed = inProject('node_modules/barksim');
+  fs.cpSync(path.dirname(MAIN), path.join(installed, 'bundle'), { recursive: true });
+  fs.writeFileSync(path.join(installed, 'package.json'), JSON.stringify(manifest));
+  linkPackages(Object.keys(manifest.dependencies));
+  const answersOf = (args: string, commands: readonly string[]): string[] => {
+    const options = { cwd: workingDirectory(), input: `${commands.join('\n')}\n`, encoding: 'utf8' } as const;
+    const { stdout } = spawnSync(
+      process.execPath,
+      [path.join(installed, 'bundle/main.js'), ...args.split(' ')],
+      options,
+    );
+    expect(stdout).not.toMatch(/^error:/m);
+    return stdout.split(/^\(\d+\) .*\n/m).slice(1);
+  };
+  const lineOf = (file: string, text: string): string => {
+    const lines = fs.readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8').split('\n');
+    return `${file}:${lines.findIndex((each) => each.includes(text)) + 1}`;
+  };
+
+  const planted = lineOf('scenarios/src/raft/zoo/commit.ts', 'mayCommit');
+  const heartbeat = lineOf('barkfs-nodes/src/raft/program.ts', 'return onHeartbeatDue');
+  const [, , , stack, , , stopped, listing, locals, both] = answersOf('debug raft/figure-8 --bug R1 --seed 0', [
+    'violation',
+    `break ${planted}`,
+    'reverse',
+    'bt',
+    'delete',
+    `break ${heartbeat}`,
+    'reverse',
+    'frame',
+    'locals',
+    'break replication.ts:100',
+  ]);
+  expect(stack).toContain(`mayCommit (node_modules/barksim/bundle/sources/${planted})`);
+  expect(stack).toMatch(/advanceCommitIndex \(.*raft\/replication\.ts:\d+\)/);
+  expect(stopped).toContain(`  onTimer (node_modules/barksim/bundle/sources/${heartbeat})`);
+  expect(listing).toContain('state: RaftState');
+  expect(locals!.match(/(?<=^ {2})\S+/gm)).toEqual(['core', 'state', 'timer', 'host']);
+  expect(both).toContain('raft/replication.ts:');
+
+  const [, inBarkfs] = answersOf('debug barkfs/swarm --until 1s', ['next cs1 message', 'into']);
+  expect(inBarkfs).toMatch(/sources\/barkfs-nodes\/src\/barkfs\/.*\.ts:\d+/);
+});

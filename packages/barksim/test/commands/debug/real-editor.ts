@@ -1,0 +1,118 @@
+/** Drives code-server in Chromium, in the working directory of the test. */
+import { spawn } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { chromium, type Locator, type Page } from 'playwright-core';
+import { expect, type TestContext } from 'vitest';
+import { skipEvenInCi, temporaryFolder } from '../../../../../test-kit.ts';
+import { findBrowser } from '../../support/find-browser.mjs';
+import { findCodeServer } from '../../support/find-code-server.mjs';
+import { barksim, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const SCREENSHOTS = fileURLToPath(new URL('../../../.test-results/editor', import.meta.url));
+const TIMEOUT_MILLIS = 240_000;
+
+const SETTINGS = {
+  'workbench.startupEditor': 'none',
+  'workbench.secondarySideBar.defaultVisibility': 'hidden',
+  'chat.disableAIFeatures': true,
+  'editor.minimap.enabled': false,
+  'debug.toolBarLocation': 'commandCenter',
+  // The servers of languages would only take time.
+  'typescript.validate.enable': false,
+  'typescript.disableAutomaticTypeAcquisition': true,
+  'git.enabled': false,
+};
+
+export class RealEditor {
+  readonly page: Page;
+
+  private constructor(page: Page) {
+    this.page = page;
+  }
+
+  /** Installs the extension as a user does, and opens the editor until the test ends. */
+  static async open(context: TestContext): Promise<RealEditor> {
+    const [folder, executablePath] = [findCodeServer(), findBrowser()];
+    if (folder === undefined || executablePath === undefined)
+      return skipEvenInCi(context, 'the editor code-server, or Chromium', 'run `npm run install-test-tools`');
+    const home = temporaryFolder('editor');
+    const env = {
+      XDG_DATA_HOME: home,
+      XDG_CONFIG_HOME: home,
+      PATH: `${folder}${path.delimiter}${process.env['PATH']}`,
+    };
+    fs.mkdirSync(path.join(home, 'code-server/User'), { recursive: true });
+    fs.writeFileSync(path.join(home, 'code-server/User/settings.json'), JSON.stringify(SETTINGS));
+    const installed = await barksim(['debug', '--install-extension=code-server'], { env });
+    expect(installed.stdout + installed.stderr).toContain('Installed the extension in code-server.');
+
+    const options = ['--auth=none', '--bind-addr=127.0.0.1:0', '--disable-workspace-trust', '--disable-telemetry'];
+    const server = spawn(path.join(folder, 'code-server'), [...options, '--disable-update-check'], {
+      env: { ...process.env, ...env },
+      detached: true,
+    });
+    context.onTestFinished(() => void process.kill(-server.pid!, 'SIGKILL'));
+    let output = '';
+    for (const stream of [server.stdout, server.stderr]) stream.on('data', (bytes) => (output += bytes));
+    await expect.poll(() => output, { timeout: TIMEOUT_MILLIS }).toMatch(/listening on http:\S+\s/);
+
+    const browser = await chromium.launch({ executablePath });
+    const editor = new RealEditor(await browser.newPage({ viewport: { width: 1500, height: 1000 } }));
+    context.onTestFinished(async ({ task }) => {
+      if (task.result?.state === 'fail') await editor.takeScreenshot('failed');
+      await browser.close();
+    });
+    editor.page.setDefaultTimeout(TIMEOUT_MILLIS);
+    await editor.page.goto(
+      `${/listening on (http:\S+)/.exec(output)![1]}?folder=${encodeURIComponent(workingDirectory())}`,
+    );
+    await editor.find('.explorer-folders-view', 'package.json').waitFor();
+    return editor;
+  }
+
+  find(selector: string, hasText: string | RegExp = ''): Locator {
+    return this.page.locator(selector, { hasText }).first();
+  }
+
+  async openFile(file: string, line = 1): Promise<void> {
+    await this.#pick(`${file}:${line}`, path.basename(file));
+    await this.find('.tab.active', path.basename(file)).waitFor();
+    await this.find('.statusbar', `Ln ${line},`).waitFor();
+  }
+
+  /** Runs a command of the palette. */
+  run(title: string): Promise<void> {
+    return this.#pick(`>${title}`, title);
+  }
+
+  async #pick(typed: string, wanted: string): Promise<void> {
+    await this.page.keyboard.press('F1');
+    await this.page.locator('.quick-input-box input').fill(typed);
+    // A tooltip may cover the row.
+    await this.find('.quick-input-list .monaco-list-row.focused', wanted).waitFor();
+    await this.page.keyboard.press('Enter');
+  }
+
+  /** Waits until the top frame is in view, and has this text. Returns its whole text, with the file and the line. */
+  async awaitStop(text: RegExp): Promise<string> {
+    const top = this.find('.debug-call-stack .monaco-list-row[data-index="0"] .stack-frame', text);
+    return (await top.textContent())!;
+  }
+
+  /** Returns the answer of the debug console. */
+  async evaluate(expression: string): Promise<string> {
+    await this.run('Debug Console: Focus on Debug Console View');
+    await this.page.locator('.repl-input-wrapper').click();
+    await this.page.keyboard.insertText(expression);
+    await this.page.keyboard.press('Enter');
+    const row = this.page.locator('.repl .monaco-list-row', { hasText: expression }).last();
+    const index = Number(await row.getAttribute('data-index')) + 1;
+    return (await this.find(`.repl .monaco-list-row[data-index="${index}"]`).textContent())!.trim();
+  }
+
+  async takeScreenshot(name: string): Promise<void> {
+    await this.page.screenshot({ path: path.join(SCREENSHOTS, `${name}.png`) });
+  }
+}

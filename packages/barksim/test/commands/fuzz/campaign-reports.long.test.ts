@@ -1,0 +1,115 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { XMLParser, XMLValidator } from 'fast-xml-parser';
+import { describe, expect, it } from 'vitest';
+import { githubReporter } from '../../../src/cli/campaign-reports/campaign-github.ts';
+import { junitReporter } from '../../../src/cli/campaign-reports/campaign-junit.ts';
+import { inThisProcess } from '../../support/in-this-process.ts';
+import { barksim, ODD_MAIN, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '6', '--no-shrink'];
+
+function read(file: string): string {
+  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
+}
+
+/** Parses JUnit XML. Lists have at least one element. */
+function parseXml(text: string): any {
+  expect(XMLValidator.validate(text)).toBe(true);
+  const isArray = (name: string): boolean => name === 'testcase';
+  return new XMLParser({ ignoreAttributes: false, attributeNamePrefix: '', isArray }).parse(text).testsuites;
+}
+
+describe('merge', () => {
+  it('reports shards like the campaign in one piece', async () => {
+    for (const shard of ['1/2', '2/2']) {
+      const ended = await barksim([...CAMPAIGN, '--shard', shard, '--out', `job-${shard[0]}`]);
+      expect(ended.status).toBe(1);
+    }
+    const merged = await barksim(['merge', 'job-1', 'job-2', '--json']);
+    const whole = await barksim([...CAMPAIGN, '--json']);
+    expect(merged.status).toBe(1);
+    const { failures, wallMillis: _wall, eventsPerSecond: _rate, workers: _workers, ...rest } = parsed(merged);
+    expect(parsed(whole)).toMatchObject(rest);
+    expect(failures.map(({ file }: { file: string }) => path.dirname(file))).toEqual([
+      'job-1',
+      'job-2',
+      'job-1',
+      'job-2',
+      'job-1',
+      'job-2',
+    ]);
+    expect(await barksim(['merge', 'job-2'])).toMatchObject({
+      status: 2,
+      stderr: 'barksim: missing shards 1/2: add their directories, or run them again\n',
+    });
+  });
+
+  it('reports the shrunk failure of a shard, also after its directory has moved', async () => {
+    const shard = await barksim([...CAMPAIGN.slice(0, 4), '--seeds', '1', '--shard', '1/1', '--out', 'job', '--json']);
+    fs.renameSync(path.join(workingDirectory(), 'job'), path.join(workingDirectory(), 'moved'));
+    const smallFile = path.join('moved', path.basename(parsed(shard).failures[0].smallFile));
+    expect(parsed(await barksim(['merge', 'moved', '--json'])).failures).toMatchObject([{ smallFile }]);
+    const { stdout } = await barksim(['merge', 'moved']);
+    expect(stdout).toContain(`fingerprint ${JSON.parse(read(smallFile)).fingerprint}`);
+    expect(stdout).toContain(` replay ${smallFile}`);
+  });
+});
+
+describe('reporters', () => {
+  it('can be combined: the text is printed, documents go to files', async () => {
+    const reporters = [
+      '--reporter',
+      'github',
+      '--reporter',
+      'junit=reports/barksim.xml',
+      '--reporter',
+      'json=result.json',
+    ];
+    const summary = path.join(workingDirectory(), 'summary.md');
+    const ended = await barksim([...CAMPAIGN, ...reporters], { env: { GITHUB_STEP_SUMMARY: summary } });
+    expect(ended.status).toBe(1);
+    expect(ended.stdout).toContain('raft/steady with bug E3 planted: 6 of 6 seeds failed');
+    expect(ended.stdout.match(/^::error .*$/gm)).toEqual([
+      expect.stringMatching(
+        /^::error title=raft\/steady%3A raft\/.*::6 of 6 seeds failed: .*%0A#\d+ .*%0AReproduce: .* run raft\/steady --seed 0 --bug E3$/,
+      ),
+    ]);
+    expect(read('summary.md')).toMatch(/^### barksim: raft\/steady\n\n<pre>raft\/steady with bug E3 planted/);
+    expect(JSON.parse(read('result.json')).failures).toHaveLength(6);
+    const { testsuite } = parseXml(read('reports/barksim.xml'));
+    expect(testsuite).toMatchObject({ name: 'raft/steady', tests: '2', failures: '1', errors: '0' });
+    const [campaign, property] = testsuite.testcase;
+    expect(campaign).not.toHaveProperty('failure');
+    expect(property.failure['#text']).toMatch(/^Violation raft\/.*Reproduce: .* run raft\/steady --seed 0 --bug E3$/s);
+  });
+
+  it('report a seed that cannot run as an error of the campaign', async () => {
+    const ended = await barksim(['fuzz', 'odd/broken', '--seeds', '5', '--reporter', 'junit'], { main: ODD_MAIN });
+    expect(ended.status).toBe(3);
+    const { testsuite } = parseXml(ended.stdout);
+    expect(testsuite).toMatchObject({ tests: '1', failures: '0', errors: '1' });
+    expect(testsuite.testcase[0].error['#text']).toContain('RangeError: a cluster of size 0');
+  });
+
+  it('escape special characters', () => {
+    const message = 'a<b> & "c"\u0000\uD800\r\n100%';
+    const { testsuite } = parseXml(junitReporter.reportError!('x"y', message));
+    expect(testsuite.name).toBe('x"y');
+    expect(testsuite.testcase[0].error['#text']).toBe('a<b> & "c"\uFFFD\uFFFD\n100%');
+    expect(githubReporter.reportError!('a:b,c', message)).toBe(
+      '::error title=a%3Ab%2Cc::a<b> & "c"\u0000\uD800%0D%0A100%25',
+    );
+  });
+
+  it.each([
+    [['--reporter', 'junti'], 'unknown reporter "junti"; did you mean junit?'],
+    [['--reporter', 'github=file'], '--reporter github cannot be written to a file: omit =file'],
+    [['--json', '--reporter', 'text'], '--reporter json cannot share standard output with another report'],
+    [['--shard', '5/4'], 'invalid --shard "5/4": expected the number of the shard and of all shards, such as 1/4'],
+    [['--shard', '7/7'], '--shard 7/7 has no seeds: expected at most 6 shards for 6 seeds'],
+  ])('%j is a usage error', async (options, message) => {
+    const { status, stderr } = await inThisProcess([...CAMPAIGN, ...options]);
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(message) });
+  });
+});

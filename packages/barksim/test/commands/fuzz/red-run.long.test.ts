@@ -1,0 +1,91 @@
+/** A failing campaign prints its story at once, and leaves a command for a teammate. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { barksim, inShell, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '1', '--workers', '1', '--no-shrink'];
+const GIT = 'git -c user.name=a -c user.email=a@example.com';
+
+function read(file: string): string {
+  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
+}
+
+/** Changes a file of the repository in this folder. Returns the hash of the new commit. */
+function commitIn(folder: string): string {
+  const script = `mkdir -p ${folder} && cd ${folder} && git init -q && echo >> code && git add . && ${GIT} commit -qm a`;
+  return inShell(`${script} && git rev-parse HEAD`).stdout.trim();
+}
+
+describe('the story of the run as found', () => {
+  it('goes to standard error before the final report, which is complete without it', async () => {
+    const { stdout, stderr } = await barksim(CAMPAIGN);
+    expect(stderr).toMatch(/What happened.*That's the run as barksim found it/s);
+    expect(stdout).toContain('What happened');
+    expect((stderr + stdout).match(/fingerprint/g)).toHaveLength(1);
+  });
+
+  it('is not repeated on the same stream', () => {
+    const { stdout } = inShell(`$BARKSIM ${CAMPAIGN.join(' ')} 2>&1`);
+    expect(stdout.match(/What happened|Its story is above/g)).toEqual(['What happened', 'Its story is above']);
+  });
+});
+
+it('a pass has a few lines, and its tables only with --details', async () => {
+  const campaign = ['fuzz', 'raft/steady', '--seeds', '1', '--workers', '1'];
+  const { stdout } = await barksim(campaign);
+  expect(stdout).toMatch(/^raft\/steady: 1 seed, no failures\n(.*\n){4} {2}\d+ nodes, \d+ checks, \d+ faults?\n/);
+  expect(stdout).not.toMatch(/check +times|fingerprint|events\/s/);
+  expect((await barksim([...campaign, '--details'])).stdout).toMatch(/fingerprint.*node +boots.*check +times/s);
+});
+
+describe('the commit', () => {
+  it('is in the file and in every summary, with a command that works in a clone without that commit', async () => {
+    commitIn('origin');
+    inShell('git clone -q --depth 1 "file://$PWD/origin" teammate');
+    // No branch has it, as for the merge commit of a pull request.
+    inShell('cd origin && git checkout -q --detach');
+    const hash = commitIn('origin');
+    inShell('cd origin && git update-ref refs/pull/1/merge HEAD');
+    const env = { GITHUB_STEP_SUMMARY: path.join(workingDirectory(), 'summary.md') };
+    const reporters = ['--reporter', 'github', '--reporter', 'json=../result.json'];
+    const { stdout } = await barksim([...CAMPAIGN, ...reporters], { directory: 'origin', env });
+    const command = /^To reproduce on another machine:\n {2}(.*)$/m.exec(stdout)![1]!;
+    expect(/^::error .*/m.exec(stdout)![0]).toContain(command);
+    expect(read('summary.md').replaceAll('&amp;', '&')).toContain(`</details>\n\n<pre>${command}</pre>`);
+    const { commit, failures } = JSON.parse(read('result.json'));
+    expect(commit).toEqual({ hash, isDirty: false });
+    expect(JSON.parse(read(`origin/${failures[0].file}`)).commit).toEqual(commit);
+
+    const pasted = inShell(`cd teammate && ${command.replace(/[^&]*(?= run )/, ' $BARKSIM')}; git rev-parse HEAD`);
+    expect(pasted.stdout).toMatch(new RegExp(`^Violation .*\n${hash}\n$`, 's'));
+  });
+
+  it('is dirty after a change of the code, but not after one of a failure file', async () => {
+    const commitOf = async () => parsed(await barksim([...CAMPAIGN, '--json'])).commit;
+    expect(await commitOf()).toBeNull();
+    const hash = commitIn('.');
+    inShell('for file in barksim-failures/*.json; do echo >> "$file"; done');
+    expect(await commitOf()).toEqual({ hash, isDirty: false });
+    inShell('echo >> code');
+    const { stdout } = await barksim(CAMPAIGN);
+    expect(stdout).toContain(`at commit ${hash.slice(0, 10)} with uncommitted changes`);
+    expect(stdout).not.toContain('git checkout');
+  });
+
+  it('is named by a replay at another commit, with the way back if the run has changed', async () => {
+    const saved = commitIn('.');
+    const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
+    expect((await barksim(['replay', file])).stdout).not.toContain('saved at');
+    const now = commitIn('.');
+    const sentence = `The file was saved at commit ${saved.slice(0, 10)}, and this code is at commit ${now.slice(0, 10)}.`;
+    expect((await barksim(['replay', file])).stdout).toMatch(new RegExp(`${sentence}\n$`));
+    const failure = JSON.parse(read(file));
+    const write = (changes: object) =>
+      fs.writeFileSync(path.join(workingDirectory(), 'other.json'), JSON.stringify({ ...failure, ...changes }));
+    write({ fingerprint: '0'.repeat(16) });
+    expect((await barksim(['replay', 'other.json'])).stdout).toContain(`git checkout ${saved}`);
+    write({ commit: { hash: 'main; rm -r .', isDirty: false } });
+    expect((await barksim(['replay', 'other.json'])).stderr).toContain('is not the hash of a commit');
+  });
+});

@@ -1,0 +1,133 @@
+/** Takes the seeds and the commands from real reports, and executes them. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { sampled } from '../../../../../test-kit.ts';
+import { installPackages } from '../../support/install-packages.ts';
+import { barksim, filesIn, inShell, MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
+
+/**
+ * Fails only with the bug, after its usual end, and with one seed in some dozens. A smaller run fails with another seed, which
+ * passes without the plan of that run.
+ */
+const SCENARIO = `
+  import { defineScenario, program } from 'barksim';
+  const counter = (isForgetful) => program({
+    start(node) {
+      const boots = (node.disk.cell('boots').read() ?? 0) + 1;
+      node.disk.cell('boots').write(boots);
+      node.disk.sync();
+      node.after('100ms', 'tick');
+      return { boots };
+    },
+    on: { hello() {} },
+    timers: {
+      tick({ boots }, node) {
+        node.sendToPeers({ type: 'hello' });
+        if (isForgetful && boots > 1 && node.clock.wall() > 1_100_000 && node.random.chance(100_000))
+          throw new Error('forgot');
+        node.after('100ms', 'tick');
+      },
+    },
+  });
+  export default defineScenario({
+    name: 'rare', nodes: { counter: [2, counter(false)] }, faults: ['crash'], duration: '1s',
+    bugs: { 'very forgetful': { counter: counter(true) } },
+  });`;
+
+const read = (name: string): string => fs.readFileSync(path.join(workingDirectory(), name), 'utf8');
+
+function unescaped(text: string): string {
+  const replacements = {
+    '&lt;': '\n',
+    '&gt;': '>',
+    '&quot;': '"',
+    '&apos;': "'",
+    '&#39;': "'",
+    '%0A': '\n',
+    '<': '\n',
+  };
+  return Object.entries(replacements).reduce((result, [from, to]) => result.replaceAll(from, to), text);
+}
+
+/** Returns the arguments of all commands in a report. */
+function commandsIn(report: string): string[] {
+  const command = new RegExp(`${path.basename(MAIN)} ((?:run|replay|debug|fuzz) .*?)(?:, then type .*|",".*)?$`, 'gm');
+  return [...new Set(Array.from(unescaped(report).matchAll(command), ([, args]) => args!))];
+}
+
+/** Returns the seeds in a report, each with the options that are printed beside it. */
+function seedsIn(report: string): string[] {
+  const named = report.replaceAll(/\n {12}(?=\S)/g, ' ').matchAll(/(?:, |from )seed (\d+)(?: with (--[\w -]+))?/g);
+  return [...new Set(Array.from(named, ([, seed, options = '']) => `${seed} ${options}`))];
+}
+
+function expectToReproduce(commands: readonly string[], property: string): void {
+  expect(commands).not.toEqual([]);
+  for (const args of commands) {
+    const { stdout } = inShell(`$BARKSIM ${args} < /dev/null`);
+    expect(`${args}\n${stdout}`).toMatch(new RegExp(`^(Violation|VIOLATION of) ${property}`, 'm'));
+    if (args.startsWith('replay'))
+      expect(`${args}\n${stdout}`).toContain('same violation, same event, same fingerprint');
+  }
+}
+
+beforeEach(() => installPackages());
+
+describe('every seed and command of a report reproduces its failure', () => {
+  it.each(
+    sampled(
+      [
+        ['that the configuration does not match', 'elsewhere.mjs', 'elsewhere.mjs'],
+        ['in the project', 'rare.sim.mjs', 'rare'],
+      ],
+      1,
+    ),
+  )('for a shrunk failure of a scenario %s', async (_name, file, scenario) => {
+    fs.writeFileSync(path.join(workingDirectory(), file), SCENARIO);
+    const bug = "--bug 'very forgetful'";
+    const reporters = '--reporter json=out/report.json --reporter junit=out/report.xml --reporter github';
+    const { stdout } = inShell(
+      `$BARKSIM fuzz ${scenario} ${bug} --until 1500ms --bail --workers 1 --out out ${reporters}`,
+    );
+    const [{ smallFile }] = JSON.parse(read('out/report.json')).failures;
+    const { seed, failingSeed } = JSON.parse(read(smallFile));
+    expect(seed).not.toBe(failingSeed.seed);
+
+    const page = read(`out/${filesIn('out').find((name) => name.endsWith('.html'))!}`).split('<script')[0]!;
+    const replay = commandsIn(stdout).find((args) => args.startsWith('replay'))!;
+    const later = ['replay', 'debug', 'view --format svg'].map(
+      (command) => inShell(`$BARKSIM ${replay.replace('replay', command)} < /dev/null`).stdout,
+    );
+    const reports = [stdout, read('out/report.json'), read('out/report.xml'), page, ...later].join('\n');
+    const seeds = seedsIn(reports);
+    expect(seeds).toEqual([`${failingSeed.seed} --until 1500ms`]);
+    const runs = seeds.map((each) => `run ${scenario} ${bug} --seed ${each}`);
+    expectToReproduce([...commandsIn(reports), ...runs], 'node/no-exception');
+  });
+
+  it('for a failure in the liveness phase', async () => {
+    const { stdout } = await barksim(['run', 'raft/swarm', '--bug', 'E3', '--liveness']);
+    const [, property] = /^Violation (\S+)/.exec(stdout)!;
+    expect(seedsIn(stdout)).toEqual(['0 --liveness']);
+    expectToReproduce([...commandsIn(stdout), 'debug raft/swarm --bug E3 --seed 0 --liveness'], property!);
+  });
+
+  it('for programs without a scenario', async () => {
+    fs.writeFileSync(path.join(workingDirectory(), 'my job.mjs'), JOB);
+    const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--bail', '--no-shrink'];
+    const { stdout } = await barksim(['fuzz', 'job=my job.mjs', ...options, '--workers', '1', '--reporter', 'github']);
+    const commands = commandsIn(stdout).map((args) => args.replaceAll('%25', '%'));
+    // The annotation and the end of the log have the same command, with and without its escapes.
+    expect(commands.map((args) => args.split(' ')[0])).toEqual(['replay', 'run', 'run']);
+    expectToReproduce(commands, 'process/no-crash');
+  });
+});
+
+/** Fails when it starts again. */
+const JOB = `
+  import fs from 'node:fs';
+  if (process.env.LIMIT === '1 %' && fs.existsSync('started')) throw new Error('started twice');
+  fs.writeFileSync('started', '');
+  fs.fsyncSync(fs.openSync('.', 'r'));
+  setInterval(() => {}, 1_000);`;

@@ -1,0 +1,64 @@
+/** A run of a large service takes many seconds, so the time until a report depends on the number of runs. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, expect, it } from 'vitest';
+import { installPackages } from '../../support/install-packages.ts';
+import { barksim, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const FILES = {
+  'package.json': '{}',
+  'server.js': `
+    let value = 'lost';
+    const repair = () => { value = 'saved'; };
+    setInterval(() => {}, 100);
+    if (process.env.REPAIRS) setTimeout(repair, 300_000);
+    require('node:http').createServer((request, response) => {
+      if (request.method === 'PUT') repair();
+      response.end(value);
+    }).listen(80);`,
+  // Only seed 1 has a fault. Every execution creates one mask, in whichever thread it runs.
+  'shop.sim.mjs': `
+    import assert from 'node:assert';
+    import { defineScenario, nodeProcess } from 'barksim';
+    const { REPAIRS = '', COUNTS } = process.env;
+    export const shop = defineScenario({
+      name: 'shop',
+      nodes: { shop: nodeProcess('server.js', { env: { REPAIRS } }) },
+      setup: () => fetch('http://shop', { method: 'PUT' }),
+      finalCheck: async () => assert.equal(await (await fetch('http://shop')).text(), 'saved'),
+    });
+    if (COUNTS) {
+      const [{ draw, createMask }, print] = [shop, process._rawDebug];
+      const crash = { kind: 'crash', nodes: [0], at: 2_000_000, until: 3_000_000 };
+      shop.draw = (streams) => ({ ...draw(streams), faults: streams.seed === '1' ? [crash] : [] });
+      shop.createMask = (learned) => (print(shop.learning.profile ? '<run>' : '<rehearsal>'), createMask(learned));
+    }`,
+};
+
+beforeEach(installPackages);
+beforeEach(() => {
+  for (const [name, text] of Object.entries(FILES)) fs.writeFileSync(path.join(workingDirectory(), name), text);
+});
+
+async function fuzz(more: Record<string, string> = {}) {
+  const args = ['fuzz', 'shop', '--seeds', '3', '--bail', '--no-shrink', '--workers', '1'];
+  const ended = await barksim(args, { env: { BARKSIM_CACHE: 'cache', COUNTS: '1', ...more } });
+  return { ...ended, runs: ended.stderr.match(/<run>|<rehearsal>/g) };
+}
+
+it('fuzz reports seed 1 with its story after 8 runs, and a second command learns nothing', async () => {
+  // no-faults, two seeds, the repetition, two for the story, and the seed without its fault.
+  const runs = Array.from({ length: 7 }, () => '<run>');
+  const first = await fuzz();
+  expect(first.stderr).toContain('Seed 1 fails: finalCheck');
+  expect(first.stdout).toContain('test calls shop: GET /');
+  expect(first.runs).toEqual(['<rehearsal>', ...runs]);
+  expect((await fuzz()).runs).toEqual(runs);
+});
+
+it('a busy service passes if it repairs a value that has been wrong for five minutes', async () => {
+  expect(await fuzz({ REPAIRS: '1' })).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('slow, but not stuck'),
+  });
+});

@@ -1,0 +1,75 @@
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { inThisProcess } from '../../support/in-this-process.ts';
+
+it('shows an incident with its source, its story and the control', async () => {
+  const { stdout } = await inThisProcess(['gallery', 'rethinkdb-2016']);
+  expect(stdout).toMatch(/^A removed server .*\nhttps:.*Violation an election has one winner\n.*Fault replay/s);
+  expect(stdout).toMatch(/Control: without the bug forgets-leaving\. The same run passes\.\n$/);
+});
+
+it('tells the note of each node once if several nodes boot together', async () => {
+  const { stdout } = await inThisProcess(['gallery', 'nats-2025']);
+  expect(stdout.match(/starts, and finds/g)).toHaveLength(3);
+});
+
+it.each([
+  [['kafka-js'], 'kafkajs'],
+  [['redis-2013', '--copy'], '--copy needs the name of a defect'],
+  [['--check', '--hunt'], 'cannot be used with'],
+])('explains what is wrong with %j', async (args, hint) => {
+  expect(await inThisProcess(['gallery', ...args])).toMatchObject({ status: 2, stderr: expect.stringContaining(hint) });
+});
+
+describe('in a project that has only barksim', () => {
+  let project: string;
+  const here = (file: string): string => path.join(import.meta.dirname, '../../..', file);
+  const there = (file: string): string => path.join(project, file);
+  const gallery = (...args: string[]) =>
+    spawnSync(process.execPath, ['node_modules/barksim/bundle/main.js', 'gallery', ...args], {
+      cwd: project,
+      encoding: 'utf8',
+    });
+
+  beforeAll(() => {
+    project = fs.mkdtempSync(path.join(os.tmpdir(), 'gallery-'));
+    for (const file of ['bundle', 'package.json'])
+      fs.cpSync(here(file), there(`node_modules/barksim/${file}`), { recursive: true });
+    fs.symlinkSync(here('node_modules'), there('node_modules/barksim/node_modules'));
+  });
+  afterAll(() => fs.rmSync(project, { recursive: true }));
+
+  it('shows the recording of a defect, and says so', () => {
+    expect(gallery('kafkajs').stdout).toMatch(/This is a recording.*What happened.*gallery kafkajs --copy/s);
+  });
+
+  it('checks the outages, and says what it has left out', () => {
+    expect(gallery('--check')).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/12 ok, 0 failed\nNot run: \d+ defects/),
+    });
+  });
+
+  it('runs a copy once its packages are installed, and notices a wrong control', () => {
+    expect(gallery('steno', '--copy').stdout).toContain('npm install --prefix barksim-gallery/steno');
+    expect(gallery('steno', '--check').status).toBe(2);
+    fs.symlinkSync(here('../gallery/node_modules/steno'), there('node_modules/steno'));
+    expect(gallery('steno', '--hunt').stdout).toMatch(/seed \d+ fails \(\d+ seeds? in .*\), control passes/);
+
+    const file = there('barksim-gallery/steno/entry.sim.ts');
+    const source = fs.readFileSync(file, 'utf8');
+    fs.writeFileSync(file, source.replace('flush: true', 'flush: false'));
+    expect(gallery('steno', '--check')).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining('control fails too'),
+    });
+    fs.writeFileSync(file, source.replace('lib/index.js', 'index.js'));
+    expect(gallery('steno', '--check')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('cannot patch steno/index.js'),
+    });
+  });
+});

@@ -1,0 +1,247 @@
+/** `barksim init` in projects that have a service. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { SLOW } from '../../../../../test-kit.ts';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
+import { needMongo, needMysql, needPostgres } from '../../../../servers/test/installed-servers.ts';
+import { linkPackages } from '../../support/install-packages.ts';
+import { barksim, filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
+import { writeProject } from '../../support/write-project.ts';
+
+const SCENARIO = 'sim/service.sim.mjs';
+const LISTEN = "require('node:http').createServer((_, response) => response.end()).listen(4000, 'localhost');";
+const read = (file: string): string => fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
+
+function writeService(code: string, packages: string[] = [], scripts: object = {}): void {
+  const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
+  writeProject({
+    'package.json': { dependencies, scripts: { start: 'node server.js', ...scripts } },
+    'server.js': code,
+  });
+  linkPackages(packages);
+}
+
+/** Returns the output in one line. */
+async function init(expectedStatus: number): Promise<string> {
+  const { status, stdout } = await barksim(['init', '--yes']);
+  expect({ status, stdout }).toEqual({ status: expectedStatus, stdout });
+  return stdout.replaceAll(/\s+/g, ' ');
+}
+
+it('shows the error of a service that does not start, and writes only its scenario', SLOW, async () => {
+  writeService("console.error('no license'); try { process.exit(1); } catch (error) { console.error(error); }");
+  const output = await init(4);
+  expect(output).toContain('no license');
+  expect(output).not.toContain('ProcessEnded');
+  expect(read(SCENARIO)).toContain('// TODO: The service does not get as far');
+  expect([...filesIn('.'), ...filesIn('sim')]).toEqual(['package.json', 'server.js', 'sim', 'service.sim.mjs']);
+});
+
+it('writes no example into a project that has code, but no service', async () => {
+  writeProject({ 'package.json': {}, 'lib/sum.js': '' });
+  expect(await init(4)).toContain('init --example');
+  expect(filesIn('.')).not.toContain('sim');
+});
+
+it('supplies the variables and the hosts that a service asks for, without its secrets', SLOW, async () => {
+  writeService(`process.loadEnvFile();
+    if (process.env.NODE_ENV === 'production') process.exit(1);
+    if (!{ ...process.env }.BANK_KEY) throw new Error('BANK_KEY is required');
+    fetch('https://api.bank.example/rates').then(() => { ${LISTEN} });`);
+  writeProject({ '.env': 'BANK_KEY=real-secret' });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).not.toContain('real-secret');
+  expect(filesIn('sim/stubs')).toEqual(['api.bank.example.mjs']);
+});
+
+it('does not pass an edited scenario that does not start, even beside another one', SLOW, async () => {
+  writeService("throw new Error('no license');");
+  await init(4);
+  const text = read(SCENARIO).replace(/.*\n/, '');
+  writeProject({ [SCENARIO]: text, 'sim/other.sim.mjs': text.replace("name: 'service'", "name: 'other'") });
+  expect(await init(4)).toContain('does not start');
+  expect(read(SCENARIO)).toBe(text);
+});
+
+it('passes a workload that only reads once the scenario declares that', SLOW, async () => {
+  writeService(LISTEN);
+  await init(4);
+  const reading = read(SCENARIO).replace(/async 'POST[^]*?text\(\);\s*},/, '');
+  writeProject({ [SCENARIO]: reading });
+  expect(await init(4)).toContain('Not tested');
+  writeProject({ [SCENARIO]: reading.replace('workload:', "rules: { disable: ['writes/succeed'] }, workload:") });
+  await init(0);
+});
+
+it('makes up keys, folders and values that a service accepts', SLOW, async () => {
+  writeService(`const { env } = process;
+    require('./config');
+    require('node:fs').writeFileSync('logs/today.log', '');
+    require('node:crypto').createPrivateKey(env.JWT_PRIVATE_KEY);
+    if (env.STORAGE_KIND !== 'disk') throw new Error('"STORAGE_KIND" must be one of [disk, s3]');
+    if (!(env.WORKER_COUNT > 0)) throw new Error('WORKER_COUNT is no number');
+    ${LISTEN}`);
+  writeProject({ 'config.example.json': {} });
+  expect(await init(4)).toContain('listens on port 4000');
+});
+
+it('migrates SQLite only on the simulated disk, even beside a client of PostgreSQL', SLOW, async (context) => {
+  needPostgres(context);
+  writeProject({
+    'package.json': {
+      dependencies: { pg: '*', sqlite3: '*' },
+      scripts: { start: 'node server.js', migrate: 'node migrate.js' },
+    },
+    'server.js': `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`,
+    'migrate.js': "require('node:fs').writeFileSync('data.db', '');",
+  });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(filesIn('.')).not.toContain('data.db');
+});
+
+it('migrates a service that has no dependency for SQLite', SLOW, async () => {
+  const code = `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`;
+  writeService(`const open = () => require('node:sqlite'); ${code}`, [], { migrate: 'node migrate.js' });
+  writeProject({ 'migrate.js': "require('node:fs').writeFileSync('data.db', '');" });
+  expect(await init(4)).toContain('The tables come from `migrate.js`');
+});
+
+it('names a server that barksim lacks', SLOW, async () => {
+  writeService("require('node:net').connect(5672).on('error', () => {});");
+  expect(await init(4)).toContain('needs RabbitMQ, which barksim cannot run');
+});
+
+it('finds the service of a workspace, and the source of a sibling that is not built', SLOW, async () => {
+  writeProject({
+    'package.json': { workspaces: ['apps/*', 'packages/*'], scripts: { start: 'npm start -w apps/api' } },
+    'apps/api/package.json': { dependencies: { shared: '*' }, scripts: { start: 'node server.js' } },
+    'apps/api/server.js': `require('shared'); ${LISTEN}`,
+    'packages/shared/package.json': { name: 'shared', main: 'dist/index.js' },
+    'packages/shared/src/index.ts': 'export const answer: number = 42;',
+  });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).toContain("nodeProcess('./apps/api/server.js'");
+});
+
+it('takes the routes from the running service, and adds a test once a write succeeds', SLOW, async () => {
+  writeService(
+    `const express = require('express');
+    const router = express.Router();
+    for (const method of ['get', 'post']) router[method]('/counts', (_, response) => response.json({}));
+    const app = express().use('/api', router);
+    // As packages do that catch the errors of handlers.
+    (app._router ?? app.router).stack.at(-1).handle = Object.assign((...args) => router(...args), router);
+    app.listen(4000, 'localhost');`,
+    ['express'],
+  );
+  expect(await init(0)).toContain('POST /api/counts, GET /api/counts');
+  expect(filesIn('sim')).toEqual(['service.sim.mjs', 'service.test.js']);
+  expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
+});
+
+it('does not take a redirect to the login for a write', SLOW, async () => {
+  writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", [
+    'express',
+  ]);
+  expect(await init(4)).not.toContain('The workload has POST');
+});
+
+it('does not pass until a recording has a write, and keeps edits', SLOW, async () => {
+  writeService(
+    "require('express')().post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end()).listen(4000);",
+    ['express'],
+  );
+  expect(await init(4)).toContain('barksim record -- npm run start');
+  expect(await barksim(['fuzz', 'service', '--seeds', '1', '--workers', '1'])).toMatchObject({ status: 4 });
+  const first = read(SCENARIO);
+  const request = { method: 'POST', url: 'http://localhost:4000/orders', headers: [{ name: 'x-user', value: 'ann' }] };
+  const entries = [
+    { startedDateTime: '2026-01-01T00:00:00Z', request, response: { status: 201, headers: [], content: {} } },
+  ];
+  writeProject({ 'sim/service.har': { log: { entries } }, [SCENARIO]: `${first}// mine` });
+  expect(await init(4)).toContain("...recordedRequests('sim/service.har', { baseUrl: 'http://service:4000' })");
+  expect(read(SCENARIO)).toBe(`${first}// mine`);
+  writeProject({ [SCENARIO]: first });
+  await init(0);
+  expect(read(SCENARIO)).toContain("startDate: '2026-01-01T00:00:00Z'");
+});
+
+it.for([
+  ['a template', '{ host: process.env.DB_HOST, user: process.env.DB_USER }', 'DB_HOST=pg\nDB_USER=shop'],
+  ['the code', "{ port: 6543, user: 'shop', database: 'orders' }", ''],
+  ['no file', '{ connectionString: process.env.DATABASE_URL }', ''],
+] as const)('migrates a database whose address is in %s', SLOW, async ([, options, template], context) => {
+  needPostgres(context);
+  const pool = `const pool = new (require('pg').Pool)(${options});`;
+  writeService(`${pool} pool.query('table notes').then(() => { ${LISTEN} });`, ['pg'], { migrate: 'node migrate.js' });
+  writeProject({
+    '.env.example': template,
+    'migrate.js': `process.env.ADMIN_EMAIL.trim(); ${pool} pool.query('create table notes ()').then(() => pool.end());`,
+  });
+  expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+});
+
+it('migrates the MySQL that the code logs in to, although it also depends on pg', SLOW, async (context) => {
+  needPostgres(context);
+  needMysql(context);
+  const pool = "const pool = require('mysql2/promise').createPool('mysql://shop:secret@sql:3307/orders');";
+  writeService(`${pool} pool.query('select * from notes').then(() => { ${LISTEN} });`, ['pg', 'mysql2'], {
+    migrate: 'node migrate.js',
+  });
+  writeProject({ 'migrate.js': `${pool} pool.query('create table notes (id int)').then(() => pool.end());` });
+  expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+  expect(read(SCENARIO)).not.toMatch(/postgresServer|secret/);
+});
+
+it('tests a service on MongoDB without a schema, and installs the server in its workflow', SLOW, async (context) => {
+  needMongo(context);
+  writeService(
+    `const notes = new (require('mongodb').MongoClient)(process.env.DB_URI).db('shop').collection('notes');
+    require('express')().post('/notes', async (_, response) => response.json(await notes.insertOne({}))).listen(4000);`,
+    ['mongodb', 'express'],
+  );
+  await init(0);
+  expect(read(SCENARIO)).toContain("mongoServer({ database: 'shop' })");
+  expect(read('.github/workflows/barksim.yml')).toContain('-p ~/.barksim/mongodb mongodb');
+});
+
+it('makes up the secrets of Docker, and tells the service the port of its mail server', SLOW, async () => {
+  writeProject({
+    'package.json': { dependencies: { nodemailer: '*' } },
+    'server.js': `try { require('node:fs').readFileSync('/run/secrets/key'); } catch { process.exit(1); }
+      console.log(process.env.SMTP_PORT ?? 587); ${LISTEN}`,
+  });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).toContain("SMTP_PORT: '1025'");
+});
+
+it('tries the build of a source that does not start', SLOW, async () => {
+  writeService("require('made-by-the-build');");
+  writeProject({ '.git/HEAD': '', 'build/package.json': {}, 'build/server.js': LISTEN });
+  expect(await init(4)).toMatch(/listens on port 4000.*The scenario runs build\/server.js/);
+});
+
+it('tries the mode for tests if the reply of a stub stops the service', SLOW, async () => {
+  writeService(`if (process.env.NODE_ENV === 'test') { ${LISTEN} } else require('nodemailer');`);
+  writeProject({ 'node_modules/nodemailer/index.js': "require('node:net').connect(80, 'accounts.example').end();" });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).not.toContain('smtpServer');
+});
+
+it('shows the error of each migration, and asks for no recording', SLOW, async (context) => {
+  needPostgres(context);
+  writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1', 'db:push': 'echo second; exit 1' });
+  const { stdout } = await barksim(['init', '--yes']);
+  expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
+});
+
+it('names a recorded request that does not replay', SLOW, async () => {
+  writeService("require('express')().post('/orders', (_, response) => response.end()).listen(4000);", ['express']);
+  const entries = ['orders', 'gifts'].map((name) => ({
+    request: { method: 'POST', url: `http://localhost:4000/${name}`, headers: [] },
+    response: { status: 200, headers: [], content: {} },
+  }));
+  writeProject({ 'sim/service.har': { log: { entries } } });
+  expect((await barksim(['init'])).stdout).toContain('POST /gifts does not replay');
+});

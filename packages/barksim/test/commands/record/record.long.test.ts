@@ -1,0 +1,146 @@
+/** `barksim record` with temporary servers, test runners and signals. */
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import os from 'node:os';
+import { beforeEach, describe, expect, it } from 'vitest';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needPostgres, needRedis } from '../../../../servers/test/installed-servers.ts';
+import { createProject, read, readEntries, record, write, writeScenario } from './project.ts';
+import { barksim } from '../../support/spawn-barksim.ts';
+
+const SCHEMA = `
+  create table customers (id int generated always as identity primary key, name text unique, size int generated always as (length(name)) stored);
+  create table orders (id serial primary key, customer int references customers);
+  create table refunds (of_order int references orders);`;
+const DATABASE = "db: postgresServer({ sql: 'schema.sql' })";
+
+beforeEach((context) => {
+  needPostgres(context);
+  createProject();
+  write('schema.sql', SCHEMA);
+});
+
+describe('barksim record', () => {
+  it('saves the rows of tests that truncate, so that they load after the migrations', async () => {
+    writeScenario(DATABASE);
+    const { stdout } = await record(
+      `await pool.query("insert into customers (name) values ('nobody'); update customers set name = 'O''Néil'");
+      await post('/orders', { customer: 1 });
+      await pool.query('insert into refunds values (1); update orders set customer = null; create table extra (a int); insert into extra values (1)');
+      await pool.query('truncate customers restart identity cascade');
+      await pool.query("insert into customers (name) values ('bob'), ($1)", [process.env.CI_TOKEN]);
+      await post('/orders', { customer: 2 });`,
+      { env: { CI_TOKEN: 'token-of-the-shell' } },
+    );
+    for (const line of [
+      '2 rows',
+      'customers: an earlier row',
+      'refunds: a foreign key',
+      'orders: the tests changed',
+      'extra: the scenario',
+    ])
+      expect(stdout).toContain(line);
+
+    write('loaded.sql', read('sim/service.sql'));
+    writeScenario("db: postgresServer({ sql: ['schema.sql', 'loaded.sql', 'sim/service.sql'] })");
+    const again = await record(`
+      await post('/login');
+      await pool.query("insert into customers (name) values ('new')");
+      console.log((await pool.query('select * from customers order by id')).rows.map(({ id, name }) => id + ' ' + name).join());`);
+    expect(again.stdout).toContain("1 O'Néil,2 masked-credential-0001,3 new");
+    expect(read('sim/service.sql')).not.toContain('insert into');
+  });
+
+  it('saves the rows of a test in another process, and not those that the service writes by itself', async () => {
+    writeScenario(DATABASE);
+    write(
+      'client.mjs',
+      `import { pool } from './shop.mjs';
+      await pool.query("insert into customers (name) values ('of the test')");
+      await fetch(process.argv[2]);`,
+    );
+    await record(`
+      import { spawn } from 'node:child_process';
+      await pool.query("insert into customers (name) values ('of the service')");
+      spawn(process.execPath, ['client.mjs', url + '/logo']);`);
+    expect(read('sim/service.sql').match(/of the (test|service)/g)).toEqual(['of the test']);
+  });
+
+  it('serves any host, user and database with the temporary PostgreSQL', async () => {
+    writeScenario(DATABASE);
+    const { stdout } = await record(`
+      import pg from 'pg';
+      for (const host of ['localhost', 'db.example.com', '192.0.2.1', '/var/run/postgresql'])
+        await new pg.Pool({ host, user: 'ann', database: 'shop_test', allowExitOnIdle: true }).query('insert into customers (name) values ($1)', [host]);
+      await post('/login');`);
+    expect(stdout).toContain('4 rows');
+  });
+
+  it.for([false, true])('saves mails, and starts Redis (real: %s)', async (real, context) => {
+    needRedis(context);
+    writeScenario(`cache: redisServer({ real: ${real} }), mail: smtpServer({ port: 1025 })`);
+    const { stderr } = await record("await post('/invitations'); await post('/visits');");
+    expect(stderr).toContain('Mail to ann@example.com: Welcome\n  Hello');
+    expect(readEntries()).toMatchObject([
+      { _mails: [{ to: ['ann@example.com'], subject: 'Welcome' }] },
+      { response: { content: { text: ':1\r\n' } } },
+    ]);
+  });
+
+  it('saves the recording at Ctrl-C, and leaves neither the service nor a server behind', async () => {
+    writeScenario(DATABASE);
+    let [pid, address]: [number?, string?] = [];
+    const { status, stdout: summary } = await record('server.ref(); console.log(url);', {
+      onOutput(child, { stdout }) {
+        if (address !== undefined || stdout === '') return;
+        [pid, address] = [child.pid!, stdout.trim()];
+        void fetch(`${address}/logo`).then(() => child.kill('SIGINT'));
+      },
+    });
+    expect([status, readEntries().length]).toEqual([0, 1]);
+    expect(summary).toContain('without a successful write');
+    await expect(fetch(address!)).rejects.toThrow();
+    expect(fs.readdirSync(os.tmpdir()).join()).not.toContain(`barksim-server-${pid}-`);
+  });
+
+  it.for(['forks', 'threads'])('records the %s of vitest, although a script replaces NODE_OPTIONS', async (pool) => {
+    for (const name of ['a', 'b'])
+      write(
+        `${name}.test.mjs`,
+        "import { post } from './shop.mjs'; test('echo', () => post('/echo', [process.env.NODE_ENV]));",
+      );
+    await barksim([
+      'record',
+      '--',
+      'sh',
+      '-c',
+      `NODE_OPTIONS=--no-warnings node_modules/.bin/vitest run --globals --pool ${pool}`,
+    ]);
+    expect(readEntries().map(({ request }) => request.postData.text)).toEqual(['["test"]', '["test"]']);
+  });
+
+  it('does not take a server for a mock if a test calls it from a callback of an earlier request', async () => {
+    await record(`
+      import http from 'node:http';
+      const first = http.createServer((request, response) => response.end(() => post('/login'))).listen(0).unref();
+      await fetch('http://localhost:' + first.address().port);`);
+    expect(readEntries()).toHaveLength(2);
+  });
+
+  it('takes a command without the separator, which Yarn 1 drops', async () => {
+    expect((await barksim(['record', 'echo', 'a', '1.10'])).stdout).toContain('a 1.10');
+  });
+
+  it("records Fastify's inject", async () => {
+    const fastify = createRequire(new URL('../../../../processes/', import.meta.url)).resolve('fastify');
+    await record(`
+      import fastify from ${JSON.stringify(fastify)};
+      await fastify().post('/twice', async ({ body }) => [...body, ...body]).inject({ method: 'POST', url: '/twice', body: [1] });`);
+    expect(readEntries()).toMatchObject([
+      {
+        request: { postData: { text: '[1]' } },
+        response: { status: 200, content: { text: '[1,1]', mimeType: expect.stringContaining('json') } },
+      },
+    ]);
+  });
+});

@@ -1,0 +1,102 @@
+/** `run` and `fuzz` with program files without a scenario. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { barksim, failureFilesIn, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const PROGRAMS: Readonly<Record<string, string>> = {
+  /** Answers every request. */
+  'server.ts': `
+    import { createServer } from 'node:http';
+    createServer((request, response) => response.end(request.headers.host + process.env.GREETING)).listen(80);
+  `,
+  /** Cannot bear a server that does not answer. */
+  'client.ts': `
+    import { setTimeout as sleep } from 'node:timers/promises';
+    for (;;) {
+      await sleep(50);
+      console.log(await (await fetch('http://n2')).text());
+    }
+  `,
+  /** Does not answer the third request. */
+  'silent.ts': `
+    import { createServer } from 'node:http';
+    let count = 0;
+    createServer((_request, response) => (count += 1) === 3 || response.end()).listen(80);
+  `,
+  'exits.ts': `setTimeout(() => process.exit(4), 100);`,
+  'loops.ts': `
+    interface Types { are: 'removed' }
+    console.log('starts');
+    setTimeout(function loop() { const all = new Set([1]); for (const one of all) all.delete(one), all.add(one); }, 100);
+  `,
+  'spins.ts': `setTimeout(() => { for (;;); }, 100);`,
+};
+
+beforeEach(() => {
+  for (const [name, text] of Object.entries(PROGRAMS)) fs.writeFileSync(path.join(workingDirectory(), name), text);
+});
+
+const ONE_SEED = ['--seeds', '1', '--faults', 'none', '--json'];
+
+describe('with program files, barksim', () => {
+  it('runs programs on hosts with names of their own', async () => {
+    const options = ['--env', 'GREETING= says hello', '--faults', 'none', '--seed', '1', '--duration', '500ms'];
+    const { status, stdout } = await barksim(['run', 'n1,n2=server.ts', 'client.ts', ...options]);
+    expect(stdout).toContain('client    n2 says hello (client.ts:5)');
+    expect(status).toBe(0);
+  });
+
+  it('saves an error that no program catches as a failure to replay', async () => {
+    const options = ['--faults', 'crash', '--seeds', '20', '--bail', '--no-shrink', '--out', 'found'];
+    const { status, stdout } = await barksim(['fuzz', 'n1,n2=server.ts', 'client.ts', ...options]);
+    expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
+    expect(status).toBe(1);
+    const named = ['--programs', 'n1,n2=server.ts', 'client.ts', '--faults', 'crash'];
+    const replay = await barksim(['replay', `found/${failureFilesIn('found')[0]}`, ...named]);
+    expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
+  });
+
+  it.each([
+    ['an exit code other than 0', ['exits=exits.ts'], 'process/no-crash'],
+    ['an endless loop', ['spins=spins.ts'], 'process/no-busy-loop'],
+    ['a request without an answer', ['n2=silent.ts', 'client.ts'], 'process/answers'],
+  ])('reports %s', async (_what, programs, property) => {
+    const { failures } = parsed(await barksim(['fuzz', ...programs, ...ONE_SEED]));
+    expect(failures).toContainEqual(expect.objectContaining({ property }));
+  });
+
+  it('names the function of an infinite loop that has no counter', async () => {
+    const { error } = parsed(await barksim(['fuzz', 'loops=loops.ts', '--seed-time', '3s', ...ONE_SEED]));
+    expect(error.message).toContain('It is in loop (loops.ts:4)');
+  });
+
+  it('prints the output before an infinite loop, and names its function, in a single run', async () => {
+    const { status, stdout, stderr } = await barksim([
+      'run',
+      'loops=loops.ts',
+      '--seed',
+      '1',
+      '--faults',
+      'none',
+      '--seed-time',
+      '3s',
+    ]);
+    expect(stdout).toContain('starts (loops.ts:3)');
+    expect(stderr).toContain('It is in loop (loops.ts:4)');
+    expect(status).toBe(4);
+  });
+
+  it.each([
+    [['sever.ts', 'client.ts'], 'unknown program file sever.ts: expected a path relative to '],
+    [['n1,n1=server.ts'], 'two processes are named n1: expected a different name for each'],
+    [['n 1=server.ts'], 'invalid name "n 1" in n 1=server.ts: expected a host name such as n1'],
+    [['n1=server.ts', '--env', 'PEERS'], 'invalid --env "PEERS": expected NAME=VALUE'],
+    [['n1=server.ts', '--faults', 'crsh'], 'unknown kind in --faults "crsh"; did you mean crash?'],
+    [['n1=server.ts', '--faults', 'x'], 'unknown kind in --faults "x": expected one of bridge-partition, '],
+  ])('%j is refused', async (args, message) => {
+    const { status, stderr } = await barksim(['fuzz', ...args]);
+    expect(stderr).toContain(`barksim: ${message}`);
+    expect(status).toBe(2);
+  });
+});

@@ -1,0 +1,84 @@
+/** Runs whose overtime has far more events than the part before their violation. */
+import { PassThrough } from 'node:stream';
+import { listenToHeartbeat, MILLISECOND, SECOND, type Heartbeat } from '@barksim/sim-core';
+import { announcePreparation } from '@barksim/sim-core/internal';
+import { afterEach, expect, it, vi } from 'vitest';
+import { defineScenario, eventually, firstSeeds, program, runCampaign, runSeed } from '../../../src/index.ts';
+import { createProgress, withProgress, withRunProgress } from '../../../src/output/progress.ts';
+import { createTerminal, type Terminal } from '../../../src/output/terminal.ts';
+
+let executedTicks = 0;
+
+/** Is idle for the usual 10 seconds, and then has 2,000 events per second. */
+const busy = program({
+  start(node) {
+    node.after(10 * SECOND, 'tick');
+    return { ticks: 0 };
+  },
+  timers: {
+    tick(state, node) {
+      state.ticks += 1;
+      executedTicks += 1;
+      node.after(MILLISECOND / 2, 'tick');
+    },
+  },
+});
+
+const scenario = defineScenario({
+  name: 'busy',
+  nodes: { busy },
+  faults: [],
+  checks: [eventually('never', () => false)],
+});
+
+afterEach(() => void vi.restoreAllMocks());
+
+it('a campaign waits once, and reports and tells the failure of the complete run', async () => {
+  const { events, fingerprint, violations } = await runSeed(scenario, 'no-faults');
+  executedTicks = 0;
+  const { failures, nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
+  expect(executedTicks).toBeLessThan(1.2 * events);
+  expect(nondeterministic).toEqual([]);
+  expect(failures[0]!.failure).toMatchObject({ events, fingerprint, violation: violations[0] });
+  expect(failures[0]!.failure!.lastEvents.at(-1)).toMatchObject({ kind: 'violation', type: 'never' });
+});
+
+it('the heartbeat names the awaited check, and leaves the run as it is', async () => {
+  const beats: Heartbeat[] = [];
+  const stop = listenToHeartbeat((heartbeat) => beats.push(heartbeat));
+  const { fingerprint } = await runSeed(scenario, '1').finally(stop);
+  expect(fingerprint).toBe((await runSeed(scenario, '1')).fingerprint);
+  expect(beats).toMatchObject([{ events: 65_536, awaited: 'never' }]);
+});
+
+/** Returns a terminal and its standard error so far. From now on, each reading of the clock takes a minute. */
+function slowTerminal(isTTY: boolean): [Terminal, () => string] {
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += 60_000));
+  const stream = Object.assign(new PassThrough(), { isTTY, columns: 120 });
+  const streams = { stdin: stream, stdout: stream, stderr: stream } as unknown as typeof process;
+  return [createTerminal(streams, {}, 'barksim'), () => String(stream.read())];
+}
+
+it.each([true, false])('a long run shows its position, with isTTY %s', async (isTTY) => {
+  const [terminal, written] = slowTerminal(isTTY);
+  await withRunProgress(terminal, 'running', () => runSeed(scenario, '1'));
+  expect(written()).toMatch(/running,? +event 65,536 at 42\.\d+s, waiting for never/);
+});
+
+it.each([true, false])('a slow preparation is shown once, before it blocks, with isTTY %s', async (isTTY) => {
+  const [terminal, written] = slowTerminal(isTTY);
+  await withRunProgress(terminal, 'running', async () => {
+    announcePreparation(`building ${isTTY}`);
+    announcePreparation(`building ${isTTY}`);
+    expect(written()).toBe(`building ${isTTY}\n`);
+  });
+});
+
+it('a campaign shows that it is alive before its first seed has ended', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const [terminal, written] = slowTerminal(false);
+  const display = createProgress(terminal, { seeds: 10, timeBudgetMillis: undefined });
+  await withProgress(display, async () => void vi.advanceTimersByTime(1_000)).finally(() => vi.useRealTimers());
+  expect(written()).toBe('0 of 10 seeds, 0 failures, 60s\n');
+});

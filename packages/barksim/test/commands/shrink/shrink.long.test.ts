@@ -1,0 +1,55 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const LIMIT = ['--max-events', '500000'];
+
+function read(file: string): string {
+  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
+}
+
+describe('shrink', () => {
+  it('writes a smaller failure beside the original, which stays the same', async () => {
+    const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
+    const original = read(file);
+    const ended = await barksim(['shrink', file, ...LIMIT, '--json']);
+    expect(ended.status).toBe(1);
+    const shrunk = parsed(ended);
+    expect(shrunk.file).toBe(file.replace('.json', '.small.json'));
+    expect(shrunk.events).toBeLessThan(JSON.parse(original).events / 10);
+    expect(read(file)).toBe(original);
+    const replayed = parsed(await barksim(['replay', shrunk.file, '--json']));
+    expect(replayed).toMatchObject({ outcome: 'reproduced', events: shrunk.events });
+  });
+
+  it('says that it has used up its budget, and how to go on', async () => {
+    const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
+    const { stdout } = await barksim(['shrink', file, '--max-events', '1000']);
+    expect(stdout).toContain('before shrinking, which used up its budget');
+    expect(stdout).toMatch(new RegExp(`\nShrink further: .* shrink ${file} --max-events 4000\n$`));
+  });
+
+  it('exits with status 0 if the failure is gone', async () => {
+    const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
+    const failure = JSON.parse(read(file));
+    const fixed = { ...failure, options: { ...failure.options, bug: null } };
+    fs.writeFileSync(path.join(workingDirectory(), 'fixed.json'), JSON.stringify(fixed));
+    const ended = await barksim(['shrink', 'fixed.json', ...LIMIT]);
+    expect(ended).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining(`Gone: ${failure.violation.property} does not fail any more.`),
+    });
+  });
+});
+
+describe('fuzz', () => {
+  it('shrinks the first failure of each finding, unless told otherwise', async () => {
+    const campaign = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '2', '--json'];
+    const [first, second] = parsed(await barksim(campaign)).failures;
+    expect(first.smallFile).toBe(first.file.replace('.json', '.small.json'));
+    expect(second.smallFile).toBeNull();
+    const [unshrunk] = parsed(await barksim([...campaign, '--no-shrink'])).failures;
+    expect(unshrunk.smallFile).toBeNull();
+  });
+});

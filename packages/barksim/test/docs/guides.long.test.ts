@@ -1,0 +1,242 @@
+/**
+ * Does what a reader of README.md, docs/start and docs/guides does: writes the files of each page, applies its changes,
+ * and runs its commands, in the order of the page. In the end, checks the types of all files.
+ *
+ * | block | what happens |
+ * |---|---|
+ * | `ts FILE`, `js FILE`, `yaml FILE`, `json FILE`, `sql FILE` | writes the file |
+ * | `diff FILE` | replaces the lines with `-` by those with `+` |
+ * | `sh` | runs each line, which must succeed; a line that ends with `&` runs until the end of the page |
+ * | `console` | runs the line after `$`, which must print the rest of the block; types what follows a prompt `(42)` |
+ * | `screen` | runs the line after `$` on a terminal, which must show the rest of the block |
+ * | `text`, `shell` | nothing: a picture, an excerpt, or commands that need the reader's own project |
+ *
+ * A `console` block that ends with a line `…` has only the start of the output, because the rest depends on the machine.
+ *
+ * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
+ *
+ * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
+ */
+import { spawn, spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it, onTestFinished } from 'vitest';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
+import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
+import { installPackages, linkPackages } from '../support/install-packages.ts';
+import { workingDirectory } from '../support/spawn-barksim.ts';
+import { typeErrors } from '../support/type-errors.ts';
+
+const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
+const BLOCK = /^```(\w+)(?: (\S+))?\n(.*?)^```$/gms;
+const FAKE_TERMINAL = fileURLToPath(new URL('fake-terminal.mjs', import.meta.url));
+/** The debugger writes each line of its screen between these escape codes. */
+// oxlint-disable-next-line eslint/no-control-regex -- escape codes are control characters
+const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
+const PROMPT = /^\(\d+\) (.*\n)/gm;
+const SEED_OF_FILE = /(?<=failures\/[\w-]+\.seed-)[\w-]+/g;
+/**
+ * The test links barksim, and so gets the sources of the built-in nodes in the clone. A reader has those of the
+ * package.
+ */
+const LINKED_SOURCE = /, at\s+\.\.\/[^:]*?\/packages\//g;
+const PAGES = [
+  'README.md',
+  ...['docs/start', 'docs/guides'].flatMap((folder) =>
+    fs.readdirSync(path.join(ROOT, folder)).map((name) => `${folder}/${name}`),
+  ),
+];
+
+interface Ended {
+  readonly status: number | null;
+  readonly output: string;
+}
+
+/** Runs a line about real processes. */
+function runInShell(line: string): Ended {
+  const env = { PATH: [path.dirname(process.execPath), process.env['PATH']].join(path.delimiter) };
+  const options = { cwd: workingDirectory(), env };
+  if (line.endsWith(' &')) {
+    const child = spawn('sh', ['-c', `exec ${line.slice(0, -2)}`], { ...options, stdio: 'ignore' });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    return { status: 0, output: '' };
+  }
+  const ended = spawnSync('sh', ['-c', line], { ...options, encoding: 'utf8' });
+  return { status: ended.status, output: ended.stdout || ended.stderr };
+}
+
+/** The seed of the last failure that a command has reported. */
+let lastSeed: string | undefined;
+
+/** Lets a block name the last failure, whichever seed has found it. */
+function withLastSeed(block: string): string {
+  return block.replace(SEED_OF_FILE, (seed) => lastSeed ?? seed);
+}
+
+function run(line: string, input = '', nodeOptions: readonly string[] = []): Ended {
+  if (/^npm (install|init) /.test(line)) return { status: 0, output: '' };
+  if (/^(node|kill) /.test(line)) return runInShell(line);
+  const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
+  expect(runner, `${line}: a page can run only npx, npm install, npm init, node and kill`).toBe('npx');
+  const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
+  const ended = spawnSync(process.execPath, [...nodeOptions, path.join('node_modules/.bin', program), ...args], {
+    cwd: workingDirectory(),
+    env,
+    input,
+    encoding: 'utf8',
+  });
+  lastSeed = /^Replay: .*/m.exec(ended.stdout)?.[0].match(SEED_OF_FILE)?.[0] ?? lastSeed;
+  return { status: ended.status, output: ended.stdout || ended.stderr };
+}
+
+/** Changes a file as a reader would. */
+function applyDiff(file: string, diff: string): void {
+  const lines = diff.trimEnd().split('\n');
+  const side = (other: string): string =>
+    lines
+      .filter((line) => !line.startsWith(other))
+      .map((line) => line.slice(1))
+      .join('\n');
+  const text = fs.readFileSync(file, 'utf8');
+  expect(text.split(side('+')), `${file} has the lines to change exactly once`).toHaveLength(2);
+  fs.writeFileSync(
+    file,
+    text.replace(side('+'), () => side('-')),
+  );
+}
+
+/** The part of the output that does not depend on the machine: the report of a failure, or the first line of an error. */
+function excerpt(output: string): string {
+  const [report = output] = /^Violation .*?^Replay: .*?\n|^Nondeterminism: .*/ms.exec(output) ?? [];
+  return report
+    .replace(LINKED_SOURCE, ', at node_modules/barksim/bundle/sources/')
+    .replace(/(?:^ {4}at .*\n)+/m, '')
+    .replace(/, [\d.]+ m?s$/m, '')
+    .replace(/, in [\d.]+m?s: .*$/m, '');
+}
+
+/** Returns the block as the page should have it. */
+function followBlock(block: string, language: string, file: string | undefined, content: string): string {
+  if (file !== undefined) {
+    const target = path.join(workingDirectory(), file);
+    fs.mkdirSync(path.dirname(target), { recursive: true });
+    if (language === 'diff') applyDiff(target, content);
+    else fs.writeFileSync(target, content);
+    return block;
+  }
+  if (language === 'sh') {
+    const ended = content
+      .trimEnd()
+      .split('\n')
+      .map((line) => ({ line, ...run(line) }));
+    expect(ended.filter(({ status }) => status !== 0)).toEqual([]);
+    return block;
+  }
+  if (language === 'screen') {
+    const [command] = content.split('\n') as [string];
+    const { output } = run(command.slice(2), '', ['--import', FAKE_TERMINAL]);
+    const lines = Array.from(output.matchAll(DRAWN_LINE), ([, line]) => `${line!.trimEnd()}\n`);
+    return `\`\`\`screen\n${command}\n${lines.join('')}\`\`\``;
+  }
+  if (language === 'console') {
+    const [command] = content.split('\n') as [string];
+    const typed = Array.from(content.matchAll(PROMPT), ([, line]) => line).join('');
+    const shown = `${command}\n${excerpt(run(command.slice(2), typed).output)}`;
+    const isStart = content.endsWith('\n…\n') && shown.startsWith(content.slice(0, -'…\n'.length));
+    return isStart ? block : `\`\`\`console\n${shown}\`\`\``;
+  }
+  expect(['text', 'shell'], `a block that the test cannot follow:\n${block}`).toContain(language);
+  return block;
+}
+
+/** The readers of these pages have the shop of the guide about services, with its bug. */
+const FAILURES_PAGE = 'docs/guides/failures.md';
+const DEBUGGING_PAGE = 'docs/guides/debugging.md';
+
+function copyShop(): void {
+  writeFilesOf('docs/guides/node-services.md', ['src/shop.ts', 'sim/bank.ts', 'sim/shop.sim.ts']);
+}
+
+function writeFilesOf(page: string, files: readonly string[]): void {
+  const guide = fs.readFileSync(path.join(ROOT, page), 'utf8');
+  for (const [block, language, file, content] of guide.matchAll(BLOCK))
+    if (language !== 'diff' && file !== undefined && files.includes(file)) followBlock(block, language, file, content!);
+}
+
+/** The reader of this page has copied the protocols. */
+const EXAMPLES_PAGE = 'docs/start/examples.md';
+
+function copyProtocols(): void {
+  const files = path.join(ROOT, 'examples/protocols/sim');
+  for (const file of fs.readdirSync(files).filter((name) => name.endsWith('.sim.ts')))
+    followBlock('', 'ts', `sim/${file}`, fs.readFileSync(path.join(files, file), 'utf8'));
+}
+
+/** The reader of this page has copied a Raft, and the workflow of the CI guide. */
+const RAFT_PAGE = 'docs/guides/fuzz-your-raft.md';
+
+function copyRaft(): void {
+  followBlock('', 'js', 'src/raft.mjs', fs.readFileSync(path.join(ROOT, 'examples/raft/raft.mjs'), 'utf8'));
+  writeFilesOf('docs/guides/ci.md', ['.github/workflows/fuzz.yml']);
+}
+
+/** The reader of this page has copied the shop on PostgreSQL. */
+const DATABASES_PAGE = 'docs/guides/databases.md';
+
+function copyExample(name: string, packages: readonly string[]): void {
+  const isSource = (file: string): boolean => !/node_modules|failures/.test(path.relative(ROOT, file));
+  fs.cpSync(path.join(ROOT, 'examples', name), workingDirectory(), { recursive: true, filter: isSource });
+  linkPackages(packages);
+}
+
+/** The reader of this page has copied the monorepo. Its reports depend on the date of the recording. */
+const SERVICE_PAGE = 'docs/guides/your-service.md';
+
+function copyTeams(): void {
+  copyExample('teams', ['pg']);
+  fs.symlinkSync('../packages', path.join(workingDirectory(), 'node_modules/@teams'));
+}
+
+/** The front page has its commands in sentences and in a table. */
+function tryFrontPage(text: string): void {
+  // The script of the clone runs the same command line. A test opens no browser.
+  const commands = Array.from(text.matchAll(/`(?:npx barksim|npm run -s barksim --) ([^`]+?)(?: --open)?`/g));
+  expect(commands.map(([, command]) => run(`npx barksim ${command}`, 'quit\n'))).toEqual([
+    { status: 1, output: expect.stringMatching(/^Violation raft\/state-machine-safety/m) },
+    { status: 1, output: expect.stringMatching(/^Violation /m) },
+    { status: 0, output: expect.stringContaining('raft/figure-8') },
+    { status: 0, output: expect.stringContaining('.html') },
+    { status: 1, output: expect.stringMatching(/the note id1 is lost.*201 Created.*loses power.*404 Not Found/s) },
+  ]);
+}
+
+describe('each block works as written', () => {
+  it.for(PAGES)('%s', async (name, context) => {
+    if (name === DATABASES_PAGE || name === SERVICE_PAGE) needPostgres(context);
+    if (name === 'docs/guides/etcd.md') needEtcd(context);
+    installPackages();
+    fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
+    lastSeed = undefined;
+    if (name === FAILURES_PAGE || name === DEBUGGING_PAGE) copyShop();
+    if (name === DEBUGGING_PAGE) run('npx barksim fuzz shop --bail');
+    if (name === EXAMPLES_PAGE) copyProtocols();
+    if (name === RAFT_PAGE) copyRaft();
+    if (name === DATABASES_PAGE) copyExample('orders', ['drizzle-orm', 'pg', '@types/pg']);
+    if (name === SERVICE_PAGE) copyTeams();
+    const page = path.join(ROOT, name);
+    const text = fs.readFileSync(page, 'utf8');
+    const followed = text.replace(BLOCK, (block) => withLastSeed(block).replace(BLOCK, followBlock));
+    // A fingerprint depends on the build of the server.
+    await expect(
+      name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
+    ).toMatchFileSnapshot(page);
+    if (name === 'README.md') tryFrontPage(text);
+    if (name === SERVICE_PAGE)
+      expect(run('npx barksim fuzz service --bail --no-shrink').output).toContain('Violation every team has a member');
+    // The declarations of Drizzle import the drivers of other databases.
+    if (name === DATABASES_PAGE) expect(typeErrors({ skipLibCheck: true })).toBe('');
+    // Express is installed without its types.
+    if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors({ noImplicitAny: false })).toBe('');
+  });
+});

@@ -1,0 +1,102 @@
+/** The Kubernetes manifest in `templates`. No cluster is involved: a shell runs the commands of its containers. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { Job } from 'kubernetes-models/batch/v1/Job';
+import { ConfigMap } from 'kubernetes-models/v1/ConfigMap';
+import { PersistentVolumeClaim } from 'kubernetes-models/v1/PersistentVolumeClaim';
+import { describe, expect, it } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { installPackages } from '../support/install-packages.ts';
+import { filesIn, MAIN, workingDirectory } from '../support/spawn-barksim.ts';
+
+const template = (name: string): string => fs.readFileSync(new URL(`../../templates/${name}`, import.meta.url), 'utf8');
+const objects: any[] = parseAllDocuments(template('kubernetes.yml')).map((document) => document.toJS());
+const [config, claim, fuzz, merge] = objects;
+
+describe('the manifest', () => {
+  const MODELS: Record<string, new (data: any) => { validate(): void }> = { ConfigMap, PersistentVolumeClaim, Job };
+
+  /** Returns one copy of the value for each of its leaves, in which that leaf has a type that no field allows. */
+  function withWrongLeaf(value: any): any[] {
+    if (typeof value !== 'object') return [[[]]];
+    return Object.keys(value).flatMap((key) =>
+      withWrongLeaf(value[key]).map((wrong) => Object.assign(structuredClone(value), { [key]: wrong })),
+    );
+  }
+
+  it.each(objects)('has a $kind $metadata.name that fits the schema of Kubernetes', (object) => {
+    const validate = (data: unknown) => () => new MODELS[object.kind]!(data).validate();
+    expect(validate(object)).not.toThrow();
+    // The schema ignores unknown fields, so a misspelled one would accept any value.
+    const { apiVersion, kind, ...fields } = object;
+    for (const wrong of withWrongLeaf(fields))
+      expect(validate({ apiVersion, kind, ...wrong }), `${JSON.stringify(wrong)}`).toThrow(/must/);
+  });
+
+  it('has an index for each shard, and gives both Jobs the same settings and volume', () => {
+    expect(fuzz.spec).toMatchObject({ completionMode: 'Indexed', completions: Number(config.data.SHARDS) });
+    for (const job of [fuzz, merge]) {
+      expect(job.spec.template.spec).toMatchObject({
+        containers: [
+          {
+            envFrom: [{ configMapRef: { name: config.metadata.name } }],
+            volumeMounts: [{ name: 'results', mountPath: config.data.RESULTS }],
+          },
+        ],
+        volumes: [{ name: 'results', persistentVolumeClaim: { claimName: claim.metadata.name } }],
+      });
+    }
+  });
+});
+
+describe('the commands of the Jobs', () => {
+  const at = (file: string): string => path.join(workingDirectory(), file);
+
+  function writeProject(scenario: string): void {
+    installPackages();
+    // npm makes the program executable when it installs it. The build does not.
+    fs.rmSync(at('node_modules/.bin/barksim'));
+    fs.writeFileSync(at('node_modules/.bin/barksim'), `#!/bin/sh\nexec "${process.execPath}" "${MAIN}" "$@"`, {
+      mode: 0o755,
+    });
+    fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"}}');
+    fs.writeFileSync(at('counter.sim.ts'), scenario);
+  }
+
+  /** Runs a container, in a campaign that is smaller than the manifest's. */
+  function runPod(job: any, variables: Record<string, string> = {}): { status: number | null; output: string } {
+    const [program, ...args] = job.spec.template.spec.containers[0].command;
+    const small = { SHARDS: '2', WORKERS: '1', TIME: '3s', RESULTS: at('results') };
+    const env = { PATH: process.env['PATH'], ...config.data, ...small, ...variables };
+    const { status, stdout, stderr } = spawnSync(program, args, { cwd: workingDirectory(), env, encoding: 'utf8' });
+    return { status, output: stdout + stderr };
+  }
+
+  const runIndex = (index: number) => runPod(fuzz, { JOB_COMPLETION_INDEX: String(index) });
+
+  it('fail while a shard is missing, and pass with all', () => {
+    writeProject(template('counter.sim.ts'));
+    expect(runIndex(0)).toMatchObject({ status: 0 });
+    expect(runPod(merge)).toEqual({ status: 2, output: expect.stringContaining('missing shards 2/2') });
+    expect(runIndex(1)).toMatchObject({ status: 0 });
+    expect(runPod(merge)).toMatchObject({ status: 0 });
+  });
+
+  it('complete a shard that finds a violation, keep its file, and fail in the merge', () => {
+    const scenario = template('counter.sim.ts').replace('export default', 'const counter =');
+    writeProject(`${scenario}
+      const broken = { ...counter, build: (plan) => counter.build(plan, 'answers-before-saving') };
+      export default broken;`);
+    for (const index of [0, 1]) expect(runIndex(index)).toMatchObject({ status: 0 });
+    expect(runPod(merge)).toEqual({ status: 1, output: expect.stringContaining('linearizable') });
+    expect([1, 2].flatMap((shard) => filesIn(`results/1/${shard}`))).toContainEqual(
+      expect.stringMatching(/^counter\.seed-1\d{6}.*\.json$/),
+    );
+  });
+
+  it('fail the pod of a shard that cannot run', () => {
+    writeProject('broken');
+    expect(runIndex(0)).toMatchObject({ status: 2 });
+  });
+});

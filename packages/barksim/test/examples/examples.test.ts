@@ -1,0 +1,100 @@
+/** The projects in `examples`. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { beforeEach, expect, it } from 'vitest';
+import { sampled, SLOW } from '../../../../test-kit.ts';
+import { installPackages } from '../support/install-packages.ts';
+import { barksim, failureFilesIn, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { typeErrors } from '../support/type-errors.ts';
+
+const EXAMPLES = fileURLToPath(new URL('../../../../examples', import.meta.url));
+
+/** A seed that finds the bug `ignores-votes` of the counter. */
+const SEED = '8';
+
+beforeEach(installPackages);
+
+function copyExample(name: string): void {
+  const isSource = (file: string): boolean => !/node_modules|failures/.test(path.relative(EXAMPLES, file));
+  fs.cpSync(path.join(EXAMPLES, name), workingDirectory(), { recursive: true, filter: isSource });
+}
+
+function runVitest(
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): { status: number | null; output: string } {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['node_modules/.bin/vitest', 'run', ...args], {
+    cwd: workingDirectory(),
+    env: { PATH: process.env['PATH'], NO_COLOR: '1', ...env },
+    encoding: 'utf8',
+  });
+  return { status, output: stdout + stderr };
+}
+
+function fingerprintIn(folder: string): string {
+  const [file] = failureFilesIn(folder) as [string];
+  return (JSON.parse(fs.readFileSync(path.join(workingDirectory(), folder, file), 'utf8')) as Run).fingerprint;
+}
+
+interface Run {
+  readonly fingerprint: string;
+}
+
+it.each(['protocols', 'counter'])('%s survives all faults, and its bugs are found', SLOW, (name) => {
+  copyExample(name);
+  const ended = runVitest([`${name}.test.ts`]);
+  expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
+});
+
+const SEARCHES = [
+  ['two-phase-commit', 'answers-before-saving', 12],
+  ['paxos', 'ignores-votes', 13],
+  ['lamport-mutex', 'ignores-ties', 13],
+] as const;
+
+it.each(sampled(SEARCHES, 1))(
+  'an exhaustive search of %s finds %s after %i events',
+  SLOW,
+  async (name, bug, events) => {
+    copyExample('protocols');
+    const result = parsed(await barksim(['explore', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
+    expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
+  },
+);
+
+it('an exhaustive search of two-phase commit ends', SLOW, async () => {
+  copyExample('protocols');
+  expect(await barksim(['explore', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
+});
+
+it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async () => {
+  copyExample('counter');
+  const options = ['--bug', 'ignores-votes', '--json'];
+  await barksim(['fuzz', 'counter', '--seeds', `${SEED}..${SEED}`, '--no-shrink', '--out', 'fuzz', ...options]);
+  const run = parsed(await barksim(['run', 'counter', '--seed', SEED, ...options])) as Run;
+  const replay = parsed(await barksim(['replay', `fuzz/${failureFilesIn('fuzz')[0]}`, '--json'])) as Run;
+  const test = `
+    import { simTest } from 'barksim/vitest';
+    import counter from './counter.sim.ts';
+    simTest('fails', counter, { bug: 'ignores-votes', shrink: false, failures: 'vitest' });
+  `;
+  fs.writeFileSync(path.join(workingDirectory(), 'sim/fails.test.ts'), test);
+  expect(runVitest(['fails.test.ts'], { BARKSIM_SEED: SEED })).toMatchObject({ status: 1 });
+  expect([fingerprintIn('fuzz'), replay.fingerprint, fingerprintIn('vitest')]).toEqual(Array(3).fill(run.fingerprint));
+});
+
+it.each([
+  [[], 'cannot run go (ENOENT): expected Go'],
+  [['3.5.0'], 'unknown version 3.5.0 of etcd/raft: expected 3.7.0 or 3.6.0'],
+])('the build of etcd-raft with the arguments %j and without Go says what is wrong', (args, message) => {
+  const build = path.join(EXAMPLES, 'etcd-raft/build.js');
+  const ended = spawnSync(process.execPath, [build, ...args], { env: { PATH: workingDirectory() }, encoding: 'utf8' });
+  expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
+});
+
+it('the scenario of etcd-raft has no type errors', SLOW, () => {
+  copyExample('etcd-raft');
+  expect(typeErrors()).toBe('');
+});

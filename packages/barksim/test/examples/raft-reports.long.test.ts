@@ -1,0 +1,76 @@
+/** The reports about copies of `examples/async-raft` with one mistake each. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, expect, it } from 'vitest';
+import { installPackages } from '../support/install-packages.ts';
+import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+
+const SCENARIO = 'sim/raft.sim.mjs';
+const CRASH = { kind: 'crash', nodes: [0, 1, 2], at: 400_000, until: 410_000 };
+
+beforeEach(() => {
+  installPackages();
+  fs.cpSync(new URL('../../../../examples/async-raft', import.meta.url), workingDirectory(), { recursive: true });
+});
+
+function edit(name: string, before: string, after: string): void {
+  const file = path.join(workingDirectory(), name);
+  const source = fs.readFileSync(file, 'utf8');
+  expect(source).toContain(before);
+  fs.writeFileSync(file, source.replace(before, after));
+}
+
+/** Returns the output of a run as one line. */
+async function run(...faults: object[]): Promise<string> {
+  edit(SCENARIO, 'checks: [', `faults: { draw: () => ${JSON.stringify(faults)} }, $&`);
+  const { stdout, stderr } = await barksim(['run', 'udp', '--seed', '0']);
+  return (stdout + stderr).replaceAll(/\s+/g, ' ');
+}
+
+it.each([
+  ['meta.json', 'hardState'],
+  ['log.jsonl', 'termAt'],
+])('a wrong path of %s shows beside the files that exist', async (file, reader) => {
+  edit(SCENARIO, file, `data/${file}`);
+  expect(await run()).toMatch(new RegExp(`\`disk.${reader}\` finds no .*, which has .*/app/${file} \\(`));
+});
+
+it('a vote for id 0 shows that the declared ids start too high', async () => {
+  edit(SCENARIO, 'n1: 0, n2: 1, n3: 2', 'n1: 1, n2: 2, n3: 3');
+  edit('sim/server.mjs', 'Number(ELECTION_MILLIS)', "hostname() === 'n1' ? 50 : 150");
+  expect(await run()).toContain('n1 is a candidate, but its `votedFor` is not 1');
+});
+
+it('a view from before the storage is read is named', async () => {
+  edit('sim/server.mjs', 'isLoaded ?', 'true ?');
+  expect(await run(CRASH)).toContain('the first view of n1 after its boot has term 0');
+});
+
+it('an invalid result of `message` is shown with its packet', async () => {
+  edit(SCENARIO, 'request.lastIndex', 'request.index');
+  expect(await run()).toMatch(/invalid `lastLogIndex` .* the message is .*"lastIndex":0.* from n\d to n\d/);
+});
+
+it('a story tells the request behind a vote, and no fault without an effect', async () => {
+  edit('src/raft.mjs', 'lastIndex: this.log.length,', 'lastIndex: 99,');
+  edit('src/raft.mjs', 'await this.#storage.append(entries.slice(first));', '');
+  const everywhere = { nodes: [0, 1, 2], at: 1, until: 900_000 };
+  const report = await run(
+    { kind: 'no-keep-alive', ...everywhere },
+    { kind: 'slow-disk', extraMicros: 100, ...everywhere },
+  );
+  expect(report).toContain('whose request claims a log up to entry 99');
+  expect(report).toContain('slow-disk');
+  expect(report).not.toContain('no-keep-alive');
+  expect(report).not.toContain('HTTP');
+});
+
+it('a pass counts the uncaught errors that `onError` allows', async () => {
+  edit(SCENARIO, "'report'", "'restart'");
+  edit(
+    'sim/server.mjs',
+    'await raft.start();',
+    '$& if (raft.id === 0 && raft.term === 0) setTimeout(() => boom, 300);',
+  );
+  expect(await run(CRASH)).toContain('allowed by onError, 1 time: a process throws ReferenceError: boom');
+});

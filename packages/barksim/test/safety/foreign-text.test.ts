@@ -1,0 +1,75 @@
+/** A failure file cannot choose the text that a real server gets. No test here needs an installed server. */
+import { describe, expect, it } from 'vitest';
+import { defineScenario } from '@barksim/authoring';
+import { simplifySettings } from '@barksim/authoring/protocols';
+import { adaptFailure } from '@barksim/fuzzer';
+import { postgresServer, redisServer } from '@barksim/servers';
+import { SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core/internal';
+import { replayFailure, shrinkFailure } from '../../src/runs/runs.ts';
+
+function scenarioWith(db: ReturnType<typeof postgresServer>): Scenario {
+  return defineScenario({
+    name: 'levels',
+    faults: { kinds: [], simplifications: simplifySettings([(settings) => ({ ...settings, level: 'default' })]) },
+    settings: (random) => ({
+      level: random.pick(['read committed', 'serializable']),
+      tenant: `t${random.int(0, 1e9)}`,
+      limit: random.int(1, 5),
+      order: [{ by: random.pick(['name', 'id']) }],
+    }),
+    nodes: { db },
+  });
+}
+
+const scenario = scenarioWith(postgresServer());
+const settingsOf = (seed: string): object => scenario.drawSettings!(new SeededStreams(seed)).settings;
+
+function failureWith(settings: object, plan: Partial<Plan> = {}): Failure {
+  return {
+    scenario: 'levels',
+    seed: 'shrunk',
+    failingSeed: { seed: 'found' },
+    options: { untilMicros: 1, bug: null, strict: false },
+    nodeNames: ['db'],
+    plan: { settings: { ...settingsOf('shrunk'), ...settings }, faults: [], ...plan },
+    violation: { property: 'fails', expected: '', seen: '', eventIndex: 1, atMicros: 1, nodes: [] },
+    events: 1,
+    simulatedMicros: 1,
+    fingerprint: '0'.repeat(16),
+    lastEvents: [],
+  };
+}
+
+describe('a failure with a real server', () => {
+  it.each([
+    ['the settings of its seed', {}],
+    ['those of the seed that has found it', settingsOf('found')],
+    ['those of a seed that the shrinker tries', settingsOf('999')],
+    ['simplified settings', { level: 'default' }],
+    ['another number', { limit: 99 }],
+    ['another text that the scenario draws', { order: [{ by: 'name' }, { by: 'id' }] }],
+  ])('may have %s', (_name, settings) => {
+    expect(() => adaptFailure(scenario, failureWith(settings))).not.toThrow();
+  });
+
+  it.each<[string, Failure]>([
+    ['settings.level = "serializable; copy"', failureWith({ level: 'serializable; copy' })],
+    ['settings.limit = "1; copy"', failureWith({ limit: '1; copy' })],
+    ['settings.limit = "serializable"', failureWith({ limit: 'serializable' })],
+    ['settings.level[] = "copy"', failureWith({ level: ['copy'] })],
+    ['settings.order[]["; copy"]', failureWith({ order: [{ '; copy': 1 }] })],
+    ['inputs[].node', failureWith({}, { inputs: [{ node: 'db', atMicros: 0, timer: { type: 'copy' } }] })],
+  ])('must not have %s', (text, failure) => {
+    expect(() => adaptFailure(scenario, failure)).toThrow(`the scenario does not draw ${text},`);
+  });
+
+  it('is refused for the real Redis too, but not for its model', () => {
+    const failure = failureWith({ level: 'CONFIG SET dir /' });
+    expect(() => adaptFailure(scenarioWith(redisServer({ real: true })), failure)).toThrow('does not draw');
+    expect(() => adaptFailure(scenarioWith(redisServer()), failure)).not.toThrow();
+  });
+
+  it.each([replayFailure, shrinkFailure])('is refused by the function $name', async (run) => {
+    await expect(run(scenario, failureWith({ level: 'copy' }))).rejects.toThrow('does not draw');
+  });
+});

@@ -1,0 +1,183 @@
+/** Files are safe to receive, and safe to attach. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { RECORDING_FORMAT } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
+import { inThisProcess } from '../support/in-this-process.ts';
+import { installPackages } from '../support/install-packages.ts';
+import { barksim, filesIn, inShell, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+
+const inDirectory = (name: string): string => path.join(workingDirectory(), name);
+const read = (name: string): string => fs.readFileSync(inDirectory(name), 'utf8');
+const write = (name: string, text: string): void => fs.writeFileSync(inDirectory(name), text);
+
+describe.each([
+  ['a script', (script: string) => script, /unknown scenario .*--scenario/],
+  ['programs', (script: string) => `programs/${script}`, /name them with --programs/],
+])('a received file that names %s', (_what, nameOf, refusal) => {
+  it('runs nothing, with any command', SLOW, async () => {
+    const script = inDirectory('marker.cjs');
+    write('marker.cjs', `require('node:fs').writeFileSync(${JSON.stringify(inDirectory('marker.txt'))}, '');`);
+    const scenario = nameOf(script);
+    const options = ['--bug', 'E3', '--seeds', '1', '--shard', '1/1', '--workers', '1', '--no-shrink', '--json'];
+    const { failures } = parsed(await barksim(['fuzz', 'raft/steady', ...options, '--out', 'shard']));
+    for (const name of filesIn('shard').filter((each) => !each.endsWith('.html')))
+      write(`shard/${name}`, read(`shard/${name}`).replaceAll('"raft/steady"', JSON.stringify(scenario)));
+    fs.mkdirSync(inDirectory('recording'));
+    const header = { format: RECORDING_FORMAT, scenario, nodes: ['n1'], node: 'n1', boot: 1 };
+    write(
+      'recording/n1.1.jsonl',
+      `${JSON.stringify(header)}\n${JSON.stringify([['event', 0, 0, 0, ['boot']], ['end']])}\n`,
+    );
+
+    const file = inDirectory(failures[0].file);
+    for (const args of [
+      ...['replay', 'shrink', 'view', 'view --format svg', 'debug'].map((command) => [...command.split(' '), file]),
+      ...['replay', 'debug'].map((command) => [command, inDirectory('recording')]),
+      ['merge', inDirectory('shard')],
+    ]) {
+      const { status, stderr } = await inThisProcess(args);
+      expect(`${args[0]} ${stderr}`).toMatch(refusal);
+      expect(status).toBe(2);
+    }
+    const launch = JSON.stringify({ seq: 1, type: 'request', command: 'launch', arguments: { target: file } });
+    const input = `Content-Length: ${Buffer.byteLength(launch)}\r\n\r\n${launch}`;
+    expect((await barksim(['debug', '--dap'], { input })).stdout).toMatch(refusal);
+    expect(filesIn('.')).not.toContain('marker.txt');
+  });
+});
+
+it('a single file is imported only if it is certainly a scenario', async () => {
+  write('server.cjs', `require('node:fs').writeFileSync('marker.txt', '');`);
+  const { status, stderr } = await barksim(['run', 'server.cjs']);
+  expect(stderr).toContain('cannot tell whether server.cjs is a program or a scenario: write server=server.cjs');
+  expect({ status, files: filesIn('.') }).toEqual({ status: 2, files: ['server.cjs'] });
+});
+
+/** Every credential of these tests repeats this text, so that any three of its characters give it away. */
+const PIECES = /zq9|q9z|9zq|enE5|cTl6|OXpx/;
+const credential = (length: number): string => 'zq9'.repeat(length).slice(0, length);
+
+/** Returns the page with its compressed parts. Leaves out its program, and text that could contain anything. */
+function contentOfPage(page: string): string {
+  return page
+    .replace(/<script type="module">.*<\/script>/s, '')
+    .replace(/sha256-[^']*/, '')
+    .replaceAll(/<script type="text\/plain"[^>]*>([^<]*)/g, (_, data: string) =>
+      gunzipSync(Buffer.from(data, 'base64')).toString(),
+    );
+}
+
+describe('credentials', () => {
+  it('of processes are masked in every file and report, and the failure still replays', SLOW, async () => {
+    write(
+      'server.mjs',
+      `import fs from 'node:fs';
+       import { createServer } from 'node:http';
+       let count = 0;
+       createServer(async (request, response) => {
+         const body = (await request.toArray()).join('');
+         fs.writeFileSync('last', '.'.repeat(50) + process.env.API_TOKEN);
+         if ((count += 1) === 2) throw new Error('rejected ' + body.slice(-45) + ' for ' + request.url);
+         response.setHeader('Set-Cookie', 'session=${credential(3_000)}').end(btoa('app:' + process.env.API_TOKEN));
+       }).listen(80);`,
+    );
+    write(
+      'client.mjs',
+      `const { API_TOKEN, DATABASE_URL } = process.env;
+       console.log('starts with', API_TOKEN, DATABASE_URL);
+       for (;;) {
+         await new Promise((resolve) => setTimeout(resolve, 100));
+         const headers = { authorization: 'Bearer ' + API_TOKEN, 'x-api-key': '${credential(20)}' };
+         // The body spans several segments.
+         const body = (API_TOKEN + ' ').repeat(100);
+         await fetch('http://server/jobs?api_key=${credential(8)}', { method: 'POST', headers, body }).then((response) => response.text(), () => {});
+       }`,
+    );
+    const env = ['--env', `API_TOKEN=${credential(44)}`, '--env', `DATABASE_URL=postgres://a:${credential(10)}@db`];
+    const reporters = ['json=out/report.json', 'junit=out/report.xml', 'github'].flatMap((each) => [
+      '--reporter',
+      each,
+    ]);
+    const options = ['--faults', 'none', '--duration', '1s', '--seeds', '1', '--no-shrink', '--out', 'out'];
+    const found = await barksim(['fuzz', 'server.mjs', 'client.mjs', ...env, ...options, ...reporters], {
+      env: { GITHUB_STEP_SUMMARY: 'out/summary.md' },
+    });
+    expect(found.status).toBe(1);
+    const [, args] = /^Replay: .* replay (.*)$/m.exec(found.stdout)!;
+    const replayed = inShell(`$BARKSIM replay ${args} --trace out/trace.jsonl --events 60`);
+    expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
+    expect(read('out/trace.jsonl')).toContain('authorization: Bearer ****');
+
+    fs.writeFileSync(
+      path.join(workingDirectory(), 'job.mjs'),
+      `import fs from 'node:fs'; fs.writeFileSync('done', '');`,
+    );
+    const masked = await barksim(['run', 'job=job.mjs', '--env', 'API_TOKEN=********', '--faults=none']);
+    expect(masked).toMatchObject({ status: 4, stderr: expect.stringContaining('API_TOKEN was masked') });
+
+    // These runs have the real values again.
+    const real = `${args!.split(' ')[0]} --programs server.mjs client.mjs ${env.join(' ')} --faults none --duration 1s`;
+    const outputs = [
+      found,
+      replayed,
+      inShell(`$BARKSIM replay ${real} --trace out/real.jsonl --json`),
+      inShell(`$BARKSIM view ${real} --format jsonl --all`),
+    ];
+    expect(outputs.map(({ status }) => status)).toEqual([1, 1, 1, 0]);
+    for (const { stdout, stderr } of outputs) expect(stdout + stderr).not.toMatch(PIECES);
+    expect(filesIn('out').map((name) => path.extname(name))).toContain('.html');
+    for (const name of filesIn('out')) {
+      const text = name.endsWith('.html') ? contentOfPage(read(`out/${name}`)) : read(`out/${name}`);
+      expect(`${name} ${text}`.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0]).toBeUndefined();
+    }
+  });
+
+  it('in a cookie are masked also before it is set, and so are JSON Web Tokens', SLOW, async () => {
+    write(
+      'server.mjs',
+      `import { createServer } from 'node:http';
+       createServer((request, response) => {
+         const id = ('zq' + '9').repeat(8);
+         if (request.url === '/me') throw new Error('no session ' + id);
+         console.log('creates ' + id);
+         const token = 'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhIn0.' + ('q9' + 'z').repeat(2);
+         setTimeout(() => response.setHeader('Set-Cookie', 'sid=' + id + '; HttpOnly').end(JSON.stringify({ token })), 9);
+       }).listen(80);`,
+    );
+    write(
+      'client.mjs',
+      `await new Promise((resolve) => setTimeout(resolve, 500));
+       console.log(await (await fetch('http://server/login')).text());
+       await fetch('http://server/me');`,
+    );
+    const programs = ['server.mjs', 'client.mjs', '--faults', 'none', '--duration', '2s'];
+    const found = await barksim(['fuzz', ...programs, '--seeds', '1', '--out', 'out', '--reporter', 'junit=out/a.xml']);
+    const [, args] = /^Replay: .* replay (.*)$/m.exec(found.stdout)!;
+    const replayed = inShell(`$BARKSIM replay ${args} --notes --events 60`);
+    expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
+    expect(replayed.stdout).toContain('creates ****');
+    const files = filesIn('out').map((name) => (name.endsWith('.html') ? contentOfPage : String)(read(`out/${name}`)));
+    for (const text of [found.stdout, replayed.stdout, ...files])
+      expect(text.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0]).toBeUndefined();
+  });
+
+  it('in the code of a scenario keep that code out of the page', SLOW, async () => {
+    installPackages();
+    write(
+      'call.sim.mjs',
+      `import { defineScenario, program } from 'barksim';
+       const caller = program({
+         start: (node) => (node.send(node.id, { type: 'call', authorization: 'Bearer ${credential(12)}' }), {}),
+         on: { call: (_state, message) => { throw new Error('refused ' + JSON.stringify(message)); } },
+       });
+       export default defineScenario({ name: 'call', nodes: { caller }, faults: [] });`,
+    );
+    const { file } = parsed(await barksim(['run', 'call', '--json']));
+    const page = (await barksim(['view', file])).stdout.trim();
+    expect(contentOfPage(read(page))).toContain('Bearer ************');
+    expect(read(file) + contentOfPage(read(page))).not.toMatch(PIECES);
+  });
+});

@@ -1,0 +1,279 @@
+/** The command line with the real PostgreSQL: failure files without a server, and the ends of a campaign. */
+import { execFileSync, type ChildProcess } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import zlib from 'node:zlib';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needPostgres } from '../../../servers/test/installed-servers.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { listServerProcesses } from '../../../servers/test/server-processes.ts';
+import { barksim, failureFilesIn, parsed, workingDirectory, type Ended } from '../support/spawn-barksim.ts';
+
+const PACKAGE = fileURLToPath(new URL('../..', import.meta.url));
+
+const SCENARIOS = `
+import { defineScenario, nodeProcess } from 'barksim';
+import { postgresServer } from 'barksim/servers';
+import { ask, deposit } from './bank.js';
+
+const LOST = { 'no deposit is lost': 'select balance from account where balance <> (select count(*) from deposit)' };
+const db = (options) => postgresServer({ sql: 'schema.sql', ...options });
+const program = (sql) => nodeProcess('ask.js', { args: [sql], waitFor: ['db:5432'] });
+
+export const race = defineScenario({ name: 'race', nodes: { db: db({ always: LOST }) }, workload: { deposit }, test: { steps: 6 } });
+export const eventually = defineScenario({
+  name: 'at-the-end',
+  nodes: { db: db({ eventually: LOST }), app: program('insert into deposit default values') },
+  duration: '2s',
+});
+export const login = defineScenario({
+  name: 'login',
+  nodes: { db: db({ eventually: { fails: 'select 1' } }), app: program("select md5('a') as password") },
+  duration: '1s',
+  faults: [],
+});
+export const idle = defineScenario({ name: 'idle', nodes: { db: db(), app: program('select 1') }, faults: [] });
+export const hanging = defineScenario({
+  name: 'hanging',
+  nodes: { db: db(), app: program('do $$ begin loop end loop; end $$') },
+  faults: [],
+});`;
+
+const PROJECT = {
+  'package.json': '{ "type": "module" }',
+  'schema.sql': 'create table account as select 0 as balance; create table deposit ();',
+  'bank.sim.js': SCENARIOS,
+  'bank.js': `
+    import pg from 'pg';
+    export async function ask(sql) {
+      const client = new pg.Client('postgres://postgres@db').on('error', () => {});
+      await client.connect();
+      return client.query(sql).finally(() => client.end());
+    }
+    export async function deposit() {
+      const { rows } = await ask('select balance from account');
+      await ask('insert into deposit default values; update account set balance = ' + (rows[0].balance + 1));
+    }`,
+  'ask.js': "import { ask } from './bank.js'; await ask(process.argv[2]).catch(() => {});",
+  'test.js': `
+    import { assertHolds } from 'barksim';
+    import { race } from './bank.sim.js';
+    await assertHolds(race, { seeds: 1 });`,
+  'other-system.cjs': `
+    // The addons of oxc are installed only for Linux.
+    Object.defineProperty(process, 'platform', { get: () => (new Error().stack.includes('/oxc-') ? 'linux' : 'darwin') });`,
+};
+
+const inProject = (name: string): string => path.join(workingDirectory(), name);
+const edit = (name: string, change: (text: string) => string): void =>
+  fs.writeFileSync(inProject(name), change(fs.readFileSync(inProject(name), 'utf8')));
+
+/** Neither a server, a compiler nor a cache. */
+const NOTHING = { PATH: '', BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
+const OTHER_SYSTEM = { ...NOTHING, NODE_OPTIONS: '--require ./other-system.cjs' };
+const ONLY_PROGRESS = expect.stringMatching(/^(?:writing the page: .*\n)*$/);
+
+beforeEach((context) => {
+  needPostgres(context);
+  for (const [name, text] of Object.entries(PROJECT)) fs.writeFileSync(inProject(name), text);
+  fs.mkdirSync(inProject('node_modules'));
+  fs.symlinkSync(PACKAGE, inProject('node_modules/barksim'));
+  fs.symlinkSync(path.join(PACKAGE, 'node_modules/pg'), inProject('node_modules/pg'));
+});
+
+const found = new Map<string, Record<string, string>>();
+
+/** Writes the failure file of a scenario and its shrunk one, and returns their paths. Searches only once. */
+async function failuresOf(scenario: string): Promise<[whole: string, small: string]> {
+  if (!found.has(scenario)) {
+    const ended = await barksim(['fuzz', scenario, '--seeds', '20', '--bail', '--workers', '1', '--no-shrink']);
+    expect(ended).toMatchObject({ status: 1 });
+    await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '6000']);
+    const files = failureFilesIn('sim/failures').map((name) => `sim/failures/${name}`);
+    found.set(scenario, Object.fromEntries(files.map((file) => [file, fs.readFileSync(inProject(file), 'utf8')])));
+  }
+  fs.mkdirSync(inProject('sim/failures'), { recursive: true });
+  for (const [file, text] of Object.entries(found.get(scenario)!)) fs.writeFileSync(inProject(file), text);
+  const files = Object.keys(found.get(scenario)!);
+  expect(files).toEqual([expect.any(String), expect.stringMatching(/\.small\.json$/)]);
+  return files as [string, string];
+}
+
+const replay = async (file: string, env = {}): Promise<any> =>
+  parsed(await barksim(['replay', file, '--json'], { env }));
+
+/** Returns the exit status if the output has the message once and no stack trace. Otherwise returns the output. */
+function statusWithOnly(message: string, { status, stdout, stderr }: Ended): number | string | null {
+  const output = stdout + stderr;
+  const isOnce = output.replaceAll(/\s+/g, ' ').split(message).length === 2;
+  return isOnce && !/^\s+at .*:\d+:\d+/m.test(output) ? status : output;
+}
+
+describe('a failure file', () => {
+  it.each(['race', 'at-the-end'])('of %s replays and opens on a system without a server', async (scenario) => {
+    const [whole, small] = await failuresOf(scenario);
+    const env = OTHER_SYSTEM;
+    for (const file of [whole, small]) {
+      const { outcome, fingerprint, recorded } = await replay(file, env);
+      expect([outcome, fingerprint]).toEqual(['reproduced', recorded.fingerprint]);
+    }
+    expect(await barksim(['view', small, '--out', 'page.html'], { env })).toMatchObject({
+      status: 0,
+      stderr: ONLY_PROGRESS,
+    });
+    expect(fs.readFileSync(inProject('page.html'), 'utf8')).toContain('no deposit is lost');
+    const { stdout, stderr } = await barksim(['debug', small], {
+      env,
+      input: 'violation\nback 9\nquery select 1\nviolation\n',
+    });
+    expect(stdout.match(/no deposit is lost/g)!.length).toBeGreaterThan(1);
+    expect(stdout + stderr).toContain('the real PostgreSQL runs only on Linux');
+  });
+
+  it('replays on a machine that forbids ptrace, where a campaign is one error', async () => {
+    const [whole] = await failuresOf('race');
+    const source = path.join(PACKAGE, 'test/servers/forbid-ptrace.c');
+    execFileSync('cc', ['-shared', '-fPIC', '-o', inProject('forbid-ptrace.so'), source]);
+    // This path cannot contain spaces.
+    const env = { LD_PRELOAD: './forbid-ptrace.so' };
+    expect(await replay(whole, env)).toMatchObject({ outcome: 'reproduced' });
+    const ended = await barksim(['fuzz', 'race', '--seeds', '4', '--workers', '2'], { env });
+    expect(statusWithOnly('this machine forbids ptrace', ended)).toBe(2);
+  });
+
+  it('with a credential in its tape causes one warning, and its page has no tape', async () => {
+    const { stderr } = await barksim(['fuzz', 'login', '--seeds', '2', '--workers', '1', '--out', 'out']);
+    expect(stderr.match(/has a credential that db has sent/g)).toHaveLength(1);
+    const page = fs.readdirSync(inProject('out')).find((name) => name.endsWith('.html'));
+    const [, packed] = /id="content">([^<]*)/.exec(fs.readFileSync(inProject(`out/${page}`), 'utf8'))!;
+    const content = zlib.gunzipSync(Buffer.from(packed!, 'base64')).toString();
+    expect(content).toContain('as password');
+    expect(content).not.toMatch(/"tapes"|0cc175b9c0f1/);
+  });
+
+  it('with a text that the scenario does not draw is refused by every command, and by a test', async () => {
+    const [, small] = await failuresOf('race');
+    edit(small, (text) => text.replace(/"settings": ?null/, '"settings": "copy"'));
+    const message = 'the scenario does not draw settings = "copy"';
+    for (const command of ['replay', 'view', 'debug', 'shrink'])
+      expect(statusWithOnly(message, await barksim([command, small]))).toBe(2);
+    expect((await barksim([], { main: 'test.js' })).stderr).toContain(message);
+  });
+
+  it('fails a test without a server', async () => {
+    await failuresOf('race');
+    expect((await barksim([], { main: 'test.js', env: OTHER_SYSTEM })).stderr).toContain(
+      'race still fails in the run of',
+    );
+  });
+
+  it('needs the server after a change of the schema or the code, and uses it', async () => {
+    const [, small] = await failuresOf('race');
+    edit('schema.sql', (text) => `${text} alter table account add check (balance < 1);`);
+    expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
+    edit('schema.sql', () => PROJECT['schema.sql']);
+    edit('bank.js', (text) => text.replace('(rows[0].balance + 1)', "'balance + 1'"));
+    expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
+    const ended = await barksim(['replay', small, '--json']);
+    expect(parsed(ended)).toMatchObject({ outcome: 'gone' });
+  });
+
+  it('from another version of the server replays, also with changed code', async () => {
+    const [, small] = await failuresOf('race');
+    edit(small, (text) => {
+      const failure = JSON.parse(text);
+      const tape = zlib.gunzipSync(Buffer.from(failure.plan.tapes.db, 'base64')).toString();
+      failure.plan.tapes.db = zlib.gzipSync(tape.replaceAll(/(server_version\\u0000)1/g, '$19')).toString('base64');
+      return JSON.stringify(failure);
+    });
+    expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
+    const refused = await barksim(['debug', small], { input: 'violation\nquery select 1\n' });
+    expect(refused.stdout + refused.stderr).toMatch(
+      /replies of PostgreSQL 1\d.* for db, and the installed .* remove `tapes`/s,
+    );
+    edit('bank.js', (text) => text.replace('select balance', 'SELECT balance'));
+    expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedTapes: true });
+    expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('this run leaves the tape'),
+    });
+    expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
+  });
+
+  it('can be queried at any event, which does not change the run', async () => {
+    const [, small] = await failuresOf('race');
+    const count = "query select 'deposits: ' || count(*) from deposit";
+    const write = 'query begin read write; insert into deposit default values; commit';
+    const commands = ['violation', count, 'goto 5', count, write, count, 'violation', count];
+    const { stdout, stderr } = await barksim(['debug', small], { input: `${commands.join('\n')}\n` });
+    expect(stderr).toBe('');
+    expect(stdout.match(/(?<=^deposits: )\d+/gm)!.join()).toMatch(/^([1-9]),0,0,\1$/);
+  });
+});
+
+describe('a server', () => {
+  const WAITING = { timeout: 120_000, interval: 100 };
+  const directories = (): string[] => fs.readdirSync(inProject('tmp')).filter((name) => name.includes('server'));
+  const inTemporaryFolder = (args: string[], onStart = (_child: ChildProcess) => {}): Promise<Ended> =>
+    barksim(args, { env: { TMPDIR: inProject('tmp') }, onStart });
+
+  /** Sends a signal while the server works on a query, and waits until all its processes are gone. */
+  async function interrupt(target: 'barksim' | 'supervisor', signal: NodeJS.Signals): Promise<Ended> {
+    fs.chmodSync(workingDirectory(), 0o755);
+    fs.mkdirSync(inProject('tmp'));
+    fs.chmodSync(inProject('tmp'), 0o1777);
+    let pid = 0;
+    const ended = inTemporaryFolder(['run', 'hanging'], (child) => void (pid = child.pid!));
+    const supervisor = await vi.waitFor(() => {
+      const processes = listServerProcesses(pid);
+      expect(processes.some(({ parent, userSeconds }) => parent !== pid && userSeconds > 0.5)).toBe(true);
+      return processes.find(({ parent }) => parent === pid)!;
+    }, WAITING);
+    process.kill(target === 'barksim' ? pid : supervisor.pid, signal);
+    await ended;
+    await vi.waitFor(() => expect(listServerProcesses(pid)).toEqual([]), WAITING);
+    return ended;
+  }
+
+  it.each(['SIGINT', 'SIGTERM', 'SIGKILL'] as const)(
+    'leaves no process and no directory if barksim gets %s',
+    async (signal) => {
+      const { stdout, stderr } = await interrupt('barksim', signal);
+      expect(stdout + stderr).not.toContain('still busy');
+      expect(directories()).toEqual([]);
+    },
+  );
+
+  it('is an error if its supervisor is killed, and the next start removes its directory', async () => {
+    expect(statusWithOnly('was killed from outside', await interrupt('supervisor', 'SIGKILL'))).toBe(3);
+    const [stale] = directories();
+    expect(stale).toBeDefined();
+    await inTemporaryFolder(['run', 'idle']);
+    expect(directories()).not.toContain(stale);
+  });
+
+  it('ends a campaign with the status of an interruption if Ctrl-C stops the compiler', async () => {
+    // This compiler is interrupted together with barksim, as by a terminal.
+    fs.writeFileSync(inProject('cc'), `#!/bin/sh\nln -s $$ "${inProject('pid')}" && exec sleep 600`, { mode: 0o755 });
+    const env = { CC: inProject('cc'), BARKSIM_CACHE: inProject('cache') };
+    let pid = 0;
+    const ended = barksim(['fuzz', 'idle', '--workers', '1'], { env, onStart: (child) => void (pid = child.pid!) });
+    const compiler = await vi.waitFor(() => Number(fs.readlinkSync(inProject('pid'))), WAITING);
+    for (const each of [pid, compiler]) process.kill(each, 'SIGINT');
+    expect(statusWithOnly('interrupted', await ended)).toBe(130);
+  });
+
+  it('is an error if it hangs', async () => {
+    const ended = await barksim(['fuzz', 'hanging', '--workers', '2']);
+    expect(statusWithOnly('is still busy after 20 s of processor time, with "Q', ended)).toBe(3);
+  });
+
+  it('is one error if it or the compiler is missing', async () => {
+    const args = ['fuzz', 'race', '--workers', '2'];
+    expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(args, { env: NOTHING }))).toBe(2);
+    const withoutCompiler = { CC: '/none', BARKSIM_CACHE: inProject('cache') };
+    expect(statusWithOnly('Install a compiler: sudo ', await barksim(args, { env: withoutCompiler }))).toBe(2);
+  });
+});

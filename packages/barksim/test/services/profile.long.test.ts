@@ -1,0 +1,109 @@
+/** The profile of a scenario of services, and its cache. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { installPackages } from '../support/install-packages.ts';
+import { barksim, failureFilesIn, filesIn, workingDirectory } from '../support/spawn-barksim.ts';
+
+const FILES = {
+  'package.json': '{}',
+  'port.txt': '80',
+  'greeting.js': `module.exports = 'hello';`,
+  'server.js': `
+    const { readFileSync } = require('node:fs');
+    const serve = (port) =>
+      require('node:http').createServer((request, response) => {
+        if (request.url === '/open') globalThis.extra ??= serve(82);
+        response.end(require('./greeting'));
+      }).listen(port);
+    serve(Number(readFileSync('port.txt', 'utf8')));
+    if (process.env.LATE) setTimeout(serve, 3000, 81);`,
+  'shop.sim.mjs': `
+    import assert from 'node:assert';
+    import { defineScenario, nodeProcess } from 'barksim';
+    const { LATE = '', STEP = '80/', FAILS = '' } = process.env;
+    const define = (name) => defineScenario({
+      name,
+      nodes: { shop: nodeProcess('server.js', { env: { LATE } }) },
+      faults: ['call-fault'],
+      test: { steps: 2, env: { STEP, FAILS } },
+      workload: {
+        async greet() {
+          const body = JSON.stringify({ query: 'mutation { greet }' });
+          await (await fetch('http://shop:' + STEP, { method: 'POST', body })).text();
+          assert(!FAILS, 'it fails');
+        },
+      },
+    });
+    export const [shop, twin] = ['shop', 'twin'].map(define);`,
+};
+
+const write = (name: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), name), text);
+
+beforeEach(installPackages);
+beforeEach(() => Object.entries(FILES).forEach(([name, text]) => write(name, text)));
+
+async function run(env: Record<string, string> = {}, scenario = 'shop') {
+  const args = ['run', scenario, '--seed', 'no-faults', '--json'];
+  const { stdout } = await barksim(args, { env: { BARKSIM_CACHE: 'cache', ...env } });
+  const files = filesIn('cache/profiles').map((name) => path.join(workingDirectory(), 'cache/profiles', name));
+  const { verdict, fingerprint } = JSON.parse(stdout);
+  return {
+    verdict,
+    fingerprint,
+    // Learning writes a new file.
+    inodes: files.map((file) => fs.statSync(file).ino),
+    profiles: files.map((file) => JSON.parse(fs.readFileSync(file, 'utf8')).profile),
+  };
+}
+
+describe('the cached profile', () => {
+  it('serves a second command, and is replaced after a change of a module, of its path, or of other data', async () => {
+    const first = await run();
+    expect(first.profiles[0].calls).toMatchObject([{ kind: 'POST shop/ mutation greet' }]);
+    write('unrelated.txt', '');
+    expect(await run()).toEqual(first);
+
+    let { inodes } = first;
+    for (const change of [
+      () => write('greeting.js', `module.exports = 'howdy';`),
+      // This file comes first for the same `require`.
+      () => write('greeting', `module.exports = 'howdy';`),
+      () => write('port.txt', '81'),
+    ]) {
+      change();
+      const next = await run();
+      expect(next.inodes).toHaveLength(1);
+      expect(next.inodes).not.toEqual(inodes);
+      ({ inodes } = next);
+    }
+  });
+
+  it('is another one for other options or another scenario, and is not needed', async () => {
+    const { fingerprint } = await run();
+    expect((await run({ STEP: '80/other' })).inodes).toHaveLength(2);
+    expect((await run({}, 'twin')).inodes).toHaveLength(3);
+    expect(await run({ BARKSIM_CACHE: 'port.txt' })).toMatchObject({ verdict: 'pass', fingerprint });
+  });
+});
+
+describe('the test waits', () => {
+  it('for a port that opens long after the first one', async () => {
+    const { verdict, profiles } = await run({ LATE: '1', STEP: '81/' });
+    expect([verdict, profiles[0].pace.ports]).toEqual(['pass', { shop: [80, 81] }]);
+  });
+
+  it('not for a port that its own step opens', async () => {
+    const { profiles } = await run({ STEP: '80/open' });
+    expect(profiles[0].pace.ports).toEqual({ shop: [80] });
+  });
+});
+
+it('fuzz names a violation on standard error, ahead of its report', async () => {
+  const env = { BARKSIM_CACHE: 'cache', FAILS: '1' };
+  const { stderr } = await barksim(['fuzz', 'shop', '--no-shrink', '--workers', '1'], { env });
+  expect(stderr).toMatch(
+    /^Seed no-faults fails: step greet\n {2}AssertionError: it fails.*\n.* run shop --seed no-faults$/m,
+  );
+  expect(failureFilesIn('sim/failures')).toHaveLength(1);
+});

@@ -1,0 +1,158 @@
+/** Recordings as workloads, and the rule `writes/succeed`. */
+import fs from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
+import { recordInputs } from '@barksim/processes';
+import { recordedRequests } from '@barksim/services';
+import { addCounts, callFromEventLoop, failureOf, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
+import { sized, SLOW, temporaryFolder } from '../../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { entry, har } from '../../../services/test/support/har.ts';
+
+const as = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } });
+const ann = { body: { email: 'ann@example.com' } };
+const seeded = { body: { email: 'seeded@example.com' } };
+
+/** Each visit has started with an empty database. */
+const visit = (number: number): object[] => [
+  {
+    ...entry('POST /signup', ann),
+    _mails: [{ to: [ann.body.email], text: `Open http://localhost:4000/verify?code=code-${number}.` }],
+  },
+  entry('POST /signup', ann, { status: 409 }),
+  entry(`GET /verify?code=code-${number}`),
+  entry('POST /login', ann, { body: { token: `token-${number}` } }),
+  entry('POST /cart', as(`token-${number}`)),
+  entry('POST /orders', as(`token-${number}`), { body: { id: 1 } }),
+  entry('DELETE /orders/1', as(`token-${number}`)),
+  entry('POST /logout', as(`token-${number}`)),
+];
+
+const folder = temporaryFolder('recordings');
+const recordings = {
+  visits: Array.from({ length: sized(2, 63) }, (_, number) => visit(number)).flat(),
+  masked: [entry('POST /signup', ann), entry('POST /cart', as('masked-credential-0001'))],
+  seeded: [entry('POST /login', seeded), entry('POST /login', ann), entry('POST /signup', seeded)],
+  prefixed: [entry('POST /now')],
+  redirected: [entry('POST /form', {}, { status: 302 })],
+  exclusive: [entry('POST /export')],
+  reads: [entry('GET /mails')],
+  flawed: [
+    ...visit(1).slice(0, 4),
+    entry('POST /cart', as('token-1'), { body: { coupon: 'coupon-1' } }),
+    entry('POST /coupons/coupon-1', as('token-1'), { body: { gift: 'gift-1' } }),
+    entry('GET /gifts/gift-1', as('token-1')),
+    entry('POST /orders', as('token-1'), { status: 500 }),
+    entry('POST /install'),
+  ],
+};
+for (const [name, entries] of Object.entries(recordings)) fs.writeFileSync(`${folder}/${name}.har`, har(entries));
+vi.stubEnv('RECORDINGS', folder);
+const scenarios = await import('./recorded-requests/shop.sim.ts');
+vi.unstubAllEnvs();
+
+const run = (scenario: Scenario, seed: number) => callFromEventLoop(() => runSeed(scenario, String(seed)));
+
+const firstRun = (scenario: Scenario) =>
+  callFromEventLoop(() => {
+    const [report, inputs] = recordInputs(() => runSeed(scenario, NO_FAULTS));
+    const gaps = findRunGaps(scenario, report, (options) => runSeed(scenario, NO_FAULTS, options));
+    return {
+      ...report,
+      inputs,
+      gaps: gaps.map(({ text }) => text),
+      warnings: (report.remarks ?? []).map(({ seen }) => seen),
+    };
+  });
+
+describe('a recording', () => {
+  it('replays in its order, counts for the cache, and lists the routes that it lacks', SLOW, async () => {
+    const { verdict, gaps, warnings, tested, inputs } = await firstRun(scenarios.healthy);
+    expect([verdict, gaps, warnings]).toEqual(['pass', [], []]);
+    const refused = Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused']);
+    // Each visit has one recorded conflict.
+    expect(refused).toMatchObject([['POST /signup', { outcomes: { refused: sized(2, 63) } }]]);
+    expect(inputs).toContainEqual(['bytes', expect.stringMatching(/visits\.har$/)]);
+    expect(tested.unexercised).toEqual({ 'PATCH /orders/{id}': 1 });
+  });
+
+  it('writes behind the login in runs with faults, although it logs out', SLOW, async () => {
+    let outcomes = { ok: 0, refused: 0 };
+    for (let seed = 0; seed < sized(3, 40); seed += 1) {
+      const { verdict, tested } = await run(scenarios.healthy, seed);
+      expect(verdict).toBe('pass');
+      outcomes = addCounts(outcomes, { ok: 0, refused: 0, ...tested.steps!['DELETE /orders/*']?.outcomes });
+    }
+    expect(outcomes.ok).toBeGreaterThan(3 * outcomes.refused);
+  });
+
+  it('names each request that does not replay, and still passes', SLOW, async () => {
+    const { verdict, gaps, warnings } = await firstRun(scenarios.flawed);
+    expect([verdict, gaps]).toEqual(['pass', []]);
+    expect(warnings).toMatchInlineSnapshot(`
+      [
+        "Request 9 has replayed, but gets status 500 when it is sent again.",
+        "Request 6 gets status 404 instead of 200 ("no such route"). It needs body.coupon, which the reply to request 5 lacks.",
+        "Request 7 gets status 404 instead of 200 ("no such route"). It needs request 6, which has not replayed.",
+        "Request 8 is not sent, because it has status 500 in the recording.",
+      ]
+    `);
+    for (let seed = 0; seed < sized(1, 16); seed += 1) expect((await run(scenarios.flawed, seed)).verdict).toBe('pass');
+  });
+
+  it('signs up although the account is seeded for another test, and only warns of a login that lacks its row', async () => {
+    const { gaps, warnings } = await firstRun(scenarios.seeded);
+    expect([gaps, warnings]).toEqual([[], [expect.stringMatching(/^Request 2 gets status 401/)]]);
+  });
+
+  it('warns of a server error for one of two simultaneous writes', SLOW, async () => {
+    const { plan } = await run(scenarios.exclusive, 0);
+    const steps = plan.workload!.steps.map((step) => ({ ...step, client: 1 }));
+    const calm = { ...plan, faults: [], workload: { ...plan.workload!, steps } };
+    const { remarks = [] } = await callFromEventLoop(() => runSeed(scenarios.exclusive, '0', { plan: calm }));
+    expect(remarks.map(({ seen }) => seen)).toContain(
+      'Request 1 has replayed, but gets status 500 when it is sent twice at once.',
+    );
+  });
+
+  it('puts the path of `baseUrl` before its own paths', async () => {
+    const { tested } = await firstRun(scenarios.prefixed);
+    expect(tested.steps!['POST /now']!.responses).toMatchObject({ 'POST shop/install/now': { 200: 1 } });
+  });
+
+  it('sends a write twice at once, and shrinks the race to one step', SLOW, async () => {
+    let report = await run(scenarios.racy, 0);
+    for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, seed);
+    expect(report.violations[0]!.seen).toContain('sold twice');
+    const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 20_000 });
+    expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['POST /orders']);
+  });
+
+  it('refuses missing files and invalid options', () => {
+    const [file, baseUrl] = [`${folder}/visits.har`, 'http://shop'];
+    expect(() => recordedRequests('none.har', { baseUrl })).toThrow('cannot read the recording none.har');
+    expect(() => recordedRequests(file, { baseUrl: 'shop:80' })).toThrow('invalid `baseUrl`');
+    expect(() => recordedRequests(file, { baseUrl, openApi: 'package.json' })).toThrow('cannot read the OpenAPI');
+  });
+});
+
+describe('writes/succeed', () => {
+  it.for([
+    ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*was masked/],
+    ['redirected', /^No write succeeds\. POST \/form: Request 1 only redirects/],
+    ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
+    ['lockedOut', /^No write behind the login succeeds\. POST shop\/cart gets status 401/],
+    ['incomplete', /^No write succeeds\. notes has routes that write/],
+    ['reading', /^No write succeeds\. The recording only reads/],
+  ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {
+    expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
+  });
+
+  it.for(['loggedIn', 'complete', 'stubbed'] as const)('accepts a workload that is %s', async (name) => {
+    expect((await firstRun(scenarios[name])).gaps).toEqual([]);
+  });
+
+  it('can be disabled for a workload that only reads', async () => {
+    expect((await firstRun(scenarios.readOnly)).gaps).toEqual([]);
+  });
+});

@@ -1,0 +1,59 @@
+/** Whole campaigns with trials: SQLite, Redis, SMTP, GraphQL and tRPC, in workers and in shards. */
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { beforeEach, expect, it } from 'vitest';
+import { installPackages } from '../support/install-packages.ts';
+import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+
+const SQLITE = createRequire(new URL('../../../processes/', import.meta.url)).resolve('better-sqlite3');
+const TIMEOUT_MILLIS = 600_000;
+
+const fuzz = (...args: string[]) => barksim(['fuzz', ...args, '--no-shrink']);
+
+beforeEach(() => {
+  installPackages();
+  const folder = path.join(workingDirectory(), 'test/services/serial-runs');
+  fs.mkdirSync(folder, { recursive: true });
+  fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"type":"module"}');
+  for (const name of ['club.mjs', 'club.sim.ts']) {
+    const text = fs
+      .readFileSync(new URL(`serial-runs/${name}`, import.meta.url), 'utf8')
+      .replaceAll(/@barksim\/(authoring|services)|@barksim/g, 'barksim')
+      .replace(/'[^']*better-sqlite3'/, JSON.stringify(SQLITE));
+    fs.writeFileSync(path.join(folder, name), text);
+  }
+});
+
+it(
+  'passes a single instance, and counts the trials of all shards',
+  async () => {
+    for (const shard of ['1', '2'])
+      await fuzz('single-club', '--seeds', '5', '--workers', '1', '--shard', `${shard}/2`, '--out', shard);
+    expect(await barksim(['merge', '1', '2'])).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining('5 of 5 pairs'),
+    });
+  },
+  TIMEOUT_MILLIS,
+);
+
+it(
+  'finds the race of each operation with two workers',
+  async () => {
+    const { stdout } = await fuzz('double-club', '--seeds', '2', '--workers', '2');
+    for (const route of ['/graphql mutation join', '/trpc/member.join'])
+      expect(stdout).toContain(`POST ${route} twice at once (club.members, mail.mails, redis.joins:*)`);
+  },
+  TIMEOUT_MILLIS,
+);
+
+it(
+  'says what a fault has left written and missing',
+  async () => {
+    const { stdout } = await barksim(['run', 'disturbed-club', '--seed', 'trial-0']);
+    expect(stdout).toContain('written: a new row in redis.joins:*');
+    expect(stdout).toContain('missing: a new row in mail.mails');
+  },
+  TIMEOUT_MILLIS,
+);

@@ -1,0 +1,126 @@
+import { withStory } from '@barksim/debugger';
+import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
+import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
+import * as bank from './serial-runs/bank.sim.ts';
+import * as club from './serial-runs/club.sim.ts';
+
+const fuzz = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
+const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSeed(scenario, seed));
+
+describe('a lost update without a check', () => {
+  let result: CampaignResult;
+  let failure: Failure;
+  const replay = (scenario: Scenario) =>
+    callFromEventLoop(() => replayFailure(scenario, adaptFailure(scenario, failure)));
+  beforeAll(async () => {
+    result = await fuzz(bank.racy);
+    failure = JSON.parse(JSON.stringify(result.failures[0]!.failure));
+  }, 120_000);
+
+  it('fails a trial, which names the overlap and the wrong value', () => {
+    expect(result.failures).toMatchObject([{ seed: 'trial-0', title: bank.RACE }]);
+    expect(failure.violation.seen).toContain('the first waits before POST ledger/entries');
+    expect(failure.violation.seen).toContain('5 instead of 10');
+  });
+
+  it('has no credential in its file', () => {
+    expect(JSON.stringify(failure)).not.toContain('k3y-0f');
+    expect(failure.tapesWithCredentials).toBeUndefined();
+    expect(failure.violation.seen).toContain("ignore: ['GET /account.body.balance']");
+  });
+
+  it('is not gone if its step now sends another request', SLOW, async () => {
+    expect((await replay(bank.shifted)).outcome).toBe('inconclusive');
+  });
+
+  it('is the same run from its file and from its name', async () => {
+    expect(await replay(bank.racy)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
+    expect((await run(bank.racy, 'trial-0')).fingerprint).toBe(failure.fingerprint);
+  });
+
+  it('is compared with new serial runs after the data has changed its form', SLOW, async () => {
+    expect((await replay(bank.racyWithField)).outcome).toBe('reproduced');
+    expect((await replay(bank.fixed)).outcome).toBe('gone');
+  });
+
+  it('is not gone just because its call is renamed, its requests are refused, or the option is off', SLOW, async () => {
+    expect((await replay(bank.renamed)).outcome).toBe('reproduced');
+    expect((await replay(bank.refusing)).outcome).toBe('inconclusive');
+    expect((await replay(bank.turnedOff)).outcome).toBe('unchecked');
+  });
+
+  it('can be ignored by its field, or accepted by its title', SLOW, async () => {
+    expect((await replay(bank.ignoring)).outcome).toBe('gone');
+    expect((await replay(bank.accepting)).report.remarks).toMatchObject([{ kind: 'accepted', title: bank.RACE }]);
+  });
+});
+
+describe('serialRuns', () => {
+  it('passes a correct service, and counts its trials and generated fields', async () => {
+    const result = await fuzz(bank.fixed);
+    expect(verdictOf(result)).toBe('pass');
+    expect(result.tested.serialRuns).toMatchObject({
+      planned: { pairs: { 2: 1 }, faults: { 0: 1 } },
+      compared: { pairs: 1 },
+      generated: { 'replies.GET /account.body.changedAt': 1 },
+    });
+  });
+
+  it('finds a call that a lost reply repeats, unless it has an idempotency key', SLOW, async () => {
+    const { violations } = await run(bank.withoutKey, 'trial-1');
+    expect(violations).toMatchObject([{ title: 'data/atomic: POST /deposits with a fault (ledger.POST /entries)' }]);
+    expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
+  });
+
+  it('only warns if a reply differs', SLOW, async () => {
+    expect(await run(bank.staleReply, 'trial-0')).toMatchObject({
+      violations: [],
+      remarks: [{ title: 'data/serializable: POST /deposits twice at once: a reply differs' }],
+    });
+  });
+
+  it('finds a write that a power loss undoes after the reply', SLOW, async () => {
+    const { violations } = await run(bank.unsynced, 'trial-0');
+    expect(violations[0]!.seen).toContain('bank loses power right after its reply');
+  });
+
+  it('fails a written check, even if the data may differ', async () => {
+    expect((await run(bank.checked, 'trial-0')).violations).toMatchObject([{ property: 'no deposit comes between' }]);
+  });
+
+  it('finds a race of two instances in SQLite, Redis and mails, and gives its lines', SLOW, async () => {
+    const report = await run(club.double, 'trial-0');
+    const { violation, story } = await callFromEventLoop(() => withStory(club.double, failureOf(club.double, report)!));
+    expect(violation.title).toContain('mutation join twice at once (club.members, mail.mails, redis.joins:*)');
+    expect(story!.overlap!.join('\n')).toMatch(
+      /^the first: EXISTS.*club.mjs:\d+.*\nthe second: EXISTS.*INCR.*\nthe first: INCR/,
+    );
+    expect(JSON.stringify(report.plan)).not.toContain('correct-horse');
+  });
+
+  it('does not take a balance for generated because deposits are refused on the next day', SLOW, async () => {
+    expect((await run(bank.closing, 'trial-0')).violations[0]?.seen).toContain('5 instead of 10');
+  });
+
+  it('finds the race of a request that takes seconds', SLOW, async () => {
+    expect((await run(bank.slow, 'trial-0')).violations).toMatchObject([{ title: bank.RACE }]);
+  });
+
+  it('moves the fault of a file to the new call if its own is not made any more', SLOW, async () => {
+    const failure = failureOf(bank.withoutKey, await run(bank.withoutKey, 'trial-1'))!;
+    const { report } = await callFromEventLoop(() => replayFailure(bank.renamedWithoutKey, failure));
+    expect(report.violations).toMatchObject([{ property: 'data/atomic' }]);
+  });
+
+  it('runs each trial once, wherever the seeds start', SLOW, async () => {
+    const seeds = { first: 1001n, count: 3 };
+    const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });
+    expect(tested.serialRuns?.compared).toEqual({ pairs: 2 });
+  });
+
+  it('is not tested if no request writes', async () => {
+    expect((await fuzz(bank.onlyReading)).gaps.map(({ rule }) => rule)).toContain('data/compared');
+  });
+});

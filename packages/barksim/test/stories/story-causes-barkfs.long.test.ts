@@ -1,0 +1,3 @@
+import { runsOfZoo, testStories } from './wrong-events.ts';
+
+testStories('BarkFS', runsOfZoo('barkfs'));

@@ -1,3 +1,0 @@
-import { runsOfZoo, testStories } from './support/wrong-events.ts';
-
-testStories('BarkFS', runsOfZoo('barkfs'));

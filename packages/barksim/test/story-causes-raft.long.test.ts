@@ -1,3 +1,0 @@
-import { runsOfZoo, testStories } from './support/wrong-events.ts';
-
-testStories('Raft', runsOfZoo('raft'));

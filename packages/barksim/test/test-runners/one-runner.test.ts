@@ -1,0 +1,89 @@
+/** The command line and the test runners reach the same verdict. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
+import { barksim, filesIn, workingDirectory, type Ended } from '../support/spawn-barksim.ts';
+
+const BARKSIM = new URL('../../bundle/index.js', import.meta.url).href;
+
+function write(file: string, text: string): string {
+  const absolute = path.join(workingDirectory(), file);
+  fs.writeFileSync(absolute, `import * as barksim from '${BARKSIM}';\n${text}`);
+  return absolute;
+}
+
+function writeScenario(start: string): void {
+  write(
+    'case.sim.mjs',
+    `let boots = 0;
+    const node = barksim.program({ start(node) { boots += 1; ${start}; node.after(1, 'tick'); return {}; }, timers: { tick() {} } });
+    export default barksim.defineScenario({ name: 'case', nodes: { node }, faults: [] });`,
+  );
+}
+
+const runScript = (text: string): Promise<Ended> => barksim([], { main: write('script.mjs', text) });
+const fuzz = (...options: string[]): Promise<Ended> => barksim(['fuzz', 'case', '--workers', '1', ...options]);
+
+describe('fuzz and assertHolds', () => {
+  it('both report state that leaks between runs, instead of the violation that it causes', SLOW, async () => {
+    writeScenario(`if (boots > 1) throw new Error('booted before'); node.after(boots, 'tick')`);
+    const [campaign, test] = [await fuzz('--seeds', '1'), await runScript("await barksim.assertHolds('case');")];
+    expect(campaign).toMatchObject({ status: 3, stderr: expect.stringMatching(/^Nondeterminism: /m) });
+    expect(campaign.stdout).toContain('case: two runs differ');
+    expect(test).toMatchObject({ status: 1, stderr: expect.stringContaining('SimulationError: Nondeterminism: ') });
+    expect(filesIn('.').filter((name) => name.endsWith('.small.json'))).toEqual([]);
+  });
+
+  it('both refuse a call that only strict runs notice, and the printed command shows it again', SLOW, async () => {
+    writeScenario('process.env.HOME');
+    const [campaign, test] = [await fuzz('--seeds', '3'), await runScript("await barksim.assertHolds('case');")];
+    expect(campaign.status).toBe(3);
+    expect(campaign.stdout).toMatch(/^Harness error: seed (\S+) cannot run[^]* run case --seed \1 --strict\n/);
+    expect(campaign.stdout).not.toContain('no failures');
+    expect(test.stderr).toMatch(/case cannot run seed \S+: ContractError: .*process\.env/);
+  });
+});
+
+it('a strict run can use node:http2, although traps wrap the functions of Node.js', SLOW, async () => {
+  fs.writeFileSync(path.join(workingDirectory(), 'server.mjs'), "import 'node:http2'; setTimeout(() => {}, 1);");
+  const ended = await barksim(['run', 'server=server.mjs', '--strict', '--disable', 'process/takes-part']);
+  expect(ended).toMatchObject({ status: 0, stderr: '' });
+});
+
+describe('barksim/jest', () => {
+  const JEST = new URL('../../bundle/jest.cjs', import.meta.url).href;
+  const check = (argument: string): Promise<Ended> =>
+    runScript(`import { assertHolds } from '${JEST}'; await assertHolds(${argument}, { seeds: 1, shrink: false });`);
+
+  it('runs a scenario file in a child process, and rejects with its report', SLOW, async () => {
+    writeScenario('');
+    expect(await check("'case.sim.mjs'")).toMatchObject({ status: 0, stderr: '' });
+    writeScenario("throw new Error('no boot')");
+    const { status, stderr } = await check("new URL('case.sim.mjs', import.meta.url)");
+    expect(status).toBe(1);
+    expect(stderr).toMatch(/SimulationError: case [^]*no boot/);
+  });
+
+  it('refuses a scenario object, and says what to write', async () => {
+    expect((await check("{ name: 'case' }")).stderr).toContain("write assertHolds('sim/store.sim.ts')");
+  });
+});
+
+describe('a script', () => {
+  it('fails with the line of a call of assertHolds that it does not await', async () => {
+    writeScenario('');
+    const { status, stderr } = await runScript("barksim.assertHolds('case');");
+    expect(status).toBe(1);
+    expect(stderr).toMatch(/Error: the result of assertHolds was not awaited[^]*script\.mjs:2:/);
+  });
+
+  it('can run a process after an await', SLOW, async () => {
+    fs.writeFileSync(path.join(workingDirectory(), 'main.mjs'), 'await new Promise((end) => setTimeout(end, 5));');
+    const { stdout } = await runScript(`
+      const scenario = barksim.defineScenario({ name: 'one', faults: [], nodes: { main: barksim.nodeProcess('./main.mjs') } });
+      await null;
+      console.log((await barksim.runSeed(scenario, '0')).verdict);`);
+    expect(stdout).toBe('pass\n');
+  });
+});

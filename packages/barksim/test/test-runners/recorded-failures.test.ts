@@ -1,0 +1,255 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import type { Host, Scenario } from '@barksim/sim-core';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
+import { assertHolds, type SimulationOptions } from '../../src/test-runners/assert-holds.ts';
+import { dice } from '../support/dice.ts';
+import { barksim, filesIn, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+
+const failures = (): string => path.join(workingDirectory(), 'sim/failures');
+
+/** The die must not show a six. The bug is in the program, not planted. */
+function diceWithBug(onRoll: (host: Host) => void = () => {}): Scenario {
+  return dice({
+    onRoll(roll, host) {
+      onRoll(host);
+      host.probe.always(roll !== 6, 'dice/no-six', 'a roll below 6', 'a roll of 6');
+    },
+  });
+}
+
+/** Has the same check, and never shows a six. */
+const fixedDice = dice({ onRoll: (_roll, host) => host.probe.always(true, 'dice/no-six', 'a roll below 6', '') });
+
+/** Returns the message of a test, or an empty string if it passes. */
+async function run(scenario: Scenario, options: SimulationOptions = {}): Promise<string> {
+  try {
+    await assertHolds(scenario, { seeds: 1, failures: failures(), shrink: { maxEvents: 200 }, ...options });
+    return '';
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+/** Finds the bug, and returns the file that is a test from then on. */
+async function findBug(): Promise<string> {
+  expect(await run(diceWithBug(), { seeds: 50 })).toContain(
+    '\nThis file is a test from now on. Commit it with the fix.',
+  );
+  const name = filesIn('sim/failures').find((file) => file.endsWith('.small.json'));
+  return path.join(failures(), name!);
+}
+
+function edit(file: string, change: (failure: any) => void): void {
+  const failure: unknown = JSON.parse(fs.readFileSync(file, 'utf8'));
+  change(failure);
+  fs.writeFileSync(file, JSON.stringify(failure));
+}
+
+afterEach(() => vi.unstubAllEnvs());
+
+describe('a recorded failure', () => {
+  it('fails the test before any seed runs, until the bug is fixed', async () => {
+    const file = await findBug();
+    const message = await run(diceWithBug());
+    expect(message).toMatch(/^dice still fails in the run of .*\.small\.json\n\nViolation dice\/no-six\n/);
+    expect(message).toMatch(/\nReplay: run this test again\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
+    expect(message).toContain(file);
+    expect(await run(fixedDice)).toBe('');
+  });
+
+  it('does not count as fixed if a check is undecided, unless that is allowed', async () => {
+    const file = await findBug();
+    const undecided = dice({
+      onRoll: (_roll, host) => host.probe.always(true, 'dice/no-six', 'a roll below 6', ''),
+      observer: (_view, report) => ({
+        afterEvent: () => report.inconclusive('dice/fair', 'no budget'),
+        save: () => null,
+        load() {},
+      }),
+    });
+    expect(await run(undecided)).toContain(`${file} may still fail, because a check could not be decided: dice/fair`);
+    expect(await run(undecided, { allowsUndecided: true })).toBe('');
+  });
+
+  it('is fixed if its check is called only to fail, and is not called any more', async () => {
+    const failing = dice({
+      onRoll: (roll, host) => void (roll === 6 && host.probe.always(false, 'dice/no-six', '', 'a six')),
+    });
+    expect(await run(failing, { seeds: 50 })).toContain('Violation dice/no-six');
+    expect(await run(dice())).toBe('');
+  });
+
+  it('shows the bug although the program draws other random numbers now', async () => {
+    await findBug();
+    expect(await run(diceWithBug((host) => host.random.next()))).toMatch(/^dice still fails in the run of /);
+  });
+
+  it('does not matter to other scenarios, to planted bugs and to a repeated seed', async () => {
+    await findBug();
+    expect(await run({ ...diceWithBug(), name: 'other' })).not.toContain('still fails');
+    expect(await run(dice(), { bug: 'loaded', violates: 'dice/fair' })).toBe('');
+    vi.stubEnv('BARKSIM_SEED', '0');
+    expect(await run(diceWithBug())).not.toContain('still fails');
+  });
+
+  it('is not one of a planted bug', async () => {
+    expect(await run(dice(), { bug: 'loaded' })).toMatch(/\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
+    expect(await run(dice())).toBe('');
+  });
+
+  it('is refused in one line if its file is broken or outdated', async () => {
+    const file = await findBug();
+    const build = (): never => {
+      throw new RangeError('a cluster of size 0');
+    };
+    expect(await run({ ...dice(), build })).toBe(
+      `${file} is outdated: dice cannot run its plan (RangeError: a cluster of size 0). Correct the plan, or delete the file.`,
+    );
+    edit(file, (failure) => (failure.plan.interventions = [{ on: 'player timer throw #1', action: 'now' }]));
+    expect(await run(dice())).toBe(
+      `${file} is outdated: dice has no timer throw. Write its new name into the file, or delete the file.`,
+    );
+    edit(file, (failure) => (failure.plan.faults = [{ kind: 'crash', at: 1, until: 2, nodes: [0], loss: 'x' }]));
+    expect(await run(dice())).toMatch(/^\S.*Restore the file, or delete it\.$/);
+    fs.writeFileSync(file, '<<<<<<< HEAD');
+    expect(await run(dice())).toMatch(
+      / is not a failure file: it is not JSON \(.*\)\. Restore the file, or delete it\.$/,
+    );
+  });
+});
+
+describe('a campaign', () => {
+  const PLAYER = `
+import { always, defineScenario, program, type Node } from 'barksim';
+
+const player = program({
+  start(node: Node) {
+    node.after('1ms', 'roll');
+    return { last: 0 };
+  },
+  timers: {
+    roll(state, node) {
+      state.last = node.random.int(1, 6);
+      node.after('1ms', 'roll');
+    },
+  },
+});
+
+export default defineScenario({
+  name: 'dice',
+  duration: '20ms',
+  nodes: { player },
+  faults: [],
+  checks: [always('no six', ({ player }) => player.state.last <= 5 || 'a six')],
+});
+`;
+
+  it('runs recorded failures first, and reports those that are not fixed', SLOW, async () => {
+    const file = path.join(workingDirectory(), 'sim/dice.sim.ts');
+    fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+    fs.mkdirSync(path.dirname(file));
+    fs.writeFileSync(file, PLAYER);
+    const first = parsed(await barksim(['fuzz', 'dice', '--seeds', '1', '--json']));
+    expect(first).toMatchObject({ recorded: [], failures: [{ property: 'no six' }] });
+    const { smallFile } = first.failures[0];
+
+    const again = await barksim(['fuzz', 'dice', '--seeds', '1']);
+    expect(again.status).toBe(1);
+    expect(again.stdout).toContain(
+      ` replay ${smallFile}\n\nRecorded failures: 1 of 1 not fixed\n  no six  ${smallFile}\n`,
+    );
+
+    fs.writeFileSync(file, PLAYER.replace('int(1, 6)', 'int(1, 5)'));
+    const fixed = await barksim(['fuzz', 'dice', '--seeds', '1']);
+    expect(fixed).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Recorded failures: 1 fixed\n\n/) });
+
+    fs.writeFileSync(path.join(workingDirectory(), smallFile), '');
+    expect(await barksim(['fuzz', 'dice'])).toMatchObject({
+      status: 2,
+      stderr: `barksim: ${smallFile} is not a failure file: it is empty. Restore the file, or delete it.\n`,
+    });
+  });
+
+  it('says that it skips the failures that are not shrunk, and how to keep one', SLOW, async () => {
+    fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+    fs.mkdirSync(path.join(workingDirectory(), 'sim'));
+    fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), PLAYER);
+    const fuzz = ['fuzz', 'dice', '--seeds', '1', '--no-shrink', '--json'];
+    const first = await barksim(fuzz);
+    expect(first.stderr).not.toContain('skipped');
+    const { file } = parsed(first).failures[0];
+    fs.writeFileSync(path.join(failures(), 'notes.json'), '{}');
+
+    const { stderr } = await barksim(fuzz);
+    expect(stderr).toMatch(/^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\nSeed /s);
+    expect(stderr).toContain(` shrink ${file}\n`);
+
+    await barksim(['shrink', file]);
+    const afterShrinking = await barksim(fuzz);
+    expect(afterShrinking.stderr).not.toContain('skipped');
+    expect(parsed(afterShrinking).recorded).toMatchObject([{ property: 'no six' }]);
+  });
+
+  describe('after a change of the scenario', () => {
+    const FUZZ = ['--seeds', '1', '--workers', '1', '--json'];
+    const FIXED = PLAYER.replace('int(1, 6)', 'int(1, 5)');
+
+    /** Returns the shrunk file. */
+    async function failAndChangeTo(source: string): Promise<string> {
+      const file = path.join(workingDirectory(), 'dice.sim.ts');
+      fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+      fs.writeFileSync(file, PLAYER);
+      const { smallFile } = parsed(await barksim(['fuzz', 'dice', ...FUZZ])).failures[0];
+      fs.writeFileSync(file, source);
+      return smallFile;
+    }
+
+    it('names the saved failures whose scenario is gone, and not those of another scenario', SLOW, async () => {
+      const file = await failAndChangeTo(FIXED.replace("'dice'", "'cubes'"));
+      const { stderr } = await barksim(['fuzz', 'cubes', ...FUZZ]);
+      expect(stderr).toContain('skipped 1 saved failure of the unknown scenario "dice"');
+      expect(stderr).toContain(file);
+      fs.writeFileSync(path.join(workingDirectory(), 'other.sim.ts'), FIXED);
+      expect((await barksim(['fuzz', 'cubes', ...FUZZ])).stderr).not.toContain('skipped');
+    });
+
+    it('does not take a check that is gone for a fix', SLOW, async () => {
+      const file = await failAndChangeTo(PLAYER.replace('no six', 'no seven').replace('<= 5', '<= 6'));
+      for (const command of ['replay', 'shrink'])
+        expect(await barksim([command, file])).toMatchObject({
+          status: 4,
+          stdout: expect.stringMatching(/^Not checked: no six /),
+        });
+      expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({
+        status: 4,
+        stderr: expect.stringContaining("does not check 'no six' any more"),
+      });
+      fs.writeFileSync(path.join(workingDirectory(), 'dice.sim.ts'), FIXED);
+      expect(await barksim(['replay', file])).toMatchObject({
+        status: 0,
+        stdout: expect.not.stringContaining('Removing'),
+      });
+    });
+
+    it('says that it cannot tell a fix from a removal if runs do not list the check', SLOW, async () => {
+      const file = path.resolve(workingDirectory(), await failAndChangeTo(FIXED));
+      fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), isCheckListed: false }));
+      expect((await barksim(['replay', file])).stdout).toMatch(/^Gone: .*Removing\san\sassertion/s);
+    });
+  });
+
+  it('names the seed in which a check turns out to be invalid, and the command that shows it again', SLOW, async () => {
+    fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
+    fs.mkdirSync(path.join(workingDirectory(), 'sim'));
+    const rarelyInvalid = PLAYER.replace('int(1, 6)', 'int(1, 500)').replace("<= 5 || 'a six'", '!== 6 || 0');
+    fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), rarelyInvalid);
+    const problem = "the check 'no six' gives 0";
+    const { status, stderr } = await barksim(['fuzz', 'dice', '--workers', '1']);
+    expect(status).toBe(2);
+    expect(stderr).toMatch(/^barksim: dice cannot run seed (\d+): .*\n.*Reproduce: .* run dice --seed \1\n$/m);
+    expect(stderr).toContain(problem);
+    expect((await barksim(['run', 'dice', '--seed', /--seed (\d+)/.exec(stderr)![1]!])).stderr).toContain(problem);
+  });
+});
