@@ -1,8 +1,8 @@
 /** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
 import type { ExtendedScenario, RehearsalSetup, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
-import { ServiceFaults } from './aiming/service-faults.ts';
-import { SERVICE_FAULTS } from './faults/kinds.ts';
+import { ServiceFaults } from './faults/aiming/service-faults.ts';
+import { SERVICE_FAULTS } from './faults/kinds/all.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
@@ -11,8 +11,8 @@ import { findIdleGroups, RUN_GAP_RULES } from './rules/run-gaps.ts';
 import { checkScript } from './serial-runs/script.ts';
 import { findUncompared, SerialTrials } from './serial-runs/serial-trials.ts';
 import { STEPS } from './workload/fewer-steps.ts';
-import { checkPlannedWorkload } from './planned-steps.ts';
-import { WorkloadTest } from './workload/workload-test.ts';
+import { checkPlannedWorkload } from './workload/planned-steps.ts';
+import { WorkloadTest } from './test-process/workload-test.ts';
 
 /** `createTester` returns the program that runs `setup`, `workload` and `finalCheck`. */
 export function extendScenario(

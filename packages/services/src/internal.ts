@@ -3,8 +3,8 @@ export * from './index.ts';
 export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
 export type { DeviceHost, ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
-export { confirmsWrite } from './recording/exchange.ts';
-export { allowingMissingRecordings, isAwaitedRowsFile } from './recording/recorded-requests.ts';
+export { confirmsWrite } from './recorded-requests/exchange.ts';
+export { allowingMissingRecordings, isAwaitedRowsFile } from './recorded-requests/recorded-requests.ts';
 export {
   numberedStandIn,
   numericStandIn,
@@ -12,11 +12,11 @@ export {
   signatureOf,
   standInForSignature,
   standInForValue,
-} from './recording/stand-ins.ts';
-export { isWrite, isWriteRoute } from './recording/routes.ts';
+} from './recorded-requests/stand-ins.ts';
+export { isWrite, isWriteRoute } from './recorded-requests/routes.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
-export { databaseLoadOf } from './faults/databases.ts';
+export { databaseLoadOf } from './faults/kinds/databases.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';
-export type { DataSource, IdVariant, Row, Snapshot, Tables } from './snapshots/snapshot.ts';
-export { noteFailedRace, prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';
-export type { ServiceStatus } from './profile/service-status.ts';
+export type { DataSource, IdVariant, Row, Snapshot, Tables } from './serial-runs/snapshots/snapshot.ts';
+export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/snapshots/read-snapshot.ts';
+export type { ServiceStatus } from './watch/service-status.ts';

@@ -36,9 +36,9 @@ import { hostOf, listPlaces, type DeviceHost, type ServerPlace } from './process
 import { processNarrator } from './process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from './process/service-program.ts';
 import { END_RULES } from './rules/end-rules.ts';
-import { patternOfRoute } from './rules/incoming-requests.ts';
+import { patternOfRoute } from './watch/incoming-requests.ts';
 import type { ErrorPolicy } from './rules/process-end.ts';
-import { createTester } from './tester/tester.ts';
+import { createTester } from './test-process/tester.ts';
 
 export interface ProcessOptions extends ProgramOptions {
   /**

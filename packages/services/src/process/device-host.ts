@@ -1,7 +1,7 @@
 /** The node of a server, as its device sees it. */
 import { addressOfNode, HostNames, type Guest, type ProcessCluster, type ProcessContext } from '@barksim/processes';
 import type { Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
-import { watchedOf } from '../rules/watched-process.ts';
+import { watchedOf } from '../watch/watched-process.ts';
 
 /** The place of a server's node in its scenario. */
 export interface ServerPlace extends ProcessContext {

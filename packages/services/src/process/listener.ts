@@ -1,19 +1,19 @@
 /** Passes the events of a process on to the rules, to the faults that aim at calls, and to the recorders. */
 import { currentStack, locateCall, type Guest, type GuestListener, type Timeout } from '@barksim/processes';
-import { GuestActivity } from '../activity/guest-activity.ts';
-import { SqliteRecorder } from '../activity/sqlite-recorder.ts';
-import { ClientConnection } from '../call-faults/client-connection.ts';
-import { FileCalls } from '../call-faults/file-calls.ts';
-import type { RehearsingProbe } from '../profile/service-status.ts';
+import { GuestActivity } from '../watch/activity/guest-activity.ts';
+import { SqliteRecorder } from '../watch/activity/sqlite-tracer.ts';
+import { ClientConnection } from '../watch/client-connection.ts';
+import { FileCalls } from '../faults/effects/file-calls.ts';
+import type { RehearsingProbe } from '../watch/service-status.ts';
 import { checkOutput, reportAssertion } from '../rules/assertions.ts';
 import { stopBusyProcess } from '../rules/busy-loops.ts';
 import { checkStop } from '../rules/graceful-stop.ts';
 import { adviseLocalhost } from '../rules/localhost.ts';
 import { checkEnd } from '../rules/process-end.ts';
-import { WatchedProcess, type RuleOptions } from '../rules/watched-process.ts';
-import { WatchedSocket } from '../rules/watched-socket.ts';
-import { stubCalls } from '../snapshots/stub-calls.ts';
-import { FaultEffects } from './fault-effects.ts';
+import { WatchedProcess, type RuleOptions } from '../watch/watched-process.ts';
+import { WatchedSocket } from '../watch/watched-socket.ts';
+import { stubCalls } from '../serial-runs/snapshots/stub-calls.ts';
+import { FaultEffects } from '../faults/effects/process-effects.ts';
 
 export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
   const watched = new WatchedProcess(guest, options);

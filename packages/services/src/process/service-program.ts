@@ -9,10 +9,10 @@ import {
   type ProcessState,
 } from '@barksim/processes';
 import type { NodeKind } from '@barksim/sim-core';
-import { listHoldings } from '../activity/holdings.ts';
+import { listHoldings } from '../watch/activity/holdings.ts';
 import type { DescribedProgram } from '../profile/profile-cache.ts';
-import type { ServiceStatus } from '../profile/service-status.ts';
-import { watchedOf, type RuleOptions } from '../rules/watched-process.ts';
+import type { ServiceStatus } from '../watch/service-status.ts';
+import { watchedOf, type RuleOptions } from '../watch/watched-process.ts';
 import { listenTo } from './listener.ts';
 
 /** A program in its place in a scenario. */

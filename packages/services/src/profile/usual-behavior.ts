@@ -2,8 +2,8 @@
 import type { RehearsedCall, RuleFacts } from '@barksim/authoring/internal';
 import { findFaultDefinition, SECOND, type Micros, type Plan, type RunReport } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
-import { SERVICE_FAULTS } from '../faults/kinds.ts';
-import type { RehearsingProbe } from './service-status.ts';
+import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
+import type { RehearsingProbe } from '../watch/service-status.ts';
 
 declare global {
   namespace Barksim {

@@ -1,10 +1,10 @@
 /** The rule `process/answers`: each request gets a response, and each response ends. */
 import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
-import { adviseLongLived, LONG_WAIT_MICROS, type IncomingRequest } from './incoming-requests.ts';
-import { IDLE } from './resources.ts';
+import { adviseLongLived, LONG_WAIT_MICROS, type IncomingRequest } from '../watch/incoming-requests.ts';
+import { IDLE } from '../watch/resources.ts';
 import { aboutCall, adviseTimeout, CALLS_END, describeCall, findWaitingCalls, subjectOfWait } from './stuck-calls.ts';
 import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 export function findUnanswered(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
   return [...watched.requests.unfinished].flatMap((request) => {

@@ -1,6 +1,6 @@
 /** The rule `process/assertions`: no assertion fails, even if that does not end the process. */
-import { describeOutput } from './last-output.ts';
-import type { WatchedProcess } from './watched-process.ts';
+import { describeOutput } from '../watch/last-output.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 /** `isGuessed`: only its text says that it is an assertion. */
 export function reportAssertion(watched: WatchedProcess, text: string, isGuessed = false): void {

@@ -4,11 +4,11 @@
  */
 import { aboutRequest } from '@barksim/sim-core';
 import { currentStack, locateCaller } from '@barksim/processes';
-import type { BodyOutline } from '../calls/body-outline.ts';
-import type { OpenCall } from '../calls/outgoing-calls.ts';
-import type { IncomingRequest } from './incoming-requests.ts';
+import type { BodyOutline } from '../watch/body-outline.ts';
+import type { OpenCall } from '../watch/outgoing-calls.ts';
+import type { IncomingRequest } from '../watch/incoming-requests.ts';
 import { at } from './suspicion.ts';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 const RULE = 'process/no-cut-response';
 const EXPECTED = 'a body that has arrived incomplete is not sent on as a complete response';

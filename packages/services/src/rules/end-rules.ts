@@ -13,7 +13,7 @@ import { findLastingRetries } from './lasting-retries.ts';
 import { findLeaks } from './leaks.ts';
 import { CALLS_END, findStuckCalls } from './stuck-calls.ts';
 import { WARNING_MICROS, type FindSuspicions } from './suspicion.ts';
-import { watchedOf } from './watched-process.ts';
+import { watchedOf } from '../watch/watched-process.ts';
 
 /** The run does not wait for a timer that fires later than this. It would help no client. */
 const LONGEST_WAIT_MICROS: Micros = HOUR;

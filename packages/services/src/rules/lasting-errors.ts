@@ -1,7 +1,7 @@
 /** The rule `process/recovers`: a route that works without faults works again after them. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 /** If nobody has asked for this long, the route may work again. */
 const RECENT: Micros = 30 * SECOND;

@@ -2,7 +2,7 @@
 import { formatDuration } from '@barksim/sim-core';
 import { CALL_RATE_WINDOW } from '../profile/usual-behavior.ts';
 import { at, inFile, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 /** Other seeds may make more calls than the one without faults: this many times as much, and a few more. */
 const FACTOR = 2;

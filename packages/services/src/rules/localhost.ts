@@ -1,7 +1,7 @@
 /** Warns of a program that looks for another node at `localhost`, and says how to declare the ports. */
 import { findMachine, FIRST_EPHEMERAL_PORT, type Guest, type ProcessState } from '@barksim/processes';
 import type { NodeId } from '@barksim/sim-core';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 /** Ports in the ephemeral range count as fixed if they are this close to the closed one, such as 50051 and 50052. */
 const NEARBY_PORTS = 100;

@@ -11,7 +11,7 @@ import { ALLOWED_ERROR } from '@barksim/sim-core';
 import { reportAssertion } from './assertions.ts';
 import { titleOfError } from './error-title.ts';
 import { inFile } from './suspicion.ts';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 /**
  * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.

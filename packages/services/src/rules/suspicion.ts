@@ -1,7 +1,7 @@
 /** The findings of the built-in rules at the end of a run. */
 import type { TcpConnection } from '@barksim/processes';
 import { SECOND, type Micros, type Suspicion, type TraceFact } from '@barksim/sim-core';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 /** A warning waits this long. It exceeds the usual timeouts of 60 s, and Fastify's 72 s. */
 export const WARNING_MICROS: Micros = 80 * SECOND;

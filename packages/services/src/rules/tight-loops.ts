@@ -1,8 +1,8 @@
 /** The part of the rule `process/retries-subside` that finds retries without a delay. */
 import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
-import type { Resource } from './resources.ts';
+import type { Resource } from '../watch/resources.ts';
 import { at, inFile } from './suspicion.ts';
-import type { WatchedProcess } from './watched-process.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 
 const RULE = 'process/retries-subside';
 const EXPECTED = 'a process waits before it repeats a call that keeps failing';

@@ -1,6 +1,6 @@
 /** Chooses the pairs of requests and the faults to try, and ranks them. */
 import { stopsCaller } from '@barksim/sim-core';
-import { groupBy } from '../snapshots/fields.ts';
+import { groupBy } from './snapshots/fields.ts';
 import { aimAt, DOWN_MICROS, mayWrite, type Aim, type AimedCall, type CallAim } from './run-script.ts';
 import type { Example } from './script.ts';
 import type { Candidate, Survey } from './survey.ts';

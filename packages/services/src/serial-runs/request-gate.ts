@@ -8,9 +8,9 @@ import { text as readText } from 'node:stream/consumers';
 import type { Guest, TcpConnection } from '@barksim/processes';
 import type { Micros, NodeId } from '@barksim/sim-core';
 import { MessageReader, readHeader, TLS_HELLO_START, type Call, type HttpState, type Reading } from '@barksim/wire';
-import { collectHeaders, type HttpReply, type HttpRequest } from '../recording/exchange.ts';
-import { DROPPED_HEADER } from '../recording/read-har.ts';
-import { watchedOf } from '../rules/watched-process.ts';
+import { collectHeaders, type HttpReply, type HttpRequest } from '../recorded-requests/exchange.ts';
+import { DROPPED_HEADER } from '../recorded-requests/read-har.ts';
+import { watchedOf } from '../watch/watched-process.ts';
 import type { Example } from './script.ts';
 
 /** Marks the requests that always pass. */

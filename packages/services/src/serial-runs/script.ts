@@ -4,10 +4,10 @@
  */
 import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
-import { checkPlannedStep, type PlannedStep } from '../planned-steps.ts';
-import type { HttpRequest } from '../recording/exchange.ts';
-import type { SecretCell } from '../snapshots/secret-cells.ts';
-import type { Snapshot } from '../snapshots/snapshot.ts';
+import { checkPlannedStep, type PlannedStep } from '../workload/planned-steps.ts';
+import type { HttpRequest } from '../recorded-requests/exchange.ts';
+import type { SecretCell } from './snapshots/secret-cells.ts';
+import type { Snapshot } from './snapshots/snapshot.ts';
 
 /** The background work of a request gets this much time. */
 export const SETTLE_MICROS: Micros = 3 * SECOND;

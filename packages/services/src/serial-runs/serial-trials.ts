@@ -22,7 +22,7 @@ import {
   type TrialResult,
   type Trials,
 } from '@barksim/sim-core/internal';
-import { recordedStepsIn } from '../recording/recorded-requests.ts';
+import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
 import { chooseFaults, choosePairs, choosePowerLosses, inOrder, type Trial } from './choose-trials.ts';
 import { NoResult, orNoResult, type ScriptRun, type Stage } from './run-script.ts';
 import { BODIES, type SerialRunCounts } from './script.ts';

@@ -1,10 +1,10 @@
 /** Runs the steps of a workload one after another, to learn their requests and the generated fields. */
-import type { PlannedStep } from '../planned-steps.ts';
-import { isFromMail, type LinkedExchange } from '../recording/link.ts';
-import type { RecordedStep } from '../recording/recorded-requests.ts';
-import { isWriteRoute, routeOf } from '../recording/routes.ts';
-import { slotsOf } from '../recording/slots.ts';
-import { unusedIgnores } from '../snapshots/compare.ts';
+import type { PlannedStep } from '../workload/planned-steps.ts';
+import { isFromMail, type LinkedExchange } from '../recorded-requests/link.ts';
+import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
+import { isWriteRoute, routeOf } from '../recorded-requests/routes.ts';
+import { slotsOf } from '../recorded-requests/slots.ts';
+import { unusedIgnores } from './snapshots/compare.ts';
 import {
   callsBetween,
   findGenerated,

@@ -8,8 +8,8 @@ import {
   type RuleFinding,
   type RunReport,
 } from '@barksim/sim-core';
-import { compareSnapshots } from '../snapshots/compare.ts';
-import { maskCells } from '../snapshots/secret-cells.ts';
+import { compareSnapshots } from './snapshots/compare.ts';
+import { maskCells } from './snapshots/secret-cells.ts';
 import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
 import {
   aimAt,

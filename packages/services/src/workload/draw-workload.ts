@@ -1,6 +1,6 @@
 /** Draws which steps of a workload run, when, and for which client. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
-import type { PlannedStep } from '../planned-steps.ts';
+import type { PlannedStep } from './planned-steps.ts';
 
 export interface WorkloadShape {
   readonly names: readonly string[];

@@ -1,6 +1,6 @@
 /** Tells the shrinker how the steps of a workload become simpler. */
 import type { PlannedWork } from '@barksim/sim-core';
-import { idOfStep, TEST_NODE, type PlannedStep } from '../planned-steps.ts';
+import { idOfStep, TEST_NODE, type PlannedStep } from './planned-steps.ts';
 
 export const STEPS: PlannedWork<PlannedStep> = {
   node: TEST_NODE,

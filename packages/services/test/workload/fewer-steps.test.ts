@@ -1,6 +1,6 @@
 import type { SimplerItems } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import type { PlannedStep } from '../../src/planned-steps.ts';
+import type { PlannedStep } from '../../src/workload/planned-steps.ts';
 import { STEPS } from '../../src/workload/fewer-steps.ts';
 
 const steps = ['write', 'read', 'write', 'delete'].map((name, at): PlannedStep => ({

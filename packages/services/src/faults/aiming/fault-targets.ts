@@ -1,0 +1,100 @@
+/** Decides which services the drawn faults affect, from the options of a scenario and from its profile. */
+import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/internal';
+import type { FaultKind, NodeId } from '@barksim/sim-core';
+import { TEST_NODE } from '../../workload/planned-steps.ts';
+import { findReplicated, groupsWith, withoutReadyMade, type Traffic } from '../../profile/traffic.ts';
+
+/** A group of processes to which others connect. */
+export interface Dependency {
+  readonly nodes: readonly NodeId[];
+  readonly callers: readonly NodeId[];
+}
+
+/** The cluster, as far as the faults of services depend on it. */
+export interface ServiceTargets extends Pick<
+  FaultTargets,
+  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'replicated'
+> {
+  /** Whether `dateChanges` has those of another time zone than UTC. */
+  readonly usesLocalTime?: boolean;
+  /** The groups to which the user's programs connect. */
+  readonly dependencies?: readonly Dependency[];
+}
+
+const OBSERVED_KINDS: readonly FaultKind[] = [
+  'deploy',
+  'idle-drop',
+  'refused-connections',
+  'clock-correction',
+  'start-date',
+  'stalls',
+  'dead-connection',
+];
+
+/** Whether the targets of the faults depend on what the nodes do. */
+export function needsProfile(faults: FaultPlan, cluster: Cluster): boolean {
+  const hasProcesses = groupsWith('signals', cluster).length > 0;
+  return faults.isDefault || (hasProcesses && OBSERVED_KINDS.some((kind) => faults.allows(kind)));
+}
+
+/** Returns the sets of replicated servers of which faults may take a member away. */
+export function findFailoverTargets({ on }: FaultPlan, traffic: Traffic, cluster: Cluster): NodeId[][] {
+  const servers = cluster.serversByGroup(on).flat();
+  return findReplicated(traffic, cluster).filter((members) => members.some((node) => servers.includes(node)));
+}
+
+/** Remembers groups and not nodes, because the settings of a run may change their sizes. */
+export class TargetFinder {
+  readonly #faults: FaultPlan;
+  readonly #traffic: Traffic;
+  /** The time zones whose calendar the start of a run may follow. */
+  readonly #zones: readonly string[];
+  #dateChanges: ServiceTargets['dateChanges'];
+
+  constructor(faults: FaultPlan, traffic: Traffic, hasStartDate: boolean) {
+    this.#faults = faults;
+    this.#traffic = traffic;
+    const zones = Object.values(traffic.timeZones).flat();
+    this.#zones = hasStartDate || !faults.allows('start-date') ? [] : [...new Set(zones)];
+  }
+
+  find(cluster: Cluster): ServiceTargets {
+    const { on } = this.#faults;
+    const readyMade = cluster.readyMadeGroups;
+    // The user does not deploy a server such as Redis, and relies on its clock.
+    const own = on ?? cluster.serverGroups?.filter((name) => !readyMade.includes(name)) ?? [];
+    const readers = own.filter((group) => this.#traffic.timeZones[group]?.[0] !== undefined);
+    return {
+      deployed: cluster.deployedGroups(own),
+      paths: this.#faults.allows('idle-drop') ? this.#findPaths(cluster) : [],
+      dependencies: this.#findDependencies(cluster),
+      dateReaders: readers.flatMap((group) => cluster.roster.groups[group] ?? []),
+      dateChanges: (this.#dateChanges ??= this.#findDateChanges(cluster)),
+      usesLocalTime: this.#zones.some((zone) => zone !== 'UTC'),
+    };
+  }
+
+  /** Only the user's programs count as callers. An outage that only the test or a load balancer meets tests nothing. */
+  #findDependencies(cluster: Cluster): Dependency[] {
+    const { roster, readyMadeGroups } = cluster;
+    const paths = this.#traffic.paths.filter(([from]) => from !== TEST_NODE && !readyMadeGroups.includes(from));
+    return groupsWith('connections', cluster).flatMap((group) => {
+      const callers = paths.flatMap(([from, to]) => (to === group ? (roster.groups[from] ?? []) : []));
+      return callers.length === 0 ? [] : [{ nodes: roster.groups[group]!, callers }];
+    });
+  }
+
+  #findPaths(cluster: Cluster): NonNullable<ServiceTargets['paths']> {
+    const { groups } = cluster.roster;
+    const { paths, idlePaths } = this.#traffic;
+    return withoutReadyMade(paths, cluster).flatMap(([from, to]) => {
+      const [nodes = [], peers = []] = [groups[from], groups[to]];
+      const staysIdle = idlePaths.some((path) => path[0] === from && path[1] === to);
+      return peers.length === 0 ? [] : nodes.map((node) => ({ node, peers, staysIdle }));
+    });
+  }
+
+  #findDateChanges({ nodeKinds }: Cluster): NonNullable<ServiceTargets['dateChanges']> {
+    return [...new Set(nodeKinds)].flatMap((kind) => this.#zones.flatMap((zone) => kind.findDateChanges?.(zone) ?? []));
+  }
+}

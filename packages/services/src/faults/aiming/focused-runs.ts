@@ -1,0 +1,219 @@
+/**
+ * Draws runs with one kind of trouble, and no other fault. Some bugs need more than a fault at one call, and a swarm hides
+ * them, because its crashes and deploys erase the state that has gone wrong.
+ *
+ * | focus | finds mistakes in |
+ * |---|---|
+ * | `outage` | reconnects, and retries that give up |
+ * | `slow-calls` | the order of concurrent work (Node.fz: Davis et al., EuroSys 2017) |
+ * | `busy-deploy` | the handler of SIGTERM |
+ * | `long-outage` | circuit breakers, backoff, and queues that fill |
+ * | `start-in-outage` | the start of a program |
+ * | `lasting-outage` | periodic jobs, and the code after the last retry |
+ * | `dead-connection` | heartbeats, and timeouts that keep their connection |
+ * | `stalls` | code that expects two readings of the clock to agree |
+ * | `clocks-back` | durations that the wall clock measures |
+ */
+import type { AimOptions, RehearsedCall } from '@barksim/authoring/internal';
+import {
+  findFaultDefinition,
+  HOUR,
+  MILLISECOND,
+  MINUTE,
+  SECOND,
+  shuffled,
+  type CallFault,
+  type Fault,
+  type FaultKind,
+  type Micros,
+  type RandomStream,
+  type SwarmCluster,
+} from '@barksim/sim-core';
+import { deadConnection, dualStack, stalls } from '../kinds/processes.ts';
+import type { LongTimers } from '../../profile/long-timers.ts';
+import type { Dependency } from './fault-targets.ts';
+import { TEST_NODE } from '../../workload/planned-steps.ts';
+import { FIRST_OUTAGE_MICROS, planOutages } from './lasting-outage.ts';
+
+/** The runs with a focus take these in turn. */
+const FOCUSES = [
+  'outage',
+  'dead-connection',
+  'slow-calls',
+  'busy-deploy',
+  'lasting-outage',
+  'long-outage',
+  'slow-calls',
+  'stalls',
+  'start-in-outage',
+  'outage',
+  'clocks-back',
+  'slow-calls',
+] as const;
+
+export type Focus = (typeof FOCUSES)[number];
+
+/** The outages start their turns at different dependencies, so that early seeds reach more of them. */
+const FIRST_DEPENDENCY: Partial<Record<Focus, number>> = { 'long-outage': 2, 'start-in-outage': 4 };
+
+const MAX_SLOW_CALLS = 24;
+/** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
+const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
+const RESTART_MICROS: Micros = 50 * MILLISECOND;
+
+export interface FocusOptions extends AimOptions, SwarmCluster {
+  readonly dependencies: readonly Dependency[];
+  readonly longTimers: LongTimers | undefined;
+  /** Whether the scenario draws this kind of fault. */
+  readonly draws: (kind: FaultKind) => boolean;
+}
+
+/** `turn` counts the runs with this focus. They take the dependencies, or the deployed groups, in turn. */
+export interface FocusedRun {
+  readonly focus: Focus;
+  readonly turn: number;
+}
+
+/** `place` counts all runs with a focus, from 0. */
+export function focusAt(place: number): FocusedRun {
+  const [round, position] = [Math.floor(place / FOCUSES.length), place % FOCUSES.length];
+  const focus = FOCUSES[position]!;
+  const countBefore = (end: number): number => FOCUSES.slice(0, end).filter((each) => each === focus).length;
+  return { focus, turn: round * countBefore(FOCUSES.length) + countBefore(position) };
+}
+
+/** Returns the faults of a run, or none if the scenario cannot have that trouble. */
+export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
+  const faults = drawTrouble(random, run, options);
+  // `stops` decides about kills.
+  if (!faults.every(({ kind }) => kind === 'kill' || options.draws(kind))) return [];
+  const hasOutage = faults.some(({ kind }) => kind === 'refused-connections');
+  return hasOutage ? [...drawDualStack(random, run, options), ...faults] : faults;
+}
+
+/** A second address changes the error of a refused connection. The first run of each focus has the usual error. */
+function drawDualStack(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): readonly Fault[] {
+  if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
+  return dualStack.draw({ random, cluster: options, at: 0, until: options.endMicros });
+}
+
+function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
+  switch (run.focus) {
+    case 'slow-calls':
+      return drawSlowCalls(random, options);
+    case 'busy-deploy':
+      return drawBusyDeploy(random, run, options);
+    case 'lasting-outage':
+      return drawLastingOutage(random, run, options);
+    case 'dead-connection':
+      return drawDeadConnections(random, options);
+    case 'stalls':
+      return [...stalls.draw({ random, cluster: options, at: 0, until: options.endMicros })];
+    case 'clocks-back':
+      return drawClocksBack(random, options);
+    default:
+      return drawOutage(random, run, options);
+  }
+}
+
+/** Returns a time at which connections are open, and most steps are still to come. */
+function drawEarlyTime(random: RandomStream, { endMicros }: FocusOptions): Micros {
+  return random.int(Math.ceil(endMicros / 20), Math.ceil(endMicros / 3));
+}
+
+/** A timer may call any dependency, so every other run has an outage of them all. */
+function drawLastingOutage(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+  const { dependencies, longTimers } = options;
+  if (dependencies.length === 0 || longTimers === undefined) return [];
+  const nodes = (turn % 2 === 0 ? dependencies : [random.pick(dependencies)]).flatMap((each) => each.nodes);
+  const outages = planOutages(longTimers, random.int(0, FIRST_OUTAGE_MICROS));
+  return outages.map((outage) => ({ kind: 'refused-connections', nodes, ...outage }));
+}
+
+/** Returns one fault for each dependency. The timeouts of a stub are not under test. */
+function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault[] {
+  return options.dependencies.flatMap(({ nodes: peers, callers }) => {
+    const servers = callers.filter((node) => options.servers.includes(node));
+    if (servers.length === 0) return [];
+    const window = { at: drawEarlyTime(random, options), until: options.endMicros };
+    const drawn = deadConnection.draw({ random, cluster: { ...options, servers }, ...window });
+    return drawn.map((fault) => ({ ...fault, peers }));
+  });
+}
+
+/**
+ * All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. Its stored
+ * deadlines are late by as much as the step, so the step is no longer than the run can wait.
+ */
+function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
+  const { servers, dateReaders = [], longTimers, endMicros } = options;
+  if (dateReaders.length === 0) return [];
+  const longestMicros = Math.min(HOUR, longTimers?.affordableMicros ?? endMicros / 3);
+  const unitMicros = longestMicros >= MINUTE ? MINUTE : MILLISECOND;
+  const stepMicros = -Math.floor(longestMicros / unitMicros) * unitMicros;
+  return [{ kind: 'clock-correction', nodes: servers, stepMicros, at: drawEarlyTime(random, options) }];
+}
+
+function drawOutage(
+  random: RandomStream,
+  { focus, turn }: FocusedRun,
+  { dependencies, servers, stops, endMicros }: FocusOptions,
+): Fault[] {
+  if (dependencies.length === 0) return [];
+  const dependency = dependencies[((FIRST_DEPENDENCY[focus] ?? 0) + turn) % dependencies.length]!;
+  const nodes = random.chance(500_000) ? dependency.nodes : [random.pick(dependency.nodes)];
+  const percent = (least: number, most: number): Micros => Math.ceil((endMicros * random.int(least, most)) / 100);
+  const at = percent(5, focus === 'long-outage' ? 20 : 40);
+  const until = focus === 'long-outage' ? percent(70, 90) : Math.min(at + random.int(SECOND, 3 * SECOND), endMicros);
+  const outage: Fault = { kind: 'refused-connections', nodes, at, until };
+  const restartable = dependency.callers.filter((node) => servers.includes(node) && !nodes.includes(node));
+  if (focus !== 'start-in-outage' || restartable.length === 0 || !stops.includes('kill')) return [outage];
+  return [outage, { kind: 'kill', nodes: [random.pick(restartable)], at, until: Math.min(at + RESTART_MICROS, until) }];
+}
+
+/** Returns delays of many requests and replies, each within its own timeout, so that calls overtake each other. */
+function drawSlowCalls(random: RandomStream, { profile, groups, endMicros }: FocusOptions): CallFault[] {
+  const sharePpm = random.pick([200_000, 400_000]);
+  const calls = profile.calls.filter(
+    ({ medium, group }) => (medium === 'proxied' || medium === 'stream') && (groups[group] ?? []).length > 0,
+  );
+  // A client of the test waits for its slow call, and starts no step that could overtake it.
+  const ofServices = calls.filter(({ group }) => group !== TEST_NODE);
+  const slow = (ofServices.length > 0 ? ofServices : calls).flatMap((call) =>
+    // A frequent call, such as a poll, must not crowd out the others.
+    shuffled(random, occurrencesOf(call, call.times.filter((time) => time > 0).length))
+      .filter(() => random.chance(sharePpm))
+      .slice(0, MAX_SLOW_CALLS / 2),
+  );
+  return shuffled(random, slow)
+    .slice(0, MAX_SLOW_CALLS)
+    .map(({ call, occurrence }) => ({
+      kind: 'call-fault',
+      nodes: groups[call.group]!,
+      call: call.kind,
+      action: random.pick(['delay', 'delay-reply', 'delay-reply'] as const),
+      occurrence,
+      durationMicros: drawDelay(random, call),
+      at: 0,
+      until: endMicros,
+    }));
+}
+
+/** A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress. */
+function drawBusyDeploy(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+  const { deployed = [], endMicros } = options;
+  const slowCalls = drawSlowCalls(random, options);
+  if (deployed.length === 0 || slowCalls.length === 0) return [];
+  const cluster = { ...options, deployed: [deployed[turn % deployed.length]!] };
+  const at = drawEarlyTime(random, options);
+  return [...slowCalls, ...findFaultDefinition('deploy')!.draw({ random, cluster, at, until: endMicros })];
+}
+
+function occurrencesOf(call: RehearsedCall, count: number): { call: RehearsedCall; occurrence: number }[] {
+  return Array.from({ length: count }, (_, index) => ({ call, occurrence: index + 1 }));
+}
+
+function drawDelay(random: RandomStream, { timeouts }: RehearsedCall): Micros {
+  const most = Math.min(MAX_DELAY_MICROS, ...timeouts.map((timeout) => Math.ceil(0.9 * timeout)));
+  return random.int(Math.ceil(most / 4), most);
+}

@@ -1,0 +1,118 @@
+/** Steers the drawn faults of a scenario towards the bugs of services. */
+import {
+  type AimOptions,
+  type Cluster,
+  type ExtendedScenario,
+  type FaultPlan,
+  type FaultSteering,
+  type FaultTargets,
+} from '@barksim/authoring/internal';
+import {
+  findFaultDefinition,
+  hasFeature,
+  type Fault,
+  type Plan,
+  type RandomStream,
+  type RandomStreams,
+} from '@barksim/sim-core';
+import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
+import { profileOf } from '../../profile/learn-profile.ts';
+import type { FaultNeeds } from '../../workload/draw-workload.ts';
+import { drawFocusedRun, focusAt } from './focused-runs.ts';
+import { planOutages } from './lasting-outage.ts';
+
+type Targets = FaultTargets & ServiceTargets;
+
+const ONLY_DATE_PPM = 330_000;
+const ONE_GROUP_PPM = 500_000;
+
+export class ServiceFaults implements FaultSteering {
+  readonly focusedKinds = ['refused-connections', 'dead-connection'] as const;
+  readonly #scenario: ExtendedScenario;
+  readonly #faults: FaultPlan;
+  #targetFinder: TargetFinder | undefined;
+
+  constructor(scenario: ExtendedScenario) {
+    this.#scenario = scenario;
+    this.#faults = scenario.faults;
+  }
+
+  findTargets(cluster: Cluster): ServiceTargets {
+    const { traffic } = profileOf(this.#scenario);
+    const replicated = findFailoverTargets(this.#faults, traffic, cluster);
+    if (!needsProfile(this.#faults, cluster)) return { replicated };
+    const hasStartDate = this.#scenario.startDateMillis !== undefined;
+    this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
+    return { ...this.#targetFinder.find(cluster), replicated };
+  }
+
+  drawFocusedRun(random: RandomStream, place: number, options: Targets & AimOptions): Fault[] {
+    return drawFocusedRun(random, focusAt(place), {
+      ...options,
+      dependencies: options.dependencies ?? [],
+      longTimers: profileOf(this.#scenario).longTimers,
+      draws: (kind) => this.#faults.draws(kind),
+      trustsMonotonicClocks: false,
+    });
+  }
+
+  drawSwarm(streams: RandomStreams, all: Targets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[] {
+    const targets = this.#drawVictims(streams, all);
+    return this.#drawOnlyDate(streams, targets) ?? drawUsual(targets);
+  }
+
+  /** Returns what the faults of a run need from its workload. */
+  needsOf(plan: Plan, { seed }: RandomStreams): FaultNeeds {
+    if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
+    const targets = this.findTargets(this.#scenario.clusterFor(plan));
+    const { affordableMicros } = profileOf(this.#scenario).longTimers!;
+    return {
+      timeouts: this.#faults.timeoutsOf(this.#scenario.profile()),
+      load: 'usual',
+      // Replicated servers exchange heartbeats, so a pause between two steps is not free.
+      ...(targets.replicated!.length > 0 && { affordableMicros }),
+      ...this.#needsOfMix(targets, seed),
+    };
+  }
+
+  #needsOfMix(targets: ServiceTargets, seed: string): Partial<FaultNeeds> {
+    const mix = this.#faults.mixOf(seed, targets);
+    if (mix.sort === 'failovers') return { load: 'spread', minMicros: this.#faults.failoverMicros };
+    const focus = mix.sort === 'focus' ? focusAt(mix.place).focus : undefined;
+    if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#faults.draws('call-fault'))
+      return { load: 'busy' };
+    if (focus === 'long-outage' && this.#hasOutages(targets)) return { load: 'long' };
+    if (focus !== 'lasting-outage' || !this.#hasOutages(targets)) return {};
+    const longTimers = profileOf(this.#scenario).longTimers!;
+    return { minMicros: planOutages(longTimers).at(-1)!.until, unreachedTimers: longTimers.unreached };
+  }
+
+  #hasOutages({ dependencies = [] }: ServiceTargets): boolean {
+    return this.#faults.draws('refused-connections') && dependencies.length > 0;
+  }
+
+  /**
+   * A restart erases what the failure of another service has done to a process, such as a call that hangs. In some runs, the
+   * default faults therefore stop only one group of processes.
+   */
+  #drawVictims(streams: RandomStreams, targets: Targets): Targets {
+    const { groups, servers, deployed = [] } = targets;
+    const candidates = Object.values(groups).filter(
+      (ids) => ids.length > 0 && ids.every((id) => servers.includes(id) && hasFeature(targets, 'connections', id)),
+    );
+    if (!this.#faults.isDefault || candidates.length < 2) return targets;
+    const random = streams.stream('faults/victims');
+    if (!random.chance(ONE_GROUP_PPM)) return targets;
+    const victims = random.pick(candidates);
+    return { ...targets, servers: victims, deployed: deployed.filter(({ nodes }) => victims.includes(nodes[0]!)) };
+  }
+
+  /** A restart hides most bugs with dates, so some runs of programs with local times get no other fault than their date. */
+  #drawOnlyDate(streams: RandomStreams, targets: Targets): Fault[] | undefined {
+    if (targets.usesLocalTime !== true || !this.#faults.draws('start-date')) return undefined;
+    const random = streams.stream('faults/only-date');
+    if (!random.chance(ONLY_DATE_PPM)) return undefined;
+    const cluster = { ...targets, trustsMonotonicClocks: false };
+    return [...findFaultDefinition('start-date')!.draw({ random, cluster, at: 0, until: targets.endMicros })];
+  }
+}

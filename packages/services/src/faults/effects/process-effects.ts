@@ -1,0 +1,68 @@
+/** Carries out the faults of `faults/processes.ts` in one process. */
+import { currentStack, locateCall, type Guest, type ServedRequest, type TcpConnection } from '@barksim/processes';
+import { formatDuration, type Fault, type FaultKind, type Micros } from '@barksim/sim-core';
+import { at } from '../../rules/suspicion.ts';
+
+/** A node has one probe for all its processes, also after a restart. */
+const transfersByNode = new WeakMap<Guest['probe'], Map<Fault, number>>();
+
+export class FaultEffects {
+  readonly #guest: Guest;
+  /** The number of reads and writes that each `dead-connection` has seen on this node. */
+  readonly #transfers: Map<Fault, number>;
+
+  constructor(guest: Guest) {
+    this.#guest = guest;
+    this.#transfers = transfersByNode.get(guest.probe) ?? new Map();
+    transfersByNode.set(guest.probe, this.#transfers);
+  }
+
+  /** Returns the time that passes before this reading of a clock. */
+  stallMicros(): Micros {
+    const guest = this.#guest;
+    const fault = this.#find('stalls', ({ ppm }) => guest.jitter.chance(ppm));
+    if (fault === undefined) return 0;
+    const length = formatDuration(fault.stallMicros);
+    guest.note(() => `reads the clock again in the same handler, ${length} later${at(locateCall(currentStack()))}`);
+    return fault.stallMicros;
+  }
+
+  readDelayMicros(): Micros {
+    return this.#find('slow-reader')?.delayMicros ?? 0;
+  }
+
+  findsIpv6(): boolean {
+    return this.#find('dual-stack') !== undefined;
+  }
+
+  onRequest({ closeAfterResponse }: ServedRequest): void {
+    const fault = this.#find('no-keep-alive', () => closeAfterResponse !== undefined);
+    if (fault !== undefined) closeAfterResponse!(fault.isSilent === true);
+  }
+
+  /** Call this before each write and after each read of a connection that the process has opened. */
+  onTransfer({ middlebox, endpoints }: TcpConnection): void {
+    if (middlebox?.action !== 'pass') return;
+    const fault = this.#find('dead-connection', (each) => {
+      if (!each.peers.includes(endpoints.peer)) return false;
+      const count = (this.#transfers.get(each) ?? 0) + 1;
+      this.#transfers.set(each, count);
+      return count === (each.occurrence ?? 1);
+    });
+    if (fault !== undefined) middlebox.forget('reset-server');
+  }
+
+  /** Returns the first active fault of a kind that applies, and counts its effect. */
+  #find<Kind extends FaultKind, Found extends Extract<Fault, { kind: Kind }>>(
+    kind: Kind,
+    applies?: (fault: Found) => boolean,
+  ): Found | undefined {
+    const { probe } = this.#guest;
+    for (const fault of probe.programFaults() as readonly Found[]) {
+      if (fault.kind !== kind || applies?.(fault) === false) continue;
+      probe.sometimes(`effect/${kind}`);
+      return fault;
+    }
+    return undefined;
+  }
+}

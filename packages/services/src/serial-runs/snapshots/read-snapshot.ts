@@ -1,0 +1,98 @@
+/**
+ * Reads the data of all nodes, as code of the test process. A real server has its `DataSource` as its device. A model has it
+ * as `process[Symbol.for('barksim.data')]`.
+ */
+import { asHarness, findMachine, type Guest, type Machine, type ProcessState } from '@barksim/processes';
+import { watchedOf } from '../../watch/watched-process.ts';
+import { mapFields } from './fields.ts';
+import { cellOfText, type Cell, type DataSource, type IdVariant, type Snapshot, type Tables } from './snapshot.ts';
+import { readSqlite } from './sqlite-tables.ts';
+import { stubCalls, StubCalls } from './stub-calls.ts';
+
+interface Reading {
+  readonly variant: IdVariant;
+  /** The nodes that have had data in this run. Others may be down. */
+  readonly withData: Set<string>;
+}
+
+const readings = new WeakMap<Guest, Reading>();
+
+/** Call this once, when the servers are ready. Stubs keep their calls from now on. */
+export function prepareSnapshots(
+  tester: Guest,
+  { variant, shiftsIds = true }: { readonly variant: IdVariant; readonly shiftsIds?: boolean },
+): void {
+  const withData = new Set<string>();
+  readings.set(tester, { variant, withData });
+  for (const [name, machine] of listMachines(tester)) {
+    if (machine === undefined) continue;
+    if (watchedOf(machine.main.guest).options.isStub === true) stubCalls.set(machine, new StubCalls());
+    const source = findSource(machine);
+    if (shiftsIds) asHarness(tester, () => source?.shiftIds?.(variant));
+    if ((source ?? readSqlite(tester, machine, variant)) !== undefined) withData.add(name);
+  }
+}
+
+/** Takes no virtual time. The queries are a part of the run, and so of the tapes of real servers. */
+export function readSnapshot(tester: Guest): Snapshot {
+  const { variant, withData } = readings.get(tester)!;
+  const [nodes, unreadable]: [Record<string, Tables>, Record<string, string>] = [{}, {}];
+  for (const [name, machine] of listMachines(tester)) {
+    const found = machine && readMachine(tester, machine, variant);
+    if (found !== undefined) withData.add(name);
+    const group = watchedOf(tester).groupOf(tester.options.hostNames.indexOf(name));
+    if (typeof found === 'object') nodes[group] = joinTables(nodes[group], withParsedJson(found));
+    else if (withData.has(name))
+      unreadable[name] = found ?? (machine ? 'it has restarted without its data' : 'it is down');
+  }
+  return { nodes, unreadable };
+}
+
+/** See `DataSource.noteFailedRace`. */
+export function noteFailedRace(tester: Guest): void {
+  for (const [, machine] of listMachines(tester))
+    if (machine !== undefined) asHarness(tester, () => findSource(machine)?.noteFailedRace?.());
+}
+
+/** See `DataSource.isFailingOver`. */
+export function isFailingOver(tester: Guest): boolean {
+  return asHarness(tester, () =>
+    listMachines(tester).some(([, machine]) => machine && findSource(machine)?.isFailingOver?.()),
+  );
+}
+
+/** It does not count which instance of a group has a row. */
+function joinTables(earlier: Tables | undefined, added: Tables): Tables {
+  const tables = new Map(Object.entries(earlier ?? {}));
+  for (const [name, rows] of Object.entries(added)) tables.set(name, [...(tables.get(name) ?? []), ...rows]);
+  return Object.fromEntries(tables);
+}
+
+function withParsedJson(tables: Tables): Tables {
+  const parse = (cell: Cell): Cell => (typeof cell === 'string' ? cellOfText(cell) : cell);
+  return Object.fromEntries(
+    Object.entries(tables).map(([table, rows]) => [table, rows.map((row) => mapFields({ table, row }, parse))]),
+  );
+}
+
+function readMachine(tester: Guest, machine: Machine, variant: IdVariant): Tables | string | undefined {
+  const source = findSource(machine);
+  return source === undefined
+    ? readSqlite(tester, machine, variant)
+    : asHarness(tester, () => source.readTables(variant));
+}
+
+function findSource({ main: { guest } }: Machine): DataSource | undefined {
+  if (guest.device !== undefined && 'readTables' in guest.device) return guest.device as DataSource;
+  return Reflect.get(guest.process, Symbol.for('barksim.data')) ?? stubCalls.get(guest.machine);
+}
+
+/** Returns the other nodes. One that is down has no machine. */
+function listMachines({ options, probe, hostName }: Guest): (readonly [name: string, machine: Machine | undefined])[] {
+  return options.hostNames
+    .map((name, node) => {
+      const machine = findMachine(probe.stateOf(node) as ProcessState);
+      return [name, machine?.main.guest.isDead === false ? machine : undefined] as const;
+    })
+    .filter(([name]) => name !== hostName);
+}

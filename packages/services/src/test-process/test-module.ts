@@ -1,0 +1,84 @@
+/**
+ * Gets the functions of a scenario inside the test process, by evaluating their `*.sim.*` module again. The copies outside
+ * would keep their variables between runs, and their clients would use the real network.
+ *
+ * barksim is inert there. Only units of time, the checkers of histories and `recordedRequests` work, and `defineScenario`
+ * hands over its options.
+ */
+import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { TestDefinition, TestFunctions } from '@barksim/authoring/internal';
+import * as checkers from '@barksim/checkers';
+import { filesAmong } from '@barksim/processes';
+import { ContractError, DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND } from '@barksim/sim-core';
+import type { RecallSteps } from '../recorded-requests/recorded-requests.ts';
+import { createInert } from './inert.ts';
+
+/** The entries of barksim, and the packages behind them. `barksim/inside` works as usual. */
+const BARKSIM = /^@?barksim(?:$|\/(?!(?:processes\/)?inside$))/;
+const TIME = { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND };
+
+/** Starts the errors about the module. */
+export const RUNS_AGAIN = 'the file runs again inside the simulation, to get `setup`, `workload` and `finalCheck`';
+
+/** Returns the `*.sim.*` module whose evaluation has defined the scenario. Throws ContractError if there is none. */
+export function findTestModule({ callers }: TestDefinition): string {
+  const file = filesAmong(callers).findLast((each) => /\.sim\.\w+$/.test(path.basename(each)));
+  if (file !== undefined) return file;
+  throw new ContractError(
+    'a scenario with `setup`, `workload` or `finalCheck` needs a module of its own: expected it as an export of a file such as sim/shop.sim.ts, which your test imports',
+  );
+}
+
+export class TestModule {
+  readonly #definition: TestDefinition;
+  readonly #refuse: (problem: string) => never;
+  readonly #barksim: object;
+  readonly #found: TestFunctions[] = [];
+  #isLoaded = false;
+
+  /** `refuse` ends the run with a usage error. */
+  constructor(definition: TestDefinition, recall: RecallSteps, refuse: (problem: string) => never) {
+    this.#definition = definition;
+    this.#refuse = refuse;
+    const defineScenario = (options: TestFunctions & { readonly name: string }): object => {
+      if (options.name === definition.scenario) this.#found.push(options);
+      return this.#barksim;
+    };
+    // A later scenario of the module may have a recording that was not loaded yet.
+    const recordedRequests = (...args: Parameters<RecallSteps>): object => {
+      onCall();
+      return recall(...args) ?? {};
+    };
+    // A step that calls an inert function would test nothing.
+    const onCall = (): void => {
+      if (this.#isLoaded)
+        refuse(
+          'barksim does nothing inside `setup`, `workload` and `finalCheck`: expected functions of barksim/inside',
+        );
+    };
+    this.#barksim = createInert({ members: { ...TIME, ...checkers, defineScenario, recordedRequests }, onCall });
+  }
+
+  readonly substitute = (specifier: string): object | undefined =>
+    BARKSIM.test(specifier) ? this.#barksim : undefined;
+
+  /** Call this when the module is loaded. */
+  findFunctions(): TestFunctions {
+    this.#isLoaded = true;
+    const { scenario, functions } = this.#definition;
+    const [found, ...others] = this.#found;
+    if (others.length > 0)
+      this.#refuse(
+        `${RUNS_AGAIN}, and defines '${scenario}' more than once: expected a different name for each scenario`,
+      );
+    if (found !== undefined && isDeepStrictEqual(namesIn(found), namesIn(functions))) return found;
+    return this.#refuse(
+      `${RUNS_AGAIN}, but does not define '${scenario}' with the same functions there: expected a scenario that the file defines while it loads. If it depends on environment variables, pass them in its option \`test.env\``,
+    );
+  }
+}
+
+function namesIn({ setup, workload = {}, finalCheck }: TestFunctions): unknown {
+  return [setup !== undefined, Object.keys(workload), finalCheck !== undefined];
+}

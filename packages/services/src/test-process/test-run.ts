@@ -1,0 +1,429 @@
+/**
+ * Runs the setup, the steps and the final check of one run, as code of the test process. A step has three outcomes:
+ *
+ * - `ok`: it returns.
+ * - `unknown`: it throws an error that `UnknownOutcomes` has seen.
+ * - A violation: it throws anything else, or never ends.
+ */
+import { inspect, stripVTControlCharacters } from 'node:util';
+import type { TestContext, TestFunctions } from '@barksim/authoring/internal';
+import { adviseErrorListener, createInside, partsOfError, Timeout, type Guest } from '@barksim/processes';
+import {
+  copyData,
+  MILLISECOND,
+  MINUTE,
+  readCheckResult,
+  SECOND,
+  SeededStreams,
+  textAt,
+  UNREACHED_TIMER,
+  type PlacedNote,
+  type SourcePlace,
+  type Micros,
+  type RandomStream,
+  type ScenarioError,
+} from '@barksim/sim-core';
+import { findActivity } from '../watch/activity/guest-activity.ts';
+import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
+import { titleOfError } from '../rules/error-title.ts';
+import { isServerError } from '../watch/incoming-requests.ts';
+import { watchedOf } from '../watch/watched-process.ts';
+import { idOfStep, type PlannedStep } from '../workload/planned-steps.ts';
+import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
+import { isFailingOver } from '../serial-runs/snapshots/read-snapshot.ts';
+import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
+import { REFUSED, Replay } from './replay.ts';
+import { shortenMessage } from './shorten-message.ts';
+import type { UnknownOutcomes } from './unknown-outcomes.ts';
+
+/** The pause before a check is tried again: at least this, and a share of the time so far. */
+const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
+const RETRY_DIVISOR = 3;
+/** A short time limit gets at least this many tries. */
+const MIN_TRIES = 20;
+/** A try that takes longer stays in progress beside the next one. */
+const TRY_LIMIT_MICROS: Micros = MINUTE;
+const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
+const FAILOVER_LIMIT_MICROS: Micros = 2 * MINUTE;
+/** The longest pause before failed steps run again. `process/recovers` needs a request every 30 s. */
+const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
+
+type Steps = NonNullable<TestFunctions['workload']>;
+
+/** Thrown by `random.pick` in a step that has nothing to work on yet. */
+const NOTHING_TO_PICK = new Error('there is nothing to pick');
+
+const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
+
+/** An error, or what a final check has returned. */
+interface Problem {
+  readonly text: string;
+  readonly place?: SourcePlace | undefined;
+}
+
+/** Names the place in the first line, because the others are a diff. */
+function describeProblem({ text, place }: Problem): string {
+  return text.replace(/.*/, (first) => textAt(first, place));
+}
+
+function noteOf(title: string, found: Problem): Omit<PlacedNote, 'type'> {
+  return { text: `${title}: ${found.text}`, place: found.place, problem: describeProblem(found) };
+}
+
+export class TestRun {
+  readonly #guest: Guest;
+  readonly #options: ScriptedTesterOptions;
+  readonly #unknown: UnknownOutcomes;
+  readonly #refuse: (problem: string) => never;
+  readonly #context: TestContext;
+  readonly #replay: Replay;
+  /** All HTTP responses that the process has received. */
+  readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
+  /** The steps that got a server error when they last ran, or have thrown. */
+  readonly #failing = new Set<string>();
+  /** See `Workload.isSelfPaced`. */
+  #delayMicros: Micros = 0;
+  #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
+
+  /** `refuse` ends the run with a usage error. */
+  constructor(guest: Guest, options: TesterOptions, unknown: UnknownOutcomes, refuse: (problem: string) => never) {
+    this.#guest = guest;
+    this.#options = options;
+    this.#unknown = unknown;
+    this.#refuse = refuse;
+    this.#replay = new Replay(guest, options, (micros) => this.#sleep(micros));
+    this.#context = { settings: copyData(options.settings, 'settings'), attempt: createInside(guest).attempt };
+  }
+
+  async run({ setup, workload = {}, finalCheck }: TestFunctions): Promise<void> {
+    const guest = this.#guest;
+    const { steps, faultsEndMicros, healthChecks, unreachedTimers = [] } = this.#options;
+    for (const site of unreachedTimers) guest.probe.sometimes(UNREACHED_TIMER + site);
+    guest.handles.add({ keepsRunning: true });
+    guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
+    watchedOf(guest).callHistory.onResponse = (route, status) =>
+      this.#responses.push({ route, status, atMicros: this.#nowMicros });
+    guest.process.on('uncaughtException', (error: unknown) => this.#onUncaught(error));
+    guest.process.on('exit', () =>
+      this.#fail('workload', 'the test does not end its process', 'process.exit() is called'),
+    );
+
+    for (const url of healthChecks) await this.#waitUntilReady(url);
+    const player = this.#createPlayer(workload);
+    if (setup !== undefined) await this.#setUp(() => setup(this.#context));
+    this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
+    if (player !== undefined) {
+      await player.play();
+      return this.#update({ checkingSinceMicros: this.#nowMicros, problem: null });
+    }
+    this.#delayBy(this.#nowMicros);
+    const clients = [...new Set(steps.map(({ client }) => client))];
+    await Promise.all(clients.map((client) => this.#runClient(client, workload)));
+    if (this.#progress.replayedMicros !== undefined && this.#options.countsResponses)
+      await this.#replay.report(this.#responses.flatMap(({ route, status }) => (status < 400 ? [route] : [])));
+    await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
+    if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
+    this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
+    if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
+    if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
+  }
+
+  /** A script leaves out steps and takes their requests away, so their errors mean nothing. */
+  #createPlayer(workload: Steps): ScriptPlayer | undefined {
+    const { script } = this.#options;
+    if (script === undefined) return undefined;
+    return new ScriptPlayer(this.#guest, script, {
+      run: (step) => this.#call(step, workload).catch(() => {}),
+      sleep: (micros) => this.#sleep(micros),
+      waitAtMost: (work, micros) => this.#waitAtMost(work, micros),
+    });
+  }
+
+  async #waitUntilReady(url: string): Promise<void> {
+    const sinceMicros = this.#nowMicros;
+    for (;;) {
+      this.#update({ problem: `the test waits for ${url} (the option \`ready\`), which does not answer` });
+      const response = await this.#guest.globals!.fetch(url, { redirect: 'manual' }).catch(() => undefined);
+      await response?.arrayBuffer().catch(() => {});
+      if (response !== undefined && response.status < 400)
+        return this.#update({ problem: 'the setup has not finished' });
+      if (response !== undefined)
+        this.#update({
+          problem: `the test waits for ${url} (the option \`ready\`), which has status ${response.status}`,
+        });
+      await this.#sleep(pauseAfter(this.#nowMicros - sinceMicros));
+    }
+  }
+
+  async #setUp(setup: () => unknown): Promise<void> {
+    let problem: string | undefined = 'it has not returned';
+    const done = (async () => setup())().then(
+      () => (problem = undefined),
+      (error: unknown) => (problem = this.#describe(error)),
+    );
+    await this.#waitAtMost(done, SETUP_LIMIT_MICROS);
+    this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
+    if (problem !== undefined) await new Promise(() => {});
+  }
+
+  async #runClient(client: number, workload: Steps): Promise<void> {
+    const { steps, stepLimitMicros } = this.#options;
+    for (const planned of steps.filter((each) => each.client === client)) {
+      await this.#sleep(planned.atMicros + this.#delayMicros - this.#nowMicros);
+      const startMicros = this.#nowMicros;
+      if (!(await this.#waitAtMost(this.#runStep(planned, workload), stepLimitMicros)))
+        this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${idOfStep(planned)})`);
+      this.#delayBy(this.#nowMicros - startMicros);
+    }
+  }
+
+  #delayBy(micros: Micros): void {
+    if (this.#options.isSelfPaced) this.#delayMicros += micros;
+  }
+
+  async #runStep(planned: PlannedStep, workload: Steps): Promise<void> {
+    const [{ name, client }, id] = [planned, idOfStep(planned)];
+    const [startMicros, responsesBefore] = [this.#nowMicros, this.#responses.length];
+    const { probe } = this.#guest;
+    this.#guest.note(() => `client ${client} starts ${name} (${id})`);
+    this.#update({ openSteps: [...this.#progress.openSteps, { name, id }] });
+    const endStep = findActivity(this.#guest)?.beginStep(`${name} (${id})`);
+    try {
+      await this.#call(planned, workload);
+      probe.count({ steps: { [name]: { outcomes: { ok: 1 } } } });
+      this.#noteDuration(name, startMicros);
+    } catch (error) {
+      if (error === NOTHING_TO_PICK) probe.count({ steps: { [name]: { outcomes: { skipped: 1 } } } });
+      else if (error === REFUSED) probe.count({ steps: { [name]: { outcomes: { refused: 1 } } } });
+      else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
+      else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
+    }
+    endStep?.();
+    if (planned.request !== undefined)
+      this.#update({ replayedMicros: this.#nowMicros, unreplayed: this.#replay.unreplayed });
+    this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
+    if (!this.#options.countsResponses) return;
+    for (const { route, status } of this.#responses.slice(responsesBefore))
+      probe.count({ steps: { [name]: { responses: { [route]: { [status]: 1 } } } } });
+  }
+
+  #noteUnknown(planned: PlannedStep, error: unknown, responsesBefore: number): void {
+    const { probe, mask } = this.#guest;
+    const { name } = planned;
+    const chain = error instanceof Error && error.cause instanceof Error ? [error, error.cause] : [error];
+    const title = chain.map((each) => titleOfError(each, mask)).join(', from ');
+    probe.count({ steps: { [name]: { outcomes: { unknown: 1 }, errors: { [title]: 1 } } } });
+    this.#guest.noteAt(() => noteOf(`${name} fails (${idOfStep(planned)})`, this.#explain(error)));
+    const last = this.#responses.slice(responsesBefore).at(-1);
+    if (!this.#options.mustSucceed.includes(name)) return;
+    if (last?.atMicros === this.#nowMicros && last.status >= 400 && last.status < 500)
+      probe.report({
+        rule: 'steps/succeed',
+        subject: `the step ${name} ends as unknown after status ${last.status}`,
+        expected: 'attempt() excuses only what a fault has caused',
+        seen: `${last.route} gets status ${last.status}, and attempt() excuses ${this.#describe(error)}. If that is a bug, catch the error inside of attempt(), and check the status outside`,
+        isWarning: true,
+      });
+    if (!probe.isUndisturbed()) return;
+    probe.giveUp(
+      'steps/succeed',
+      `the step '${name}' fails before any fault: ${this.#describe(error)}. If it may, catch the error in the step`,
+    );
+  }
+
+  /** Calls a step, and notes whether it is failing. */
+  async #call(planned: PlannedStep, workload: Steps): Promise<void> {
+    const { name, client } = planned;
+    const context: ReplayContext = {
+      ...this.#context,
+      client,
+      id: idOfStep(planned),
+      random: randomOf(planned),
+      [REPLAY]: (step) => this.#replay.runStep(step, planned, context),
+    };
+    const responsesBefore = this.#responses.length;
+    let hasThrown = false;
+    try {
+      await workload[name]!(context);
+    } catch (error) {
+      hasThrown = error !== NOTHING_TO_PICK && error !== REFUSED;
+      throw error;
+    } finally {
+      const responses = this.#responses.slice(responsesBefore);
+      if (hasThrown || responses.some(({ status }) => isServerError(status))) this.#failing.add(name);
+      else this.#failing.delete(name);
+    }
+  }
+
+  /**
+   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their errors are
+   * only warnings, because the final check may have closed their clients.
+   */
+  async #repeat(workload: Steps): Promise<void> {
+    const sinceMicros = this.#nowMicros;
+    let number = Math.max(0, ...this.#options.steps.map((step) => step.number));
+    while (this.#failing.size > 0) {
+      for (const name of this.#failing) {
+        number += 1;
+        const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
+        this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
+        const ended = this.#call(planned, workload).catch((error: unknown) => this.#warnOfRepeat(name, error));
+        await this.#waitAtMost(ended, this.#options.stepLimitMicros);
+      }
+      await this.#sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
+    }
+  }
+
+  async #warnOfRepeat(step: string, error: unknown): Promise<void> {
+    if (error === NOTHING_TO_PICK || error === REFUSED || (await this.#isUnknown(error))) return;
+    this.#guest.probe.report({
+      rule: 'process/recovers',
+      subject: `the step ${step} throws after the final check`,
+      expected: 'a step that has failed works again',
+      seen: this.#describe(error),
+      isWarning: true,
+    });
+  }
+
+  async #isUnknown(error: unknown): Promise<boolean> {
+    // `fetch` reports the error of a body in the next tick.
+    await new Promise((resolve) => process.nextTick(resolve));
+    return this.#unknown.has(error);
+  }
+
+  /** A former primary would pass the check with writes that it is about to lose. */
+  async #waitForFailover(): Promise<void> {
+    const endMicros = this.#nowMicros + FAILOVER_LIMIT_MICROS;
+    do {
+      if (this.#nowMicros >= endMicros)
+        return this.#guest.probe.giveUp('finalCheck', 'a failover has not ended two minutes after the faults');
+      await this.#sleep(MIN_RETRY_MICROS);
+    } while (isFailingOver(this.#guest));
+  }
+
+  async #checkUntilPassed(finalCheck: () => unknown): Promise<void> {
+    const { patienceMicros } = this.#options;
+    const sinceMicros = this.#nowMicros;
+    const isOpen = (): boolean => this.#progress.problem !== null && this.#nowMicros <= sinceMicros + patienceMicros;
+    while (isOpen()) {
+      const tried = this.#try(finalCheck).then((found) => {
+        if (!isOpen()) return;
+        const problem = found && describeProblem(found);
+        if (found !== null && problem !== this.#progress.problem)
+          this.#guest.noteAt(() => noteOf('the final check fails', found));
+        this.#update({ problem });
+      });
+      if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen())
+        this.#update({ problem: 'it has not returned' });
+      if (isOpen()) await this.#sleep(Math.min(pauseAfter(this.#nowMicros - sinceMicros), patienceMicros / MIN_TRIES));
+    }
+  }
+
+  /** Returns what is wrong, or null. */
+  async #try(finalCheck: () => unknown): Promise<Problem | null> {
+    const { callHistory } = watchedOf(this.#guest);
+    const [startMicros, fetchesBefore] = [this.#nowMicros, callHistory.fetchCount];
+    let result: unknown;
+    try {
+      result = await finalCheck();
+    } catch (error) {
+      // No time heals a misspelled name.
+      if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
+      return this.#explain(error);
+    }
+    // No response arrives in no time.
+    if (this.#nowMicros === startMicros && callHistory.fetchCount > fetchesBefore)
+      this.#fail('finalCheck', 'the final check waits for its requests', MISSING_AWAIT);
+    try {
+      const text = readFinalResult(result);
+      return text === undefined ? null : { text };
+    } catch (error) {
+      return this.#refuse((error as ScenarioError).problem);
+    }
+  }
+
+  #onUncaught(error: unknown): void {
+    this.#fail('workload', 'nothing throws outside of a step', this.#describe(error) + adviseErrorListener(error));
+  }
+
+  #fail(property: string, expected: string, seen: string): void {
+    this.#guest.use(({ probe }) => probe.always(false, property, expected, seen));
+  }
+
+  #describe(error: unknown): string {
+    return describeProblem(this.#explain(error));
+  }
+
+  #explain(error: unknown): Problem {
+    if (!(error instanceof Error))
+      return { text: typeof error === 'string' ? error : inspect(error, { breakLength: Infinity }) };
+    const { message, place } = partsOfError(error, (file) => this.#guest.project.toHost(file));
+    return { text: `${error.name}: ${shortenMessage(stripVTControlCharacters(message))}`, place };
+  }
+
+  #noteDuration(step: string, startMicros: Micros): void {
+    const { stepMicros } = this.#progress;
+    this.#update({
+      stepMicros: { ...stepMicros, [step]: Math.max(stepMicros[step] ?? 0, this.#nowMicros - startMicros) },
+    });
+  }
+
+  #update(change: Partial<TestProgress>): void {
+    this.#progress = { ...this.#progress, ...change };
+  }
+
+  get #nowMicros(): Micros {
+    return this.#guest.clock.eventMicros;
+  }
+
+  async #sleep(micros: Micros): Promise<void> {
+    if (micros > 0) await this.#waitAtMost(new Promise(() => {}), micros);
+  }
+
+  /** Returns whether the work has ended in time. */
+  #waitAtMost(work: Promise<unknown>, micros: Micros): Promise<boolean> {
+    const { timers } = this.#guest;
+    return new Promise((resolve) => {
+      // `setTimer` would let a rehearsal take it for a timeout of the system.
+      const timer = new Timeout(timers, () => resolve(false), Math.ceil(micros / MILLISECOND), false);
+      timers.arm(timer);
+      void work.then(() => {
+        timers.clear(timer);
+        resolve(true);
+      });
+    });
+  }
+}
+
+/** Only the advice depends on the error. To wrap an assertion would hide the bug. */
+function expectationFor(error: unknown, isUndisturbed: boolean): string {
+  if (error instanceof Error && error.name === 'AssertionError') return 'the assertions of the step hold';
+  if (isUndisturbed) return 'without faults, the step does not throw';
+  return 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
+}
+
+/** The result of `expect()` or of a last request says nothing. That of `Promise.all()` may have a `false`. */
+function readFinalResult(result: unknown): string | undefined {
+  if (Array.isArray(result)) return result.includes(false) ? 'it returns a list that contains false' : undefined;
+  return typeof result === 'object' && result !== null
+    ? undefined
+    : readCheckResult('finalCheck', result, 'it returns false');
+}
+
+function pauseAfter(waitedMicros: Micros): Micros {
+  return Math.max(MIN_RETRY_MICROS, waitedMicros / RETRY_DIVISOR);
+}
+
+function randomOf({ seed }: PlannedStep): RandomStream {
+  let stream: RandomStream | undefined;
+  const random = (): RandomStream => (stream ??= new SeededStreams(String(seed)).stream('step'));
+  return {
+    next: () => random().next(),
+    int: (low, high) => random().int(low, high),
+    chance: (ppm) => random().chance(ppm),
+    pick(items) {
+      if (items.length === 0) throw NOTHING_TO_PICK;
+      return random().pick(items);
+    },
+  };
+}

@@ -1,0 +1,85 @@
+/** The test process: the node that runs `setup`, `workload` and `finalCheck` of a scenario. */
+import type { TestDefinition } from '@barksim/authoring/internal';
+import type { PlacedProgram } from '@barksim/authoring/protocols';
+import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
+import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core/internal';
+import { processNarrator } from '../process/narrator.ts';
+import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
+import { rememberRecordings, type RecallSteps } from '../recorded-requests/recorded-requests.ts';
+import type { TesterOptions } from '../workload/test-contract.ts';
+import { findTestModule, RUNS_AGAIN, TestModule } from './test-module.ts';
+import { TestRun } from './test-run.ts';
+import { isNetworkError, UnknownOutcomes } from './unknown-outcomes.ts';
+
+type DescribeProcess = (
+  file: string,
+  env: Readonly<Record<string, string>>,
+) => (...args: Parameters<PlacedProgram['createProgram']>) => ServiceOptions;
+
+export function createTester(definition: TestDefinition, describeProcess: DescribeProcess): PlacedProgram {
+  const createOptions = describeProcess(findTestModule(definition), definition.env);
+  const recall = rememberRecordings();
+  return {
+    nodeKind: SERVICE,
+    messageTypes: MESSAGE_TYPES,
+    // The process exposes only the progress of the test.
+    narrator: { ...processNarrator, node: () => '' },
+    createProgram: (group, cluster, rules) =>
+      createProgram(group, createOptions(group, cluster, rules), definition, recall),
+  };
+}
+
+function createProgram(
+  group: string,
+  options: ServiceOptions,
+  definition: TestDefinition,
+  recall: RecallSteps,
+): AnyProgram {
+  return {
+    ...createServiceProgram(group, options),
+    start: (host: Host, plan: TesterOptions) =>
+      createServiceProgram(group, optionsOfLife(options, definition, recall, plan)).start(host as never, null),
+  };
+}
+
+/** Returns the options with which the process loads the module of the scenario, and then starts the test. */
+function optionsOfLife(
+  options: ServiceOptions,
+  definition: TestDefinition,
+  recall: RecallSteps,
+  plan: TesterOptions,
+): ServiceOptions {
+  // The program cannot catch this error.
+  const refuse = (problem: string): never =>
+    currentGuest().use(() => {
+      throw new ScenarioError(problem, locateCaller(currentStack()) ?? definition.locate());
+    });
+  const module = new TestModule(definition, recall, refuse);
+  const unknown = new UnknownOutcomes();
+  let run: TestRun | undefined;
+  // Once the test runs, it reports its own errors.
+  const onFailure = ({ uncaught, exitCode }: Guest): void => {
+    if (run !== undefined) return;
+    const end = uncaught?.description ?? `exit code ${exitCode}`;
+    throw new ScenarioError(
+      `${RUNS_AGAIN}, but ends there with ${end}: expected a file that only defines things while it loads`,
+      definition.locate(),
+    );
+  };
+  return {
+    ...options,
+    guest: { ...options.guest, substitute: module.substitute, waitFor: plan.servers },
+    rules: { ...options.rules, isEssential: true, onFailure },
+    listen: (guest) => ({
+      onAttemptFailed: (error) => unknown.add(error),
+      onFetchError(error) {
+        if (isNetworkError(error)) unknown.add(error);
+      },
+      onLoaded() {
+        if (guest.options.child !== undefined) return;
+        run = new TestRun(guest, plan, unknown, refuse);
+        void run.run(module.findFunctions());
+      },
+    }),
+  };
+}

@@ -1,0 +1,246 @@
+/**
+ * The options `setup`, `workload` and `finalCheck`. They add the test process to the cluster, and decide the times of a
+ * run:
+ *
+ *     servers listen → setup → steps and faults → final check, again until it passes → end
+ */
+import {
+  moveFaults,
+  type Cluster,
+  type ExtendedScenario,
+  type Ready,
+  type RuleFacts,
+  type ScenarioTest,
+} from '@barksim/authoring/internal';
+import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
+import {
+  findFaultDefinition,
+  MILLISECOND,
+  MINUTE,
+  SECOND,
+  stopsCaller,
+  targetsOf,
+  type Deadline,
+  type Fault,
+  type Micros,
+  type Patience,
+  type Plan,
+  type RandomStreams,
+  type Rule,
+  type WorldSpec,
+  type WorldView,
+} from '@barksim/sim-core';
+import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
+import { profileOf } from '../profile/learn-profile.ts';
+import { routesToRecover } from '../profile/usual-behavior.ts';
+import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
+import { afterRecordings, namesToDraw } from '../workload/recorded-steps.ts';
+import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
+import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
+import { RULE_OF_MODE } from '../serial-runs/judge.ts';
+import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
+import type { Script } from '../serial-runs/script.ts';
+import { stubsOf } from '../serial-runs/serial-trials.ts';
+import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
+
+/** Faults go on for this long after the last step, while the system still works on it. */
+const TAIL_MICROS: Micros = 2 * SECOND;
+/** The length of the faults if there are no steps. The nodes then have work of their own. */
+const WITHOUT_STEPS_MICROS: Micros = 6 * SECOND;
+/** The checks at the end of a run get this much time after the faults. */
+const QUIET_MICROS: Micros = 4 * SECOND;
+/** The run looks at the final check this soon, so that further tries do not fill the story of a failure. */
+const FIRST_TRY_MICROS: Micros = 200 * MILLISECOND;
+const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
+/** Other seeds may need longer than the one from which times are learned. */
+const MARGIN = 2;
+
+/** The ports and times of a workload, which follow from the profile. */
+interface Timing
+  extends
+    Pick<Workload, 'ports' | 'stepLimitMicros' | 'unreplayed'>,
+    Pick<WorkloadShape, 'startMicros' | 'stepMicros'> {}
+
+const UNKNOWN_TIMING: Timing = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
+const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
+
+/** Returns what the faults of a run need from its workload. */
+type FindNeeds = (plan: Plan, streams: RandomStreams) => FaultNeeds;
+
+/** The other built-in rules are about the system. */
+const RULES_OF_TESTER: readonly Rule[] = ['process/no-crash', 'process/no-busy-loop', 'process/assertions'];
+
+export class WorkloadTest implements ScenarioTest {
+  readonly group = TEST_NODE;
+  readonly program: PlacedProgram;
+  readonly #scenario: ExtendedScenario;
+  readonly #hasFinalCheck: boolean;
+  readonly #shape: Omit<WorkloadShape, keyof Timing>;
+  readonly #needsOf: FindNeeds;
+
+  /** The scenario must have a test. `program` runs it. */
+  constructor(scenario: ExtendedScenario, program: PlacedProgram, needsOf: FindNeeds) {
+    const { functions, maxClients, maxSteps, maxPauseMicros } = scenario.test!;
+    this.program = program;
+    this.#scenario = scenario;
+    this.#hasFinalCheck = functions.finalCheck !== undefined;
+    this.#shape = { names: Object.keys(functions.workload ?? {}), maxClients, maxSteps, maxPauseMicros };
+    this.#needsOf = needsOf;
+  }
+
+  get startMicros(): Micros {
+    return this.#timing.startMicros;
+  }
+
+  get #timing(): Timing {
+    const { ports, readyMicros, stepMicros, unreplayed } = profileOf(this.#scenario).pace!;
+    return {
+      ports,
+      ...(unreplayed && { unreplayed }),
+      startMicros: MARGIN * readyMicros + 100 * MILLISECOND,
+      stepMicros,
+      stepLimitMicros: Math.max(MIN_STEP_LIMIT_MICROS, MARGIN * Math.max(0, ...Object.values(stepMicros))),
+    };
+  }
+
+  addWorkload(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan {
+    return this.#withSteps(plan, this.#timing, streams, hasFaults ? this.#needsOf(plan, streams) : undefined);
+  }
+
+  addRehearsedWorkload(idle: Plan, streams: RandomStreams): Plan {
+    const plan = this.#withSteps(idle, UNKNOWN_TIMING, streams);
+    return { ...plan, workload: { ...plan.workload!, isSelfPaced: true } };
+  }
+
+  #withSteps(plan: Plan, timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Plan {
+    const { ports, stepLimitMicros, startMicros, stepMicros } = timing;
+    const work = this.#drawWork(timing, streams, needs);
+    const { unreachedTimers = [] } = needs ?? {};
+    const faults = startingFrom(startMicros, plan.faults);
+    const last = work.steps.at(-1);
+    const endMicros =
+      last === undefined
+        ? startMicros + WITHOUT_STEPS_MICROS
+        : last.atMicros + (stepMicros[last.name] ?? 0) + TAIL_MICROS;
+    return {
+      ...plan,
+      faults,
+      workload: { ports, stepLimitMicros, ...work, ...(unreachedTimers.length > 0 && { unreachedTimers }) },
+      faultsEndMicros: Math.max(endMicros, startMicros + (needs?.minMicros ?? 0), lastFaultEndMicros(faults, Infinity)),
+    };
+  }
+
+  #drawWork(timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Omit<Workload, 'ports' | 'stepLimitMicros'> {
+    const recorded = recordedStepsIn(this.#scenario.test!.functions.workload);
+    const { unreplayed = {}, startMicros } = timing;
+    const names = namesToDraw(this.#shape.names, recorded, unreplayed);
+    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...timing, names }, needs);
+    if (recorded.size === 0) return { steps };
+    if (needs === undefined) return { steps: afterRecordings(recorded, steps, startMicros) };
+    return { steps, unreplayed, ...(this.#shape.maxClients > 1 && { overlapsRequests: true }) };
+  }
+
+  plannedEndOf({ faultsEndMicros = 0, workload = NO_WORKLOAD }: Plan): Micros {
+    return Math.max(faultsEndMicros, workload.steps.at(-1)?.atMicros ?? 0) + QUIET_MICROS;
+  }
+
+  isExempt(rule: Rule, group: string | undefined): boolean {
+    return group === TEST_NODE && !RULES_OF_TESTER.includes(rule);
+  }
+
+  addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec {
+    const { plan } = run;
+    const patience = run.patience!;
+    const { settings, faultsEndMicros = 0 } = plan;
+    const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
+    const { names, groups } = cluster.roster;
+    const starts = Object.entries(groups).flatMap(([group, ids]) => {
+      const ready = cluster.readyOf(group);
+      return ids.flatMap((id) => {
+        const learned = new Set([...(ports[group] ?? []), ...(ports[names[id]!] ?? [])]);
+        const conditions = ready === undefined ? [...learned].map((port) => ({ port })) : [ready];
+        return conditions.map(({ port, path }: Ready) => ({ server: `${names[id]}:${port}`, path }));
+      });
+    });
+    const options: ScriptedTesterOptions = {
+      ...workload,
+      // A failure file may be older than the removal of a step.
+      steps: workload.steps.filter(({ name }) => this.#shape.names.includes(name)),
+      settings,
+      servers: starts.map(({ server }) => server),
+      healthChecks: starts.flatMap(({ server, path }) => (path === undefined ? [] : `http://${server}${path}`)),
+      mustSucceed: this.#shape.names.filter((name) => run.isOn('steps/succeed', name)),
+      countsResponses: plan.drawsNoFaults === true,
+      faultsEndMicros,
+      patienceMicros: patience.limitMicros,
+      repeatsFailedSteps: routesToRecover(run) !== undefined,
+      ...(plan.script && { script: this.#completeScript(plan.script, cluster, run) }),
+    };
+    const sinceMicros: Patience['sinceMicros'] = (view) => {
+      const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
+      return readyMicros === undefined ? faultsEndMicros : checkingSinceMicros;
+    };
+    const deadlines = [...this.#deadlinesOf(plan, options, patience), ...(spec.deadlines ?? [])];
+    return {
+      ...spec,
+      nodes: spec.nodes.map((node) => (node.name === TEST_NODE ? { ...node, options } : node)),
+      budget: {
+        limits: [],
+        ...spec.budget,
+        allows: (view, fault: Fault) => sparesTester(view, fault) && spec.budget?.allows?.(view, fault) !== false,
+      },
+      deadlines: deadlines.map((each) =>
+        each.patience === undefined ? each : { ...each, patience: { ...each.patience, sinceMicros } },
+      ),
+    };
+  }
+
+  #completeScript(script: Script, cluster: Cluster, run: RuleFacts): ScriptOptions {
+    const { serialRuns } = this.#scenario.test!;
+    const rules = serialRuns === undefined ? [] : Object.values(RULE_OF_MODE).filter((rule) => run.isOn(rule));
+    return { ...script, ignore: serialRuns?.ignore ?? [], stubs: stubsOf(cluster), rules };
+  }
+
+  #deadlinesOf(plan: Plan, { servers }: TesterOptions, patience: Patience): Deadline[] {
+    const timing = { atMicros: this.plannedEndOf(plan) - QUIET_MICROS + FIRST_TRY_MICROS, patience };
+    const workloadEnds: Deadline = {
+      ...timing,
+      // A step that waits has not settled on a result. The timeouts of `fetch` may still end it.
+      patience: { ...patience, isExhausted: () => false },
+      property: 'the workload ends',
+      expected: 'the test starts, and each of its steps returns or throws',
+      check(view) {
+        const progress = progressOf(view);
+        if (progress === undefined)
+          return servers.length === 0
+            ? 'the test has not started: its file does not finish loading'
+            : `the test waits for ${servers.join(', ')} to accept connections. Does the node start, and is \`ready\` its port?`;
+        if (progress.checkingSinceMicros === undefined) return progress.problem!;
+        const [step] = progress.openSteps;
+        return step && `the step '${step.name}' with ${step.id} never ends. If its client has no timeout, give it one`;
+      },
+    };
+    const finalCheckPasses: Deadline = {
+      ...timing,
+      property: 'finalCheck',
+      expected: 'the final check passes once faults and workload are over',
+      applies: (view) => progressOf(view)?.readyMicros !== undefined,
+      check: (view) => progressOf(view)!.problem ?? undefined,
+    };
+    return this.#hasFinalCheck && plan.script === undefined ? [finalCheckPasses, workloadEnds] : [workloadEnds];
+  }
+}
+
+/** Delays all faults by the same time, if one would start too early. They keep their order and their lengths. */
+function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
+  return moveFaults(faults, Math.max(0, ...faults.map(({ at }) => startMicros - at)));
+}
+
+/** No fault starts in the setup. Faults may break the connections of the test process, but never stop or slow it. */
+function sparesTester(view: WorldView, fault: Fault): boolean {
+  if (progressOf(view)?.readyMicros === undefined) return false;
+  if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;
+  return fault.kind === 'call-fault'
+    ? !stopsCaller(fault.action)
+    : findFaultDefinition(fault.kind, { extension: { faultKinds: SERVICE_FAULTS } })?.family !== 'processes';
+}

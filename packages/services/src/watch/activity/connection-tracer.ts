@@ -1,0 +1,182 @@
+/** Records the calls on a connection that a process has opened, as the process sees them after all faults. */
+import zlib from 'node:zlib';
+import type { TcpConnection } from '@barksim/processes';
+import type { ConnectionStep } from '@barksim/sim-core';
+import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
+import type { Delivery, GuestActivity } from './guest-activity.ts';
+import { currentContext, type Context } from './origins.ts';
+import { traitsOf, UNKNOWN_PROTOCOL, type RecordedCall } from './traced-call.ts';
+
+export class ConnectionRecorder implements Delivery {
+  /** The group of the node at the other end. */
+  readonly #server: string;
+  readonly #activity: GuestActivity;
+  readonly #target: string;
+  readonly #connection: TcpConnection;
+  /** Of the code that has opened the connection. */
+  readonly #context: Context = currentContext();
+  #hasCalls = false;
+  #sentBytes = 0;
+  #arrivedBytes = 0;
+  /** The calls that have not arrived, with the position of the write in which they start. */
+  readonly #inFlight: { readonly call: RecordedCall; readonly offset: number }[] = [];
+  readonly #unhandled: { readonly id: string; readonly title: string }[] = [];
+  /** The calls that start in the last write. */
+  #newest: { readonly call: RecordedCall; readonly kind: string }[] = [];
+  readonly #records = new WeakMap<Call, RecordedCall>();
+
+  constructor(activity: GuestActivity, server: string, connection: TcpConnection) {
+    const { peer, id } = connection.endpoints;
+    this.#connection = connection;
+    this.#activity = activity;
+    this.#server = server;
+    this.#target = activity.trace.nameOf(peer);
+    activity.deliveries.set(id, this);
+    activity.connections.push(connection.endpoints);
+    this.#note({ id, type: 'start', target: this.#target });
+    const { middlebox } = connection;
+    if (middlebox !== undefined)
+      middlebox.onForget = () => this.#note({ id, type: 'drop', isBusy: middlebox.action === 'reset-server' });
+  }
+
+  get #id(): number {
+    return this.#connection.endpoints.id;
+  }
+
+  #note(step: ConnectionStep): void {
+    this.#hasCalls ||= step.type === 'call';
+    this.#activity.trace.addConnection(this.#activity.node, step);
+  }
+
+  onOpen(): void {
+    this.#note({ id: this.#id, type: 'open' });
+  }
+
+  onBreak(cause: string): void {
+    // The peer's end follows that of the process.
+    if (cause === 'EOF' && this.#connection.hasEnded) this.onClose();
+    else this.#note({ id: this.#id, type: 'end', cause });
+  }
+
+  onClose(): void {
+    this.#note({ id: this.#id, type: 'end' });
+  }
+
+  noteProcessEnd(side: 'client' | 'server'): void {
+    if (this.#hasCalls) this.#note({ id: this.#id, type: 'process-end', side });
+  }
+
+  /** Call this for each write, with its length. */
+  onSent(readings: readonly Reading[], length: number): void {
+    this.#newest = [];
+    this.record(readings);
+    this.#sentBytes += length;
+  }
+
+  record(readings: readonly Reading[]): void {
+    for (const { protocol, events } of readings) for (const event of events) this.#onEvent(event, protocol!);
+  }
+
+  /** Call this if no call has been written. A request of `fetch` or `node:http` shows the failure itself. */
+  onConnectFailed(code: string, port: string): void {
+    if (this.#activity.awaitsConnection) return;
+    const [title, kind] = [`connect to port ${port}`, `connect to ${this.#server}`];
+    const start = { ...UNKNOWN_PROTOCOL, target: this.#target, title, kind, request: { body: '' } } as const;
+    this.#activity.start(start, this.#context).end(code, true);
+  }
+
+  /** Returns the call of the last write that a fault for this kind aims at. */
+  findNewest(kind: string): RecordedCall | undefined {
+    return (this.#newest.find((each) => each.kind === kind) ?? this.#newest[0])?.call;
+  }
+
+  /** Ends a call that a trial takes from its step. That its client gives up later means nothing. */
+  withdraw(call: Call): void {
+    this.#records.get(call)?.update({ isWithdrawn: true });
+    this.#records.get(call)?.end('not sent: the trial sends it later', false);
+    this.#records.delete(call);
+  }
+
+  noteArrival(length: number): void {
+    this.#arrivedBytes += length;
+    while (this.#inFlight.length > 0 && this.#inFlight[0]!.offset < this.#arrivedBytes)
+      this.#inFlight.shift()!.call.arrive();
+  }
+
+  takeRequest(title: string): string | undefined {
+    const at = this.#unhandled.findIndex((each) => each.title === title);
+    return at < 0 ? undefined : this.#unhandled.splice(at, 1)[0]!.id;
+  }
+
+  #onEvent(event: CallEvent, protocol: Protocol): void {
+    if (event.type === 'push') return this.#notePushed(protocol, event.describe());
+    if (event.type === 'call') return this.#begin(event.call, protocol);
+    const record = 'call' in event ? this.#records.get(event.call) : undefined;
+    if (record === undefined) return;
+    switch (event.type) {
+      case 'request-body':
+      case 'reply-head':
+      case 'reply-body':
+        return record.updateBodies(() => event.call.describe());
+      case 'transaction':
+        return record.update({ firstBatch: event.id });
+      case 'reply':
+      case 'cancel':
+      case 'break':
+        // A reply to a one-way message has not been awaited.
+        if (event.type === 'reply' && protocol.replies !== 'unknown') this.#activity.noteAnswered(record);
+        return record.endWith(event.describe());
+      default:
+    }
+  }
+
+  #begin(call: Call, protocol: Protocol): void {
+    if (call.isPreparation === true) return;
+    const { kind, http, batch } = call;
+    const shown = call.describe();
+    const { title, request } = shown;
+    const announced = http && this.#activity.takeAnnounced(title, http.host);
+    announced?.update({ target: this.#target, kind, request });
+    const record =
+      announced ??
+      this.#activity.start({
+        ...traitsOf(protocol),
+        kind,
+        ...shown,
+        ...(batch !== undefined && { batch }),
+        target: this.#target,
+      });
+    this.#records.set(call, record);
+    // A request of HTTP/1 opens a connection if there is none, so a client need not replace a lost one.
+    const type = protocol.replies !== 'status' || protocol.isMultiplexed === true ? 'call' : 'request';
+    this.#note({ id: this.#id, type, call: record.id });
+    this.#inFlight.push({ call: record, offset: this.#sentBytes });
+    this.#newest.push({ call: record, kind });
+    if (http !== undefined) this.#unhandled.push({ id: record.id, title });
+    // A later reply replaces this end.
+    if (protocol.replies === 'unknown') record.endSilently('sent');
+  }
+
+  #notePushed(protocol: Protocol, text: string): void {
+    const [title, kind] = [`receives ${text}`, `message from ${this.#server}`];
+    const call = this.#activity.start(
+      { ...traitsOf(protocol), target: this.#target, title, kind, request: { body: '' }, isPushed: true },
+      {},
+    );
+    this.#note({ id: this.#id, type: 'call', call: call.id });
+    call.end('pushed', false, { body: text });
+  }
+}
+
+/** Also reads the start of a body. Returns undefined if the bytes are not what the header says. */
+export function decompress(body: string, encoding: string): Uint8Array | undefined {
+  const { Z_SYNC_FLUSH, BROTLI_OPERATION_FLUSH } = zlib.constants;
+  const bytes = Buffer.from(body, 'latin1');
+  try {
+    if (encoding === 'br') return zlib.brotliDecompressSync(bytes, { finishFlush: BROTLI_OPERATION_FLUSH });
+    if (encoding === 'gzip' || encoding === 'deflate') return zlib.unzipSync(bytes, { finishFlush: Z_SYNC_FLUSH });
+  } catch {
+    // The body is shown as it is.
+  }
+  return undefined;
+}

@@ -1,0 +1,122 @@
+/** Records the system calls that read or change the files of a process. */
+import path from 'node:path/posix';
+import { fileKind, keptContent, MAX_KEPT_BYTES, shownBytes, type CallContent } from '@barksim/wire';
+import { WORKING_DIRECTORY, type FileCall, type FileListener } from '@barksim/processes';
+import type { GuestActivity } from './guest-activity.ts';
+import { currentContext, type Context } from './origins.ts';
+import type { RecordedCall } from './traced-call.ts';
+
+/** Other calls, such as `open`, are only recorded if they fail. */
+const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink', 'rmdir']);
+/** Programs expect these to fail when they look for a file. */
+const SEARCHING = /^(?:l?stat|access|realpath|readlink|mkdir|scandir|close)$/;
+const NOT_DATA = /^\/(?:dev|proc|sys)\/|(?:^|\/)node_modules\//;
+
+const shortPath = (name: string): string =>
+  name.startsWith(`${WORKING_DIRECTORY}/`) ? path.relative(WORKING_DIRECTORY, name) : name;
+
+const contentOf = (bytes: Uint8Array): CallContent =>
+  keptContent(shownBytes(bytes.subarray(0, MAX_KEPT_BYTES), bytes.length), bytes.length);
+
+export class FileRecorder implements FileListener {
+  readonly #activity: GuestActivity;
+  /** That of the function of `fs` that is running. Undefined for calls of barksim, such as those of its loader. */
+  #context: Context | undefined = undefined;
+  /** The running system call. */
+  #current: { readonly call: FileCall; recorded: RecordedCall | undefined } | undefined = undefined;
+
+  constructor(activity: GuestActivity) {
+    this.#activity = activity;
+  }
+
+  /** Call this when the program calls a function of `fs`. Returns a `body` that records its system calls, also later. */
+  follow(body: () => unknown): () => unknown {
+    const context = currentContext();
+    return () => {
+      const outer = this.#context;
+      this.#context = context;
+      try {
+        const result = body();
+        this.#complete();
+        return result;
+      } catch (error) {
+        this.#fail(error);
+        throw error;
+      } finally {
+        this.#context = outer;
+      }
+    };
+  }
+
+  /** One function of `fs` may make several system calls. */
+  begin(call: FileCall, written?: Uint8Array): void {
+    this.#complete();
+    if (this.#context === undefined || NOT_DATA.test(call.path)) return;
+    this.#current = { call, recorded: CHANGING.has(call.syscall) ? this.#start(call, written) : undefined };
+  }
+
+  onTruncated(): void {
+    if (this.#current !== undefined)
+      this.#current.recorded = this.#start({ ...this.#current.call, syscall: 'truncate' });
+  }
+
+  onRead(bytes: Uint8Array, offset: number): void {
+    // Programs read until they get nothing.
+    if (this.#current === undefined || (bytes.length === 0 && offset > 0)) return;
+    this.#start(this.#current.call).end(`${bytes.length} bytes`, false, contentOf(bytes));
+  }
+
+  onWritten(length: number): void {
+    const { call, recorded } = this.#current ?? {};
+    const isShort = length < (call?.bytes ?? 0);
+    recorded?.end(isShort ? `only ${length} of ${call!.bytes} bytes` : `${length} bytes`, isShort);
+  }
+
+  /** Keeps the running call open. Call the result at its end. */
+  onPostponed(): (isFailed: boolean) => void {
+    const recorded = this.#current?.recorded;
+    this.#current = undefined;
+    return (isFailed) => (isFailed ? recorded?.end('EIO', true) : recorded?.endSilently('done'));
+  }
+
+  /** Returns the call that a fault aims at now. */
+  findRunning(): RecordedCall | undefined {
+    if (this.#current !== undefined) this.#current.recorded ??= this.#start(this.#current.call);
+    return this.#current?.recorded;
+  }
+
+  #start({ syscall, path: name, dest }: FileCall, written?: Uint8Array): RecordedCall {
+    const { trace, node } = this.#activity;
+    const file = { action: syscall, path: shortPath(name), ...(dest !== undefined && { to: shortPath(dest) }) };
+    const title = `${syscall} ${file.path}${file.to === undefined ? '' : ` to ${file.to}`}`;
+    const request = written === undefined ? { body: '' } : contentOf(written);
+    const start = {
+      protocol: 'file',
+      isLocal: true,
+      target: trace.nameOf(node),
+      title,
+      kind: fileKind(syscall, name),
+      request,
+      file,
+    } as const;
+    const { isCertain, isOnStack, origin } = this.#context!;
+    // An asynchronous call runs in a later event than its function, so a line that has a promise now has waited for it.
+    const isItsOwn = isCertain === true || isOnStack === true || (origin?.pendingPromises ?? 0) > 0;
+    const call = this.#activity.start(start, isItsOwn ? { origin, isCertain: true } : {});
+    call.arrive();
+    return call;
+  }
+
+  #complete(): void {
+    const recorded = this.#current?.recorded;
+    this.#current = undefined;
+    if (recorded?.hasEnded === false) recorded.endSilently('done');
+  }
+
+  #fail(error: unknown): void {
+    const { code } = error as { code?: unknown };
+    if (typeof code === 'string' && !SEARCHING.test(this.#current?.call.syscall ?? ''))
+      this.findRunning()?.end(code, true);
+    this.#complete();
+  }
+}

@@ -1,0 +1,332 @@
+/** Records the calls and the output of a process, as the process sees them. Only exists while a run records its activity. */
+import {
+  currentCalls,
+  placeOfCall,
+  withProgramFrames,
+  type ClientRequestListener,
+  type Guest,
+  type Timeout,
+} from '@barksim/processes';
+import {
+  formatDuration,
+  type CallPlaces,
+  type ActivityTrace,
+  type NodeId,
+  type OwnExit,
+  type SourcePlace,
+} from '@barksim/sim-core';
+import { GIVEN_UP, httpKind, shownBytes, textKind, type CallStart } from '@barksim/wire';
+import type { IncomingRequest } from '../incoming-requests.ts';
+import type { WatchedProcess } from '../watched-process.ts';
+import { FileRecorder } from './file-tracer.ts';
+import {
+  creatorOf,
+  currentContext,
+  endEventOfOrigins,
+  enterRequest,
+  enterStep,
+  enterTimer,
+  followOrigins,
+  triggerOf,
+  type Context,
+  type OpenStep,
+  type Origin,
+} from './origins.ts';
+import { placesOf, RecordedCall, UNKNOWN_PROTOCOL } from './traced-call.ts';
+
+type Side = 'client' | 'server';
+
+/** The facts that the server of a connection can learn about its calls. */
+export interface Delivery {
+  /** The server has got this many more bytes. */
+  noteArrival(length: number): void;
+  /** Returns the id of the oldest HTTP request with this title that the server has not begun to handle. */
+  takeRequest(title: string): string | undefined;
+  noteProcessEnd(side: Side): void;
+}
+
+/** Shared by the processes of a run. */
+interface SharedRecords {
+  callCount: number;
+  sqliteTransactionCount: number;
+  /** By the id of the connection. */
+  readonly deliveries: Map<number, Delivery>;
+}
+
+const sharedByRun = new WeakMap<ActivityTrace, SharedRecords>();
+
+/** An HTTP request that the program has asked for, and that is not written yet. */
+interface Announcement {
+  readonly call: RecordedCall;
+  readonly title: string;
+  readonly host: string;
+}
+
+type ExitCause = Pick<OwnExit, 'reason' | 'place' | 'request'>;
+
+const withoutPort = (host: string): string => host.replace(/:\d+$/, '').toLowerCase();
+
+const activities = new WeakMap<Guest, GuestActivity>();
+
+/** Returns undefined unless the run records its activity. */
+export function findActivity(guest: Guest | null): GuestActivity | undefined {
+  return guest === null ? undefined : activities.get(guest);
+}
+
+export class GuestActivity {
+  readonly trace: ActivityTrace;
+  readonly node: NodeId;
+  readonly files = new FileRecorder(this);
+  /** The user's line that has set each timer. */
+  readonly timerPlaces = new WeakMap<Timeout, SourcePlace | undefined>();
+  /** All connections that the process has opened or accepted. */
+  readonly connections: { readonly id: number; readonly side: Side }[] = [];
+  /** Oldest first. Only the test process has steps. */
+  readonly openSteps = new Set<OpenStep>();
+  readonly #watched: WatchedProcess;
+  readonly #guest: Guest;
+  readonly #shared: SharedRecords;
+  #stopFollowing: (() => void) | undefined = followOrigins();
+  #announcements: Announcement[] = [];
+  /** The first call of `process.exit`. */
+  #exitCall: ExitCause | undefined;
+
+  // Of the current event.
+  /** The calls whose origin is not certain. */
+  #candidates: { readonly call: RecordedCall; readonly origin: Origin }[] = [];
+  /** The calls that have got their replies. */
+  #answered: RecordedCall[] = [];
+  /** The origins of the promises that these replies have settled. */
+  #woken: Origin[] = [];
+  /** The lines that have run for a request. */
+  #handling: Origin[] = [];
+
+  constructor(watched: WatchedProcess, trace: ActivityTrace) {
+    const { guest } = watched;
+    activities.set(guest, this);
+    this.#watched = watched;
+    this.#guest = guest;
+    this.trace = trace;
+    this.node = guest.nodeId;
+    if (!sharedByRun.has(trace))
+      sharedByRun.set(trace, {
+        callCount: 0,
+        sqliteTransactionCount: 0,
+        deliveries: new Map(),
+      });
+    this.#shared = sharedByRun.get(trace)!;
+  }
+
+  get ownPackages(): readonly string[] | undefined {
+    return this.#watched.options.ownPackages;
+  }
+
+  get deliveries(): Map<number, Delivery> {
+    return this.#shared.deliveries;
+  }
+
+  nextSqliteTransaction(): number {
+    return (this.#shared.sqliteTransactionCount += 1);
+  }
+
+  /** Whether an HTTP request waits for a connection. */
+  get awaitsConnection(): boolean {
+    return this.#announcements.length > 0;
+  }
+
+  /** Returns the requests that the process is handling. */
+  listUnfinished(): IncomingRequest[] {
+    return [...this.#watched.requests.unfinished];
+  }
+
+  isHandling(request: IncomingRequest): boolean {
+    return this.#watched.requests.unfinished.has(request);
+  }
+
+  mask<Value>(value: Value): Value {
+    return this.#guest.mask(value);
+  }
+
+  dispose(): void {
+    for (const { id, side } of this.connections.splice(0)) this.deliveries.get(id)?.noteProcessEnd(side);
+    this.#stopFollowing?.();
+    this.#stopFollowing = undefined;
+  }
+
+  /** `context` is that of the code that makes the call. */
+  start(start: Omit<CallStart, 'id'> & CallPlaces, context: Context = currentContext()): RecordedCall {
+    this.#shared.callCount += 1;
+    const call = new RecordedCall(this, `c${this.#shared.callCount}`, start);
+    const { origin, isCertain, isOnStack } = context;
+    if (origin === undefined) return call;
+    if (isCertain === true) call.setOrigin(origin);
+    // A client that writes a batch does so in the context of its first call.
+    else if (isOnStack === true || !this.#candidates.some((each) => each.origin === origin))
+      this.#candidates.push({ call, origin });
+    return call;
+  }
+
+  /** Call this before the program gets the reply. */
+  noteAnswered(call: RecordedCall): void {
+    this.#answered.push(call);
+  }
+
+  noteWoken(origin: Origin): void {
+    if (this.#answered.length > 0) this.#woken.push(origin);
+  }
+
+  noteHandling(origin: Origin): void {
+    this.#handling.push(origin);
+  }
+
+  /** Takes a line for the origin of a call if it still waits after the call has started, or if the reply has woken it. */
+  endEvent(): void {
+    for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
+    const woken = this.#answered.length === 1 ? [...new Set(this.#woken)] : this.#woken;
+    if (woken.length === this.#answered.length)
+      for (const [at, call] of this.#answered.entries()) if (!call.hasOrigin) call.setOrigin(woken[at]!);
+    this.#recordHandlers();
+    [this.#candidates, this.#answered, this.#woken, this.#handling] = [[], [], [], []];
+    endEventOfOrigins();
+  }
+
+  /** A handler has reached the deepest of its lines that still wait, or else the deepest one that has run. */
+  #recordHandlers(): void {
+    const waits = ({ pendingPromises }: Origin): number => Number(pendingPromises > 0);
+    const ranked = this.#handling.toSorted((a, b) => waits(a) - waits(b) || a.calls.length - b.calls.length);
+    for (const [request, { calls }] of new Map(ranked.map((origin) => [origin.request!, origin])))
+      if (this.isHandling(request.record))
+        this.trace.addCall(this.node, 'update', { id: request.id, handlerPlaces: placesOf(calls) });
+  }
+
+  /** Returns the innermost line of the user's code on the stack. */
+  locateCaller(calls = currentCalls()): SourcePlace | undefined {
+    const { origin, isOnStack } = currentContext(calls);
+    return isOnStack === true ? placeOfCall(origin!.calls[0]!) : undefined;
+  }
+
+  /** Call this right after the process has set the timer. */
+  noteTimer(timer: Timeout): void {
+    const calls = currentCalls();
+    this.timerPlaces.set(timer, this.locateCaller(calls));
+    enterTimer(timer, calls);
+  }
+
+  /** Starts an HTTP request before it has a connection. */
+  announce(method: string, host: string, path: string): ClientRequestListener {
+    const [title, target] = [`${method} ${path}`, withoutPort(host)];
+    const start = {
+      protocol: 'http',
+      replies: 'status',
+      target,
+      title,
+      kind: httpKind(target, title),
+      request: { body: '' },
+    } as const;
+    const announcement = {
+      call: this.start({ ...start, ...(method === 'GET' && { isRead: true }) }),
+      title,
+      host: target,
+    };
+    this.#announcements.push(announcement);
+    const fail = (outcome: string): void => {
+      if (this.#guest.isDead || !this.#announcements.includes(announcement)) return;
+      this.#announcements = this.#announcements.filter((each) => each !== announcement);
+      announcement.call.end(outcome, true);
+    };
+    return { onError: (error) => fail(outcomeOfError(error)), onClose: () => fail(GIVEN_UP) };
+  }
+
+  announceUrl(method: string, url: string): ClientRequestListener | undefined {
+    if (!URL.canParse(url)) return undefined;
+    const { host, pathname, search } = new URL(url);
+    return this.announce(method, host, pathname + search);
+  }
+
+  /** Returns the call of a request that is being written, if it was announced. */
+  takeAnnounced(title: string, host: string): RecordedCall | undefined {
+    const at = this.#announcements.findIndex(
+      (each) => each.title.toUpperCase() === title.toUpperCase() && each.host === withoutPort(host),
+    );
+    return at < 0 ? undefined : this.#announcements.splice(at, 1)[0]!.call;
+  }
+
+  /** Call this before the program gets a request. */
+  noteRequest(request: IncomingRequest): void {
+    const connection = request.connection?.connection?.endpoints.id;
+    const id = this.deliveries.get(connection ?? -1)?.takeRequest(request.name);
+    enterRequest(id === undefined ? undefined : { id, record: request });
+  }
+
+  /** Call this before a step of the workload, and the result after it. */
+  beginStep(title: string): () => void {
+    const step = { title, origins: [] };
+    this.openSteps.add(step);
+    enterStep(step);
+    return () => this.openSteps.delete(step);
+  }
+
+  noteDatagram(to: NodeId, bytes: string): void {
+    const [target, body] = [this.trace.nameOf(to), shownBytes(bytes)];
+    const kind = textKind(target, bytes);
+    this.start({ ...UNKNOWN_PROTOCOL, target, title: `UDP ${body}`, kind, request: { body } }).endSilently('sent');
+  }
+
+  noteExitCall(): void {
+    const place = this.locateCaller();
+    this.#exitCall ??= { reason: 'it calls process.exit', ...(place && { place }) };
+  }
+
+  /** Records the end of the main process, unless a deploy has asked for it. */
+  noteExit(): void {
+    const { exitCode, uncaught, machine } = this.#guest;
+    if (machine.stopMicros !== undefined) return;
+    const cause = this.#watched.options.isReadyMade === true ? undefined : this.#explainExit();
+    this.trace.addExit(this.node, { code: exitCode!, ...cause, isUncaught: uncaught !== undefined });
+  }
+
+  #explainExit(): ExitCause | undefined {
+    const { uncaught, rejected, signal, hasRunOutOfWork } = this.#guest;
+    if (rejected !== undefined) return explainRejection(rejected);
+    if (uncaught !== undefined) return { reason: 'nothing catches an error' };
+    if (signal !== undefined) return { reason: `it gets ${signal}` };
+    return this.#exitCall ?? (hasRunOutOfWork ? { reason: 'its event loop is empty' } : undefined);
+  }
+
+  print(text: string): void {
+    const { origin, isOnStack } = currentContext();
+    const hasPlace = isOnStack === true && this.#watched.guest.device === undefined;
+    this.trace.addOutput(this.node, {
+      text: withProgramFrames(text),
+      ...(hasPlace && { place: placeOfCall(origin!.calls[0]!) }),
+    });
+  }
+}
+
+/** The error only has the place at which it was made, such as a pool. The handler is missing where the work has begun. */
+function explainRejection(promise: Promise<unknown>): ExitCause {
+  const { request, timer: set } = triggerOf(promise);
+  const creator = creatorOf(promise);
+  const call = creator ?? set?.call;
+  const triggers = [
+    ...(request === undefined ? [] : [`the request ${request.record.route}`]),
+    ...(set === undefined
+      ? []
+      : [`${set.timer.isInterval ? 'an interval' : 'a timer'} of ${formatDuration(set.timer.delayMicros)}`]),
+    ...(creator === undefined ? [] : ['a call that nothing awaits']),
+  ];
+  const origin = triggers.length === 0 ? '' : ` that goes back to ${triggers.join(' and ')}`;
+  return {
+    reason: `nothing handles a rejection${origin}`,
+    ...(call && { place: placeOfCall(call) }),
+    ...(request && { request: request.id }),
+  };
+}
+
+/** Names why a request of `fetch` or `node:http` has failed, such as `ECONNREFUSED`. */
+function outcomeOfError(error: unknown): string {
+  const { name, code, cause } = Object(error) as { name?: unknown; code?: unknown; cause?: unknown };
+  if (name === 'AbortError' || name === 'TimeoutError') return GIVEN_UP;
+  if (typeof code === 'string') return code;
+  return cause === undefined ? 'failed' : outcomeOfError(cause);
+}

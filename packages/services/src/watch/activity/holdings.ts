@@ -1,0 +1,128 @@
+/** Describes what a process still holds: its connections, timers, files and steps. Stories tell it at a hang or a leak. */
+import type { Guest, Machine, Timeout } from '@barksim/processes';
+import {
+  formatDuration,
+  MILLISECOND,
+  SECOND,
+  textAt,
+  type Holding,
+  type Micros,
+  type NodeId,
+  type SourcePlace,
+} from '@barksim/sim-core';
+import { IDLE, type Resource } from '../resources.ts';
+import { watchedOf } from '../watched-process.ts';
+import { findActivity } from './guest-activity.ts';
+import { placesOf } from './traced-call.ts';
+
+const ORDER: readonly Holding['kind'][] = ['lost connection', 'timer', 'file', 'connection'];
+
+/** One timer, connection or file. Items with the same noun and detail are told together. */
+interface Item {
+  readonly kind: Holding['kind'];
+  readonly noun: 'timer' | 'interval' | 'connection' | 'file';
+  /** Such as ` to db (src/pool.ts:4)`. */
+  readonly detail: string;
+  readonly place?: SourcePlace | undefined;
+  /** Such as `idle for 70s`. May be empty. */
+  readonly state: string;
+  /** The id of a connection that the process has opened. */
+  readonly id?: number;
+}
+
+export function listHoldings(
+  { lives }: Machine,
+  nowMicros: Micros,
+  machineOf: (node: NodeId) => Machine | undefined,
+): Holding[] {
+  const isLost = ({ connection }: Resource, node: NodeId): boolean => {
+    if (connection?.middlebox?.isSilent === true && !connection.isClosed) return true;
+    if (connection?.isAtRest !== true) return false;
+    const { peer, id, side } = connection.endpoints;
+    return machineOf(peer)?.lives.some(({ tcp }) => tcp.hasOtherEnd(node, id, side)) !== true;
+  };
+  const items = lives.flatMap(({ guest }) => [
+    ...guest.timers.list().flatMap((timer) => describeTimer(guest, timer, nowMicros) ?? []),
+    ...watchedOf(guest)
+      .resources.list('file', 'socket', 'accepted socket')
+      .map((resource) => describeResource(resource, nowMicros, isLost(resource, guest.nodeId))),
+  ]);
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    const key = `${item.kind} ${item.noun}${item.detail}`;
+    groups.set(key, [...(groups.get(key) ?? []), item]);
+  }
+  const held = [...groups.values()].map(describeGroup).sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
+  return [...held, ...lives.flatMap(({ guest }) => describeOldestStep(guest) ?? [])];
+}
+
+/** Returns undefined if no step is open, or if its line is unknown. */
+function describeOldestStep(guest: Guest): Holding | undefined {
+  const [step] = findActivity(guest)?.openSteps ?? [];
+  const [place] = placesOf(step?.origins.findLast(({ pendingPromises }) => pendingPromises > 0)?.calls ?? []);
+  return place && { kind: 'step', place, text: `the step ${step!.title} still waits at ${place.file}:${place.line}` };
+}
+
+function describeGroup(items: readonly Item[]): Holding {
+  const { kind, noun, detail, place, state, id } = items[0]!;
+  const isOne = items.length === 1;
+  const count = isOne ? `${noun === 'interval' ? 'an' : 'a'} ${noun}` : `${items.length} ${noun}s`;
+  return {
+    kind,
+    ...(place && { place }),
+    ...(id !== undefined && { connections: items.map((item) => item.id!) }),
+    text: `${count}${detail}${state === '' ? '' : `, ${isOne ? '' : 'the first '}${state}`}`,
+  };
+}
+
+/** Returns undefined for the intervals of Node.js itself. */
+function describeTimer(guest: Guest, timer: Timeout, nowMicros: Micros): Item | undefined {
+  const { isInterval, delayMicros, deadline } = timer;
+  const resource = watchedOf(guest).resources.findInterval(timer);
+  const place = findActivity(guest)?.timerPlaces.get(timer) ?? (isInterval ? resource?.site.source : undefined);
+  if (isInterval)
+    return (
+      resource && {
+        kind: 'timer',
+        noun: 'interval',
+        detail: textAt(` of ${formatDuration(delayMicros)}`, place),
+        place,
+        state: '',
+      }
+    );
+  const state = `due in ${roughly(Math.max(0, deadline!.wantedMicros - nowMicros))}`;
+  return {
+    kind: 'timer',
+    noun: 'timer',
+    detail: place === undefined ? ' of Node.js or a package' : textAt('', place),
+    place,
+    state,
+  };
+}
+
+function describeResource(
+  { site, target, usedMicros, connection }: Resource,
+  nowMicros: Micros,
+  isLost: boolean,
+): Item {
+  const state = nowMicros - usedMicros < IDLE ? '' : `idle for ${roughly(nowMicros - usedMicros)}`;
+  if (site.kind === 'file')
+    return { kind: 'file', noun: 'file', detail: textAt(` ${target}`, site.source), place: site.source, state };
+  // The place of an accepted connection is only the line that listens.
+  const place = site.kind === 'socket' ? site.source : undefined;
+  const peer = textAt(` ${site.kind === 'socket' ? 'to' : 'from'} ${target}`, place);
+  const detail = isLost ? `${peer} whose other end is gone` : peer;
+  return {
+    kind: isLost ? 'lost connection' : 'connection',
+    noun: 'connection',
+    detail,
+    place,
+    state,
+    ...(site.kind === 'socket' && { id: connection!.endpoints.id }),
+  };
+}
+
+function roughly(micros: Micros): string {
+  const unit = micros < SECOND ? MILLISECOND : SECOND;
+  return formatDuration(Math.max(1, Math.round(micros / unit)) * unit);
+}

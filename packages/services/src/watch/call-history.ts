@@ -1,0 +1,100 @@
+/** Records the outgoing calls of a process for the built-in rules. */
+import type { Timeout } from '@barksim/processes';
+import { MILLISECOND, type Micros } from '@barksim/sim-core';
+import type { OpenCall } from './outgoing-calls.ts';
+import { CALL_RATE_WINDOW } from '../profile/usual-behavior.ts';
+import { IDLE, type Resource } from './resources.ts';
+import { TightLoops } from '../rules/tight-loops.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
+/** A timeout is set at most this long before or after its call is written. */
+const NEAR: Micros = 50 * MILLISECOND;
+
+export class CallHistory {
+  /** Gets each complete HTTP response. */
+  onResponse: ((route: string, status: number) => void) | undefined = undefined;
+  /** Number of calls of the global `fetch` with an HTTP address. */
+  fetchCount = 0;
+  readonly #watched: WatchedProcess;
+  readonly #tightLoops: TightLoops;
+  /** How often each kind of call has got a complete reply at once. */
+  readonly #promptReplies = new Map<string, number>();
+  readonly #failureTimes: Micros[] = [];
+  readonly #expiredTimerStarts: Micros[] = [];
+  /** The calls within `CALL_RATE_WINDOW`, and some older ones. */
+  #recent: { readonly kind: string; readonly socket: Resource; readonly atMicros: Micros }[] = [];
+
+  constructor(watched: WatchedProcess) {
+    this.#watched = watched;
+    this.#tightLoops = new TightLoops(watched);
+  }
+
+  get #nowMicros(): Micros {
+    return this.#watched.clock.eventMicros;
+  }
+
+  get recent(): readonly { readonly kind: string; readonly socket: Resource }[] {
+    this.#forgetOld();
+    return this.#recent;
+  }
+
+  #forgetOld(): void {
+    const fromMicros = this.#nowMicros - CALL_RATE_WINDOW;
+    this.#recent = this.#recent.filter(({ atMicros }) => atMicros > fromMicros);
+  }
+
+  /** Whether calls of this kind are requests, and not one-way messages. A single reply may have been a greeting. */
+  getsReplies(kind: string): boolean {
+    return (this.#promptReplies.get(kind) ?? 0) > 1;
+  }
+
+  /** Whether a timer has fired that the process has set together with this call. The program may have given up then. */
+  hasTimedOut({ startedAtMicros }: OpenCall): boolean {
+    return this.#expiredTimerStarts.some((setAtMicros) => Math.abs(setAtMicros - startedAtMicros) <= NEAR);
+  }
+
+  hasFailedAt(micros: Micros): boolean {
+    return this.#failureTimes.some((each) => Math.abs(each - micros) <= MILLISECOND);
+  }
+
+  /** Call this when a timer fires. */
+  noteTimer({ delayMicros, isInterval, setAtMicros }: Timeout): void {
+    this.#tightLoops.noteTimer(delayMicros);
+    if (!isInterval && delayMicros >= SHORTEST_TIMEOUT) this.#expiredTimerStarts.push(setAtMicros!);
+  }
+
+  noteConnect(socket: Resource): void {
+    this.#tightLoops.noteAttempt(socket);
+  }
+
+  noteCall(socket: Resource, kind: string): void {
+    this.#tightLoops.noteAttempt(socket);
+    const atMicros = this.#nowMicros;
+    this.#recent.push({ kind, socket, atMicros });
+    if (this.#recent[0]!.atMicros < atMicros - 2 * CALL_RATE_WINDOW) this.#forgetOld();
+  }
+
+  noteReply(socket: Resource, call: OpenCall): void {
+    const { kind, status = 0, startedAtMicros } = call;
+    if (this.#nowMicros - startedAtMicros < IDLE && socket.isWebSocket !== true)
+      this.#promptReplies.set(kind, (this.#promptReplies.get(kind) ?? 0) + 1);
+    if (status > 0) this.onResponse?.(kind, status);
+    if (status === 101) socket.isWebSocket = true;
+    this.#watched.cutResponses.noteComplete(call);
+    if (status >= 500 || status === 429) this.#noteFailure(socket, `status ${status}`);
+    else this.#tightLoops.noteOutcome(socket, undefined);
+  }
+
+  /** Call this when a connection fails, when the server closes it, or when the process gives it up. */
+  noteBreak(socket: Resource, code: string): void {
+    const [call] = socket.calls!.open;
+    if (call !== undefined) this.#watched.cutResponses.noteCut(call);
+    if (call !== undefined || !socket.connection!.isOpen) this.#noteFailure(socket, code);
+  }
+
+  #noteFailure(socket: Resource, failure: string): void {
+    this.#failureTimes.push(this.#nowMicros);
+    this.#tightLoops.noteOutcome(socket, failure);
+  }
+}

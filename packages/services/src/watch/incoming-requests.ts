@@ -1,0 +1,178 @@
+/** Follows the HTTP/1 and HTTP/2 requests that a process has accepted, and its responses. */
+import { currentStack, locateCaller, type ResponseListener, type ServedRequest } from '@barksim/processes';
+import { aboutRequest, ContractError, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { httpKind } from '@barksim/wire';
+import { BodyOutline } from './body-outline.ts';
+import type { RehearsingProbe } from './service-status.ts';
+import type { Resource } from './resources.ts';
+import { ServedWrites } from './served-writes.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+/** No client is meant to wait this long for a route that is not long-lived. */
+export const LONG_WAIT_MICROS: Micros = MINUTE;
+
+/** Whether a server says that it is broken. Other statuses from 500 on, such as 501 and 507, refuse a request. */
+export function isServerError(status: number): boolean {
+  return status === 500 || (status >= 502 && status <= 504);
+}
+
+/** The responses to a route since the last one that was no server error. */
+interface ErrorsInARow {
+  readonly sinceMicros: Micros;
+  readonly lastMicros: Micros;
+  readonly count: number;
+  /** Of the last one. Undefined if the process has closed the connection instead. */
+  readonly status: number | undefined;
+}
+
+export class IncomingRequest {
+  /** Such as `GET /orders/7`. */
+  readonly name: string;
+  /** The same for all requests that differ only in ids and queries. */
+  readonly route: string;
+  readonly receivedMicros: Micros;
+  readonly connection: Resource | undefined;
+  readonly served: ServedRequest;
+  /** Whether the scenario says that the response may stay open for as long as its client likes. */
+  readonly isLongLived: boolean;
+  /** Undefined until the response begins. */
+  status: number | undefined = undefined;
+  /** From the header `Content-Length`. */
+  length: number | undefined = undefined;
+  readonly body = new BodyOutline();
+  /** When the process last added to the response. */
+  writtenMicros: Micros;
+  /** Set if the connection or the stream has closed before the end of the response. */
+  broken: { readonly atMicros: Micros; readonly isByClient: boolean } | undefined = undefined;
+  /** Number of writes after that. */
+  lostWrites = 0;
+  /** The line that has written a part of the response. */
+  place: string | undefined = undefined;
+
+  constructor(served: ServedRequest, isLongLived: boolean, connection: Resource | undefined, nowMicros: Micros) {
+    this.served = served;
+    this.name = served.name;
+    this.route = httpKind('', served.name);
+    this.receivedMicros = this.writtenMicros = nowMicros;
+    this.connection = connection;
+    this.isLongLived = isLongLived;
+  }
+}
+
+/** Returns the pattern for a route of the option `longLived`, such as `GET /watch/*`. It matches with any query. */
+export function patternOfRoute(route: string): RegExp {
+  if (route.includes('/:'))
+    throw new ContractError(`invalid route '${route}' in longLived: expected * in place of a parameter`);
+  const parts = route.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
+  return new RegExp(`^${parts.join('[^?]*')}(?:\\?|$)`);
+}
+
+export function adviseLongLived({ route }: IncomingRequest): string {
+  return `If it is a stream or a long poll, add longLived: ['${route}'] to its nodeProcess()`;
+}
+
+export class IncomingRequests {
+  /** The requests whose response has not ended, oldest first. Their clients may have left. */
+  readonly unfinished = new Set<IncomingRequest>();
+  /** The requests that have got an error status, or no complete response. */
+  readonly failed: { readonly request: IncomingRequest; readonly atMicros: Micros }[] = [];
+  /** By route. */
+  readonly errorsInARow = new Map<string, ErrorsInARow>();
+  readonly writes = new ServedWrites();
+  lastReceivedMicros: Micros = -1;
+  lastAnswerMicros: Micros = -1;
+  readonly #watched: WatchedProcess;
+  /** The routes that have had a response without a server error. */
+  readonly #workedRoutes = new Set<string>();
+
+  constructor(watched: WatchedProcess) {
+    this.#watched = watched;
+  }
+
+  get #nowMicros(): Micros {
+    return this.#watched.clock.eventMicros;
+  }
+
+  /** The unfinished requests whose clients still wait. */
+  get open(): IncomingRequest[] {
+    return [...this.unfinished].filter(({ broken }) => broken === undefined);
+  }
+
+  /** The routes that have worked before, and now get server errors. */
+  get brokenRoutes(): [route: string, errors: ErrorsInARow][] {
+    return [...this.errorsInARow].filter(([route]) => this.#workedRoutes.has(route));
+  }
+
+  add(served: ServedRequest): IncomingRequest {
+    const { options, resources } = this.#watched;
+    const isLongLived = options.longLived.some((pattern) => pattern.test(served.name));
+    const request = new IncomingRequest(served, isLongLived, resources.activeConnection, this.#nowMicros);
+    this.lastReceivedMicros = request.receivedMicros;
+    this.unfinished.add(request);
+    return request;
+  }
+
+  listenTo(request: IncomingRequest): ResponseListener {
+    return {
+      onHead: (status, length) => this.#noteAnswer(request, status, length),
+      onWrite: (chunk, isLast) => this.#noteWrite(request, chunk, isLast),
+      onEnd: () => this.#noteEnd(request),
+      onClose: (what) => this.#noteClose(request, what === 'stream' || request.connection?.hasPeerEnded === true),
+    };
+  }
+
+  #noteAnswer(request: IncomingRequest, status: number, length: string | undefined): void {
+    request.status = status;
+    request.length = length === undefined ? undefined : Number(length);
+    request.writtenMicros = this.lastAnswerMicros = this.#nowMicros;
+    this.#noteStatus(request.route, status);
+    if (status < 400 && request.served.message) this.writes.noteSuccess(request.route, request.served.message);
+    if (this.#nowMicros - request.receivedMicros >= LONG_WAIT_MICROS && !request.isLongLived) this.#warnOfWait(request);
+  }
+
+  #warnOfWait(request: IncomingRequest): void {
+    const waited = formatMicros(this.#nowMicros - request.receivedMicros);
+    this.#watched.report({
+      rule: 'process/answers',
+      subject: `answers ${request.route} late`,
+      expected: 'each HTTP request gets its response within a minute',
+      seen: `${this.#watched.hostName} answers ${request.name} after ${waited}. Give its calls a timeout: that of fetch is 300 s. ${adviseLongLived(request)}`,
+      about: aboutRequest(request.name),
+      isWarning: true,
+    });
+  }
+
+  #noteStatus(route: string, status: number | undefined): void {
+    const [isError, lastMicros] = [status === undefined || isServerError(status), this.#nowMicros];
+    if (isError) {
+      const { sinceMicros = lastMicros, count = 0 } = this.errorsInARow.get(route) ?? {};
+      this.errorsInARow.set(route, { sinceMicros, lastMicros, count: count + 1, status });
+    } else {
+      this.errorsInARow.delete(route);
+      this.#workedRoutes.add(route);
+    }
+    if (status !== undefined) (this.#watched.guest.probe as RehearsingProbe).watchAnswer?.(route, isError);
+  }
+
+  #noteWrite(request: IncomingRequest, chunk: string | Uint8Array, isLast: boolean): void {
+    if (request.broken !== undefined) request.lostWrites += 1;
+    const isFirst = request.broken === undefined ? request.body.bytes === 0 : request.lostWrites === 1;
+    if (isFirst && !isLast) request.place = locateCaller(currentStack()) ?? request.place;
+    request.body.add(chunk, 'utf8');
+    request.writtenMicros = this.#nowMicros;
+  }
+
+  #noteEnd(request: IncomingRequest): void {
+    if (!this.unfinished.delete(request) || request.broken !== undefined) return;
+    this.#watched.cutResponses.check(request);
+    if (request.connection !== undefined) request.connection.hasAnswered = true;
+    if ((request.status ?? 0) >= 400) this.failed.push({ request, atMicros: this.#nowMicros });
+  }
+
+  #noteClose(request: IncomingRequest, isByClient: boolean): void {
+    if (!this.unfinished.has(request) || request.broken !== undefined) return;
+    request.broken = { atMicros: this.#nowMicros, isByClient };
+    if (!isByClient && !request.isLongLived && request.status === undefined) this.#noteStatus(request.route, undefined);
+    this.failed.push({ request, atMicros: this.#nowMicros });
+  }
+}

@@ -1,0 +1,172 @@
+/** Follows the files, sockets and intervals of a process: which line has opened them, and when they were last used. */
+import type fs from 'node:fs';
+import {
+  identifyCaller,
+  placeInStack,
+  type OpenFileListener,
+  type TcpConnection,
+  type Timeout,
+  type WriteQueue,
+} from '@barksim/processes';
+import { SECOND, type Micros, type SourcePlace } from '@barksim/sim-core';
+import { isUpgradeResponse } from '@barksim/wire';
+import type { OutgoingCalls } from './outgoing-calls.ts';
+import type { WatchedProcess } from './watched-process.ts';
+
+/** A resource is idle after this time without use. */
+export const IDLE: Micros = SECOND;
+
+/** `socket` is a connection that the process has opened, `accepted socket` one that a client has opened. */
+export type ResourceKind = 'file' | 'socket' | 'accepted socket' | 'interval';
+
+/** The resources that one chain of calls has opened. For sockets, there is one site for each server. */
+export class Site {
+  readonly kind: ResourceKind;
+  readonly source: SourcePlace | undefined;
+  /** The same as text, such as `src/server.ts:12`. */
+  readonly place: string | undefined;
+  /** Oldest first. */
+  readonly open = new Set<Resource>();
+  /** How many the program has closed without an error, and when the newest of them was opened. */
+  closedCount = 0;
+  newestClosedMicros: Micros = -1;
+  /** Whether an idle one was used again, as in a pool or a cache. */
+  isReused = false;
+  /** How often data has arrived on its own sockets. */
+  inputCount = 0;
+
+  constructor(kind: ResourceKind, stack: string) {
+    this.kind = kind;
+    this.source = placeInStack(stack);
+    this.place = this.source && `${this.source.file}:${this.source.line}`;
+  }
+}
+
+/** The writes to a socket since the socket has asked it to wait for `drain`. */
+export interface Backlog {
+  readonly sinceMicros: Micros;
+  readonly place: string | undefined;
+  readonly socket: WriteQueue;
+  lastMicros: Micros;
+}
+
+export interface Resource {
+  readonly site: Site;
+  /** The path of a file, the peer of a socket, or the delay of an interval. */
+  readonly target: string;
+  readonly openedMicros: Micros;
+  /** How often the process had got data before, except on sockets of the same site. */
+  readonly inputsBefore: number;
+  /** The connection whose event has opened it. */
+  readonly owner: Resource | undefined;
+  usedMicros: Micros;
+  closedMicros?: Micros;
+  /** Only of a file that a stream has opened. */
+  stream?: fs.ReadStream | fs.WriteStream | undefined;
+
+  // Only of sockets.
+  connection?: TcpConnection;
+  /** Only of a connection that the process has opened. */
+  calls?: OutgoingCalls;
+  backlog?: Backlog | undefined;
+  /** Whether the process has sent data since it last received some. */
+  awaitsReply?: boolean;
+  /** Whether the peer has closed or reset the connection. */
+  hasPeerEnded?: boolean;
+  /** Whether it has carried a complete HTTP response. */
+  hasAnswered?: boolean;
+  isWebSocket?: boolean;
+}
+
+export class Resources {
+  /** How often data has arrived on any socket. */
+  inputCount = 0;
+  readonly #watched: WatchedProcess;
+  readonly #sites = new Map<string, Site>();
+  readonly #intervals = new WeakMap<Timeout, Resource>();
+  #lastInput: { readonly connection: Resource; readonly atMicros: Micros } | undefined = undefined;
+
+  constructor(watched: WatchedProcess) {
+    this.#watched = watched;
+  }
+
+  get #nowMicros(): Micros {
+    return this.#watched.clock.eventMicros;
+  }
+
+  get sites(): Site[] {
+    return [...this.#sites.values()];
+  }
+
+  /** The connection that has caused the current event. */
+  get activeConnection(): Resource | undefined {
+    return this.#lastInput?.atMicros === this.#nowMicros ? this.#lastInput.connection : undefined;
+  }
+
+  list(...kinds: readonly ResourceKind[]): Resource[] {
+    return this.sites.flatMap(({ kind, open }) => (kinds.includes(kind) ? [...open] : []));
+  }
+
+  siteOf(kind: ResourceKind, stack: string, server = ''): Site {
+    const key = `${kind} ${server} ${identifyCaller(stack)}`;
+    if (!this.#sites.has(key)) this.#sites.set(key, new Site(kind, stack));
+    return this.#sites.get(key)!;
+  }
+
+  open(site: Site, target: string): Resource {
+    const now = this.#nowMicros;
+    const inputsBefore = this.inputCount - site.inputCount;
+    const resource = { site, target, openedMicros: now, usedMicros: now, inputsBefore, owner: this.activeConnection };
+    site.open.add(resource);
+    return resource;
+  }
+
+  openInterval(timer: Timeout, stack: string): void {
+    this.#intervals.set(timer, this.open(this.siteOf('interval', stack), `${timer.delayMicros / 1_000} ms`));
+  }
+
+  /** Returns undefined for a timeout, and for an interval of Node.js itself. */
+  findInterval(timer: Timeout): Resource | undefined {
+    return timer.isInterval ? this.#intervals.get(timer) : undefined;
+  }
+
+  openFile(path: string, stack: string, stream: Resource['stream']): OpenFileListener {
+    const file = this.open(this.siteOf('file', stack), path);
+    file.stream = stream;
+    return {
+      onUse: () => this.#use(file),
+      onClose: () => this.close(file),
+      onReplaced: () => file.site.open.delete(file),
+    };
+  }
+
+  #use(resource: Resource): void {
+    if (this.#nowMicros - resource.usedMicros >= IDLE) resource.site.isReused = true;
+    resource.usedMicros = this.#nowMicros;
+  }
+
+  /** Call this before the process learns that a connection has opened, or that data has arrived on it. */
+  noteInput(connection: Resource): void {
+    connection.usedMicros = this.#nowMicros;
+    connection.awaitsReply = false;
+    connection.site.inputCount += 1;
+    this.inputCount += 1;
+    this.#lastInput = { connection, atMicros: this.#nowMicros };
+  }
+
+  noteOutput(connection: Resource, bytes: string): void {
+    this.#use(connection);
+    connection.awaitsReply = true;
+    if (connection.site.kind !== 'socket') connection.isWebSocket ||= isUpgradeResponse(bytes);
+  }
+
+  close(resource: Resource | undefined): void {
+    if (resource === undefined || !resource.site.open.delete(resource)) return;
+    const { site, openedMicros, hasPeerEnded, connection } = resource;
+    resource.closedMicros = this.#nowMicros;
+    const hasFailed = hasPeerEnded === true && connection?.hasEnded === false;
+    if (hasFailed || connection?.isOpen === false) return;
+    site.closedCount += 1;
+    site.newestClosedMicros = Math.max(site.newestClosedMicros, openedMicros);
+  }
+}

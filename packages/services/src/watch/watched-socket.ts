@@ -1,0 +1,59 @@
+/** Keeps the record of one connection of a process up to date. */
+import type { SocketListener, TcpConnection, WriteQueue } from '@barksim/processes';
+import type { Resource, Site } from './resources.ts';
+import type { WatchedProcess } from './watched-process.ts';
+import { noteSocketWrite } from '../rules/write-queues.ts';
+
+export class WatchedSocket implements SocketListener {
+  readonly record: Resource;
+  /** Set only while the run records its activity. */
+  recorder: Partial<SocketListener> | undefined = undefined;
+  readonly #watched: WatchedProcess;
+
+  constructor(watched: WatchedProcess, connection: TcpConnection, site: Site) {
+    this.#watched = watched;
+    this.record = watched.resources.open(site, watched.guest.options.hostNames[connection.endpoints.peer]!);
+    this.record.connection = connection;
+  }
+
+  /** Whether the process has opened the connection, and the server has not ended it. */
+  get #isCalling(): boolean {
+    return this.record.site.kind === 'socket' && this.record.hasPeerEnded !== true;
+  }
+
+  onOpen(): void {
+    this.#watched.resources.noteInput(this.record);
+    this.recorder?.onOpen?.();
+  }
+
+  onData(length: number): void {
+    this.#watched.resources.noteInput(this.record);
+    this.recorder?.onData?.(length);
+  }
+
+  onBreak(code: Parameters<SocketListener['onBreak']>[0]): void {
+    this.recorder?.onBreak?.(code);
+    if (this.#isCalling) this.#watched.callHistory.noteBreak(this.record, code);
+    this.record.hasPeerEnded = true;
+  }
+
+  onWriteCall(socket: WriteQueue): void {
+    noteSocketWrite(this.#watched, this.record, socket);
+  }
+
+  onTransmit(bytes: string): void {
+    this.#watched.resources.noteOutput(this.record, bytes);
+  }
+
+  onClose(): void {
+    this.recorder?.onClose?.();
+    const { resources, callHistory } = this.#watched;
+    // A process that closes a connection when data arrives has read all that it wants.
+    if (this.#isCalling && resources.activeConnection === undefined) callHistory.noteBreak(this.record, 'no reply');
+    resources.close(this.record);
+  }
+
+  onReplaced(): void {
+    this.#watched.resources.close(this.record);
+  }
+}

@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
+import { callFromEventLoop, learnAndDraw, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
+import { drawSteps, type FaultNeeds } from '../../src/workload/draw-workload.ts';
+import { processOf } from '../support/run-programs.ts';
+
+/** Returns a ready-made server that keeps a connection to `peer`. */
+function serverOf(peer: string) {
+  const code = `import net from 'node:net';
+    net.createServer((socket) => socket.resume()).listen(80);
+    setTimeout(() => net.connect(80, '${peer}'), 100);`;
+  return { ...processOf('server', code), isReadyMade: true };
+}
+
+/** Returns the faults of the first odd seeds. */
+function drawOddSeeds(options: Partial<ScenarioOptions<any, any>> = {}): Promise<(readonly Fault[])[]> {
+  const nodes = { db: [2, serverOf('db1')], watcher: serverOf('db1'), single: serverOf('single') };
+  const scenario = defineScenario({ name: 'replicated', nodes, duration: '30s', ...options });
+  return callFromEventLoop(() => Array.from({ length: 12 }, (_, i) => learnAndDraw(scenario, `${2 * i + 1}`).faults));
+}
+
+function victimOf(fault: Fault): unknown {
+  return fault.kind === 'partition' ? fault.groups[0]![0] : (fault as Fault & { nodes: number[] }).nodes[0];
+}
+
+it('every other seed takes away the servers that connect to each other, in turn and one at a time', async () => {
+  const plans = await drawOddSeeds({ faults: { except: ['crash'] } });
+  expect(plans.slice(0, 6).map(([first]) => victimOf(first!))).toEqual([0, 1, 2, 0, 1, 2]);
+  expect(new Set(plans.flat().map(({ kind }) => kind))).toEqual(new Set(['partition', 'pause']));
+  for (const faults of plans as (readonly { at: number; until: number }[])[])
+    for (const [position, { at, until }] of faults.entries()) {
+      expect(until - at).toBeGreaterThanOrEqual(3.5 * SECOND);
+      expect(at).toBeGreaterThan(faults[position - 1]?.until ?? 0);
+    }
+});
+
+it('a member that is cut off from the others sometimes crashes before they have its data', async () => {
+  const plans = await drawOddSeeds();
+  const twice = plans.find(([first, second]) => second !== undefined && victimOf(first!) === victimOf(second));
+  expect(twice?.slice(0, 2).map(({ kind }) => kind)).toEqual(['partition', 'crash']);
+});
+
+it('failovers have only the kinds and the groups that the scenario allows', async () => {
+  const faults = (await drawOddSeeds({ faults: { kinds: ['crash'], on: ['db'] } })).flat();
+  expect(new Set(faults.map((fault) => `${fault.kind} ${victimOf(fault)}`))).toEqual(new Set(['crash 0', 'crash 1']));
+});
+
+it.each<[string, Omit<FaultNeeds, 'timeouts'>]>([
+  ['go on during the failovers', { load: 'spread', minMicros: 60 * SECOND }],
+  ['take no longer than a busy system can afford', { load: 'long', affordableMicros: 60 * SECOND }],
+])('the steps %s', (_claim, needs) => {
+  const shape = { names: ['a'], maxClients: 3, maxSteps: 200, maxPauseMicros: undefined, startMicros: 0 };
+  const random = new SeededStreams('1').stream('steps');
+  const { atMicros } = drawSteps(random, { ...shape, stepMicros: {} }, { ...needs, timeouts: [] }).at(-1)!;
+  expect(atMicros).toBeGreaterThan(25 * SECOND);
+  expect(atMicros).toBeLessThan(75 * SECOND);
+});

@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { changedTables, compareSnapshots, learnGenerated, unusedIgnores } from '../../src/serial-runs/snapshots/compare.ts';
+import { describeDifference, describePartialWrite, proposeIgnore } from '../../src/serial-runs/snapshots/describe-difference.ts';
+import type { Snapshot, Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
+
+const db = (tables: Tables): Snapshot => ({ nodes: { db: tables }, unreadable: {} });
+const NO_NOISE = { generated: [], ignore: [] };
+
+function linesOf(seen: Tables, expected: Tables, generated: string[] = [], ignore: string[] = []): string[] {
+  return describeDifference(compareSnapshots(db(seen), db(expected), { generated, ignore }));
+}
+
+it('learns generated columns, fields in JSON, and objects with generated keys', () => {
+  const run = (id: string) => db({ t: [{ id, name: 'a', data: { items: [{ id, count: 1 }], byId: { [id]: 1 } } }] });
+  const generated = learnGenerated(run('x'), run('y'));
+  expect(generated).toEqual(['db.t.data.byId', 'db.t.data.items.id', 'db.t.id']);
+  expect(compareSnapshots(run('v'), run('w'), { generated, ignore: [] }).rows).toEqual([]);
+});
+
+it('counts equal rows, in any order', () => {
+  expect(linesOf({ t: [{ n: 1 }, { n: 2 }, { n: 1 }] }, { t: [{ n: 2 }, { n: 1 }] })).toEqual([
+    'an extra row in db.t (n 1)',
+  ]);
+});
+
+it('shows a changed row once, with the columns that differ', () => {
+  const wallets = (...balances: number[]) => ({ wallet: balances.map((balance, id) => ({ id, balance })) });
+  expect(linesOf(wallets(70, 5), wallets(5, 70))).toEqual([
+    'db.wallet (id 0): balance is 70 instead of 5',
+    'db.wallet (id 1): balance is 5 instead of 70',
+  ]);
+});
+
+it('tells a generated value from null', () => {
+  expect(linesOf({ t: [{ at: null }] }, { t: [{ at: 7 }] }, ['db.t.at'])).toEqual(['db.t: at is null instead of 7']);
+});
+
+it('accepts other ids, but no reference to another row', () => {
+  const generated = ['db.users.id', 'db.posts.author'];
+  const blog = (ann: string, bob: string, author: string) => ({
+    users: [
+      { id: ann, name: 'ann' },
+      { id: bob, name: 'bob' },
+    ],
+    posts: [{ author, title: 'hi' }],
+  });
+  for (const [one, two] of [
+    ['100001', '100002'],
+    ['u#1', 'u#2'],
+  ] as const) {
+    expect(linesOf(blog(one, two, one), blog(two, one, two), generated)).toEqual([]);
+    expect(linesOf(blog(one, two, one), blog(one, two, two), generated)).toContain(
+      "db.posts (title 'hi'): linked to other rows by author",
+    );
+  }
+});
+
+it('takes equal times for no reference', () => {
+  const at = (changed: string) => ({ t: [{ created: '2030-01-01', changed }] });
+  expect(linesOf(at('2030-01-01'), at('2030-01-02'), ['db.t.created', 'db.t.changed'])).toEqual([]);
+});
+
+it('proposes the entries of ignore that remove a difference', () => {
+  const [seen, expected] = [{ jobs: [{ data: { tries: 2 } }], log: [{ n: 1 }] }, { jobs: [{ data: { tries: 1 } }] }];
+  expect(proposeIgnore(compareSnapshots(db(seen), db(expected), NO_NOISE))).toBe(
+    "serialRuns: { ignore: ['jobs.data.tries', 'log'] }",
+  );
+  expect(linesOf(seen, expected, [], ['jobs.data.tries', 'log'])).toEqual([]);
+  expect(changedTables(db(seen), db(expected), ['*.tries'])).toEqual(['db.log']);
+  expect(unusedIgnores([db(seen)], ['db', 'db.log.n', 'job'])).toEqual(['job']);
+});
+
+it('lists what a request has written and what is missing, without secrets', () => {
+  const users = [{ name: 'ann', password: 'hunter22' }];
+  const [before, seen, complete] = [
+    db({ seats: [{ free: 2 }] }),
+    db({ users, seats: [{ free: 2 }] }),
+    db({ users, seats: [{ free: 1 }] }),
+  ];
+  expect(describePartialWrite({ before, seen, complete }, NO_NOISE)).toEqual({
+    made: ["a new row in db.users (name 'ann', password ***)"],
+    missing: ['db.seats: free from 2 to 1'],
+  });
+});

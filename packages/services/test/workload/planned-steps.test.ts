@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { checkPlannedWorkload, type PlannedStep, type Workload } from '../../src/workload/planned-steps.ts';
+
+it('a failure file may have every field of a workload', () => {
+  const step: Required<PlannedStep> = { name: 'pay', number: 1, client: 1, atMicros: 0, seed: 1, request: 1 };
+  const workload: Required<Omit<Workload, 'isSelfPaced'>> = {
+    ports: {},
+    stepLimitMicros: 1,
+    steps: [step],
+    unreachedTimers: ['jobs.js:3'],
+    unreplayed: { pay: [2] },
+    overlapsRequests: true,
+  };
+  expect(checkPlannedWorkload(workload, 'workload')).toBeUndefined();
+});
