@@ -10,9 +10,9 @@ import { SERVICE_RULES } from './rules/rule-names.ts';
 import { findIdleGroups, RUN_GAP_RULES } from './rules/run-gaps.ts';
 import { checkScript } from './serial-runs/script.ts';
 import { findUncompared, SerialTrials } from './serial-runs/serial-trials.ts';
+import { WorkloadTest } from './test-process/workload-test.ts';
 import { STEPS } from './workload/fewer-steps.ts';
 import { checkPlannedWorkload } from './workload/planned-steps.ts';
-import { WorkloadTest } from './test-process/workload-test.ts';
 
 /** `createTester` returns the program that runs `setup`, `workload` and `finalCheck`. */
 export function extendScenario(

@@ -1,7 +1,7 @@
 export { nodeProcess, stub, type NodeProcess, type ProcessOptions } from './node-process.ts';
 export { recordedRequests } from './recorded-requests/recorded-requests.ts';
 export type { RecordingOptions } from './recorded-requests/recording.ts';
-export type { ErrorPolicy } from './rules/process-end.ts';
+export type { ErrorPolicy } from './watch/watched-process.ts';
 
 // These modules add to the types of the engine.
 import './faults/kinds/databases.ts';

@@ -36,9 +36,9 @@ import { hostOf, listPlaces, type DeviceHost, type ServerPlace } from './process
 import { processNarrator } from './process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from './process/service-program.ts';
 import { END_RULES } from './rules/end-rules.ts';
-import { patternOfRoute } from './watch/incoming-requests.ts';
-import type { ErrorPolicy } from './rules/process-end.ts';
 import { createTester } from './test-process/tester.ts';
+import { patternOfRoute } from './watch/incoming-requests.ts';
+import type { ErrorPolicy } from './watch/watched-process.ts';
 
 export interface ProcessOptions extends ProgramOptions {
   /**

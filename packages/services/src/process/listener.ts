@@ -1,26 +1,28 @@
-/** Passes the events of a process on to the rules, to the faults that aim at calls, and to the recorders. */
+/** Passes the events of a process on to the rules, to the faults that aim at calls, and to the tracers. */
 import { currentStack, locateCall, type Guest, type GuestListener, type Timeout } from '@barksim/processes';
-import { GuestActivity } from '../watch/activity/guest-activity.ts';
-import { SqliteRecorder } from '../watch/activity/sqlite-tracer.ts';
-import { ClientConnection } from '../watch/client-connection.ts';
+import { ConnectionProxy } from '../faults/effects/connection-proxy.ts';
 import { FileCalls } from '../faults/effects/file-calls.ts';
-import type { RehearsingProbe } from '../watch/service-status.ts';
+import { ProcessEffects } from '../faults/effects/process-effects.ts';
 import { checkOutput, reportAssertion } from '../rules/assertions.ts';
 import { stopBusyProcess } from '../rules/busy-loops.ts';
 import { checkStop } from '../rules/graceful-stop.ts';
+import { createLiveRules } from '../rules/live-rules.ts';
 import { adviseLocalhost } from '../rules/localhost.ts';
 import { checkEnd } from '../rules/process-end.ts';
+import { stubCalls } from '../serial-runs/snapshots/stub-calls.ts';
+import { GuestActivity } from '../watch/activity/guest-activity.ts';
+import { SqliteTracer } from '../watch/activity/sqlite-tracer.ts';
+import { ClientConnection } from '../watch/client-connection.ts';
+import type { RehearsingProbe } from '../watch/service-status.ts';
 import { WatchedProcess, type RuleOptions } from '../watch/watched-process.ts';
 import { WatchedSocket } from '../watch/watched-socket.ts';
-import { stubCalls } from '../serial-runs/snapshots/stub-calls.ts';
-import { FaultEffects } from '../faults/effects/process-effects.ts';
 
 export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
-  const watched = new WatchedProcess(guest, options);
+  const watched = new WatchedProcess(guest, options, createLiveRules);
   const trace = guest.probe.activityTrace();
   const activity = trace && new GuestActivity(watched, trace);
   const fileCalls = new FileCalls(guest, activity?.files);
-  const effects = new FaultEffects(guest);
+  const effects = new ProcessEffects(guest);
   const { requests, resources, callHistory, lastOutput } = watched;
   return {
     beforeEffect: () => fileCalls.stopIfDue(),
@@ -56,9 +58,9 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
       if (guest.options.createDevice !== undefined) return undefined;
       const { peer, remotePort } = connection.endpoints;
       const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));
-      const client = new ClientConnection(watched, activity, socket.record, () => effects.onTransfer(connection));
-      connection.interceptor = client;
-      socket.recorder = client.recorder;
+      const client = new ClientConnection(watched, activity, socket.record);
+      connection.interceptor = new ConnectionProxy(guest, client, () => effects.onTransfer(connection));
+      socket.tracer = client.tracer;
       return socket;
     },
     onListen(stack) {
@@ -68,7 +70,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
         const socket = new WatchedSocket(watched, connection, site);
         if (activity !== undefined && side === 'server') {
           activity.connections.push(connection.endpoints);
-          socket.recorder = { onData: (length) => activity.deliveries.get(id)?.noteArrival(length) };
+          socket.tracer = { onData: (length) => activity.deliveries.get(id)?.noteArrival(length) };
         }
         socket.onOpen();
         return socket;
@@ -95,7 +97,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
   };
 }
 
-/** Returns the methods that only a run needs which records its activity. */
+/** Returns the methods that only a run needs which traces its activity. */
 function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener {
   return {
     onEventEnd: () => activity.endEvent(),
@@ -105,7 +107,7 @@ function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener
     onDatagram: (to, bytes) => activity.noteDatagram(to, bytes),
     onClientRequest: (method, host, path) => activity.announce(method, host, path),
     files: activity.files,
-    onDatabaseOpen: (database, name) => new SqliteRecorder(guest, activity, database, name),
+    onDatabaseOpen: (database, name) => new SqliteTracer(guest, activity, database, name),
   };
 }
 

@@ -1,4 +1,4 @@
-/** The node program of a service: a process of the runtime, with the rules and the recorders as its listener. */
+/** The node program of a service: a process of the runtime, with the rules and the tracers as its listener. */
 import {
   createProcessProgram,
   findMachine,
@@ -9,8 +9,8 @@ import {
   type ProcessState,
 } from '@barksim/processes';
 import type { NodeKind } from '@barksim/sim-core';
-import { listHoldings } from '../watch/activity/holdings.ts';
 import type { DescribedProgram } from '../profile/profile-cache.ts';
+import { listHoldings } from '../watch/activity/holdings.ts';
 import type { ServiceStatus } from '../watch/service-status.ts';
 import { watchedOf, type RuleOptions } from '../watch/watched-process.ts';
 import { listenTo } from './listener.ts';
@@ -23,7 +23,7 @@ export interface ServiceOptions {
   readonly sidecars: readonly ServiceOptions[];
   /** Returns the data that decides how the device behaves, if the process has one, or undefined if that is unknown. */
   readonly describeDevice?: () => unknown;
-  /** Listens to events that neither the rules nor the recorders need. */
+  /** Listens to events that neither the rules nor the tracers need. */
   readonly listen?: (guest: Guest) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchError'>;
 }
 

@@ -22,11 +22,11 @@ import {
   type Micros,
   type Plan,
 } from '@barksim/sim-core/internal';
+import type { RehearsingProbe } from '../watch/service-status.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
 import { LongTimerWatch, type LongTimers } from './long-timers.ts';
 import { PortWatch } from './ports.ts';
-import type { RehearsingProbe } from '../watch/service-status.ts';
 import { findReplicated, learnTraffic, type Traffic } from './traffic.ts';
 import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 

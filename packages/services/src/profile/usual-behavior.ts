@@ -1,8 +1,8 @@
 /** The behavior of services without faults. The plan keeps it, and the rules compare the end of a run with it. */
-import type { RehearsedCall, RuleFacts } from '@barksim/authoring/internal';
-import { findFaultDefinition, SECOND, type Micros, type Plan, type RunReport } from '@barksim/sim-core';
+import type { RehearsedCall } from '@barksim/authoring/internal';
+import type { Micros, Plan, RunReport } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
-import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
+import { CALL_RATE_WINDOW } from '../watch/call-history.ts';
 import type { RehearsingProbe } from '../watch/service-status.ts';
 
 declare global {
@@ -23,9 +23,6 @@ const { count, listOf, recordOf, text } = json;
 
 /** Checks these fields of a plan that comes from a file. */
 export const USUAL_FIELDS = { usualCalls: recordOf(count), usualRoutes: recordOf(listOf(text)) };
-
-/** Rates of calls are counted over this time. */
-export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
 
 /** Watches the rehearsal. */
 export class UsualBehavior {
@@ -80,23 +77,4 @@ function countBusiest(times: readonly Micros[]): number {
     most = Math.max(most, last - first + 1);
   }
   return most;
-}
-
-/** Returns the routes that must work again after the faults, by group. Undefined if `process/recovers` does not apply. */
-export function routesToRecover(run: RuleFacts): Plan['usualRoutes'] {
-  return run.isOn('process/recovers') && canRecover(run) ? run.plan.usualRoutes : undefined;
-}
-
-/** Whether all faults of a run end in time, and leave no damaged data behind. */
-function canRecover({ plan, faultsEnd, faultsEndMicros }: RuleFacts): boolean {
-  return (
-    faultsEnd &&
-    plan.faults.every((fault) => {
-      const definition = findFaultDefinition(fault.kind, { extension: { faultKinds: SERVICE_FAULTS } });
-      // A clock that stays wrong keeps no server from working.
-      const isOver = definition?.isMomentary === true || definition?.family === 'clocks';
-      const endMicros = ('until' in fault ? fault.until : undefined) ?? (isOver ? fault.at : Infinity);
-      return endMicros <= faultsEndMicros && definition?.damagesDurable?.(fault) !== true;
-    })
-  );
 }

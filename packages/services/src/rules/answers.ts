@@ -1,10 +1,32 @@
 /** The rule `process/answers`: each request gets a response, and each response ends. */
-import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
-import { adviseLongLived, LONG_WAIT_MICROS, type IncomingRequest } from '../watch/incoming-requests.ts';
+import { aboutRequest, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import type { IncomingRequest } from '../watch/incoming-requests.ts';
+import { at } from '../watch/places.ts';
 import { IDLE } from '../watch/resources.ts';
-import { aboutCall, adviseTimeout, CALLS_END, describeCall, findWaitingCalls, subjectOfWait } from './stuck-calls.ts';
-import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
+import { aboutCall, adviseTimeout, CALLS_END, describeCall, findWaitingCalls, subjectOfWait } from './stuck-calls.ts';
+import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
+
+/** No client is meant to wait this long for a route that is not long-lived. */
+const LONG_WAIT_MICROS: Micros = MINUTE;
+
+export function adviseLongLived({ route }: IncomingRequest): string {
+  return `If it is a stream or a long poll, add longLived: ['${route}'] to its nodeProcess()`;
+}
+
+/** Call this when a response begins. Warns if it is late. */
+export function checkWait(watched: WatchedProcess, request: IncomingRequest): void {
+  const waitedMicros = watched.clock.eventMicros - request.receivedMicros;
+  if (waitedMicros < LONG_WAIT_MICROS || request.isLongLived) return;
+  watched.report({
+    rule: 'process/answers',
+    subject: `answers ${request.route} late`,
+    expected: 'each HTTP request gets its response within a minute',
+    seen: `${watched.hostName} answers ${request.name} after ${formatMicros(waitedMicros)}. Give its calls a timeout: that of fetch is 300 s. ${adviseLongLived(request)}`,
+    about: aboutRequest(request.name),
+    isWarning: true,
+  });
+}
 
 export function findUnanswered(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
   return [...watched.requests.unfinished].flatMap((request) => {

@@ -1,6 +1,6 @@
 /** The rule `process/no-busy-loop`: a process waits for an event now and then. */
 import { currentStack, locateCall, locateCaller, type BusyStep } from '@barksim/processes';
-import { inFile } from './suspicion.ts';
+import { inFile } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
 const RULE = 'process/no-busy-loop';

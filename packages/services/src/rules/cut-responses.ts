@@ -5,9 +5,9 @@
 import { aboutRequest } from '@barksim/sim-core';
 import { currentStack, locateCaller } from '@barksim/processes';
 import type { BodyOutline } from '../watch/body-outline.ts';
-import type { OpenCall } from '../watch/outgoing-calls.ts';
 import type { IncomingRequest } from '../watch/incoming-requests.ts';
-import { at } from './suspicion.ts';
+import type { OpenCall } from '../watch/outgoing-calls.ts';
+import { at } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
 const RULE = 'process/no-cut-response';

@@ -6,14 +6,14 @@
 import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
 import { findMachine, type Life, type TcpConnection } from '@barksim/processes';
 import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldView } from '@barksim/sim-core';
-import { routesToRecover } from '../profile/usual-behavior.ts';
+import { watchedOf } from '../watch/watched-process.ts';
 import { findUnanswered } from './answers.ts';
+import { routesToRecover } from './lasting-errors.ts';
 import { findLastingErrors } from './lasting-errors.ts';
 import { findLastingRetries } from './lasting-retries.ts';
 import { findLeaks } from './leaks.ts';
 import { CALLS_END, findStuckCalls } from './stuck-calls.ts';
 import { WARNING_MICROS, type FindSuspicions } from './suspicion.ts';
-import { watchedOf } from '../watch/watched-process.ts';
 
 /** The run does not wait for a timer that fires later than this. It would help no client. */
 const LONGEST_WAIT_MICROS: Micros = HOUR;

@@ -1,8 +1,9 @@
 /** The rule `process/stops-gracefully`: a process that a deploy asks to stop first finishes the requests that it has accepted. */
 import { aboutRequest, formatMicros, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
-import { adviseLongLived, type IncomingRequest } from '../watch/incoming-requests.ts';
-import { at } from './suspicion.ts';
+import type { IncomingRequest } from '../watch/incoming-requests.ts';
+import { at } from '../watch/places.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
+import { adviseLongLived } from './answers.ts';
 
 const RULE = 'process/stops-gracefully';
 const EXPECTED = 'a deploy drops no request that a process has accepted';

@@ -1,8 +1,9 @@
 /** The part of the rule `process/retries-subside` that finds calls which go on after the faults. It only warns. */
 import { formatDuration } from '@barksim/sim-core';
-import { CALL_RATE_WINDOW } from '../profile/usual-behavior.ts';
-import { at, inFile, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
+import { CALL_RATE_WINDOW } from '../watch/call-history.ts';
+import { at, inFile } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
+import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
 
 /** Other seeds may make more calls than the one without faults: this many times as much, and a few more. */
 const FACTOR = 2;

@@ -4,9 +4,10 @@
  * resource that is held for a client which has left is a violation.
  */
 import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
+import { at, inFile } from '../watch/places.ts';
 import { IDLE, type Resource, type Site } from '../watch/resources.ts';
-import { at, inFile, WARNING_MICROS, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
+import { WARNING_MICROS, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import { findGrowingQueues } from './write-queues.ts';
 
 /** The number of steps that show growth. Intervals and different files need more, because each may belong to a key. */

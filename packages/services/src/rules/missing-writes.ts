@@ -1,8 +1,8 @@
 /** The rule `writes/succeed`: a service that can write is not tested until a write has succeeded. */
 import { addCounts, type Counts, type NodeGap, type RunReport } from '@barksim/sim-core';
-import { TEST_NODE, type RecordedWrites, type StepActivity } from '../workload/planned-steps.ts';
-import type { ServiceStatus } from '../watch/service-status.ts';
 import { isWriteRoute, servedRouteOf } from '../recorded-requests/routes.ts';
+import type { ServiceStatus } from '../watch/service-status.ts';
+import { TEST_NODE, type RecordedWrites, type StepActivity } from '../workload/planned-steps.ts';
 
 const SHOWN = 3;
 const ONLY_READS = 'The recording only reads. Record requests that write, or add a step that does.';

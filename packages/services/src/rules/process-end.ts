@@ -8,16 +8,10 @@ import {
   type Guest,
 } from '@barksim/processes';
 import { ALLOWED_ERROR } from '@barksim/sim-core';
+import { inFile } from '../watch/places.ts';
+import type { WatchedProcess } from '../watch/watched-process.ts';
 import { reportAssertion } from './assertions.ts';
 import { titleOfError } from './error-title.ts';
-import { inFile } from './suspicion.ts';
-import type { WatchedProcess } from '../watch/watched-process.ts';
-
-/**
- * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
- * `report`: only the error. `restart`: none. The process starts again after other ends than exit code 0.
- */
-export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
 
 /** Reports the end of a process, unless the scenario allows it. */
 export function checkEnd(watched: WatchedProcess): void {

@@ -18,9 +18,9 @@ import {
   type RunReport,
   type Tested,
 } from '@barksim/sim-core';
-import { TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
-import type { ServiceStatus } from '../watch/service-status.ts';
 import { servedRouteOf } from '../recorded-requests/routes.ts';
+import type { ServiceStatus } from '../watch/service-status.ts';
+import { TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
 import { findMissingWrites, recordedNamesIn } from './missing-writes.ts';
 import { SERVICE_RULES } from './rule-names.ts';
 

@@ -1,9 +1,10 @@
 /** The rule `process/calls-end`: no call waits forever for a reply. */
 import { formatMicros, type Micros, type WaitingCallFact } from '@barksim/sim-core';
 import type { OpenCall } from '../watch/outgoing-calls.ts';
+import { at } from '../watch/places.ts';
 import { IDLE, type Resource } from '../watch/resources.ts';
-import { at, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
+import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
 
 export const CALLS_END = {
   rule: 'process/calls-end',

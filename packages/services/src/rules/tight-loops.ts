@@ -1,7 +1,7 @@
 /** The part of the rule `process/retries-subside` that finds retries without a delay. */
 import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
+import { at, inFile } from '../watch/places.ts';
 import type { Resource } from '../watch/resources.ts';
-import { at, inFile } from './suspicion.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
 const RULE = 'process/retries-subside';

@@ -1,9 +1,10 @@
 /** Finds sockets to which a process keeps writing, although the peer does not take the data. */
 import { currentStack, locateCaller } from '@barksim/processes';
 import type { Micros } from '@barksim/sim-core';
+import { at, inFile } from '../watch/places.ts';
 import { IDLE, type Backlog, type Resource } from '../watch/resources.ts';
-import { at, inFile, type ProcessSuspicion } from './suspicion.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
+import type { ProcessSuspicion } from './suspicion.ts';
 
 const MEBIBYTE = 2 ** 20;
 /** Programs that limit a queue usually allow this much, or a few times as much. */

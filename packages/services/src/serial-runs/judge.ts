@@ -1,9 +1,9 @@
 /** Decides whether a serial run explains the outcome of a trial, and describes the difference if none does. */
 import type { RuleFinding } from '@barksim/sim-core';
+import type { Expectation, Outcome, Reply, Sending } from './script.ts';
 import { compareSnapshots, type Difference, type Noise } from './snapshots/compare.ts';
 import { describeDifference, describePartialWrite, proposeIgnore } from './snapshots/describe-difference.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
-import type { Expectation, Outcome, Reply, Sending } from './script.ts';
 
 export const RULE_OF_MODE = { race: 'data/serializable', serial: 'data/serializable', fault: 'data/atomic' } as const;
 

@@ -16,9 +16,9 @@ import {
   type RuntimeProbe,
   type Scenario,
 } from '@barksim/sim-core';
+import { SETTLE_MICROS, snapshotsOf, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
 import { learnGenerated } from './snapshots/compare.ts';
 import { findOnlySeeded } from './snapshots/seed-data.ts';
-import { SETTLE_MICROS, snapshotsOf, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
 
 /** The runs of variant 1 start later by a day, an hour, a minute and a second. */
 const OTHER_DATE_MILLIS = 90_061_001;

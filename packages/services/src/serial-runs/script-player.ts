@@ -1,13 +1,9 @@
 /** Carries out a script, as code of the test process. */
 import type { Guest } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
-import type { PlannedStep } from '../workload/planned-steps.ts';
 import { isSuccess } from '../recorded-requests/exchange.ts';
 import { isWriteRoute, routeOf } from '../recorded-requests/routes.ts';
-import { changedTables } from './snapshots/compare.ts';
-import { noteFailedRace, prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';
-import { findSecretCells, restoreCells } from './snapshots/secret-cells.ts';
-import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
+import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
 import { RequestGate, type WrittenRequest } from './request-gate.ts';
@@ -24,6 +20,10 @@ import {
   type Sending,
   type SurveyedRequest,
 } from './script.ts';
+import { changedTables } from './snapshots/compare.ts';
+import { noteFailedRace, prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';
+import { findSecretCells, restoreCells } from './snapshots/secret-cells.ts';
+import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
 
 const STEP_LIMIT_MICROS: Micros = MINUTE;
 const PAUSE_MICROS: Micros = 200 * MILLISECOND;

@@ -4,8 +4,8 @@
  */
 import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
-import { checkPlannedStep, type PlannedStep } from '../workload/planned-steps.ts';
 import type { HttpRequest } from '../recorded-requests/exchange.ts';
+import { checkPlannedStep, type PlannedStep } from '../workload/planned-steps.ts';
 import type { SecretCell } from './snapshots/secret-cells.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
 

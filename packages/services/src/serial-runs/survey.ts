@@ -1,10 +1,9 @@
 /** Runs the steps of a workload one after another, to learn their requests and the generated fields. */
-import type { PlannedStep } from '../workload/planned-steps.ts';
 import { isFromMail, type LinkedExchange } from '../recorded-requests/link.ts';
 import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
 import { isWriteRoute, routeOf } from '../recorded-requests/routes.ts';
 import { slotsOf } from '../recorded-requests/slots.ts';
-import { unusedIgnores } from './snapshots/compare.ts';
+import type { PlannedStep } from '../workload/planned-steps.ts';
 import {
   callsBetween,
   findGenerated,
@@ -18,6 +17,7 @@ import {
   type Stage,
 } from './run-script.ts';
 import { SETTLE_MICROS, type Example } from './script.ts';
+import { unusedIgnores } from './snapshots/compare.ts';
 
 const MAX_LATER_READS = 8;
 

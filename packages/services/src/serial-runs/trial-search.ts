@@ -8,8 +8,6 @@ import {
   type RuleFinding,
   type RunReport,
 } from '@barksim/sim-core';
-import { compareSnapshots } from './snapshots/compare.ts';
-import { maskCells } from './snapshots/secret-cells.ts';
 import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
 import {
   aimAt,
@@ -24,6 +22,8 @@ import {
   type Stage,
 } from './run-script.ts';
 import { mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
+import { compareSnapshots } from './snapshots/compare.ts';
+import { maskCells } from './snapshots/secret-cells.ts';
 
 const HOLD_MICROS: Micros = 400 * MILLISECOND;
 /** A request with more writes is held only at this many at each end. */

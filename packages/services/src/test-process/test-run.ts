@@ -23,14 +23,14 @@ import {
   type RandomStream,
   type ScenarioError,
 } from '@barksim/sim-core';
-import { findActivity } from '../watch/activity/guest-activity.ts';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
+import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
+import { isFailingOver } from '../serial-runs/snapshots/read-snapshot.ts';
+import { findActivity } from '../watch/activity/origins.ts';
 import { isServerError } from '../watch/incoming-requests.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../workload/planned-steps.ts';
-import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
-import { isFailingOver } from '../serial-runs/snapshots/read-snapshot.ts';
 import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';

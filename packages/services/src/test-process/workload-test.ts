@@ -32,15 +32,15 @@ import {
 } from '@barksim/sim-core';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
-import { routesToRecover } from '../profile/usual-behavior.ts';
-import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
-import { afterRecordings, namesToDraw } from '../workload/recorded-steps.ts';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
-import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
+import { routesToRecover } from '../rules/lasting-errors.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
 import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
 import type { Script } from '../serial-runs/script.ts';
 import { stubsOf } from '../serial-runs/serial-trials.ts';
+import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
+import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
+import { afterRecordings, namesToDraw } from '../workload/recorded-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
 
 /** Faults go on for this long after the last step, while the system still works on it. */

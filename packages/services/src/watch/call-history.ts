@@ -1,11 +1,12 @@
 /** Records the outgoing calls of a process for the built-in rules. */
 import type { Timeout } from '@barksim/processes';
-import { MILLISECOND, type Micros } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import type { OpenCall } from './outgoing-calls.ts';
-import { CALL_RATE_WINDOW } from '../profile/usual-behavior.ts';
 import { IDLE, type Resource } from './resources.ts';
-import { TightLoops } from '../rules/tight-loops.ts';
 import type { WatchedProcess } from './watched-process.ts';
+
+/** Rates of calls are counted over this time. */
+export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
 
 const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout is set at most this long before or after its call is written. */
@@ -17,7 +18,6 @@ export class CallHistory {
   /** Number of calls of the global `fetch` with an HTTP address. */
   fetchCount = 0;
   readonly #watched: WatchedProcess;
-  readonly #tightLoops: TightLoops;
   /** How often each kind of call has got a complete reply at once. */
   readonly #promptReplies = new Map<string, number>();
   readonly #failureTimes: Micros[] = [];
@@ -27,7 +27,6 @@ export class CallHistory {
 
   constructor(watched: WatchedProcess) {
     this.#watched = watched;
-    this.#tightLoops = new TightLoops(watched);
   }
 
   get #nowMicros(): Micros {
@@ -60,16 +59,12 @@ export class CallHistory {
 
   /** Call this when a timer fires. */
   noteTimer({ delayMicros, isInterval, setAtMicros }: Timeout): void {
-    this.#tightLoops.noteTimer(delayMicros);
+    this.#watched.rules.onTimerFired(delayMicros);
     if (!isInterval && delayMicros >= SHORTEST_TIMEOUT) this.#expiredTimerStarts.push(setAtMicros!);
   }
 
-  noteConnect(socket: Resource): void {
-    this.#tightLoops.noteAttempt(socket);
-  }
-
   noteCall(socket: Resource, kind: string): void {
-    this.#tightLoops.noteAttempt(socket);
+    this.#watched.rules.onAttempt(socket);
     const atMicros = this.#nowMicros;
     this.#recent.push({ kind, socket, atMicros });
     if (this.#recent[0]!.atMicros < atMicros - 2 * CALL_RATE_WINDOW) this.#forgetOld();
@@ -81,20 +76,20 @@ export class CallHistory {
       this.#promptReplies.set(kind, (this.#promptReplies.get(kind) ?? 0) + 1);
     if (status > 0) this.onResponse?.(kind, status);
     if (status === 101) socket.isWebSocket = true;
-    this.#watched.cutResponses.noteComplete(call);
+    this.#watched.rules.onReply(call);
     if (status >= 500 || status === 429) this.#noteFailure(socket, `status ${status}`);
-    else this.#tightLoops.noteOutcome(socket, undefined);
+    else this.#watched.rules.onOutcome(socket, undefined);
   }
 
   /** Call this when a connection fails, when the server closes it, or when the process gives it up. */
   noteBreak(socket: Resource, code: string): void {
     const [call] = socket.calls!.open;
-    if (call !== undefined) this.#watched.cutResponses.noteCut(call);
+    if (call !== undefined) this.#watched.rules.onCallBroken(call);
     if (call !== undefined || !socket.connection!.isOpen) this.#noteFailure(socket, code);
   }
 
   #noteFailure(socket: Resource, failure: string): void {
     this.#failureTimes.push(this.#nowMicros);
-    this.#tightLoops.noteOutcome(socket, failure);
+    this.#watched.rules.onOutcome(socket, failure);
   }
 }

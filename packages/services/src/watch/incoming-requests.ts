@@ -1,15 +1,12 @@
 /** Follows the HTTP/1 and HTTP/2 requests that a process has accepted, and its responses. */
 import { currentStack, locateCaller, type ResponseListener, type ServedRequest } from '@barksim/processes';
-import { aboutRequest, ContractError, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { ContractError, type Micros } from '@barksim/sim-core';
 import { httpKind } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
-import type { RehearsingProbe } from './service-status.ts';
 import type { Resource } from './resources.ts';
 import { ServedWrites } from './served-writes.ts';
+import type { RehearsingProbe } from './service-status.ts';
 import type { WatchedProcess } from './watched-process.ts';
-
-/** No client is meant to wait this long for a route that is not long-lived. */
-export const LONG_WAIT_MICROS: Micros = MINUTE;
 
 /** Whether a server says that it is broken. Other statuses from 500 on, such as 501 and 507, refuse a request. */
 export function isServerError(status: number): boolean {
@@ -65,10 +62,6 @@ export function patternOfRoute(route: string): RegExp {
     throw new ContractError(`invalid route '${route}' in longLived: expected * in place of a parameter`);
   const parts = route.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
   return new RegExp(`^${parts.join('[^?]*')}(?:\\?|$)`);
-}
-
-export function adviseLongLived({ route }: IncomingRequest): string {
-  return `If it is a stream or a long poll, add longLived: ['${route}'] to its nodeProcess()`;
 }
 
 export class IncomingRequests {
@@ -127,19 +120,7 @@ export class IncomingRequests {
     request.writtenMicros = this.lastAnswerMicros = this.#nowMicros;
     this.#noteStatus(request.route, status);
     if (status < 400 && request.served.message) this.writes.noteSuccess(request.route, request.served.message);
-    if (this.#nowMicros - request.receivedMicros >= LONG_WAIT_MICROS && !request.isLongLived) this.#warnOfWait(request);
-  }
-
-  #warnOfWait(request: IncomingRequest): void {
-    const waited = formatMicros(this.#nowMicros - request.receivedMicros);
-    this.#watched.report({
-      rule: 'process/answers',
-      subject: `answers ${request.route} late`,
-      expected: 'each HTTP request gets its response within a minute',
-      seen: `${this.#watched.hostName} answers ${request.name} after ${waited}. Give its calls a timeout: that of fetch is 300 s. ${adviseLongLived(request)}`,
-      about: aboutRequest(request.name),
-      isWarning: true,
-    });
+    this.#watched.rules.onResponseHead(request);
   }
 
   #noteStatus(route: string, status: number | undefined): void {
@@ -164,7 +145,7 @@ export class IncomingRequests {
 
   #noteEnd(request: IncomingRequest): void {
     if (!this.unfinished.delete(request) || request.broken !== undefined) return;
-    this.#watched.cutResponses.check(request);
+    this.#watched.rules.onResponseEnd(request);
     if (request.connection !== undefined) request.connection.hasAnswered = true;
     if ((request.status ?? 0) >= 400) this.failed.push({ request, atMicros: this.#nowMicros });
   }

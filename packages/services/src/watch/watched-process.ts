@@ -1,14 +1,19 @@
-/** One life of a process or a thread as the built-in rules see it: its records, and the means to report a finding. */
+/** One life of a process or a thread: what it has done and what it holds. The built-in rules read this, and report to it. */
 import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
-import type { Guest, TcpConnection } from '@barksim/processes';
-import { MINUTE, type NodeId, type Rule, type RuleFinding } from '@barksim/sim-core';
+import type { Guest, TcpConnection, WriteQueue } from '@barksim/processes';
+import { MINUTE, type Micros, type NodeId, type Rule, type RuleFinding } from '@barksim/sim-core';
 import type { Call, Reading } from '@barksim/wire';
 import { CallHistory } from './call-history.ts';
-import { CutResponses } from '../rules/cut-responses.ts';
-import { IncomingRequests } from './incoming-requests.ts';
+import { IncomingRequests, type IncomingRequest } from './incoming-requests.ts';
 import { LastOutput } from './last-output.ts';
-import type { ErrorPolicy } from '../rules/process-end.ts';
-import { Resources } from './resources.ts';
+import type { OpenCall } from './outgoing-calls.ts';
+import { Resources, type Resource } from './resources.ts';
+
+/**
+ * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
+ * `report`: only the error. `restart`: none. The process starts again after other ends than exit code 0.
+ */
+export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
 
 /** How the rules treat a program, with its children and threads. */
 export interface RuleOptions {
@@ -30,6 +35,23 @@ export interface RuleOptions {
   readonly onFailure?: (guest: Guest) => void;
 }
 
+/** The rules that judge a process while it runs. Each method runs when the records have noted its event. */
+export interface LiveRules {
+  onTimerFired(delayMicros: Micros): void;
+  /** The process opens a connection, or writes a call to it. */
+  onAttempt(socket: Resource): void;
+  /** An attempt has ended. `failure` says what has gone wrong, if anything. */
+  onOutcome(socket: Resource, failure: string | undefined): void;
+  onReply(call: OpenCall): void;
+  /** The connection has ended before the reply was complete. */
+  onCallBroken(call: OpenCall): void;
+  /** TCP has given up a connection that the process still holds. */
+  onGivenUp(socket: Resource): void;
+  onSocketWrite(socket: Resource, queue: WriteQueue): void;
+  onResponseHead(request: IncomingRequest): void;
+  onResponseEnd(request: IncomingRequest): void;
+}
+
 const watchedByGuest = new WeakMap<Guest, WatchedProcess>();
 
 export function watchedOf(guest: Guest): WatchedProcess {
@@ -43,7 +65,7 @@ export class WatchedProcess {
   readonly requests = new IncomingRequests(this);
   readonly resources = new Resources(this);
   readonly callHistory = new CallHistory(this);
-  readonly cutResponses = new CutResponses(this);
+  readonly rules: LiveRules;
   /** The threads of a process share it, because a logger may print in a worker. */
   readonly lastOutput: LastOutput;
   /** Whether a rule has ended the process. */
@@ -54,11 +76,12 @@ export class WatchedProcess {
   onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => Call | undefined) | undefined =
     undefined;
 
-  constructor(guest: Guest, options: RuleOptions) {
+  constructor(guest: Guest, options: RuleOptions, createRules: (watched: WatchedProcess) => LiveRules) {
     this.guest = guest;
     this.clock = guest.clock;
     this.options = options;
     this.lastOutput = watchedByGuest.get(guest.mainThread)?.lastOutput ?? new LastOutput();
+    this.rules = createRules(this);
     watchedByGuest.set(guest, this);
   }
 

@@ -2,12 +2,11 @@
 import type { SocketListener, TcpConnection, WriteQueue } from '@barksim/processes';
 import type { Resource, Site } from './resources.ts';
 import type { WatchedProcess } from './watched-process.ts';
-import { noteSocketWrite } from '../rules/write-queues.ts';
 
 export class WatchedSocket implements SocketListener {
   readonly record: Resource;
-  /** Set only while the run records its activity. */
-  recorder: Partial<SocketListener> | undefined = undefined;
+  /** Set only while the run traces its activity. */
+  tracer: Partial<SocketListener> | undefined = undefined;
   readonly #watched: WatchedProcess;
 
   constructor(watched: WatchedProcess, connection: TcpConnection, site: Site) {
@@ -23,22 +22,22 @@ export class WatchedSocket implements SocketListener {
 
   onOpen(): void {
     this.#watched.resources.noteInput(this.record);
-    this.recorder?.onOpen?.();
+    this.tracer?.onOpen?.();
   }
 
   onData(length: number): void {
     this.#watched.resources.noteInput(this.record);
-    this.recorder?.onData?.(length);
+    this.tracer?.onData?.(length);
   }
 
   onBreak(code: Parameters<SocketListener['onBreak']>[0]): void {
-    this.recorder?.onBreak?.(code);
+    this.tracer?.onBreak?.(code);
     if (this.#isCalling) this.#watched.callHistory.noteBreak(this.record, code);
     this.record.hasPeerEnded = true;
   }
 
   onWriteCall(socket: WriteQueue): void {
-    noteSocketWrite(this.#watched, this.record, socket);
+    this.#watched.rules.onSocketWrite(this.record, socket);
   }
 
   onTransmit(bytes: string): void {
@@ -46,7 +45,7 @@ export class WatchedSocket implements SocketListener {
   }
 
   onClose(): void {
-    this.recorder?.onClose?.();
+    this.tracer?.onClose?.();
     const { resources, callHistory } = this.#watched;
     // A process that closes a connection when data arrives has read all that it wants.
     if (this.#isCalling && resources.activeConnection === undefined) callHistory.noteBreak(this.record, 'no reply');

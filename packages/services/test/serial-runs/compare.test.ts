@@ -1,6 +1,15 @@
 import { expect, it } from 'vitest';
-import { changedTables, compareSnapshots, learnGenerated, unusedIgnores } from '../../src/serial-runs/snapshots/compare.ts';
-import { describeDifference, describePartialWrite, proposeIgnore } from '../../src/serial-runs/snapshots/describe-difference.ts';
+import {
+  changedTables,
+  compareSnapshots,
+  learnGenerated,
+  unusedIgnores,
+} from '../../src/serial-runs/snapshots/compare.ts';
+import {
+  describeDifference,
+  describePartialWrite,
+  proposeIgnore,
+} from '../../src/serial-runs/snapshots/describe-difference.ts';
 import type { Snapshot, Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
 
 const db = (tables: Tables): Snapshot => ({ nodes: { db: tables }, unreadable: {} });

@@ -1,8 +1,8 @@
 /** Decides which services the drawn faults affect, from the options of a scenario and from its profile. */
 import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/internal';
 import type { FaultKind, NodeId } from '@barksim/sim-core';
-import { TEST_NODE } from '../../workload/planned-steps.ts';
 import { findReplicated, groupsWith, withoutReadyMade, type Traffic } from '../../profile/traffic.ts';
+import { TEST_NODE } from '../../workload/planned-steps.ts';
 
 /** A group of processes to which others connect. */
 export interface Dependency {

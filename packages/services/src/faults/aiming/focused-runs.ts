@@ -29,10 +29,10 @@ import {
   type RandomStream,
   type SwarmCluster,
 } from '@barksim/sim-core';
-import { deadConnection, dualStack, stalls } from '../kinds/processes.ts';
 import type { LongTimers } from '../../profile/long-timers.ts';
-import type { Dependency } from './fault-targets.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
+import { deadConnection, dualStack, stalls } from '../kinds/processes.ts';
+import type { Dependency } from './fault-targets.ts';
 import { FIRST_OUTAGE_MICROS, planOutages } from './lasting-outage.ts';
 
 /** The runs with a focus take these in turn. */

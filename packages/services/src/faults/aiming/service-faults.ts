@@ -15,9 +15,9 @@ import {
   type RandomStream,
   type RandomStreams,
 } from '@barksim/sim-core';
-import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
 import { profileOf } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
+import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
 import { drawFocusedRun, focusAt } from './focused-runs.ts';
 import { planOutages } from './lasting-outage.ts';
 

@@ -2,38 +2,38 @@
 import type { FileCall, FileCallFault, Guest } from '@barksim/processes';
 import { stopsCaller, type Interference } from '@barksim/sim-core';
 import { fileKind } from '@barksim/wire';
-import type { FileRecorder } from '../../watch/activity/file-tracer.ts';
+import type { FileTracer } from '../../watch/activity/file-tracer.ts';
 
 /** `open` counts only if it opens the file for writing. */
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink']);
 
 export class FileCalls {
   readonly #guest: Guest;
-  /** Set only while the run records its calls. */
-  readonly #recorder: FileRecorder | undefined;
+  /** Set only while the run traces its calls. */
+  readonly #tracer: FileTracer | undefined;
   /** The fault that stops the process after its last system call. */
   #stopping: Interference | undefined = undefined;
   /** The file whose last write was cut. The write of the rest fails. */
   #cutPath: string | undefined = undefined;
 
-  constructor(guest: Guest, recorder: FileRecorder | undefined) {
-    this.#recorder = recorder;
+  constructor(guest: Guest, tracer: FileTracer | undefined) {
+    this.#tracer = tracer;
     this.#guest = guest;
   }
 
   /** Call this before each system call. Returns its fault, or undefined if it works. */
   begin(call: FileCall, written?: Uint8Array): FileCallFault | undefined {
     const { syscall, path, isWriting = false } = call;
-    const recorder = this.#recorder;
+    const tracer = this.#tracer;
     this.stopIfDue();
-    recorder?.begin(call, written);
+    tracer?.begin(call, written);
     if (!(isWriting || CHANGING.has(syscall)) || path.startsWith('/dev/')) return undefined;
     const isRest = syscall === 'write' && path === this.#cutPath;
     this.#cutPath = undefined;
     if (isRest) return { code: 'ENOSPC' };
     const interference = this.#guest.probe.beginCall({ kind: fileKind(syscall, path), medium: 'file' });
     if (interference === undefined) return undefined;
-    recorder?.findRunning()?.update({ fault: interference.describe() });
+    tracer?.findRunning()?.update({ fault: interference.describe() });
     if (stopsCaller(interference.action)) {
       this.#stopping = interference;
       return undefined;

@@ -1,12 +1,12 @@
-/** Carries out the faults of `faults/processes.ts` in one process. */
+/** Carries out the faults of `kinds/processes.ts` in one process. */
 import { currentStack, locateCall, type Guest, type ServedRequest, type TcpConnection } from '@barksim/processes';
 import { formatDuration, type Fault, type FaultKind, type Micros } from '@barksim/sim-core';
-import { at } from '../../rules/suspicion.ts';
+import { at } from '../../watch/places.ts';
 
 /** A node has one probe for all its processes, also after a restart. */
 const transfersByNode = new WeakMap<Guest['probe'], Map<Fault, number>>();
 
-export class FaultEffects {
+export class ProcessEffects {
   readonly #guest: Guest;
   /** The number of reads and writes that each `dead-connection` has seen on this node. */
   readonly #transfers: Map<Fault, number>;

@@ -1,4 +1,4 @@
-/** The faults that a process meets in production, and seldom on a laptop. `process/fault-effects.ts` carries them out. */
+/** The faults that a process meets in production, and seldom on a laptop. `effects/process-effects.ts` carries them out. */
 import {
   formatDuration,
   MILLISECOND,

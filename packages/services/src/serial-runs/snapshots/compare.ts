@@ -1,7 +1,7 @@
 /** Compares snapshots as multisets of rows, up to a renaming of generated values. */
 import { createHash } from 'node:crypto';
 import {
-  canonicalText,
+  unorderedText,
   groupBy,
   isRecord,
   listFields,
@@ -68,8 +68,8 @@ function valuesByField(snapshot: Snapshot): Map<string, string> {
   const groups = groupBy(listRows(snapshot).flatMap(listFields), ({ field }) => field);
   return new Map(
     [...groups].map(([field, uses]) => {
-      const texts = uses.map(({ cell }) => canonicalText(isRecord(cell) ? Object.keys(cell) : cell));
-      return [field, canonicalText([...new Set(texts)])];
+      const texts = uses.map(({ cell }) => unorderedText(isRecord(cell) ? Object.keys(cell) : cell));
+      return [field, unorderedText([...new Set(texts)])];
     }),
   );
 }
@@ -114,7 +114,7 @@ function nameRows(
     cell === null || Array.isArray(cell) || !generated.has(field) ? cell : (names.get(idOf(cell)) ?? '*');
   return rows.map(({ table, row }) => {
     const named = mapFields({ table, row }, nameOf);
-    return { table, row, named, text: `${table} ${canonicalText(named)}` };
+    return { table, row, named, text: `${table} ${unorderedText(named)}` };
   });
 }
 
@@ -132,7 +132,7 @@ function nameReferences(rows: readonly NamedRow[], generated: ReadonlySet<string
   const names = new Map<string, string>();
   for (const [id, group] of groupBy(uses, (use) => use.id)) {
     if (id === '' || group.every(({ field }) => field === group[0]!.field)) continue;
-    const places = canonicalText(group.map(({ field, row }) => `${field} ${row.text}`));
+    const places = unorderedText(group.map(({ field, row }) => `${field} ${row.text}`));
     names.set(id, createHash('sha256').update(places).digest('base64'));
   }
   return names;
@@ -192,7 +192,7 @@ type Version = Pick<NamedRow, 'row' | 'named'>;
 function changedFields(left: Version, right: Version, prefix = ''): ChangedField[] {
   return Object.keys({ ...left.named, ...right.named }).flatMap((key) => {
     const [one, other] = [left.named[key], right.named[key]];
-    if (canonicalText(one) === canonicalText(other)) return [];
+    if (unorderedText(one) === unorderedText(other)) return [];
     const [seen, expected] = [left.row[key] ?? null, right.row[key] ?? null];
     if (!isRecord(one) || !isRecord(other)) return { name: prefix + key, seen, expected };
     return changedFields({ row: seen as Row, named: one }, { row: expected as Row, named: other }, `${prefix}${key}.`);

@@ -59,10 +59,10 @@ export function listFields(row: TableRow): { readonly field: string; readonly ce
 }
 
 /** Returns the same text for cells that differ only in the order of keys and elements. */
-export function canonicalText(cell: Cell | undefined): string {
+export function unorderedText(cell: Cell | undefined): string {
   if (typeof cell !== 'object' || cell === null) return JSON.stringify(cell) ?? '';
-  if (isList(cell)) return `[${cell.map(canonicalText).sort().join()}]`;
-  const members = Object.entries(cell).map(([key, each]) => `${JSON.stringify(key)}:${canonicalText(each)}`);
+  if (isList(cell)) return `[${cell.map(unorderedText).sort().join()}]`;
+  const members = Object.entries(cell).map(([key, each]) => `${JSON.stringify(key)}:${unorderedText(each)}`);
   return `{${members.sort().join()}}`;
 }
 

@@ -1,6 +1,6 @@
 /** Tells the random values of seed data from those that requests generate. */
 import { learnGenerated } from './compare.ts';
-import { canonicalText, listFields, listRows } from './fields.ts';
+import { unorderedText, listFields, listRows } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The data before and after the requests of a run. */
@@ -23,8 +23,8 @@ export function findOnlySeeded(one: Change, other: Change): string[] {
 function writtenBy({ initial, state }: Change): Snapshot {
   const nodes = Object.entries(state.nodes).map(([node, tables]) => {
     const written = Object.entries(tables).map(([table, rows]) => {
-      const old = new Set(initial?.nodes[node]?.[table]?.map(canonicalText));
-      return [table, rows.filter((row) => !old.has(canonicalText(row)))];
+      const old = new Set(initial?.nodes[node]?.[table]?.map(unorderedText));
+      return [table, rows.filter((row) => !old.has(unorderedText(row)))];
     });
     return [node, Object.fromEntries(written)];
   });

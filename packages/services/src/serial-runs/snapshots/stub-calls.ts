@@ -4,7 +4,7 @@ import type { Guest } from '@barksim/processes';
 import { graphQlOperation } from '@barksim/wire';
 import { isWrite } from '../../recorded-requests/routes.ts';
 import type { IncomingRequest } from '../../watch/incoming-requests.ts';
-import { canonicalText } from './fields.ts';
+import { unorderedText } from './fields.ts';
 import { cellOfText, type Cell, type DataSource, type Row, type Tables } from './snapshot.ts';
 
 /** Only has the stubs of runs that read snapshots. */
@@ -31,7 +31,7 @@ export class StubCalls implements DataSource {
       if (!isAccepted || !isWrite(method, graphQlOperation(body))) continue;
       const row = rowOf(target, body, served.message?.headers['content-type']);
       const key = served.message?.headers['idempotency-key'];
-      const identity = canonicalText({ name, content: key ?? row });
+      const identity = unorderedText({ name, content: key ?? row });
       if (identities.has(identity)) continue;
       if (key !== undefined || method === 'PUT' || method === 'DELETE') identities.add(identity);
       (tables[route] ??= []).push(row);

@@ -1,13 +1,13 @@
-/** Records the calls on a connection that a process has opened, as the process sees them after all faults. */
+/** Traces the calls on a connection that a process has opened, as the process sees them after all faults. */
 import zlib from 'node:zlib';
 import type { TcpConnection } from '@barksim/processes';
 import type { ConnectionStep } from '@barksim/sim-core';
 import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
 import type { Delivery, GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
-import { traitsOf, UNKNOWN_PROTOCOL, type RecordedCall } from './traced-call.ts';
+import { traitsOf, UNKNOWN_PROTOCOL, type TracedCall } from './traced-call.ts';
 
-export class ConnectionRecorder implements Delivery {
+export class ConnectionTracer implements Delivery {
   /** The group of the node at the other end. */
   readonly #server: string;
   readonly #activity: GuestActivity;
@@ -19,11 +19,11 @@ export class ConnectionRecorder implements Delivery {
   #sentBytes = 0;
   #arrivedBytes = 0;
   /** The calls that have not arrived, with the position of the write in which they start. */
-  readonly #inFlight: { readonly call: RecordedCall; readonly offset: number }[] = [];
+  readonly #inFlight: { readonly call: TracedCall; readonly offset: number }[] = [];
   readonly #unhandled: { readonly id: string; readonly title: string }[] = [];
   /** The calls that start in the last write. */
-  #newest: { readonly call: RecordedCall; readonly kind: string }[] = [];
-  readonly #records = new WeakMap<Call, RecordedCall>();
+  #newest: { readonly call: TracedCall; readonly kind: string }[] = [];
+  readonly #records = new WeakMap<Call, TracedCall>();
 
   constructor(activity: GuestActivity, server: string, connection: TcpConnection) {
     const { peer, id } = connection.endpoints;
@@ -69,11 +69,11 @@ export class ConnectionRecorder implements Delivery {
   /** Call this for each write, with its length. */
   onSent(readings: readonly Reading[], length: number): void {
     this.#newest = [];
-    this.record(readings);
+    this.trace(readings);
     this.#sentBytes += length;
   }
 
-  record(readings: readonly Reading[]): void {
+  trace(readings: readonly Reading[]): void {
     for (const { protocol, events } of readings) for (const event of events) this.#onEvent(event, protocol!);
   }
 
@@ -86,7 +86,7 @@ export class ConnectionRecorder implements Delivery {
   }
 
   /** Returns the call of the last write that a fault for this kind aims at. */
-  findNewest(kind: string): RecordedCall | undefined {
+  findNewest(kind: string): TracedCall | undefined {
     return (this.#newest.find((each) => each.kind === kind) ?? this.#newest[0])?.call;
   }
 

@@ -1,10 +1,10 @@
-/** Records the system calls that read or change the files of a process. */
+/** Traces the system calls that read or change the files of a process. */
 import path from 'node:path/posix';
 import { fileKind, keptContent, MAX_KEPT_BYTES, shownBytes, type CallContent } from '@barksim/wire';
 import { WORKING_DIRECTORY, type FileCall, type FileListener } from '@barksim/processes';
 import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
-import type { RecordedCall } from './traced-call.ts';
+import type { TracedCall } from './traced-call.ts';
 
 /** Other calls, such as `open`, are only recorded if they fail. */
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink', 'rmdir']);
@@ -18,12 +18,12 @@ const shortPath = (name: string): string =>
 const contentOf = (bytes: Uint8Array): CallContent =>
   keptContent(shownBytes(bytes.subarray(0, MAX_KEPT_BYTES), bytes.length), bytes.length);
 
-export class FileRecorder implements FileListener {
+export class FileTracer implements FileListener {
   readonly #activity: GuestActivity;
   /** That of the function of `fs` that is running. Undefined for calls of barksim, such as those of its loader. */
   #context: Context | undefined = undefined;
   /** The running system call. */
-  #current: { readonly call: FileCall; recorded: RecordedCall | undefined } | undefined = undefined;
+  #current: { readonly call: FileCall; recorded: TracedCall | undefined } | undefined = undefined;
 
   constructor(activity: GuestActivity) {
     this.#activity = activity;
@@ -80,12 +80,12 @@ export class FileRecorder implements FileListener {
   }
 
   /** Returns the call that a fault aims at now. */
-  findRunning(): RecordedCall | undefined {
+  findRunning(): TracedCall | undefined {
     if (this.#current !== undefined) this.#current.recorded ??= this.#start(this.#current.call);
     return this.#current?.recorded;
   }
 
-  #start({ syscall, path: name, dest }: FileCall, written?: Uint8Array): RecordedCall {
+  #start({ syscall, path: name, dest }: FileCall, written?: Uint8Array): TracedCall {
     const { trace, node } = this.#activity;
     const file = { action: syscall, path: shortPath(name), ...(dest !== undefined && { to: shortPath(dest) }) };
     const title = `${syscall} ${file.path}${file.to === undefined ? '' : ` to ${file.to}`}`;

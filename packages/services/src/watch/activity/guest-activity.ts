@@ -1,4 +1,4 @@
-/** Records the calls and the output of a process, as the process sees them. Only exists while a run records its activity. */
+/** Traces the calls and the output of a process, as the process sees them. Only exists while a run traces its activity. */
 import {
   currentCalls,
   placeOfCall,
@@ -18,7 +18,7 @@ import {
 import { GIVEN_UP, httpKind, shownBytes, textKind, type CallStart } from '@barksim/wire';
 import type { IncomingRequest } from '../incoming-requests.ts';
 import type { WatchedProcess } from '../watched-process.ts';
-import { FileRecorder } from './file-tracer.ts';
+import { FileTracer } from './file-tracer.ts';
 import {
   creatorOf,
   currentContext,
@@ -31,8 +31,9 @@ import {
   type Context,
   type OpenStep,
   type Origin,
+  activities,
 } from './origins.ts';
-import { placesOf, RecordedCall, UNKNOWN_PROTOCOL } from './traced-call.ts';
+import { placesOf, TracedCall, UNKNOWN_PROTOCOL } from './traced-call.ts';
 
 type Side = 'client' | 'server';
 
@@ -57,7 +58,7 @@ const sharedByRun = new WeakMap<ActivityTrace, SharedRecords>();
 
 /** An HTTP request that the program has asked for, and that is not written yet. */
 interface Announcement {
-  readonly call: RecordedCall;
+  readonly call: TracedCall;
   readonly title: string;
   readonly host: string;
 }
@@ -66,17 +67,10 @@ type ExitCause = Pick<OwnExit, 'reason' | 'place' | 'request'>;
 
 const withoutPort = (host: string): string => host.replace(/:\d+$/, '').toLowerCase();
 
-const activities = new WeakMap<Guest, GuestActivity>();
-
-/** Returns undefined unless the run records its activity. */
-export function findActivity(guest: Guest | null): GuestActivity | undefined {
-  return guest === null ? undefined : activities.get(guest);
-}
-
 export class GuestActivity {
   readonly trace: ActivityTrace;
   readonly node: NodeId;
-  readonly files = new FileRecorder(this);
+  readonly files = new FileTracer(this);
   /** The user's line that has set each timer. */
   readonly timerPlaces = new WeakMap<Timeout, SourcePlace | undefined>();
   /** All connections that the process has opened or accepted. */
@@ -93,9 +87,9 @@ export class GuestActivity {
 
   // Of the current event.
   /** The calls whose origin is not certain. */
-  #candidates: { readonly call: RecordedCall; readonly origin: Origin }[] = [];
+  #candidates: { readonly call: TracedCall; readonly origin: Origin }[] = [];
   /** The calls that have got their replies. */
-  #answered: RecordedCall[] = [];
+  #answered: TracedCall[] = [];
   /** The origins of the promises that these replies have settled. */
   #woken: Origin[] = [];
   /** The lines that have run for a request. */
@@ -154,9 +148,9 @@ export class GuestActivity {
   }
 
   /** `context` is that of the code that makes the call. */
-  start(start: Omit<CallStart, 'id'> & CallPlaces, context: Context = currentContext()): RecordedCall {
+  start(start: Omit<CallStart, 'id'> & CallPlaces, context: Context = currentContext()): TracedCall {
     this.#shared.callCount += 1;
-    const call = new RecordedCall(this, `c${this.#shared.callCount}`, start);
+    const call = new TracedCall(this, `c${this.#shared.callCount}`, start);
     const { origin, isCertain, isOnStack } = context;
     if (origin === undefined) return call;
     if (isCertain === true) call.setOrigin(origin);
@@ -167,7 +161,7 @@ export class GuestActivity {
   }
 
   /** Call this before the program gets the reply. */
-  noteAnswered(call: RecordedCall): void {
+  noteAnswered(call: TracedCall): void {
     this.#answered.push(call);
   }
 
@@ -244,7 +238,7 @@ export class GuestActivity {
   }
 
   /** Returns the call of a request that is being written, if it was announced. */
-  takeAnnounced(title: string, host: string): RecordedCall | undefined {
+  takeAnnounced(title: string, host: string): TracedCall | undefined {
     const at = this.#announcements.findIndex(
       (each) => each.title.toUpperCase() === title.toUpperCase() && each.host === withoutPort(host),
     );
@@ -277,7 +271,7 @@ export class GuestActivity {
     this.#exitCall ??= { reason: 'it calls process.exit', ...(place && { place }) };
   }
 
-  /** Records the end of the main process, unless a deploy has asked for it. */
+  /** Traces the end of the main process, unless a deploy has asked for it. */
   noteExit(): void {
     const { exitCode, uncaught, machine } = this.#guest;
     if (machine.stopMicros !== undefined) return;

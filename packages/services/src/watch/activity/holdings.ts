@@ -12,7 +12,7 @@ import {
 } from '@barksim/sim-core';
 import { IDLE, type Resource } from '../resources.ts';
 import { watchedOf } from '../watched-process.ts';
-import { findActivity } from './guest-activity.ts';
+import { findActivity } from './origins.ts';
 import { placesOf } from './traced-call.ts';
 
 const ORDER: readonly Holding['kind'][] = ['lost connection', 'timer', 'file', 'connection'];

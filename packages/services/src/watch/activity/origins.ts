@@ -1,6 +1,6 @@
 /**
  * Finds the line of the user's code from which the running code follows, also after promises, ticks and timers. This takes a
- * stack trace for each of them, so it only runs while a run records its activity, in the events for which the trace wants it.
+ * stack trace for each of them, so it only runs while a run traces its activity, in the events for which the trace wants it.
  *
  * Pools and queues run the call of one line in the context of another. An origin is therefore only certain by itself if
  * no package and no stream has had control since that line. `guest-activity.ts` looks for evidence in the other cases.
@@ -14,10 +14,19 @@ import {
   isOfWritableStreams,
   lineOfCall,
   ownerOfCall,
+  type Guest,
   type Timeout,
 } from '@barksim/processes';
 import type { IncomingRequest } from '../incoming-requests.ts';
-import { findActivity, type GuestActivity } from './guest-activity.ts';
+import type { GuestActivity } from './guest-activity.ts';
+
+/** The hooks of promises are global, so they look up the process that is running. */
+export const activities: WeakMap<Guest, GuestActivity> = new WeakMap();
+
+/** Returns undefined unless the run traces its activity. */
+export function findActivity(guest: Guest | null): GuestActivity | undefined {
+  return guest === null ? undefined : activities.get(guest);
+}
 
 /** A request that a process handles. */
 export interface HandledRequest {

@@ -1,4 +1,4 @@
-/** Records the statements on a connection to SQLite, in the same form as those on the network. */
+/** Traces the statements on a connection to SQLite, in the same form as those on the network. */
 import path from 'node:path/posix';
 import {
   describeSqlReply,
@@ -22,7 +22,7 @@ import { currentContext } from './origins.ts';
 
 const CHANGING: ReadonlySet<string> = new Set(['INSERT', 'REPLACE', 'UPDATE', 'DELETE']);
 
-export class SqliteRecorder implements DatabaseListener {
+export class SqliteTracer implements DatabaseListener {
   readonly #guest: Guest;
   readonly #activity: GuestActivity;
   readonly #connection: SqliteDatabase;

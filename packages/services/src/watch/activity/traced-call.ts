@@ -35,7 +35,7 @@ export function placesOf(calls: Origin['calls']): SourcePlace[] {
   return [...places.values()].slice(0, 1 + MAX_CALLERS);
 }
 
-export class RecordedCall {
+export class TracedCall {
   readonly id: string;
   hasOrigin = false;
   hasEnded = false;

@@ -1,0 +1,203 @@
+/**
+ * Stands between a process and a connection that it has opened. Reports each call to the engine, and carries out what a
+ * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
+ */
+import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
+import { MILLISECOND, type Call, type Interference, type Micros } from '@barksim/sim-core';
+import { CLOSED, GIVEN_UP } from '@barksim/wire';
+import type { TracedCall } from '../../watch/activity/traced-call.ts';
+import type { ClientConnection } from '../../watch/client-connection.ts';
+
+/** The time until the proxy refuses a request. */
+const REFUSAL_MICROS: Micros = MILLISECOND;
+/** A reply is cut somewhere in the bytes that arrive within this time. */
+const GATHERING_MICROS: Micros = 5 * MILLISECOND;
+
+const REFUSALS = {
+  'answer-503': ['503 Service Unavailable', 'no healthy upstream'],
+  'answer-429': ['429 Too Many Requests', 'rate limit exceeded'],
+} as const;
+
+export class ConnectionProxy implements ConnectionEvents, Interceptor {
+  readonly #guest: Guest;
+  readonly #client: ClientConnection;
+  readonly #connection: TcpConnection;
+  readonly #process: ConnectionEvents;
+  readonly #onTransfer: () => void;
+  /** The fault that waits for a reply. */
+  #awaitsReply: Interference | undefined = undefined;
+  /** The record of the last call that a fault has aimed at. */
+  #affected: TracedCall | undefined = undefined;
+  /** The input that a fault keeps from the process. */
+  #withheld: { bytes: string; hasEnded: boolean } | undefined = undefined;
+  /** The next step of a fault. */
+  #step: (() => void) | undefined = undefined;
+
+  /** Takes the place of the connection's `events`. `onTransfer` runs at each write and read. */
+  constructor(guest: Guest, client: ClientConnection, onTransfer: () => void) {
+    this.#guest = guest;
+    this.#client = client;
+    this.#connection = client.connection;
+    this.#onTransfer = onTransfer;
+    this.#process = client.connection.events!;
+    client.connection.events = this;
+  }
+
+  onWrite(bytes: string): void {
+    if (bytes !== '') this.#onTransfer();
+    this.#client.noteSent(bytes, (call) => this.#beginCall(call));
+  }
+
+  #beginCall(call: Call): void {
+    const interference = this.#guest.probe.beginCall(call);
+    if (interference === undefined) return;
+    this.#affected = this.#client.tracer?.findNewest(call.kind);
+    this.#interfere(interference);
+    if (this.#awaitsReply !== interference) this.#affected?.update({ fault: interference.describe() });
+  }
+
+  #interfere(interference: Interference): void {
+    const { action, durationMicros } = interference;
+    const connection = this.#connection;
+    switch (action) {
+      case 'fail':
+        connection.holdSending(true);
+        return this.#after(REFUSAL_MICROS, () => this.#break('', 'reset'));
+      case 'answer-503':
+      case 'answer-429': {
+        const [status, reason] = REFUSALS[action];
+        const refusal = this.#client.protocol!.refuse!(status, reason);
+        connection.holdSending(true);
+        return this.#after(REFUSAL_MICROS, () => this.#break(refusal, 'close'));
+      }
+      case 'delay':
+      case 'hold': {
+        const release = (): void => connection.holdSending(false);
+        connection.holdSending(true);
+        this.#after(durationMicros, release);
+        if (action === 'hold')
+          interference.onCompetitor((delay) => this.#step === release && this.#after(delay, release));
+        return;
+      }
+      case 'abort':
+        this.#withheld ??= { bytes: '', hasEnded: false };
+        return this.#after(durationMicros, () => this.#break('', 'reset'));
+      case 'delay-reply':
+        this.#withheld ??= { bytes: '', hasEnded: false };
+        return this.#after(durationMicros, () => this.#passOnWithheld());
+      default:
+        this.#awaitsReply = interference;
+    }
+  }
+
+  /** Sets the next step. If an earlier fault on this connection has one, that runs at the same time. */
+  #after(delay: Micros, step: () => void): void {
+    if (this.#guest.isDead || this.#connection.isClosed) return;
+    const earlier = this.#step;
+    const both = (): void => {
+      step();
+      earlier!();
+    };
+    this.#step = earlier === undefined || earlier === step ? step : both;
+    this.#connection.setInterceptorTimer(delay);
+  }
+
+  onTimer(): void {
+    const step = this.#step;
+    this.#step = undefined;
+    this.#guest.enter(() => step?.());
+  }
+
+  onConnectUnanswered(): void {
+    this.#client.noteConnectUnanswered();
+  }
+
+  onRefused(): void {
+    this.#client.noteRefused();
+  }
+
+  onClose(): void {
+    this.#client.noteEnd(GIVEN_UP);
+  }
+
+  onGivenUp(): void {
+    if (this.#openProcess !== undefined) this.#client.noteGivenUp();
+  }
+
+  onOpen(): void {
+    this.#process.onOpen();
+  }
+
+  onData(bytes: string): void {
+    this.#onTransfer();
+    const interference = this.#awaitsReply;
+    this.#awaitsReply = undefined;
+    if (interference !== undefined) this.#affected?.update({ fault: interference.describe() });
+    if (interference?.action === 'lose-reply') return this.#break('', 'reset');
+    if (interference?.action === 'cut-reply') {
+      this.#withheld ??= { bytes: '', hasEnded: false };
+      this.#after(GATHERING_MICROS, () => this.#cutWithheld());
+    } else if (interference !== undefined) {
+      this.#guest.use(() => interference.stopCaller());
+    }
+    if (this.#withheld === undefined) this.#passOn(bytes);
+    else this.#withheld.bytes += bytes;
+  }
+
+  onEnd(): void {
+    if (this.#withheld === undefined) return this.#passOnEnd();
+    this.#withheld.hasEnded = true;
+    // A connection that both ends have closed has no timers.
+    if (!this.#connection.canWrite) this.#passOnWithheld();
+  }
+
+  onError(code: ConnectionError): void {
+    this.#passOnWithheld();
+    this.#client.noteError(code);
+    this.#passOnError(code);
+  }
+
+  /** Undefined once the process has closed the connection. */
+  get #openProcess(): ConnectionEvents | undefined {
+    return this.#connection.events === undefined ? undefined : this.#process;
+  }
+
+  #passOn(bytes: string): void {
+    if (bytes === '' || this.#openProcess === undefined) return;
+    this.#client.noteReceived(bytes);
+    this.#process.onData(bytes);
+  }
+
+  #passOnEnd(): void {
+    this.#client.noteEnd(CLOSED);
+    this.#openProcess?.onEnd();
+  }
+
+  #passOnError(code: ConnectionError): void {
+    this.#client.noteEnd(code);
+    this.#openProcess?.onError(code);
+  }
+
+  #passOnWithheld(): void {
+    const { bytes = '', hasEnded = false } = this.#withheld ?? {};
+    this.#withheld = undefined;
+    this.#passOn(bytes);
+    if (hasEnded) this.#passOnEnd();
+  }
+
+  #cutWithheld(): void {
+    const { bytes = '' } = this.#withheld ?? {};
+    const { minBytes = 0, isNoticeable = true } = this.#client.protocol?.findCut?.(bytes) ?? {};
+    const length = minBytes + (this.#guest.randomUint32() % Math.max(1, bytes.length - minBytes));
+    this.#break(bytes.slice(0, length), isNoticeable && this.#guest.randomUint32() % 2 === 0 ? 'close' : 'reset');
+  }
+
+  /** Resets the connection at the server. The process gets these last bytes, and then a close or a reset. */
+  #break(lastBytes: string, end: 'close' | 'reset'): void {
+    this.#withheld = undefined;
+    this.#connection.reset();
+    this.#passOn(lastBytes);
+    if (end === 'close') this.#passOnEnd();
+    else this.#passOnError('ECONNRESET');
+  }
+}

@@ -1,0 +1,23 @@
+/** The built-in rules that judge a process while it runs. `end-rules.ts` has those that wait for the end of the run. */
+import type { LiveRules, WatchedProcess } from '../watch/watched-process.ts';
+import { checkWait } from './answers.ts';
+import { CutResponses } from './cut-responses.ts';
+import { reportGivenUp } from './stuck-calls.ts';
+import { TightLoops } from './tight-loops.ts';
+import { noteSocketWrite } from './write-queues.ts';
+
+export function createLiveRules(watched: WatchedProcess): LiveRules {
+  const tightLoops = new TightLoops(watched);
+  const cutResponses = new CutResponses(watched);
+  return {
+    onTimerFired: (delayMicros) => tightLoops.noteTimer(delayMicros),
+    onAttempt: (socket) => tightLoops.noteAttempt(socket),
+    onOutcome: (socket, failure) => tightLoops.noteOutcome(socket, failure),
+    onReply: (call) => cutResponses.noteComplete(call),
+    onCallBroken: (call) => cutResponses.noteCut(call),
+    onGivenUp: (socket) => reportGivenUp(watched, socket),
+    onSocketWrite: (socket, queue) => noteSocketWrite(watched, socket, queue),
+    onResponseHead: (request) => checkWait(watched, request),
+    onResponseEnd: (request) => cutResponses.check(request),
+  };
+}
