@@ -13,7 +13,7 @@ import { scratchFile, WORKSPACE_ROOT as root } from './workspace.mjs';
 
 const COMMAND_LINE = path.join('packages', 'barksim', 'bundle', 'main.js');
 const BARKFS = path.join('packages', 'barkfs', 'bin', 'barkfs.js');
-const TRIALS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
+const DRILLS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
 const ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'main.js');
 const SERVICE_ZOO = path.join('packages', 'benchmarks', 'dist', 'service-zoo', 'main.js');
 const VITEST = path.join('node_modules', 'vitest', 'vitest.mjs');
@@ -44,7 +44,7 @@ export const TASKS = {
   // The gallery runs packages of others.
   barksim: (args) => commandLine(args.includes('gallery') ? 'all' : 'barksim', COMMAND_LINE, args),
   barkfs: (args) => commandLine('all', BARKFS, args),
-  trial: (args) => commandLine('all', TRIALS, args),
+  drill: (args) => commandLine('all', DRILLS, args),
   zoo: (args) => commandLine('all', ZOO, args),
   'zoo:services': (args) => commandLine('all', SERVICE_ZOO, args),
 };

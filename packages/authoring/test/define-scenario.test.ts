@@ -57,11 +57,11 @@ it('a program may send and store parts of its state, and change what it receives
     },
   });
   const scenario = defineScenario({ name: 'sharing', nodes: { node: [3, sharing] }, faults: ['crash'] });
-  const [direct, recorded] = (['direct', 'immer'] as const).map((handlers) =>
+  const [direct, throughImmer] = (['direct', 'immer'] as const).map((handlers) =>
     runSeed(scenario, '3', { strict: true, handlers }),
   );
   expect(direct!.verdict).toBe('pass');
-  expect(recorded!.fingerprint).toBe(direct!.fingerprint);
+  expect(throughImmer!.fingerprint).toBe(direct!.fingerprint);
 });
 
 it('a program may send a message to several nodes at once', () => {

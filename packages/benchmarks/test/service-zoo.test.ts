@@ -5,7 +5,7 @@ import { sampled } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
-import { countFoundIn100Seeds, PAGE, recordedSeedOf, updatedPage } from '../src/service-zoo/results.ts';
+import { countFoundIn100Seeds, PAGE, savedSeedOf, updatedPage } from '../src/service-zoo/results.ts';
 
 const bugs = readBugs();
 const names = [...new Set(bugs.flatMap(({ name, twin }) => [name, twin]))];
@@ -44,11 +44,11 @@ describe('the service zoo', () => {
   });
 
   // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
-  it.for(sampled(bugs, 1))('shows $name in its recorded seed', async ({ name, properties, needsPostgres }, context) => {
+  it.for(sampled(bugs, 1))('shows $name in its saved seed', async ({ name, properties, needsPostgres }, context) => {
     if (needsPostgres) needPostgres(context);
     const { violations } = await runSeed(
       scenarios.find((scenario) => scenario.name === name)!,
-      recordedSeedOf(name)!,
+      savedSeedOf(name)!,
     );
     expect(violations.filter(({ property }) => properties.includes(property))).not.toEqual([]);
   });

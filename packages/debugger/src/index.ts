@@ -11,7 +11,7 @@ export { inWords, type EventSentence, type RunMessage } from './model/run-event.
 export type { NetworkSplit } from './model/partitions.ts';
 export { predicateOf } from './model/gist.ts';
 export { RunModel } from './model/run-model.ts';
-export { recordOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
+export { buildOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { tellTurningPoints } from './model/turning-points.ts';
 export { storyModelOf } from './story/services/origin-budget.ts';
 export { storyOf, withStory } from './story/tell-story.ts';

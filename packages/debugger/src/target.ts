@@ -23,7 +23,7 @@ export interface DebugTarget {
   /** When to end the run. Default: the scenario's duration. */
   readonly untilMicros?: Micros;
   /** The violation in the failure file. The session prints a warning if the run has another one. */
-  readonly recorded?: ReportedViolation;
+  readonly savedViolation?: ReportedViolation;
   /** The story in the failure file. The session opens at its focus. */
   readonly story?: Story;
   /** The source files that were modified after the failure file. The session names them. */
@@ -42,7 +42,7 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
     name: nameRun(failure),
     plan: failure.plan,
     untilMicros,
-    recorded: failure.violation,
+    savedViolation: failure.violation,
     ...(failure.story !== undefined && { story: failure.story }),
     ...(failure.foundIn !== undefined && { foundIn: failure.foundIn }),
     ...(bug === null ? {} : { bug }),

@@ -18,7 +18,7 @@ async function launched(target: DebugTarget = failing): Promise<Editor> {
 }
 
 describe('the debug adapter', () => {
-  it('talks to an editor as recorded', async () => {
+  it('talks to an editor as in the golden file', async () => {
     const editor = await launched();
     await editor.event('capabilities');
     await editor.request('setExceptionBreakpoints', { filters: ['violation'] });

@@ -74,7 +74,7 @@ it('a story without a focus opens at the violation', async () => {
 it.each<[string, DebugTarget]>([
   ['has no story', targetOfFailure(scenario, failure)],
   ['is older than the source', { ...withFocus({ focus }), changedSources: [file] }],
-  ['has another violation', { ...withFocus({ focus }), recorded: { ...failure.violation, eventIndex: 100 } }],
+  ['has another violation', { ...withFocus({ focus }), savedViolation: { ...failure.violation, eventIndex: 100 } }],
   ['was saved in another folder', withFocus({ focus: { ...focus, place: { file: 'elsewhere/relay.ts', line } } })],
 ])('the story is told again if the failure file %s', async (_problem, target) => {
   expect(await firstEventOf(target)).toBe(withStory(scenario, failure).story!.focus!.eventIndex);

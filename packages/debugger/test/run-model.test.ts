@@ -1,11 +1,11 @@
 import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { RunModel } from '../src/model/run-model.ts';
-import { recordOverview } from '../src/model/run-overview.ts';
+import { buildOverview } from '../src/model/run-overview.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const model = new RunModel(new Timeline(relayScenario(19), '0'));
-const { events, phases } = recordOverview(model, undefined);
+const { events, phases } = buildOverview(model, undefined);
 
 describe('the overview of a run', () => {
   it('has the same sentences, causes and losses as the events of the terminal and the exports', () => {

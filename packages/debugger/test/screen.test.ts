@@ -6,18 +6,18 @@ import { EmulatedTerminal } from './support/emulated-terminal.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 /** To update it: npx vitest run screen -u */
-const RECORDING = fileURLToPath(new URL('./golden/screens.txt', import.meta.url));
+const GOLDEN = fileURLToPath(new URL('./golden/screens.txt', import.meta.url));
 
 const failing: ScreenRun = { target: { scenario: relayScenario(12), seed: '4' }, description: 'relay, smallest run' };
 const passing: ScreenRun = { target: { scenario: relayScenario(Infinity), seed: '4' }, description: 'relay, no limit' };
 
 describe('the screen', () => {
-  it('looks as recorded', async () => {
+  it('looks as in the golden file', async () => {
     const terminal = new EmulatedTerminal([failing, passing], 80, 24);
-    const recording: string[] = [];
+    const screens: string[] = [];
     const record = async (...keys: readonly string[]): Promise<void> => {
       await terminal.press(...keys);
-      recording.push(
+      screens.push(
         `keys: ${keys.join(' ') || 'none'}`,
         ...(await terminal.lines()).map((line) => `| ${line}`.trimEnd()),
         '',
@@ -34,7 +34,7 @@ describe('the screen', () => {
     await record('/', 'n1 crash', 'enter');
     await record('tab');
     await record('r');
-    await expect(recording.join('\n')).toMatchFileSnapshot(RECORDING);
+    await expect(screens.join('\n')).toMatchFileSnapshot(GOLDEN);
   });
 
   it('uses the whole terminal after a resize, and never more', async () => {

@@ -1,13 +1,13 @@
 /** The histories of client operations that a search has found. Many states share a history. */
 import type { NodeId, OperationRecord } from '@barksim/sim-core';
-import type { RecordedStep } from './node-run.ts';
+import type { HistoryStep } from './node-run.ts';
 import { encode } from './plain-data.ts';
 
 export class Histories {
   readonly #histories: (readonly OperationRecord[])[] = [[]];
   readonly #numbers = new Map<string, number>([['[]', 0]]);
   /** By history, and by the steps that continue it. Each outcome of a node has its own list of steps. */
-  readonly #continued: Map<readonly RecordedStep[], number>[] = [new Map()];
+  readonly #continued: Map<readonly HistoryStep[], number>[] = [new Map()];
   /** All operations end at this virtual time, because the search has no clock. */
   readonly #atMicros: number;
 
@@ -16,7 +16,7 @@ export class Histories {
   }
 
   /** Returns the number of the history that continues another one. History 0 is empty. */
-  continue(history: number, client: NodeId, steps: readonly RecordedStep[]): number {
+  continue(history: number, client: NodeId, steps: readonly HistoryStep[]): number {
     const continued = this.#continued[history]!;
     let next = continued.get(steps);
     if (next === undefined) {
@@ -46,7 +46,7 @@ export class Histories {
     return number;
   }
 
-  #apply(records: readonly OperationRecord[], client: NodeId, step: RecordedStep): readonly OperationRecord[] {
+  #apply(records: readonly OperationRecord[], client: NodeId, step: HistoryStep): readonly OperationRecord[] {
     const order =
       1 + Math.max(0, ...records.map(({ invokedOrder, returnedOrder }) => Math.max(invokedOrder, returnedOrder)));
     const atMicros = this.#atMicros;

@@ -32,7 +32,7 @@ export type NodeEffect =
   | { readonly id: TimerId; readonly type: string };
 
 /** A client invoked an operation, or ended one. */
-export type RecordedStep =
+export type HistoryStep =
   | { readonly kind: 'invoke'; readonly id: OperationId; readonly operation: unknown }
   | {
       readonly kind: 'end';
@@ -60,7 +60,7 @@ export class NodeRun implements Host {
   #invokedCount: number;
   readonly disk: SearchDisk;
   readonly effects: NodeEffect[] = [];
-  readonly recorded: RecordedStep[] = [];
+  readonly historySteps: HistoryStep[] = [];
   finding: StepViolation | undefined;
   nowMicros: Micros = 0;
   hasReadClock = false;
@@ -202,11 +202,11 @@ export class NodeRun implements Host {
     invoke: (operation) => {
       this.#invokedCount += 1;
       const id = this.#invokedCount * this.#nodeCount + this.id;
-      this.recorded.push({ kind: 'invoke', id, operation });
+      this.historySteps.push({ kind: 'invoke', id, operation });
       return id;
     },
-    ok: (id, result) => void this.recorded.push({ kind: 'end', id, outcome: 'ok', result }),
-    fail: (id, reason) => void this.recorded.push({ kind: 'end', id, outcome: 'failed', result: reason }),
-    unknown: (id, reason) => void this.recorded.push({ kind: 'end', id, outcome: 'unknown', result: reason }),
+    ok: (id, result) => void this.historySteps.push({ kind: 'end', id, outcome: 'ok', result }),
+    fail: (id, reason) => void this.historySteps.push({ kind: 'end', id, outcome: 'failed', result: reason }),
+    unknown: (id, reason) => void this.historySteps.push({ kind: 'end', id, outcome: 'unknown', result: reason }),
   };
 }

@@ -13,7 +13,7 @@ import {
   type Typed,
 } from '@barksim/sim-core';
 import { Choices } from './choices.ts';
-import { NodeRun, type StepViolation, type NodeSnapshot, type RecordedStep } from './node-run.ts';
+import { NodeRun, type StepViolation, type NodeSnapshot, type HistoryStep } from './node-run.ts';
 import { decode, encode } from './plain-data.ts';
 
 /** The state of a node before it has booted. */
@@ -43,7 +43,7 @@ export interface StepOutcome {
   readonly next: number;
   /** Numbers of the messages that it sent. */
   readonly sent: readonly number[];
-  readonly recorded: readonly RecordedStep[];
+  readonly historySteps: readonly HistoryStep[];
   readonly finding: StepViolation | undefined;
   /** Whether the node crashed: in a crash event, or after another event, before its writes were durable. */
   readonly hasCrashed: boolean;
@@ -148,8 +148,8 @@ export class NodeStates {
     const choices = new Choices();
     const add = (run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): void => {
       const outcome = this.#outcomeOf(run, hasCrashed, effectsBeforeCrash);
-      const { next, sent, recorded, finding } = outcome;
-      const key = encode([next, sent, recorded, hasCrashed, finding?.property ?? '']);
+      const { next, sent, historySteps, finding } = outcome;
+      const key = encode([next, sent, historySteps, hasCrashed, finding?.property ?? '']);
       if (!outcomes.has(key)) outcomes.set(key, outcome);
     };
     do {
@@ -179,8 +179,8 @@ export class NodeStates {
     if (this.#scope.stopsClocks === true || handled.event === BOOT || handled.event === CRASH) return;
     const later = this.#execute(handled, choices.repeat(), LATER_MICROS);
     endAllSyncs(later);
-    const resultOf = ({ id, snapshot, effects, recorded, finding }: NodeRun): string =>
-      encode([this.#relevantPart(id, snapshot), effects, recorded, finding?.property]);
+    const resultOf = ({ id, snapshot, effects, historySteps, finding }: NodeRun): string =>
+      encode([this.#relevantPart(id, snapshot), effects, historySteps, finding?.property]);
     if (resultOf(later) === resultOf(run)) return;
     throw new ContractError(
       `when ${this.describe(handled)}, the result depends on its clock, so that states never repeat: expected timers ` +
@@ -207,7 +207,7 @@ export class NodeStates {
   }
 
   #outcomeOf(run: NodeRun, hasCrashed: boolean, effectsBeforeCrash: number): StepOutcome {
-    const { id, effects, recorded, finding } = run;
+    const { id, effects, historySteps, finding } = run;
     const numbered = effects.map((effect): Effect =>
       'to' in effect
         ? { kind: 'send', message: this.#numberOf(id, effect.to, effect.message) }
@@ -218,7 +218,7 @@ export class NodeStates {
     return {
       next,
       sent: sent.length > 0 ? sent : NONE,
-      recorded: recorded.length > 0 ? recorded : NONE,
+      historySteps: historySteps.length > 0 ? historySteps : NONE,
       finding,
       hasCrashed,
       effects: numbered,

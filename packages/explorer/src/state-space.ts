@@ -158,8 +158,8 @@ export class StateSpace {
       const counts = current[this.#countsAt]! + added + (outcome.hasCrashed ? ONE_CRASH : 0);
       if (outcome.hasCrashed && ((counts & MAX_COUNT) > crashes || !this.#scope.servers.includes(node))) continue;
       let history = current[nodeCount]!;
-      if (outcome.recorded.length > 0) {
-        history = this.#histories.continue(history, node, outcome.recorded);
+      if (outcome.historySteps.length > 0) {
+        history = this.#histories.continue(history, node, outcome.historySteps);
         if (this.#histories.operationsOf(history).length > operations) {
           this.cutCount += 1;
           continue;
@@ -216,8 +216,8 @@ export class StateSpace {
 }
 
 /** The node would ignore the message later too, or handle it then. So the message may as well stay in flight. */
-function hasNoEffect({ next, sent, recorded, finding }: StepOutcome, state: number): boolean {
-  return next === state && sent.length === 0 && recorded.length === 0 && finding === undefined;
+function hasNoEffect({ next, sent, historySteps, finding }: StepOutcome, state: number): boolean {
+  return next === state && sent.length === 0 && historySteps.length === 0 && finding === undefined;
 }
 
 /**

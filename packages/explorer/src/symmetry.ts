@@ -46,16 +46,16 @@ export class Symmetry {
       });
       if (!isMirrored || left.length > 0)
         throw notSymmetric(`when ${this.#nodes.describe(handled)}, the result depends on the ids of nodes`);
-      if (image.node !== node && outcomes.some(({ recorded }) => recorded.length > 0))
+      if (image.node !== node && outcomes.some(({ historySteps }) => historySteps.length > 0))
         throw notSymmetric(`when ${this.#nodes.describe(handled)}, it records an operation under its own id`);
     }
   }
 
   /** Returns what an outcome and its mirror image must have in common. */
   #shapeOf(outcome: StepOutcome, nodes?: readonly NodeId[]): string {
-    const { next, recorded, finding, hasCrashed } = outcome;
+    const { next, historySteps, finding, hasCrashed } = outcome;
     const sent = this.#byReceiver(outcome, nodes).map(({ to, type }) => [to, type]);
-    return encode([sent, this.#nodes.timersOf(next), recorded, finding?.property, hasCrashed]);
+    return encode([sent, this.#nodes.timersOf(next), historySteps, finding?.property, hasCrashed]);
   }
 
   #byReceiver({ sent }: StepOutcome, nodes?: readonly NodeId[]): { number: number; to: NodeId; type: string }[] {

@@ -13,7 +13,7 @@ describe.each(fs.readdirSync(at('entries')))('%s', (id) => {
     expect(devDependencies[JSON.parse(read(`entries/${id}/entry.json`)).package]).toMatch(/^\d+\.\d+\.\d+$/);
   });
 
-  it('has a listed page that tells its recorded failure', () => {
+  it('has a listed page that tells its saved failure', () => {
     expect(read('../../docs/gallery/README.md')).toContain(`(defects/${id}.md)`);
     const page = read(`../../docs/gallery/defects/${id}.md`);
     for (const { text } of JSON.parse(read(`entries/${id}/failure.json`)).story.lines) expect(page).toContain(text);

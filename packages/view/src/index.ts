@@ -1,7 +1,7 @@
 /** Writes the pages of a run and of a history. `page/` and `simulator/` run inside of the page of a run. */
 export { renderHistoryPage } from './history/render-history.ts';
 export { filesOfFocus, readSources } from './html/read-sources.ts';
-export { recordRun, RECORDING_STEPS } from './html/precompute-run.ts';
+export { precomputeRun, PRECOMPUTING_STEPS } from './html/precompute-run.ts';
 export { renderPage, type PageParts } from './html/render-page.ts';
-export type { PageContent, RunRecording, ShownRun } from './page/page-content.ts';
+export type { PageContent, PrecomputedRun, ShownRun } from './page/page-content.ts';
 export type { SavedRun } from './simulator/simulator.ts';

@@ -97,7 +97,7 @@ export function noLostWrites(model?: Specification): Check {
     ...property,
     applies(moment, run) {
       if (!hasCompleted()(moment)) return false;
-      const specification = model ?? recordedModel(name, run);
+      const specification = model ?? modelOfClients(name, run);
       return operationsOf(moment.history, specification).some(
         (each) => !isPending(each) && specification.isObserver(each),
       );
@@ -262,7 +262,7 @@ function historyProperty(
     isChecked: 'at the end',
     applies: hasCompleted(),
     check(_nodes, { history, view }, run): Finding | undefined {
-      const specification = model ?? recordedModel(described.name, run);
+      const specification = model ?? modelOfClients(described.name, run);
       const operations = operationsOf(history, specification);
       let verdict = decide(operations, specification);
       if (verdict.verdict === 'violation') verdict = decide(withNames(operations, history, view), specification);
@@ -273,7 +273,7 @@ function historyProperty(
   };
 }
 
-function recordedModel(property: string, { programs }: RunFacts): Specification {
+function modelOfClients(property: string, { programs }: RunFacts): Specification {
   const models = Object.values(programs).flatMap((program) =>
     'records' in program ? [program.records as Specification | 'transactions'] : [],
   );

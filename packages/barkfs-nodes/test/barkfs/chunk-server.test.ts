@@ -5,7 +5,7 @@ import { makeChunkServerProgram } from '../../src/barkfs/chunk-server/chunk-serv
 import type { ChunkServerState } from '../../src/barkfs/chunk-server/chunk-server-state.ts';
 import type { BarkfsMessage, OrderedMutation } from '../../src/barkfs/messages.ts';
 import { clockMarginMicros, makeBarkfsOptions } from '../../src/barkfs/options.ts';
-import { RecordingHost, settle, type SentMessage } from './outbox-host.ts';
+import { OutboxHost, settle, type SentMessage } from './outbox-host.ts';
 
 const MASTER = 0;
 const [SELF, PEER, OTHER_PEER, CLIENT] = [1, 2, 3, 9];
@@ -16,7 +16,7 @@ const OPTIONS = makeBarkfsOptions(
 const program = makeChunkServerProgram();
 
 describe('a chunk server', () => {
-  let host: RecordingHost;
+  let host: OutboxHost;
   let state: ChunkServerState;
   let session: number;
 
@@ -72,7 +72,7 @@ describe('a chunk server', () => {
   }
 
   beforeEach(() => {
-    host = new RecordingHost(SELF);
+    host = new OutboxHost(SELF);
     boot();
   });
 

@@ -4,18 +4,18 @@ import { makeFileClient } from '../../src/barkfs/client/file-client.ts';
 import type { FileClientState } from '../../src/barkfs/client/file-client-state.ts';
 import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
-import { RecordingHost } from './outbox-host.ts';
+import { OutboxHost } from './outbox-host.ts';
 
 const MASTER = 0;
 const OPTIONS = makeBarkfsOptions({ masters: [MASTER], chunkServers: [1, 2, 3] });
 const files = makeFileClient();
 
 describe('a file client', () => {
-  let host: RecordingHost;
+  let host: OutboxHost;
   let state: FileClientState;
 
   beforeEach(() => {
-    host = new RecordingHost(9);
+    host = new OutboxHost(9);
     state = files.createState(OPTIONS, host);
   });
 

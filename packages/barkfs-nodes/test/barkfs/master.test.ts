@@ -5,7 +5,7 @@ import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { LAST_CHUNK } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { DEFAULT_RAFT_OPTIONS } from '../../src/raft/options.ts';
-import { RecordingHost, type SentMessage } from './outbox-host.ts';
+import { OutboxHost, type SentMessage } from './outbox-host.ts';
 
 const MASTER = 0;
 const SERVERS = [1, 2, 3];
@@ -15,7 +15,7 @@ const MASTER_OPTIONS: MasterOptions = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 1,
 const program = makeMasterProgram();
 
 describe('a master', () => {
-  let host: RecordingHost;
+  let host: OutboxHost;
   let state: MasterState;
 
   /** Handles a message. Its writes are not durable before `settle`. */
@@ -103,7 +103,7 @@ describe('a master', () => {
   }
 
   beforeEach(() => {
-    host = new RecordingHost(MASTER);
+    host = new OutboxHost(MASTER);
     program.format!(host.disk, MASTER, MASTER_OPTIONS);
     boot();
     lead();

@@ -10,7 +10,7 @@ export interface SentMessage {
   readonly whenDurable: boolean;
 }
 
-export class RecordingHost extends ScriptedHost<BarkfsMessage, any> {
+export class OutboxHost extends ScriptedHost<BarkfsMessage, any> {
   #sent: SentMessage[] = [];
   override monotonicMicros = 1_000;
 

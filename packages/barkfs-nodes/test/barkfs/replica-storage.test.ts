@@ -7,7 +7,7 @@ import type { ChunkServerState } from '../../src/barkfs/chunk-server/chunk-serve
 import { REPLICA_LOG } from '../../src/barkfs/chunk-server/replica-log.ts';
 import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
-import { RecordingHost, settle, type SentMessage } from './outbox-host.ts';
+import { OutboxHost, settle, type SentMessage } from './outbox-host.ts';
 
 const [MASTER, SELF, PEER, CLIENT] = [0, 1, 2, 9];
 const OPTIONS = makeBarkfsOptions(
@@ -23,7 +23,7 @@ const OPTIONS = makeBarkfsOptions(
 );
 const program = makeChunkServerProgram();
 
-let host: RecordingHost;
+let host: OutboxHost;
 let state: ChunkServerState;
 let serial: number;
 
@@ -73,7 +73,7 @@ function read(): string | undefined {
 }
 
 beforeEach(() => {
-  host = new RecordingHost(SELF);
+  host = new OutboxHost(SELF);
   serial = 0;
   boot();
 });

@@ -5,7 +5,7 @@ import type { MasterHost } from '../../src/barkfs/master/master-state.ts';
 import { replicateChunks } from '../../src/barkfs/master/replication.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { addServer, makeMaster } from './leading-master.ts';
-import { RecordingHost } from './outbox-host.ts';
+import { OutboxHost } from './outbox-host.ts';
 
 it('the master clones first what a client waits for, then what misses most, and deleted files last (§4.3)', () => {
   const [deleted, missesOne, missesTwo, awaited] = [1, 2, 3, 4];
@@ -24,7 +24,7 @@ it('the master clones first what a client waits for, then what misses most, and 
   master.leading.coordination
     .get(awaited)!
     .waiting.push({ client: 9, request: 1, reads: false, failedVersion: 0, fileId: awaited, index: 0 });
-  const host = new RecordingHost(0);
+  const host = new OutboxHost(0);
   host.monotonicMicros = master.leading.settledAt;
   replicateChunks(rules, master, host as unknown as MasterHost);
   expect(host.takeSent()).toMatchObject(

@@ -9,7 +9,7 @@ import { newCoordination } from '../../src/barkfs/master/master-state.ts';
 import { chooseServers } from '../../src/barkfs/master/placement.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { chunkAt } from './leading-master.ts';
-import { RecordingHost } from './outbox-host.ts';
+import { OutboxHost } from './outbox-host.ts';
 
 const OPTIONS = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
 
@@ -50,7 +50,7 @@ describe('leases (§3.1)', () => {
 });
 
 describe('new replicas (§4.2)', () => {
-  const { random } = new RecordingHost(0);
+  const { random } = new OutboxHost(0);
 
   it.each([
     ['the servers with the fewest replicas', {}, [2, 3]],

@@ -22,7 +22,7 @@ interface Row {
   readonly note?: string;
 }
 
-const RECORDED_RUNS = 40;
+const CORPUS_RUNS = 40;
 const DEFAULT_FOLDER = fileURLToPath(new URL('../../../../../shared/data/porcupine', import.meta.url));
 const FIRST_RUN = '--first-run';
 const FIRST_RUN_SHAPE: HistoryShape = { operations: 100_000, clients: 5, keys: 100, writes: 'unique' };
@@ -44,7 +44,7 @@ function main([folder = DEFAULT_FOLDER]: readonly string[]): void {
     return;
   }
   printRow('data', 'Porcupine ms', 'barksim ms', '');
-  for (const { data, porcupineMillis, ourMillis, note = '' } of [...recordedRows(folder), ...generatedRows()]) {
+  for (const { data, porcupineMillis, ourMillis, note = '' } of [...corpusRows(folder), ...generatedRows()]) {
     const theirs = typeof porcupineMillis === 'number' ? porcupineMillis.toFixed(2) : porcupineMillis;
     printRow(data, theirs, ourMillis.toFixed(2), note);
   }
@@ -60,7 +60,7 @@ function measure(runs: number, run: () => void): number {
 }
 
 /** Rows for the sum of the etcd histories, two of them, and the key-value histories. */
-function recordedRows(folder: string): Row[] {
+function corpusRows(folder: string): Row[] {
   const verdicts = join(folder, 'verdicts.json');
   if (!existsSync(verdicts)) {
     console.log(`skipping Porcupine's histories: there is no ${verdicts}; pass their folder as an argument`);
@@ -73,7 +73,7 @@ function recordedRows(folder: string): Row[] {
     ({ file, porcupineMinMicros }): Row => {
       const { operations } = operationsOf(prepareHistory(readFileSync(join(folder, file), 'utf8'), {}));
       const specification = isEtcd(file) ? casRegister() : keyValue('');
-      const ourMillis = measure(RECORDED_RUNS, () => void checkRegisters(operations, specification));
+      const ourMillis = measure(CORPUS_RUNS, () => void checkRegisters(operations, specification));
       return { data: file, porcupineMillis: porcupineMinMicros / 1000, ourMillis };
     },
   );

@@ -12,7 +12,7 @@ const NAMES = Array.from({ length: 12 }, (_, number) => `/invoice-${number + 1}`
 
 const contentOf = (name: string): string => name.padEnd(2_000, '.');
 
-export async function incidentTrial(folder: string): Promise<void> {
+export async function incidentDrill(folder: string): Promise<void> {
   await causeIncident(path.join(folder, 'barkfs-data'));
   const barksim = (...args: string[]): void => {
     console.log(`\n$ barksim ${args.join(' ')}`);

@@ -23,7 +23,7 @@ const FILES = [
 /** Number of kills while the folder is copied in, and out. */
 const KILLS = { sent: 4, received: 2 };
 
-export function killTrial(repeats: number): Promise<void> {
+export function killDrill(repeats: number): Promise<void> {
   return inTemporaryFolder(async (folder) => {
     const source = path.join(folder, 'source');
     const sizes = FILES.flatMap(({ count, bytes }) => Array.from({ length: count }, () => bytes));

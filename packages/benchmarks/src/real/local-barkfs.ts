@@ -1,4 +1,4 @@
-/** A cluster of `barkfs up`, for trials. */
+/** A cluster of `barkfs up`, for drills. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { BarkfsClient, connectionTo, isComplete } from 'barkfs';
 
 export const BARKFS = fileURLToPath(new URL('../bin/barkfs.js', import.meta.resolve('barkfs')));
-/** Differs between trials that run at the same time. */
+/** Differs between drills that run at the same time. */
 const PORT = 8_000 + (process.pid % 199) * 40;
 const MAX_WAIT_MILLIS = 300_000;
 
@@ -58,9 +58,9 @@ export async function until(what: string, isDone: () => boolean | Promise<boolea
 
 /** The folder stays if the work fails, because it has the logs. */
 export async function inTemporaryFolder<Result>(work: (folder: string) => Promise<Result>): Promise<Result> {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-trial-'));
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-drill-'));
   const result = await work(folder).catch((cause) => {
-    throw new Error(`the trial has failed. Its data is in ${folder}`, { cause });
+    throw new Error(`the drill has failed. Its data is in ${folder}`, { cause });
   });
   fs.rmSync(folder, { recursive: true });
   return result;

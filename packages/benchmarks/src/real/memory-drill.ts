@@ -9,7 +9,7 @@ import { BARKFS, inTemporaryFolder, startBarkfs } from './local-barkfs.ts';
 
 const MEGABYTES = 2_000;
 
-export function memoryTrial(): Promise<void> {
+export function memoryDrill(): Promise<void> {
   return inTemporaryFolder(async (folder) => {
     const { client, pidOf, stop } = await startBarkfs(folder, []);
     let [written, read, bytes, nextReport] = [0, 0, 0, 100];

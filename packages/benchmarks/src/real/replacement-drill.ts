@@ -29,7 +29,7 @@ interface Load {
   isOver: boolean;
 }
 
-export function replacementTrial(): Promise<void> {
+export function replacementDrill(): Promise<void> {
   return inTemporaryFolder(async (folder) => {
     const cluster = await startBarkfs(folder, []);
     const { client } = cluster;

@@ -26,7 +26,7 @@ const LOADS: readonly Load[] = [
 
 type Figures = Record<string, number>;
 
-export async function speedTrial(rounds: number): Promise<void> {
+export async function speedDrill(rounds: number): Promise<void> {
   const samples: Record<string, Record<string, number[]>> = {};
   for (let round = 1; round <= rounds; round += 1) {
     for (const [name, start] of Object.entries(FILE_STORES)) {

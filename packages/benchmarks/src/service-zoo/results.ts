@@ -1,4 +1,4 @@
-/** The results of the service zoo: the recorded seeds, their table in the docs, and the output of a campaign. */
+/** The results of the service zoo: the saved seeds, their table in the docs, and the output of a campaign. */
 import fs from 'node:fs';
 import { NO_FAULTS } from '@barksim/sim-core';
 import { markdown } from '../script.ts';
@@ -13,26 +13,26 @@ const SECTION = /(?<=<!-- bugs: begin -->).*(?=<!-- bugs: end -->)/s;
 export function record(bugs: readonly ServiceBug[], searches: Readonly<Record<string, readonly Search[]>>): void {
   const seeds = bugs.map(({ name }) => [
     name,
-    searches[name]?.find(({ seed }) => seed !== null)?.seed ?? recordedSeedOf(name),
+    searches[name]?.find(({ seed }) => seed !== null)?.seed ?? savedSeedOf(name),
   ]);
   fs.writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(seeds), null, 2)}\n`);
   fs.writeFileSync(PAGE, updatedPage(bugs));
 }
 
 /** Returns a seed that shows the bug, if a search has found one. */
-export function recordedSeedOf(name: string): string | undefined {
+export function savedSeedOf(name: string): string | undefined {
   const seeds: Record<string, string> = JSON.parse(fs.readFileSync(FILE, 'utf8'));
   return seeds[name];
 }
 
-/** Counts the bugs that a campaign of 100 seeds finds, by their recorded seeds. */
+/** Counts the bugs that a campaign of 100 seeds finds, by their saved seeds. */
 export function countFoundIn100Seeds(bugs: readonly ServiceBug[]): number {
-  return bugs.map(({ name }) => recordedSeedOf(name)).filter((seed) => seed === NO_FAULTS || Number(seed) < 100).length;
+  return bugs.map(({ name }) => savedSeedOf(name)).filter((seed) => seed === NO_FAULTS || Number(seed) < 100).length;
 }
 
-/** Returns the page, with the table of these bugs and their recorded seeds. */
+/** Returns the page, with the table of these bugs and their saved seeds. */
 export function updatedPage(bugs: readonly ServiceBug[]): string {
-  const rows = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source, recordedSeedOf(name) ?? '']);
+  const rows = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source, savedSeedOf(name) ?? '']);
   const table = markdown(['bug', 'mistake', 'modeled on', 'seed'], rows).join('\n');
   const summary = `The first 100 seeds find ${countFoundIn100Seeds(bugs)} of these ${bugs.length} bugs.`;
   return fs.readFileSync(PAGE, 'utf8').replace(SECTION, () => `\n\n${summary}\n\n${table}\n\n`);

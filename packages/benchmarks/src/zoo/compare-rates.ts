@@ -1,4 +1,4 @@
-/** Compares how many seeds it takes to find the known bugs with their recorded seeds. */
+/** Compares how many seeds it takes to find the known bugs with their saved seeds. */
 import fs from 'node:fs';
 
 const SEEDS = new URL('../../../scenarios/test/golden/known-bugs.json', import.meta.url);
@@ -6,19 +6,19 @@ const SEEDS = new URL('../../../scenarios/test/golden/known-bugs.json', import.m
 const TOLERANCE = 1.25;
 const MAX_SHOWN = 10;
 
-/** Returns, by bug, the number of seeds from 0 up to its recorded one. */
-export function recordedRates(): Map<string, number> {
-  const recorded: Record<string, { readonly seed: number }> = JSON.parse(fs.readFileSync(SEEDS, 'utf8'));
-  return new Map(Object.entries(recorded).map(([id, { seed }]) => [id, seed + 1]));
+/** Returns, by bug, the number of seeds from 0 up to its saved one. */
+export function savedRates(): Map<string, number> {
+  const saved: Record<string, { readonly seed: number }> = JSON.parse(fs.readFileSync(SEEDS, 'utf8'));
+  return new Map(Object.entries(saved).map(([id, { seed }]) => [id, seed + 1]));
 }
 
 /** The text is in Markdown. */
 export function compareRates(
-  recorded: ReadonlyMap<string, number>,
+  saved: ReadonlyMap<string, number>,
   bugs: readonly { readonly id: string; readonly medianSeeds: number }[],
 ): { isSlower: boolean; text: string } {
   const compared = bugs.flatMap(({ id, medianSeeds }) => {
-    const before = recorded.get(id);
+    const before = saved.get(id);
     return before === undefined || medianSeeds === Infinity ? [] : [{ id, before, now: medianSeeds }];
   });
   const logarithms = compared.map(({ before, now }) => Math.log(now / before));
@@ -29,9 +29,9 @@ export function compareRates(
     .slice(0, MAX_SHOWN);
   const missed = bugs.filter(({ medianSeeds }) => medianSeeds === Infinity).map(({ id }) => id);
   const lines = [
-    `Finding a known bug takes ${ratio.toFixed(2)} times as many seeds as recorded (${compared.length} bugs).`,
+    `Finding a known bug takes ${ratio.toFixed(2)} times as many seeds as before (${compared.length} bugs).`,
     ...(missed.length > 0 ? ['', `Not found: ${missed.join(', ')}`] : []),
-    ...(slowest.length > 0 ? ['', '| bug | seeds recorded | seeds now |', '|---|---:|---:|'] : []),
+    ...(slowest.length > 0 ? ['', '| bug | seeds before | seeds now |', '|---|---:|---:|'] : []),
     ...slowest.map(({ id, before, now }) => `| ${id} | ${before} | ${now} |`),
   ];
   return { isSlower: ratio > TOLERANCE || missed.length > 0, text: lines.join('\n') };

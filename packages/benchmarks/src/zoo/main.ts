@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { scenarios } from '@barksim/scenarios';
 import { didYouMean } from '@barksim/sim-core';
 import { parseCount, refuse } from '../script.ts';
-import { compareRates, recordedRates } from './compare-rates.ts';
+import { compareRates, savedRates } from './compare-rates.ts';
 import { runHunts, type Hunt, type HuntResult } from './hunt.ts';
 import { expectedPropertyOf, summarizeZoo, type BugSummary, type ZooSummary } from './zoo-summary.ts';
 import { describeZoo } from './zoo-text.ts';
@@ -45,7 +45,7 @@ async function zoo(): Promise<number> {
   const wallMillis = Math.round(performance.now() - startedAt);
   const summary = summarizeZoo(results, repeats, limit);
   const rates = summary.bugs.map(({ bug, medianSeeds }) => ({ id: bug.id, medianSeeds }));
-  const comparison = options.compare ? compareRates(recordedRates(), rates) : undefined;
+  const comparison = options.compare ? compareRates(savedRates(), rates) : undefined;
   if (options.json) console.log(JSON.stringify({ ...asJson(summary, wallMillis), comparison }));
   else console.log([describeZoo(summary, wallMillis), comparison?.text ?? []].flat().join('\n\n'));
   // The exit statuses are those of barksim. A bug that is missed or misjudged counts as a violation.

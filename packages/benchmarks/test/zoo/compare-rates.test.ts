@@ -1,15 +1,15 @@
 import { scenarios } from '@barksim/scenarios';
 import { expect, it } from 'vitest';
-import { compareRates, recordedRates } from '../../src/zoo/compare-rates.ts';
+import { compareRates, savedRates } from '../../src/zoo/compare-rates.ts';
 
-const RECORDED = new Map([
+const SAVED = new Map([
   ['E1', 1],
   ['E2', 10],
 ]);
 
-it('has a recorded rate for every known bug', () => {
+it('has a saved rate for every known bug', () => {
   const bugs = scenarios.filter(({ name }) => name.endsWith('/swarm')).flatMap((swarm) => swarm.bugs);
-  const rates = recordedRates();
+  const rates = savedRates();
   expect(bugs.filter(({ id }) => !(rates.get(id)! >= 1))).toEqual([]);
 });
 
@@ -18,12 +18,12 @@ it('accepts equal and better rates', () => {
     { id: 'E1', medianSeeds: 1 },
     { id: 'E2', medianSeeds: 5 },
   ];
-  expect(compareRates(RECORDED, bugs)).toMatchObject({ isSlower: false, text: expect.stringMatching(/ 0\.71 times /) });
+  expect(compareRates(SAVED, bugs)).toMatchObject({ isSlower: false, text: expect.stringMatching(/ 0\.71 times /) });
 });
 
 it('reports bugs that take more seeds, and bugs that are not found', () => {
-  const slower = compareRates(RECORDED, [{ id: 'E2', medianSeeds: 20 }]);
+  const slower = compareRates(SAVED, [{ id: 'E2', medianSeeds: 20 }]);
   expect(slower).toMatchObject({ isSlower: true, text: expect.stringContaining('| E2 | 10 | 20 |') });
-  const missed = compareRates(RECORDED, [{ id: 'E1', medianSeeds: Infinity }]);
+  const missed = compareRates(SAVED, [{ id: 'E1', medianSeeds: Infinity }]);
   expect(missed).toMatchObject({ isSlower: true, text: expect.stringContaining('Not found: E1') });
 });

@@ -7,7 +7,7 @@ import type { Specification } from '../models/specification.ts';
 import { toTransactions } from '../readers/to-transactions.ts';
 import type { ChartLane, HistoryChart } from './history-chart.ts';
 import { linearizabilityLanes } from './linearizability-lanes.ts';
-import { recordedLanes, transactionLanes } from './witness-lanes.ts';
+import { operationLanes, transactionLanes } from './witness-lanes.ts';
 
 /** Returns the chart of a history file. `report` is the result of `checkFile` for the same text and options. */
 export function chartHistory(text: string, report: CheckReport, options: CheckFileOptions = {}): HistoryChart {
@@ -16,8 +16,8 @@ export function chartHistory(text: string, report: CheckReport, options: CheckFi
   if (isObjectModel(model)) return chartOfObject(prepared, model, options);
   const witness = new Set(report.witness.map(({ id }) => id));
   const lanes: ChartLane[] = isJepsenModel(model)
-    ? recordedLanes(file.recorded, witness)
-    : transactionLanes(file.transactions ?? toTransactions(file.recorded), witness);
+    ? operationLanes(file.parsed, witness)
+    : transactionLanes(file.transactions ?? toTransactions(file.parsed), witness);
   return { lanes, statesMet: [], notes: [] };
 }
 

@@ -2,7 +2,7 @@
 import { describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
 import type { OperationId } from '../history/operation.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 import { describeTransaction, nameOf, type Transaction } from '../transactions/transaction.ts';
 import type { ChartLane } from './history-chart.ts';
 
@@ -32,10 +32,7 @@ export function transactionLanes(transactions: readonly Transaction[], witness: 
   }));
 }
 
-export function recordedLanes(
-  operations: readonly RecordedOperation[],
-  witness: ReadonlySet<OperationId>,
-): ChartLane[] {
+export function operationLanes(operations: readonly ParsedOperation[], witness: ReadonlySet<OperationId>): ChartLane[] {
   const processes = groupBy(nearestTo(witness, operations), ({ process }) => process);
   return [...processes].map(([process, members]) => ({
     name: `process ${process}`,

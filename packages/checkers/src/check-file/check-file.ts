@@ -65,7 +65,7 @@ export function checkFile(text: string, options: CheckFileOptions = {}): CheckRe
     file: name,
     model: level === undefined ? model : `${model} (${level})`,
     format: file.format,
-    operations: (file.transactions ?? file.operations ?? file.recorded).length,
+    operations: (file.transactions ?? file.operations ?? file.parsed).length,
     verdict,
     witness,
     explanation,
@@ -79,7 +79,7 @@ export function checkFile(text: string, options: CheckFileOptions = {}): CheckRe
 function judge(prepared: PreparedHistory, options: CheckFileOptions): ReturnType<typeof judgeByJepsen> {
   const { file, model } = prepared;
   if (isObjectModel(model)) return judgeObject(prepared, model, options);
-  if (isJepsenModel(model)) return judgeByJepsen(file.recorded, model, options);
+  if (isJepsenModel(model)) return judgeByJepsen(file.parsed, model, options);
   return judgeTransactions(prepared, model, options);
 }
 
@@ -92,7 +92,7 @@ export function prepareHistory(text: string, options: CheckFileOptions): Prepare
     const expected = `one of ${[...HISTORY_MODELS, ...CONSISTENCY_MODELS].join(', ')}`;
     throw new MalformedHistory(0, `unknown model "${name}"`, expected);
   }
-  const model = named ?? recognizeModel(file.recorded, file.format);
+  const model = named ?? recognizeModel(file.parsed, file.format);
   const initial = options.initial ?? file.initial ?? initialValueOf(model, file.format);
   return { file, model: inFormat(model, file.format), level, initial };
 }

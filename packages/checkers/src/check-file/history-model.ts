@@ -12,7 +12,7 @@ import { counter, mutex } from '../models/counter-and-mutex.ts';
 import { multiRegister } from '../models/multi-register.ts';
 import { casRegister, keyValue, register } from '../models/registers.ts';
 import type { Specification } from '../models/specification.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 import type { HistoryFormat } from './history-format.ts';
 
 /** Linearizable objects, by model. Each function takes the initial value. */
@@ -28,7 +28,7 @@ export const OBJECT_MODELS = {
   'linearizable-counter': (initial: unknown) => counter(initialCount(initial)),
 } satisfies Record<string, (initial: unknown) => Specification>;
 
-type JepsenCheck = (operations: readonly RecordedOperation[], options: BankOptions) => JepsenVerdict;
+type JepsenCheck = (operations: readonly ParsedOperation[], options: BankOptions) => JepsenVerdict;
 
 /** Jepsen's own checks. */
 export const JEPSEN_MODELS = {
@@ -100,7 +100,7 @@ function initialCount(initial: unknown): number | bigint {
  * Infers the model from the names and values of the operations. Throws MalformedHistory if they do not determine it. In
  * barksim's own format, a set or counter is a linearizable object. Elsewhere, Jepsen's checks apply.
  */
-export function recognizeModel(operations: readonly RecordedOperation[], format: HistoryFormat): HistoryModel {
+export function recognizeModel(operations: readonly ParsedOperation[], format: HistoryFormat): HistoryModel {
   if (format === 'porcupine-etcd') return 'cas-register';
   if (format === 'porcupine-kv') return 'key-value';
   if (format === 'sessions' || format === 'hist') return 'isolation';
@@ -134,7 +134,7 @@ export function recognizeModel(operations: readonly RecordedOperation[], format:
 }
 
 /** Elements of a set are added once. The amounts added to a counter repeat. */
-function hasRepeatedAmounts(operations: readonly RecordedOperation[]): boolean {
+function hasRepeatedAmounts(operations: readonly ParsedOperation[]): boolean {
   const amounts = operations.filter(({ f }) => f === 'add').map(({ argument, result }) => argument ?? result);
   return amounts.every((amount) => typeof amount === 'number') && new Set(amounts).size < amounts.length;
 }

@@ -2,19 +2,15 @@
 import { describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
 import type { BankOptions } from '../jepsen/bank-check.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 import { operationEntries, type Judgment } from './check-report.ts';
 import { JEPSEN_MODELS, type JepsenModel } from './history-model.ts';
 
 const WORST_FIRST = ['violation', 'unknown', 'ok'];
 
 /** Returns the outcome of the key with the worst verdict. */
-export function judgeByJepsen(
-  recorded: readonly RecordedOperation[],
-  model: JepsenModel,
-  options: BankOptions,
-): Judgment {
-  const keys = groupBy(recorded, ({ key }) => key);
+export function judgeByJepsen(parsed: readonly ParsedOperation[], model: JepsenModel, options: BankOptions): Judgment {
+  const keys = groupBy(parsed, ({ key }) => key);
   if (keys.size === 0) keys.set(undefined, []);
   const outcomes = [...keys].map(([key, operations]): Judgment => {
     const { verdict, explanations, witness, details } = JEPSEN_MODELS[model](operations, options);

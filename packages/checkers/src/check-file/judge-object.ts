@@ -42,7 +42,7 @@ function isRegister(model: ObjectModelName): boolean {
 export function operationsOf({ file }: PreparedHistory): ReturnType<typeof toOperations> {
   if (file.operations !== undefined) return { operations: file.operations, notes: [] };
   const isEtcd = file.format === 'porcupine-etcd';
-  return toOperations(file.recorded, { hasNilReads: isEtcd || file.format === 'porcupine-kv', hasFailedCas: isEtcd });
+  return toOperations(file.parsed, { hasNilReads: isEtcd || file.format === 'porcupine-kv', hasFailedCas: isEtcd });
 }
 
 function tableRows(

@@ -15,7 +15,7 @@ export function judgeTransactions(
   model: TransactionModel,
   options: CheckFileOptions,
 ): Judgment {
-  const transactions = file.transactions ?? toTransactions(file.recorded);
+  const transactions = file.transactions ?? toTransactions(file.parsed);
   const consistencyModel =
     level === undefined ? 'strict-serializable' : CONSISTENCY_MODELS.find((known) => known === level);
   if (model === 'isolation' || (model === 'rw-register' && consistencyModel === undefined))

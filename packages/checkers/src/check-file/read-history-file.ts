@@ -2,7 +2,7 @@ import { MalformedHistory } from '../history/malformed-history.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { readEtcdLog } from '../readers/etcd-log.ts';
 import { tryJson } from '../readers/exact-json.ts';
-import type { HistoryEvent, RecordedOperation } from '../readers/history-event.ts';
+import type { HistoryEvent, ParsedOperation } from '../readers/history-event.ts';
 import { readEdnEvents, readJsonEvents } from '../readers/jepsen-events.ts';
 import { readOperationLines } from '../readers/operation-lines.ts';
 import { pairEvents } from '../readers/pair-events.ts';
@@ -12,7 +12,7 @@ import type { HistoryFormat } from './history-format.ts';
 
 export interface HistoryFile {
   readonly format: HistoryFormat;
-  readonly recorded: readonly RecordedOperation[];
+  readonly parsed: readonly ParsedOperation[];
   /** For `jsonl`. */
   readonly operations?: readonly Operation[];
   /** For `sessions` and `hist`. */
@@ -31,21 +31,21 @@ export function readHistoryFile(text: string, format: HistoryFormat): HistoryFil
       return {
         format,
         ...lines,
-        get recorded() {
-          return lines.operations.map(recordedOf);
+        get parsed() {
+          return lines.operations.map(parsedOf);
         },
       };
     }
     case 'sessions': {
       const value = tryJson(text);
       if (value === undefined) throw new MalformedHistory(0, 'the file is not JSON', '{"sessions": [...]}');
-      return { format, recorded: [], transactions: readSessions(value), notes: [] };
+      return { format, parsed: [], transactions: readSessions(value), notes: [] };
     }
     case 'hist':
-      return { format, recorded: [], transactions: readSessionsText(text), notes: [] };
+      return { format, parsed: [], transactions: readSessionsText(text), notes: [] };
     default: {
       const { operations, notes } = pairEvents(readEvents(text, format));
-      return { format, recorded: operations, notes };
+      return { format, parsed: operations, notes };
     }
   }
 }
@@ -57,8 +57,8 @@ function readEvents(text: string, format: HistoryFormat): Iterable<HistoryEvent>
 
 const RETURNING = ['read', 'get', 'dequeue', 'pop', 'txn', 'generate'];
 
-/** For the checks that take recorded operations. */
-function recordedOf(operation: Operation): RecordedOperation {
+/** For the checks that take parsed operations. */
+function parsedOf(operation: Operation): ParsedOperation {
   const { id, client, f, key, value, expected, result, invokedOrder, returnedOrder, line = 0 } = operation;
   const isOpen = isPending(operation);
   const argument = f === 'cas' ? [expected, value] : value;

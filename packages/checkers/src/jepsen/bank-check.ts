@@ -7,7 +7,7 @@ import { describeValue } from '../history/describe-operation.ts';
 import { addExactly, isNumber, type ExactNumber } from '../history/exact-number.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import { byReturn } from '../history/operation.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 import { isCompletedRead, undecided, verdictOf, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
 
 export interface BankOptions {
@@ -15,7 +15,7 @@ export interface BankOptions {
 }
 
 /** The first successful read determines the accounts and the total. */
-export function checkBank(operations: readonly RecordedOperation[], options: BankOptions = {}): JepsenVerdict {
+export function checkBank(operations: readonly ParsedOperation[], options: BankOptions = {}): JepsenVerdict {
   const reads = operations.filter(isCompletedRead).sort(byReturn);
   const [first] = reads;
   if (first === undefined) return undecided('no read of the balances succeeded');
@@ -34,7 +34,7 @@ export function checkBank(operations: readonly RecordedOperation[], options: Ban
 /** The amount is undefined if the read returned none. */
 type Balance = readonly [account: string, amount: number | bigint | undefined];
 
-function balancesOf(read: RecordedOperation): Balance[] {
+function balancesOf(read: ParsedOperation): Balance[] {
   const { result } = read;
   if (!(result instanceof Map))
     throw malformedOperation(read, `returned ${describeValue(result)}`, 'a map of accounts and balances');

@@ -6,10 +6,10 @@
 import { describeValue } from '../history/describe-operation.ts';
 import { addExactly, isAtMost, isNumber, type ExactNumber } from '../history/exact-number.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 import { isCompletedRead, verdictOf, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
 
-export function checkCounterBounds(operations: readonly RecordedOperation[]): JepsenVerdict {
+export function checkCounterBounds(operations: readonly ParsedOperation[]): JepsenVerdict {
   const events = operations
     .filter(({ outcome }) => outcome !== 'fail')
     .flatMap((operation) => {
@@ -20,7 +20,7 @@ export function checkCounterBounds(operations: readonly RecordedOperation[]): Je
     .sort((left, right) => left.order - right.order);
   let lower: ExactNumber = 0;
   let upper: ExactNumber = 0;
-  const lowerAtCall = new Map<RecordedOperation, ExactNumber>();
+  const lowerAtCall = new Map<ParsedOperation, ExactNumber>();
   const problems: JepsenProblem[] = [];
   let reads = 0;
   for (const { isReturn, operation } of events) {
@@ -43,7 +43,7 @@ export function checkCounterBounds(operations: readonly RecordedOperation[]): Je
   return verdictOf(problems, { reads, errors: problems.length, lower, upper });
 }
 
-function amountOf(operation: RecordedOperation): number | bigint {
+function amountOf(operation: ParsedOperation): number | bigint {
   const amount = operation.argument ?? operation.result ?? 1;
   if (!isNumber(amount)) throw malformedOperation(operation, `has the argument ${describeValue(amount)}`, 'a number');
   return operation.f === 'decrement' ? -amount : amount;

@@ -2,7 +2,7 @@
 import { describeValue } from '../history/describe-operation.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import type { OperationId } from '../history/operation.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 
 export interface JepsenProblem {
   readonly explanation: string;
@@ -37,12 +37,12 @@ export function undecided(reason: string, details: Readonly<Record<string, unkno
 }
 
 /** Whether the operation is a read with a known result. Jepsen records nil if the result is unknown. */
-export function isCompletedRead({ f, outcome, result }: RecordedOperation): boolean {
+export function isCompletedRead({ f, outcome, result }: ParsedOperation): boolean {
   return f === 'read' && outcome === 'ok' && result !== null && result !== undefined;
 }
 
 /** The elements that a read of a set returned. */
-export function elementsOf(read: RecordedOperation): readonly unknown[] {
+export function elementsOf(read: ParsedOperation): readonly unknown[] {
   const { result } = read;
   if (Array.isArray(result) || result instanceof Set) return [...result];
   throw malformedOperation(read, `returned ${describeValue(result)}`, 'a list or set of elements');

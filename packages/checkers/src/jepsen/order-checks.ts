@@ -2,7 +2,7 @@
 import { canonicalText } from '../history/canonical-text.ts';
 import { addToGroup } from '../history/group-by.ts';
 import type { OperationId } from '../history/operation.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 import {
   elementsOf,
   isCompletedRead,
@@ -22,7 +22,7 @@ interface Snapshot {
  * `long-fork` (jepsen.tests.long-fork): every key is written once. Two reads of the same keys must not each return a
  * write that the other one misses.
  */
-export function checkLongFork(operations: readonly RecordedOperation[]): JepsenVerdict {
+export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVerdict {
   const groups = new Map<string, Snapshot[]>();
   const writers = new Map<string, OperationId>();
   for (const { id, outcome, argument, result } of operations) {
@@ -85,7 +85,7 @@ function stepsOf(value: unknown): [f: string, key: unknown, value: unknown][] {
  * `comments` (jepsen.cockroach.comments): a read that sees a write must also see every write that completed before that
  * write was called.
  */
-export function checkComments(operations: readonly RecordedOperation[]): JepsenVerdict {
+export function checkComments(operations: readonly ParsedOperation[]): JepsenVerdict {
   const writes = operations
     .filter(({ f }) => f === 'write')
     .map((write) => ({ ...write, text: canonicalText(write.argument) }));

@@ -2,7 +2,7 @@
 import { canonicalText } from '../history/canonical-text.ts';
 import { groupBy } from '../history/group-by.ts';
 import { byReturn } from '../history/operation.ts';
-import type { RecordedOperation } from '../readers/history-event.ts';
+import type { ParsedOperation } from '../readers/history-event.ts';
 import {
   elementsOf,
   isCompletedRead,
@@ -16,7 +16,7 @@ import {
  * `set`: clients add elements, and a final read returns them. Acknowledged elements must be present. Elements that no
  * client tried to add must not be.
  */
-export function checkSet(operations: readonly RecordedOperation[]): JepsenVerdict {
+export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict {
   const final = operations.filter(isCompletedRead).sort(byReturn).at(-1);
   if (final === undefined) return undecided('no read of the set succeeded');
   const adds = operations.filter(({ f }) => f === 'add');
@@ -51,19 +51,19 @@ export function checkSet(operations: readonly RecordedOperation[]): JepsenVerdic
 }
 
 interface ElementState {
-  readonly add: RecordedOperation;
+  readonly add: ParsedOperation;
   /** Position from which the element is certainly in the set. Infinity if it may never have been added. */
   known: number;
   /** The latest read with the element, and the latest read without it, by invocation. */
-  lastPresent: RecordedOperation | undefined;
-  lastAbsent: RecordedOperation | undefined;
+  lastPresent: ParsedOperation | undefined;
+  lastAbsent: ParsedOperation | undefined;
 }
 
 /**
  * `set-full`: any number of reads. An element is lost if the latest read does not return it, although it was in the set
  * before this read. No read may return an element twice.
  */
-export function checkSetFull(operations: readonly RecordedOperation[]): JepsenVerdict {
+export function checkSetFull(operations: readonly ParsedOperation[]): JepsenVerdict {
   const states = new Map<string, ElementState>();
   for (const add of operations) {
     if (add.f !== 'add') continue;
@@ -108,12 +108,12 @@ export function checkSetFull(operations: readonly RecordedOperation[]): JepsenVe
 }
 
 /** Whether `read` was called after `other`, or `other` does not exist. */
-function isAfter(read: RecordedOperation | undefined, other: RecordedOperation | undefined): boolean {
+function isAfter(read: ParsedOperation | undefined, other: ParsedOperation | undefined): boolean {
   return read !== undefined && (other === undefined || read.invokedOrder > other.invokedOrder);
 }
 
 /** `unique-ids`: no two `generate` operations return the same id. */
-export function checkUniqueIds(operations: readonly RecordedOperation[]): JepsenVerdict {
+export function checkUniqueIds(operations: readonly ParsedOperation[]): JepsenVerdict {
   const attempts = operations.filter(({ f }) => f === 'generate');
   const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok');
   const problems = [...groupBy(acknowledged, ({ result }) => canonicalText(result))]

@@ -17,7 +17,7 @@ export interface HistoryEvent {
 }
 
 /** A call and its completion. */
-export interface RecordedOperation {
+export interface ParsedOperation {
   readonly id: OperationId;
   readonly process: number | string;
   readonly f: string;
@@ -37,7 +37,7 @@ export interface RecordedOperation {
 
 export interface ReadHistory {
   /** Sorted by invocation. */
-  readonly operations: readonly RecordedOperation[];
+  readonly operations: readonly ParsedOperation[];
   /** Lines that were ignored, and assumptions. */
   readonly notes: readonly string[];
 }

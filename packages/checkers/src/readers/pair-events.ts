@@ -2,9 +2,9 @@
 import { count } from '../history/describe-operation.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
 import { byInvocation } from '../history/operation.ts';
-import type { HistoryEvent, ReadHistory, RecordedOperation } from './history-event.ts';
+import type { HistoryEvent, ReadHistory, ParsedOperation } from './history-event.ts';
 
-type Draft = { -readonly [Name in keyof RecordedOperation]: RecordedOperation[Name] };
+type Draft = { -readonly [Name in keyof ParsedOperation]: ParsedOperation[Name] };
 
 /** Positions grow by two per line. This leaves room for calls that were not recorded. */
 const POSITIONS_PER_LINE = 2;

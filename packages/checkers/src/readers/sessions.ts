@@ -19,9 +19,9 @@ export function readSessions(value: unknown): Transaction[] {
   for (const [session, members] of data.entries()) {
     if (!Array.isArray(members))
       throw new MalformedHistory(0, `session ${session + 1} is not a list`, 'a list of transactions');
-    for (const [place, recorded] of members.entries()) {
+    for (const [place, member] of members.entries()) {
       const where = `transaction ${place + 1} of session ${session + 1}`;
-      const { committed = true, ops, events = ops } = fieldsOf(recorded);
+      const { committed = true, ops, events = ops } = fieldsOf(member);
       if (typeof committed !== 'boolean')
         throw new MalformedHistory(0, `committed is ${describeValue(committed)} in ${where}`, 'true or false');
       if (!Array.isArray(events))

@@ -1,5 +1,5 @@
 /**
- * Converts recorded operations for the linearizability checker. The rules depend on the tool that wrote the history:
+ * Converts parsed operations for the linearizability checker. The rules depend on the tool that wrote the history:
  *
  * - A failed operation did not take effect and is left out. In etcd logs, a failed compare-and-set is a result instead:
  *   the value was different.
@@ -9,7 +9,7 @@
 import { count, describeValue } from '../history/describe-operation.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import type { Operation } from '../history/operation.ts';
-import type { RecordedOperation } from './history-event.ts';
+import type { ParsedOperation } from './history-event.ts';
 
 export interface ConversionRules {
   readonly hasNilReads: boolean;
@@ -23,13 +23,13 @@ const RETURNING = [...READS, 'dequeue', 'pop', 'contains'];
 type Draft = { -readonly [Name in keyof Operation]: Operation[Name] };
 
 export function toOperations(
-  recorded: readonly RecordedOperation[],
+  parsed: readonly ParsedOperation[],
   { hasNilReads, hasFailedCas }: ConversionRules,
 ): { readonly operations: readonly Operation[]; readonly notes: readonly string[] } {
   const operations: Operation[] = [];
   let failed = 0;
   let nilReads = 0;
-  for (const record of recorded) {
+  for (const record of parsed) {
     const { f, outcome, result } = record;
     const isRead = READS.includes(f);
     if (outcome === 'fail' && !(f === 'cas' && hasFailedCas)) failed += 1;
@@ -43,7 +43,7 @@ export function toOperations(
   return { operations, notes };
 }
 
-function operationOf(record: RecordedOperation): Operation {
+function operationOf(record: ParsedOperation): Operation {
   const { id, process, f, key, outcome, invokedOrder, returnedOrder, line } = record;
   const isCompleted = outcome === 'ok' || outcome === 'fail';
   const argument = record.argument ?? record.result;

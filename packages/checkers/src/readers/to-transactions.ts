@@ -1,10 +1,10 @@
 /**
- * Converts recorded operations to transactions. A committed transaction has the steps of the completion, with results.
+ * Converts parsed operations to transactions. A committed transaction has the steps of the completion, with results.
  */
 import { describeValue } from '../history/describe-operation.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
 import type { Transaction, TransactionStep } from '../transactions/transaction.ts';
-import type { RecordedOperation } from './history-event.ts';
+import type { ParsedOperation } from './history-event.ts';
 
 const OUTCOMES = { ok: 'committed', fail: 'aborted', info: 'unknown', open: 'unknown' } as const;
 const STEPS: ReadonlyMap<string, TransactionStep['f']> = new Map([
@@ -15,8 +15,8 @@ const STEPS: ReadonlyMap<string, TransactionStep['f']> = new Map([
   ['append', 'append'],
 ]);
 
-export function toTransactions(recorded: readonly RecordedOperation[]): Transaction[] {
-  return recorded.map(({ id, process, outcome, argument, result, invokedOrder, returnedOrder, line }) => {
+export function toTransactions(parsed: readonly ParsedOperation[]): Transaction[] {
+  return parsed.map(({ id, process, outcome, argument, result, invokedOrder, returnedOrder, line }) => {
     const isCommitted = outcome === 'ok';
     const steps = (isCommitted ? result : argument) ?? argument ?? result ?? [];
     if (!Array.isArray(steps)) {

@@ -9,7 +9,7 @@ export interface TransactionStep {
   /** The value written, appended or read. For a read, null is the initial value, and undefined is unknown. */
   readonly value: unknown;
   /** The value in the history file, if `value` was replaced by null. For explanations. */
-  readonly recorded?: unknown;
+  readonly original?: unknown;
 }
 
 export interface Transaction {
@@ -55,7 +55,7 @@ const VERBS = { r: 'read', w: 'write', append: 'append' };
 export function describeTransaction(transaction: Transaction): string {
   const { session, outcome, steps } = transaction;
   const described = steps.map(
-    ({ f, key, value, recorded }) => `${VERBS[f]} ${describeValue(key)} = ${describeValue(recorded ?? value)}`,
+    ({ f, key, value, original }) => `${VERBS[f]} ${describeValue(key)} = ${describeValue(original ?? value)}`,
   );
   const suffix = outcome === 'committed' ? '' : `, ${outcome}`;
   return `${nameOf(transaction)} (session ${session}${suffix}): ${described.join(', ')}`;

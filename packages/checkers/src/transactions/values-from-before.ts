@@ -28,7 +28,7 @@ export function valuesFromBefore(transactions: readonly Transaction[]): readonly
   if (initial.size === 0) return transactions;
   const replace = (step: TransactionStep): TransactionStep =>
     step.f === 'r' && initial.get(canonicalText(step.key)) === canonicalText(step.value)
-      ? { ...step, value: null, recorded: step.value }
+      ? { ...step, value: null, original: step.value }
       : step;
   return transactions.map((transaction) => ({ ...transaction, steps: transaction.steps.map(replace) }));
 }

@@ -33,7 +33,7 @@ interface FirstStop {
 export function replayWithBreak({ target, breakAt, isUserCode, announce }: BreakOptions): BreakReport {
   // A debugger that Node's own options have attached would stop in each of the following executions.
   if (inspector.url() !== undefined) inspector.close();
-  const { scenario, seed, recorded: _recorded, ...timelineOptions } = target;
+  const { scenario, seed, savedViolation: _saved, ...timelineOptions } = target;
   const timeline = new Timeline(scenario, seed, timelineOptions);
   if (!Number.isInteger(breakAt) || breakAt < 1 || breakAt > timeline.totalEvents) {
     throw new RangeError(`invalid event ${breakAt}: expected an integer from 1 to ${timeline.totalEvents}`);

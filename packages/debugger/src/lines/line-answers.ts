@@ -12,7 +12,7 @@ import {
   type StepKind,
 } from './line-types.ts';
 import { EvaluationError, type Pause } from './pause.ts';
-import type { Recording } from './stop-log.ts';
+import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 import { detailsOf, hasParts, partsOf, textOf, typeOf } from './values.ts';
 
@@ -45,8 +45,8 @@ interface Outcome {
   note?: string;
 }
 
-export interface RecordedRun {
-  readonly recording: Recording;
+export interface LoggedRun {
+  readonly stopLog: StopLog;
   readonly tracker: StopTracker;
   readonly nodes: readonly string[];
   /** Whether executions share no objects. State machines share those of their modules and of checkpoints. */
@@ -72,17 +72,17 @@ const NO_LINE: Readonly<Record<Direction, (kind: StepKind) => string>> = {
 
 /* oxlint-disable require-yield -- all answers have one type */
 export class LineAnswers implements Answers {
-  readonly #run: RecordedRun;
-  readonly #recording: Recording;
+  readonly #run: LoggedRun;
+  readonly #stopLog: StopLog;
   readonly #breakpoints: LineBreakpoints;
   readonly #references: Reference[] = [];
   /** The steps that have led to the position, so that steps back can undo them. */
   #trail: ForwardStep[] = [];
 
-  constructor(run: RecordedRun) {
+  constructor(run: LoggedRun) {
     this.#run = run;
-    this.#recording = run.recording;
-    this.#breakpoints = new LineBreakpoints(run.recording, run.tracker.statements, run.nodes);
+    this.#stopLog = run.stopLog;
+    this.#breakpoints = new LineBreakpoints(run.stopLog, run.tracker.statements, run.nodes);
   }
 
   *files(): Answer<string[]> {
@@ -98,35 +98,35 @@ export class LineAnswers implements Answers {
   }
 
   *step({ event, stop }: Position, kind: StepKind, direction: Direction): Answer<Arrival> {
-    const recording = this.#recording;
+    const stopLog = this.#stopLog;
     const trail = this.#trail.at(-1)?.to === stop ? this.#trail : [];
     const last = trail.at(-1);
     const isUndo = direction === 'back' && last !== undefined && (kind === 'over' || kind === last.kind);
     let to: number;
     if (isUndo) to = last.from;
-    else if (stop !== undefined) to = recording.step(stop, kind, direction);
-    else if (direction === 'forward') to = recording.startOf(event);
-    else if (kind !== 'message') to = recording.startOf(event + 1) - 1;
-    else if (recording.startOf(event) === recording.startOf(event + 1)) to = -1;
-    else to = recording.step(recording.startOf(event), kind, direction);
-    if (to < 0 || to >= recording.length) return { ...NOTHING, reason: 'none', note: NO_LINE[direction](kind) };
+    else if (stop !== undefined) to = stopLog.step(stop, kind, direction);
+    else if (direction === 'forward') to = stopLog.startOf(event);
+    else if (kind !== 'message') to = stopLog.startOf(event + 1) - 1;
+    else if (stopLog.startOf(event) === stopLog.startOf(event + 1)) to = -1;
+    else to = stopLog.step(stopLog.startOf(event), kind, direction);
+    if (to < 0 || to >= stopLog.length) return { ...NOTHING, reason: 'none', note: NO_LINE[direction](kind) };
     const arrival = yield* this.goToStop(to);
     if (isUndo) trail.pop();
     else if (direction === 'forward' && stop !== undefined) trail.push({ kind, from: stop, to });
     this.#trail = isUndo || direction === 'forward' ? trail : [];
     const isOnward = direction === 'forward' && (kind === 'over' || kind === 'out');
-    if (!isOnward || stop === undefined || !recording.leavesCallers(stop, kind)) return arrival;
+    if (!isOnward || stop === undefined || !stopLog.leavesCallers(stop, kind)) return arrival;
     return { ...arrival, note: 'That function and its callers run no more lines. This is the next line of the run.' };
   }
 
   *resume({ event, stop }: Position, direction: Direction, limitEvent: number): Answer<Arrival> {
-    const recording = this.#recording;
+    const stopLog = this.#stopLog;
     const logs: LogMessage[] = [];
     const isForward = direction === 'forward';
     // The nodes boot before the first position.
-    const here = isForward && event === 0 ? 0 : recording.startOf(event + 1);
+    const here = isForward && event === 0 ? 0 : stopLog.startOf(event + 1);
     let next = stop === undefined ? here - Number(!isForward) : stop + (isForward ? 1 : -1);
-    const end = recording.startOf(isForward || limitEvent > 0 ? limitEvent + 1 : 0);
+    const end = stopLog.startOf(isForward || limitEvent > 0 ? limitEvent + 1 : 0);
     const isInRange = (): boolean => (isForward ? next < end : next >= end);
     for (let size = isForward ? 1 : FIRST_BATCH; isInRange(); size *= isForward ? 1 : 4) {
       const batch: number[] = [];
@@ -173,30 +173,30 @@ export class LineAnswers implements Answers {
           return `<${error.message}>`;
         }
       });
-      outcome.logs.push({ stop: this.#recording.describe(stop), text });
+      outcome.logs.push({ stop: this.#stopLog.describe(stop), text });
     }
     return outcome;
   }
 
   *goToEvent(event: number, end: 'first' | 'last'): Answer<Arrival> {
-    const [first, next] = [this.#recording.startOf(event), this.#recording.startOf(event + 1)];
+    const [first, next] = [this.#stopLog.startOf(event), this.#stopLog.startOf(event + 1)];
     if (first === next) return { ...NOTHING, reason: 'limit' };
     return yield* this.goToStop(end === 'first' ? first : next - 1);
   }
 
   *goToLine(event: number, node: string, file: string, line: number): Answer<Arrival> {
-    const stop = this.#recording.findLine(event, { node, file, line: this.#breakpoints.bind(file, line) });
+    const stop = this.#stopLog.findLine(event, { node, file, line: this.#breakpoints.bind(file, line) });
     return stop < 0 ? { ...NOTHING, reason: 'limit' } : yield* this.goToStop(stop);
   }
 
   *goToStop(stop: number): Answer<Arrival> {
-    if (!(stop >= 0 && stop < this.#recording.length)) throw new LineError(`the run has no stop ${stop}`);
+    if (!(stop >= 0 && stop < this.#stopLog.length)) throw new LineError(`the run has no stop ${stop}`);
     yield stop;
-    return { ...NOTHING, reason: 'step', stop: this.#recording.describe(stop) };
+    return { ...NOTHING, reason: 'step', stop: this.#stopLog.describe(stop) };
   }
 
   *stack(stop: number): Answer<ReturnType<LineRequests['stack']>> {
-    return this.#recording.stack(stop);
+    return this.#stopLog.stack(stop);
   }
 
   *scopes(frame: FrameId): Answer<LineScope[]> {
@@ -234,7 +234,7 @@ export class LineAnswers implements Answers {
 
   /** V8 also suspects plain reads, such as `response.status`. After those, too, the next request gets a new execution. */
   #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string): unknown {
-    const { file } = depth === 0 ? this.#recording.functionOf(stop) : this.#recording.stack(stop)[depth]!;
+    const { file } = depth === 0 ? this.#stopLog.functionOf(stop) : this.#stopLog.stack(stop)[depth]!;
     const names = this.#run.tracker.compiledNames.get(file) ?? {};
     try {
       return pause.evaluate(depth, expression, names, true);

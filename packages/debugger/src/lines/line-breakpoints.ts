@@ -1,15 +1,15 @@
-/** Binds breakpoints to the lines of a recording. Reads no file: during a pause, `node:fs` has the disk of a node. */
+/** Binds breakpoints to the lines of a stop log. Reads no file: during a pause, `node:fs` has the disk of a node. */
 import vm from 'node:vm';
 import { didYouMean } from '@barksim/sim-core';
 import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';
-import type { Recording } from './stop-log.ts';
+import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 /** An expression in the message of a log point. */
 export const INTERPOLATION = /\{((?:[^{}]|\{[^{}]*\})+)\}/g;
 
 export class LineBreakpoints {
-  readonly #recording: Recording;
+  readonly #stopLog: StopLog;
   readonly #statements: StopTracker['statements'];
   readonly #nodes: readonly string[];
   readonly #byFile = new Map<string, readonly LineBreakpoint[]>();
@@ -17,8 +17,8 @@ export class LineBreakpoints {
   #byLine = new Map<number, LineBreakpoint[]>();
   #count = 0;
 
-  constructor(recording: Recording, statements: StopTracker['statements'], nodes: readonly string[]) {
-    this.#recording = recording;
+  constructor(stopLog: StopLog, statements: StopTracker['statements'], nodes: readonly string[]) {
+    this.#stopLog = stopLog;
     this.#statements = statements;
     this.#nodes = nodes;
   }
@@ -42,9 +42,9 @@ export class LineBreakpoints {
 
   /** Returns the breakpoints of a stop, whatever their conditions say. */
   at(stop: number): LineBreakpoint[] | undefined {
-    const candidates = this.#byLine.get(this.#recording.lines.at(stop));
+    const candidates = this.#byLine.get(this.#stopLog.lines.at(stop));
     if (candidates === undefined) return undefined;
-    const { file, node } = this.#recording.functionOf(stop);
+    const { file, node } = this.#stopLog.functionOf(stop);
     return candidates.filter((each) => each.file === file && isOnNode(each, node));
   }
 
@@ -66,12 +66,12 @@ export class LineBreakpoints {
     const { line, nodes = [] } = request;
     const problem = this.#checkFile(file, line) ?? this.#checkNodes(nodes) ?? checkExpressions(request);
     if (problem !== undefined) return { hits: 0, problem };
-    const recording = this.#recording;
+    const stopLog = this.#stopLog;
     const reached = new Set<string | undefined>();
     let hits = 0;
-    for (let stop = 0; stop < recording.length; stop += 1) {
-      if (recording.lines.at(stop) !== line || recording.functionOf(stop).file !== file) continue;
-      const { node } = recording.functionOf(stop);
+    for (let stop = 0; stop < stopLog.length; stop += 1) {
+      if (stopLog.lines.at(stop) !== line || stopLog.functionOf(stop).file !== file) continue;
+      const { node } = stopLog.functionOf(stop);
       reached.add(node);
       if (isOnNode(request, node)) hits += 1;
     }

@@ -111,8 +111,8 @@ export interface Evaluation extends LineValue {
 
 /** The state of a request that takes long. */
 export interface LineProgress {
-  /** `loading` has no events. `recording` is the first execution, which finds the stops. */
-  readonly phase: 'loading' | 'recording' | 'replaying';
+  /** `loading` has no events. `indexing` is the first execution, which finds the stops. */
+  readonly phase: 'loading' | 'indexing' | 'replaying';
   readonly event: number;
   readonly lastEvent: number;
 }

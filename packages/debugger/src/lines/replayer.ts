@@ -6,7 +6,7 @@ import type { Timeline, World } from '@barksim/sim-core/internal';
 import { LineError } from './line-types.ts';
 import { Pause, Inspector } from './pause.ts';
 import { EVENTS_AT_ONCE } from './stop-logger.ts';
-import type { Recording } from './stop-log.ts';
+import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 export interface ReplayClient {
@@ -18,27 +18,27 @@ export interface ReplayClient {
 
 export class Replayer {
   readonly #timeline: Timeline;
-  readonly #recording: Recording;
+  readonly #stopLog: StopLog;
   readonly #tracker: StopTracker;
   readonly #inspector = new Inspector();
 
-  constructor(timeline: Timeline, recording: Recording, tracker: StopTracker) {
+  constructor(timeline: Timeline, stopLog: StopLog, tracker: StopTracker) {
     this.#timeline = timeline;
-    this.#recording = recording;
+    this.#stopLog = stopLog;
     this.#tracker = tracker;
   }
 
   /** Returns when the client wants a stop that this execution cannot reach. */
   execute(first: number, client: ReplayClient): void {
-    const [timeline, recording, tracker] = [this.#timeline, this.#recording, this.#tracker];
-    const eventOf = (stop: number): number => recording.eventOf(stop);
+    const [timeline, stopLog, tracker] = [this.#timeline, this.#stopLog, this.#tracker];
+    const eventOf = (stop: number): number => stopLog.eventOf(stop);
     let wanted: number | undefined = first;
     let world: World | undefined;
     let [event, stop] = [-1, 0];
     let failure: unknown;
     const onStop = ({ eventCount }: World, line: number): void => {
-      if (eventCount !== event) [event, stop] = [eventCount, recording.startOf(eventCount)];
-      if (stop++ !== wanted || line !== recording.lines.at(wanted)) return;
+      if (eventCount !== event) [event, stop] = [eventCount, stopLog.startOf(eventCount)];
+      if (stop++ !== wanted || line !== stopLog.lines.at(wanted)) return;
       const here = wanted;
       tracker.isFrozen = true;
       try {

@@ -5,7 +5,7 @@ import { LineAnswers, type Answer } from './line-answers.ts';
 import { SIGNAL, type LineReply, type LineRequest, type ThreadData } from './line-protocol.ts';
 import { CanceledError, LineError, type LineProgress } from './line-types.ts';
 import type { Pause } from './pause.ts';
-import { recordStops } from './stop-logger.ts';
+import { logStops } from './stop-logger.ts';
 import { Replayer, type ReplayClient } from './replayer.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
@@ -51,14 +51,14 @@ class LineServer implements ReplayClient {
     if (timeline.fingerprint !== fingerprint)
       throw new Error('the run differs when it is repeated. If a file has changed, start the debugger again');
     const lastEvent = timeline.totalEvents;
-    // A canceled request does not end the recording, because the next one needs it too.
-    const recording = recordStops(timeline, tracker, (event) => this.report({ phase: 'recording', event, lastEvent }));
+    // A canceled request does not end the first execution, because the next one needs it too.
+    const stopLog = logStops(timeline, tracker, (event) => this.report({ phase: 'indexing', event, lastEvent }));
     const world = timeline.worldAt(0);
     const nodes = world.nodes.map(({ name }) => name);
     const isIsolated = world.nodes.every(({ nodeKind }) => !nodeKind.canCheckpoint);
     world.dispose();
-    this.#answers = new LineAnswers({ recording, tracker, nodes, isIsolated });
-    const replayer = new Replayer(timeline, recording, tracker);
+    this.#answers = new LineAnswers({ stopLog, tracker, nodes, isIsolated });
+    const replayer = new Replayer(timeline, stopLog, tracker);
     for (let wanted = this.#work(); wanted !== undefined; wanted = this.#work()) {
       try {
         replayer.execute(wanted, this);

@@ -32,7 +32,7 @@ export class Column {
   }
 }
 
-export interface RecordedFunction {
+export interface LoggedFunction {
   readonly file: string;
   readonly functionName: string;
   readonly node: string | undefined;
@@ -42,7 +42,7 @@ export interface RecordedFunction {
 const MAX_INDIRECT_LINKS = 12;
 const MAX_FRAMES = 200;
 
-export class Recording {
+export class StopLog {
   // By stop.
   readonly lines = new Column();
   readonly stretches = new Column();
@@ -57,7 +57,7 @@ export class Recording {
   /** The stop of the call below it on the stack. */
   readonly callers = new Column();
 
-  readonly functions: RecordedFunction[] = [];
+  readonly functions: LoggedFunction[] = [];
   /** The stretches whose caller has waited since its last stop, as in `format(await query())`. */
   readonly afterAwaits = new Set<number>();
   /** For stretches without a caller: the stop that has set the timer or passed the callback. */
@@ -92,7 +92,7 @@ export class Recording {
     return low;
   }
 
-  functionOf(stop: number): RecordedFunction {
+  functionOf(stop: number): LoggedFunction {
     return this.functions[this.functionIds.at(this.stretches.at(stop))]!;
   }
 

@@ -2,7 +2,7 @@
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import type { TimerId, Timeline, TraceLine, Typed, World } from '@barksim/sim-core/internal';
 import { LineError } from './line-types.ts';
-import { Recording } from './stop-log.ts';
+import { StopLog } from './stop-log.ts';
 import type { StopTracker, TrackedCall } from './stop-tracker.ts';
 
 /** Each takes about 20 bytes. */
@@ -20,12 +20,12 @@ interface Origin {
 }
 
 /** `onEvent` may throw, to cancel. */
-export function recordStops(timeline: Timeline, tracker: StopTracker, onEvent: (event: number) => void): Recording {
-  return new Recorder(tracker).record(timeline, onEvent);
+export function logStops(timeline: Timeline, tracker: StopTracker, onEvent: (event: number) => void): StopLog {
+  return new StopLogger(tracker).run(timeline, onEvent);
 }
 
-class Recorder {
-  readonly #recording = new Recording();
+class StopLogger {
+  readonly #stopLog = new StopLog();
   readonly #tracker: StopTracker;
   readonly #functionIds = new Map<string, number>();
   /** By message or timer, and then by the node that gets it. */
@@ -42,7 +42,7 @@ class Recorder {
     this.#tracker = tracker;
   }
 
-  record(timeline: Timeline, onEvent: (event: number) => void): Recording {
+  run(timeline: Timeline, onEvent: (event: number) => void): StopLog {
     const hook = createHook({
       init: (_id, type, _trigger, resource) => {
         if (CALLBACKS.test(type)) this.#resources.set(resource, this.#findOrigin());
@@ -56,7 +56,7 @@ class Recorder {
       for (let event = 0; event < timeline.totalEvents; event += EVENTS_AT_ONCE) {
         onEvent(event);
         timeline.advance(world, Math.min(event + EVENTS_AT_ONCE, timeline.totalEvents));
-        if (this.#recording.length < MAX_STOPS) continue;
+        if (this.#stopLog.length < MAX_STOPS) continue;
         const limit = `${MAX_STOPS.toLocaleString('en')} lines by event ${world.eventCount}`;
         throw new LineError(`the run executes more than ${limit}: shrink it, or end it earlier with --until`);
       }
@@ -66,7 +66,7 @@ class Recorder {
       hook.disable();
       world?.dispose();
     }
-    return this.#recording;
+    return this.#stopLog;
   }
 
   #listenTo(world: World): (line: TraceLine) => void {
@@ -83,7 +83,7 @@ class Recorder {
       host[name] = (to: number, message: Typed): void => {
         const origin = this.#findOrigin();
         const isOwn = origin?.link === 'callback';
-        if (isOwn && !this.#recording.receivers.has(origin.stop)) this.#recording.receivers.set(origin.stop, -1);
+        if (isOwn && !this.#stopLog.receivers.has(origin.stop)) this.#stopLog.receivers.set(origin.stop, -1);
         this.#note(message, to, origin && { stop: origin.stop, link: isOwn ? 'message' : 'relay' });
         send(to, message);
       };
@@ -140,7 +140,7 @@ class Recorder {
 
   /** Catches up with the events that the world has started. */
   #startEvents(): void {
-    const { firstStops, times, length } = this.#recording;
+    const { firstStops, times, length } = this.#stopLog;
     const { eventCount, nowMicros, nodes, queue, handled } = this.#world;
     if (firstStops.length > eventCount) return;
     while (firstStops.length <= eventCount) {
@@ -154,7 +154,7 @@ class Recorder {
 
   #addStop(call: TrackedCall, line: number): void {
     this.#startEvents();
-    const { lines, stretches, previous, next, length } = this.#recording;
+    const { lines, stretches, previous, next, length } = this.#stopLog;
     if (length >= MAX_STOPS) return;
     if (call.stretch < 0) this.#startStretch(call);
     const stop = lines.push(line);
@@ -166,7 +166,7 @@ class Recorder {
   }
 
   #startStretch(call: TrackedCall): void {
-    const { functions, functionIds, firstStretches, callers, schedulers } = this.#recording;
+    const { functions, functionIds, firstStretches, callers, schedulers } = this.#stopLog;
     const { file, functionName } = call;
     const node = this.#world.nodes[this.#world.bootingNode]?.name ?? this.#node;
     const key = `${node} ${functionName} ${file}`;
@@ -176,7 +176,7 @@ class Recorder {
     firstStretches.push(call.firstStretch);
     const caller = this.#runningStop(call.below);
     callers.push(caller);
-    if (caller >= 0 && call.below!.stretch < 0) this.#recording.afterAwaits.add(call.stretch);
+    if (caller >= 0 && call.below!.stretch < 0) this.#stopLog.afterAwaits.add(call.stretch);
     if (caller >= 0) return;
     const inherited = this.#resources.get(executionAsyncResource()) ?? this.#origin;
     if (inherited?.link === 'callback') schedulers.set(call.stretch, inherited.stop);
@@ -188,9 +188,9 @@ class Recorder {
   }
 
   #addArrival(stretch: number, { stop, link }: Origin, node: string | undefined): void {
-    const { senders, receivers, requests, schedulers, length } = this.#recording;
+    const { senders, receivers, requests, schedulers, length } = this.#stopLog;
     // A server without lines has answered a line of this node.
-    if (link === 'relay' && this.#recording.functionOf(stop).node === node) {
+    if (link === 'relay' && this.#stopLog.functionOf(stop).node === node) {
       if (!schedulers.has(stretch)) schedulers.set(stretch, stop);
       return;
     }

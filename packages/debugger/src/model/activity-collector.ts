@@ -25,7 +25,7 @@ import { factOf } from './trace-facts.ts';
 /** The fraction that each line of the activity adds to `position`. Other traces lack them, and count only the ordinary lines. */
 const ACTIVITY_STEP = 2 ** -14;
 
-export class ActivityRecorder implements ActivityListener {
+export class ActivityCollector implements ActivityListener {
   readonly wantsOrigin: ActivityListener['wantsOrigin'];
   readonly #violation: ReportedViolation | undefined;
   readonly #calls = new Map<string, RunCall>();

@@ -4,13 +4,13 @@ import { toRunEvent, withLosses } from './describe-event.ts';
 import { gistOfSent, gistOfText, predicateOf } from './gist.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
-import type { Ending, RecordedEvent, RecordedRun } from './replayed-events.ts';
+import type { Ending, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
 import { groupByEvent, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
 
 export class Narration {
-  readonly events: readonly RecordedEvent[];
+  readonly events: readonly ReplayedEvent[];
   readonly ending: Ending;
   /** The sentences about all events, in order. */
   readonly sentences: readonly NodeSentence[];
@@ -28,7 +28,7 @@ export class Narration {
   readonly #memory = new Map<unknown, unknown>();
 
   /** Throws what a narrator throws. */
-  constructor(model: RunModel, { events, firstStates, ending }: RecordedRun) {
+  constructor(model: RunModel, { events, firstStates, ending }: ReplayedRun) {
     const { nodes, violation } = model;
     const lines = events.flatMap((event) => event.lines);
     this.clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
@@ -52,7 +52,7 @@ export class Narration {
   }
 
   /** Returns undefined for an event outside of the narrated part. */
-  eventAt(index: number): RecordedEvent | undefined {
+  eventAt(index: number): ReplayedEvent | undefined {
     return this.events[index - (this.events[0]?.index ?? 0)];
   }
 
@@ -66,7 +66,7 @@ export class Narration {
     return known;
   }
 
-  #tell(event: RecordedEvent): NodeSentence[] {
+  #tell(event: ReplayedEvent): NodeSentence[] {
     const { index: eventIndex, atMicros } = event;
     const nodes = this.#nodes;
     const stateOf = (name: string): unknown => this.#states.get(name);

@@ -1,9 +1,9 @@
 /** The events of a part of a run, with the states of the affected nodes before and after each event. */
 import { copyData, type Micros, type Timeline, type TimelineEvent } from '@barksim/sim-core';
 import { faultStatuses, type FaultStatus, type World } from '@barksim/sim-core/internal';
-import type { ActivityRecorder } from './activity-collector.ts';
+import type { ActivityCollector } from './activity-collector.ts';
 
-export interface RecordedEvent extends TimelineEvent {
+export interface ReplayedEvent extends TimelineEvent {
   /** The node of the event, even if its state has not changed, and the nodes that booted. */
   readonly changes: readonly NodeChange[];
   /** The monotonic clock of each node after the event, by its id. Undefined for a node that is down. */
@@ -17,8 +17,8 @@ export interface NodeChange {
   readonly after: unknown;
 }
 
-export interface RecordedRun {
-  readonly events: readonly RecordedEvent[];
+export interface ReplayedRun {
+  readonly events: readonly ReplayedEvent[];
   /** The states of all nodes before the first event. */
   readonly firstStates: ReadonlyMap<string, unknown>;
   readonly ending: Ending;
@@ -36,23 +36,23 @@ export interface Ending {
   readonly mask: <Value>(value: Value) => Value;
 }
 
-export interface RecordingOptions {
+export interface ReplayedEventsOptions {
   /** Gets all of the execution. */
-  readonly activity?: ActivityRecorder | undefined;
+  readonly activity?: ActivityCollector | undefined;
   /** Whether the events come with what their handlers have read. */
   readonly withAccesses?: boolean;
 }
 
 /** Executes the run once. */
-export function recordEvents(
+export function replayEvents(
   timeline: Timeline,
   first: number,
   last: number,
-  { activity, withAccesses = false }: RecordingOptions = {},
-): RecordedRun {
+  { activity, withAccesses = false }: ReplayedEventsOptions = {},
+): ReplayedRun {
   let firstStates = new Map<string, unknown>();
   let ending = timeline.hasCheckpoints ? loadEnding(timeline, last) : undefined;
-  const clocks = new Map<number, RecordedEvent['clocksMicros']>();
+  const clocks = new Map<number, ReplayedEvent['clocksMicros']>();
   const onWorld = (world: World): void => {
     activity?.onWorld(world);
     if (world.eventCount === first - 1) firstStates = statesOf(world);
@@ -73,7 +73,7 @@ export function recordEvents(
     .filter(({ index }) => index >= first);
   const bootStates = findBootStates(events, ending!.states);
   const states = new Map(firstStates);
-  const recorded = events.map((event): RecordedEvent => {
+  const replayed = events.map((event): ReplayedEvent => {
     const changes: NodeChange[] = [];
     const { change, header } = event;
     if (header.node !== undefined) {
@@ -86,7 +86,7 @@ export function recordEvents(
     for (const { node, after } of changes) states.set(node, after);
     return { ...event, changes, clocksMicros: clocks.get(event.index) ?? [] };
   });
-  return { events: recorded, firstStates, ending: ending! };
+  return { events: replayed, firstStates, ending: ending! };
 }
 
 /** Returns the monotonic clock of a node, or undefined if the node is down. */
@@ -94,7 +94,7 @@ export function clockMicrosOf({ view }: World, node: number): Micros | undefined
   return view.isUp(node) ? view.monotonicClockOf(node) : undefined;
 }
 
-/** A recorded event has no changes if its handler throws. A direct run keeps those before the exception. */
+/** A replayed event has no changes if its handler throws. A direct run keeps those before the exception. */
 function loadEnding(timeline: Timeline, index: number): Ending {
   const world = timeline.worldAt(index);
   const ending = endingOf(world);

@@ -17,8 +17,8 @@ import {
 } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
-import { ActivityRecorder } from './activity-collector.ts';
-import { recordEvents, type RecordedRun, type RecordingOptions } from './replayed-events.ts';
+import { ActivityCollector } from './activity-collector.ts';
+import { replayEvents, type ReplayedRun, type ReplayedEventsOptions } from './replayed-events.ts';
 import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
@@ -91,7 +91,7 @@ export class RunModel {
   constructor(timeline: Timeline, violation = timeline.violation, wantsOrigin?: ActivityListener['wantsOrigin']) {
     this.#wantsOrigin = wantsOrigin;
     // State machines have no activity.
-    if (timeline.hasCheckpoints) this.#activity = new ActivityRecorder().finish();
+    if (timeline.hasCheckpoints) this.#activity = new ActivityCollector().finish();
     this.timeline = timeline;
     this.nodes = new RunNodes(timeline.scenario, timeline.plan, timeline.bug);
     this.violation = violation;
@@ -99,21 +99,21 @@ export class RunModel {
 
   /** The calls, output and crashes of all processes. Executes the run again, unless `narrate` has done that. */
   get activity(): RunActivity {
-    if (this.#activity === undefined) this.#record(1, 0);
+    if (this.#activity === undefined) this.#replay(1, 0);
     return this.#activity!;
   }
 
   /** Tells the events from `first` to `last`. Throws what a narrator throws. */
-  narrate(first: number, last: number, options?: Pick<RecordingOptions, 'withAccesses'>): Narration {
-    return new Narration(this, this.#record(Math.max(1, first), last, options));
+  narrate(first: number, last: number, options?: Pick<ReplayedEventsOptions, 'withAccesses'>): Narration {
+    return new Narration(this, this.#replay(Math.max(1, first), last, options));
   }
 
-  /** The first recording also records the activity. */
-  #record(first: number, last: number, options?: RecordingOptions): RecordedRun {
-    const recorder = this.#activity ? undefined : new ActivityRecorder(this.violation, this.#wantsOrigin);
-    const recorded = recordEvents(this.timeline, first, last, { ...options, activity: recorder });
-    this.#activity ??= recorder!.finish();
-    return recorded;
+  /** The first replay also collects the activity. */
+  #replay(first: number, last: number, options?: ReplayedEventsOptions): ReplayedRun {
+    const collector = this.#activity ? undefined : new ActivityCollector(this.violation, this.#wantsOrigin);
+    const replayed = replayEvents(this.timeline, first, last, { ...options, activity: collector });
+    this.#activity ??= collector!.finish();
+    return replayed;
   }
 
   eventAt(index: number): TracedEvent {

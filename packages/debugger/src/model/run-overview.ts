@@ -99,7 +99,7 @@ const MAX_TOLD = { withStory: 5_000, withoutStory: 50_000 };
 const MIN_TURNING_POINTS = 5;
 
 /** `story` explains the violation. A run without one tells its turning points, notes and faults. */
-export function recordOverview(model: RunModel, story: readonly PlacedSentence[] | undefined): RunOverview {
+export function buildOverview(model: RunModel, story: readonly PlacedSentence[] | undefined): RunOverview {
   const { timeline, nodes, violation = null } = model;
   const fates = new MessageFates();
   const sentences = tellEnd(model, story === undefined ? MAX_TOLD.withoutStory : MAX_TOLD.withStory);

@@ -53,18 +53,19 @@ export class DebugSession {
   }
 
   /** Returns sentences about what has changed since the failure was saved. */
-  describeChanges({ recorded, changedSources: files = [] }: DebugTarget): string[] {
+  describeChanges({ savedViolation, changedSources: files = [] }: DebugTarget): string[] {
     const others = files.length > MAX_CHANGED_FILES ? ` and ${files.length - MAX_CHANGED_FILES} more` : '';
     const names = printable(files.slice(0, MAX_CHANGED_FILES).join(', ')) + others;
     const changed = `${this.#context.style.palette.error('The source has changed since the failure was saved:')} ${names}.`;
-    return [...(files.length > 0 ? [changed] : []), ...this.#describeDifference(recorded)];
+    return [...(files.length > 0 ? [changed] : []), ...this.#describeDifference(savedViolation)];
   }
 
-  #describeDifference(recorded: ReportedViolation | undefined): string[] {
+  #describeDifference(savedViolation: ReportedViolation | undefined): string[] {
     const { violation } = this.#context.cursor.timeline;
-    if (recorded === undefined) return [];
-    if (violation?.property === recorded.property && violation.eventIndex === recorded.eventIndex) return [];
-    const said = `${printable(recorded.property)} at event ${recorded.eventIndex}`;
+    if (savedViolation === undefined) return [];
+    if (violation?.property === savedViolation.property && violation.eventIndex === savedViolation.eventIndex)
+      return [];
+    const said = `${printable(savedViolation.property)} at event ${savedViolation.eventIndex}`;
     return [
       `${this.#context.style.palette.error('This run differs from the failure file:')} the file has ${said}.`,
       'The code has changed since the failure was saved.',

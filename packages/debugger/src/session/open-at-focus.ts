@@ -36,8 +36,9 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolat
 
 /** Returns the story of the failure file, unless its events or its lines may be others by now. */
 function findSavedStory(target: DebugTarget, violation: ReportedViolation): Story | undefined {
-  const { story, recorded, changedSources = [] } = target;
-  if (recorded?.property !== violation.property || recorded.eventIndex !== violation.eventIndex) return undefined;
+  const { story, savedViolation, changedSources = [] } = target;
+  if (savedViolation?.property !== violation.property || savedViolation.eventIndex !== violation.eventIndex)
+    return undefined;
   // The path is relative to the working directory of the command that has saved the file.
   const file = story?.focus?.place?.file;
   const isFound = file === undefined || (fs.existsSync(file) && fs.statSync(file).isFile());

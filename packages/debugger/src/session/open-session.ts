@@ -17,7 +17,7 @@ export interface OpenSession {
 
 /** Executes the run once. `width` returns the maximum number of characters in a line. */
 export function openSession(target: DebugTarget, hasColor: boolean, width: () => number): OpenSession {
-  const { scenario, seed, recorded: _recorded, ...options } = target;
+  const { scenario, seed, savedViolation: _saved, ...options } = target;
   const cursor = new DebugCursor(new Timeline(scenario, seed, options));
   const palette = createPalette(hasColor);
   const style: LineStyle = {

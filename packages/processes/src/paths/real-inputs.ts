@@ -5,18 +5,18 @@ export type RealInput =
   | readonly [kind: 'module' | 'status' | 'bytes' | 'names' | 'target', file: string]
   | readonly [kind: 'import' | 'require', request: string, importer: string];
 
-let recorded: Map<string, RealInput> | undefined;
+let collected: Map<string, RealInput> | undefined;
 
 export function noteInput(...input: RealInput): void {
-  recorded?.set(input.join('\0'), input);
+  collected?.set(input.join('\0'), input);
 }
 
 /** Calls `body`, and returns its result with the inputs of all processes that have run meanwhile. */
 export function recordInputs<Result>(body: () => Result): [Result, RealInput[]] {
-  const inputs = (recorded = new Map());
+  const inputs = (collected = new Map());
   try {
     return [body(), [...inputs.values()]];
   } finally {
-    recorded = undefined;
+    collected = undefined;
   }
 }

@@ -1,5 +1,6 @@
 /** Compares the tables of docs/internals/raft-properties.md with `property-names.ts`. `-u` regenerates them. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
@@ -34,11 +35,14 @@ const definitions = [...readFileSync(`${ROOT}${RAFT}/properties/${NAMES_FILE}`, 
   }),
 );
 
-const sources = [`${RAFT}/properties`, RAFT, NODES].flatMap((folder) =>
-  readdirSync(`${ROOT}${folder}`)
-    .filter((file) => file.endsWith('.ts') && file !== NAMES_FILE)
-    .map((file) => ({ path: `${folder}/${file}`, file, text: readFileSync(`${ROOT}${folder}/${file}`, 'utf8') })),
-);
+function filesIn(folder: string, recursive: boolean): string[] {
+  const files = readdirSync(`${ROOT}${folder}`, { recursive, encoding: 'utf8' });
+  return files.map((file) => `${folder}/${file.replaceAll(sep, '/')}`).sort();
+}
+
+const sources = [...filesIn(`${RAFT}/properties`, true), ...filesIn(RAFT, false), ...filesIn(NODES, true)]
+  .filter((path) => path.endsWith('.ts') && basename(path) !== NAMES_FILE)
+  .map((path) => ({ path, file: basename(path), text: readFileSync(`${ROOT}${path}`, 'utf8') }));
 
 /** Returns links to the files that check the property. Node programs have its name as text. */
 function checkedIn({ constant, name }: Definition): string {

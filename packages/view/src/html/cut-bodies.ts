@@ -1,4 +1,4 @@
-/** Keeps a page small: only the calls of the story and those with a fault have their bodies as recorded. */
+/** Keeps a page small: only the calls of the story and those with a fault keep their whole bodies. */
 import type { RunCall, RunOverview } from '@barksim/debugger';
 
 /** The number of characters that remain of other bodies. */

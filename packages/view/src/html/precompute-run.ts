@@ -1,5 +1,5 @@
-/** Records a run that a page cannot execute, for example because it runs Node.js processes. */
-import { describeEventsFrom, listExposed, recordOverview, RunModel, storyModelOf, storyOf } from '@barksim/debugger';
+/** Computes what a page shows of a run that it cannot execute, for example because it runs Node.js processes. */
+import { describeEventsFrom, listExposed, buildOverview, RunModel, storyModelOf, storyOf } from '@barksim/debugger';
 import { formatMicros, type Scenario, type StoryLine, type Timeline } from '@barksim/sim-core';
 import type { ShownRun } from '../page/page-content.ts';
 import { placesOf, timelineOf } from '../simulator/run-simulator.ts';
@@ -14,14 +14,14 @@ const MAX_DETAILS = 2_000;
 const LATER_EVENTS = 1_000;
 
 /** Each step executes the run at least once. */
-export const RECORDING_STEPS = ['running', 'finding the cause', 'listing events', 'reading variables'] as const;
+export const PRECOMPUTING_STEPS = ['running', 'finding the cause', 'listing events', 'reading variables'] as const;
 
 /** Call this from the event loop if the scenario has processes. `onStep` is called before each step. */
-export function recordRun(
+export function precomputeRun(
   scenario: Scenario,
   saved: SavedRun,
-  onStep: (step: (typeof RECORDING_STEPS)[number]) => void,
-): Pick<ShownRun, 'recording' | 'different' | 'sources'> {
+  onStep: (step: (typeof PRECOMPUTING_STEPS)[number]) => void,
+): Pick<ShownRun, 'precomputed' | 'different' | 'sources'> {
   const { violation } = saved;
   onStep('running');
   const timeline = timelineOf(
@@ -34,7 +34,7 @@ export function recordRun(
   onStep('finding the cause');
   const story = model.violation && storyOf(storyModelOf(model, saved), saved);
   onStep('listing events');
-  const run = recordOverview(model, story && [...story.lines, ...describeOmission(timeline, saved)]);
+  const run = buildOverview(model, story && [...story.lines, ...describeOmission(timeline, saved)]);
   onStep('reading variables');
   const details = describeEventsFrom(model, Math.max(0, timeline.totalEvents + 1 - MAX_DETAILS));
   const world = timeline.worldAt(run.violation?.eventIndex ?? timeline.totalEvents);
@@ -44,7 +44,7 @@ export function recordRun(
   const exposed = listExposed({ world, timeline });
   world.dispose();
   return {
-    recording: { run: withShortBodies(withCallNames(run)), ...placesOf(story), details, places, exposed },
+    precomputed: { run: withShortBodies(withCallNames(run)), ...placesOf(story), details, places, exposed },
     sources,
   };
 }

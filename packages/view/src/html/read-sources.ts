@@ -20,7 +20,7 @@ const PLACE_IN_TEXT = /(?<![^\s(])((?:[\w@-][\w@.-]*\/)*[\w@-][\w@.-]*\.[cm]?[jt
 export function listPlaces({ activity, events, violation }: RunOverview): EventPlace[] {
   const inText = (eventIndex: number, text: string): EventPlace[] =>
     [...text.matchAll(PLACE_IN_TEXT)].map(([, file, line]) => ({ eventIndex, file: file!, line: Number(line) }));
-  const recorded = [
+  const placed = [
     ...activity.calls.flatMap(({ start, place, callers = [] }) =>
       [place, ...callers].map((each) => ({ ...start, place: each })),
     ),
@@ -28,7 +28,7 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
   ];
   return [
     ...(violation === null ? [] : inText(violation.eventIndex, `${violation.seen} ${violation.expected}`)),
-    ...recorded.flatMap(({ eventIndex, place }) => (place === undefined ? [] : { eventIndex, ...place })),
+    ...placed.flatMap(({ eventIndex, place }) => (place === undefined ? [] : { eventIndex, ...place })),
     ...events.flatMap(({ index: eventIndex, story = [] }) =>
       story
         .flatMap(({ place, mentions = [] }) => [place ?? [], mentions].flat())

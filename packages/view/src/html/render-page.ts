@@ -9,7 +9,7 @@ export interface PageParts {
   readonly styles: string;
   /** The program of the page. */
   readonly program: string;
-  /** The program of the worker. Undefined if all runs are recorded. */
+  /** The program of the worker. Undefined if all runs are precomputed. */
   readonly simulator: string | undefined;
   /** The licenses of the packages in both programs. */
   readonly notices: string;

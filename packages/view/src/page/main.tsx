@@ -13,7 +13,7 @@ import { RunList } from './run-list.tsx';
 import { RunStrip } from './run-strip.tsx';
 import { SavedStory } from './saved-story.tsx';
 import { Panes } from './service/panes.tsx';
-import { showRecordings, startSimulator } from './simulator-client.ts';
+import { showPrecomputed, startSimulator } from './simulator-client.ts';
 import { PageState } from './state.ts';
 import { unpack } from './unpack.ts';
 
@@ -90,8 +90,8 @@ function keepAddress(state: PageState): void {
 async function start(): Promise<void> {
   const read = (id: string): Promise<string> => unpack(document.getElementById(id)!.textContent);
   const content = JSON.parse(await read(CONTENT_ID)) as PageContent;
-  const isRecorded = document.getElementById(SIMULATOR_ID) === null;
-  const simulator = isRecorded ? showRecordings(content.runs) : startSimulator(await read(SIMULATOR_ID));
+  const isPrecomputed = document.getElementById(SIMULATOR_ID) === null;
+  const simulator = isPrecomputed ? showPrecomputed(content.runs) : startSimulator(await read(SIMULATOR_ID));
   const state = new PageState(content, simulator);
   const address = new URLSearchParams(location.hash.slice(1));
   const tab = Number(address.get('run') ?? 0);

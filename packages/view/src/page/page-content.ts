@@ -17,15 +17,15 @@ export interface ShownRun {
   readonly saved: SavedRun;
   /** The command that repeats the run. */
   readonly command: string;
-  /** The user's files that the story or the recording names. */
+  /** The user's files that the story or the precomputed run names. */
   readonly sources: readonly SourceFile[];
   /** The run itself, if the page cannot execute it. */
-  readonly recording?: RunRecording;
-  /** Takes the place of the recording if the seed did not repeat the run. */
+  readonly precomputed?: PrecomputedRun;
+  /** Takes the place of `precomputed` if the seed did not repeat the run. */
   readonly different?: DifferentRun;
 }
 
-export interface RunRecording extends Omit<OpenRun, 'id'> {
+export interface PrecomputedRun extends Omit<OpenRun, 'id'> {
   /** Details of the last events. */
   readonly details: readonly EventDetails[];
   /** Ordered by event. */

@@ -1,5 +1,5 @@
-/** Calls the simulator in the worker of the page, or shows runs that were recorded. */
-import type { RunRecording, ShownRun } from './page-content.ts';
+/** Calls the simulator in the worker of the page, or shows precomputed runs. */
+import type { PrecomputedRun, ShownRun } from './page-content.ts';
 import type { Simulator, SimulatorAnswer, SimulatorCall } from '../simulator/simulator.ts';
 
 type Promised<Method> = Method extends (...args: infer Args) => infer Result
@@ -13,17 +13,17 @@ export interface SimulatorClient extends Methods {
   readonly canBranch: boolean;
 }
 
-/** Shows recorded runs. */
-export function showRecordings(runs: readonly ShownRun[]): SimulatorClient {
-  const recordingOf = (id: number): RunRecording => runs[id]!.recording!;
+/** Shows precomputed runs. */
+export function showPrecomputed(runs: readonly ShownRun[]): SimulatorClient {
+  const precomputedOf = (id: number): PrecomputedRun => runs[id]!.precomputed!;
   return {
     canBranch: false,
     async open(saved) {
       const id = runs.findIndex((run) => run.saved === saved);
-      return { id, ...recordingOf(id) };
+      return { id, ...precomputedOf(id) };
     },
     describe: async (id, event) =>
-      recordingOf(id).details.find(({ index }) => index === event) ?? {
+      precomputedOf(id).details.find(({ index }) => index === event) ?? {
         index: event,
         changes: [],
         reasons: [],

@@ -1,4 +1,4 @@
-/** Requests of the page to the simulator. A worker in the page replies, or a recording if the run needs Node.js. */
+/** Requests of the page to the simulator. A worker in the page replies, unless the run is precomputed. */
 import type { BranchChange, EventDetails, RunOverview } from '@barksim/debugger';
 import type { Failure, Story } from '@barksim/sim-core';
 

@@ -8,7 +8,7 @@ import { termAt } from '../log.ts';
 import type { LogEntry } from '../messages.ts';
 import type { RaftState } from '../state.ts';
 
-/** Whether the disk is the one that was formatted for this node. See `identity.ts`. */
+/** Whether the disk is the one that was formatted for this node. See `recovery/identity.ts`. */
 export function isOwnDisk(identity: NodeId | undefined, self: NodeId): boolean {
   return identity === self;
 }

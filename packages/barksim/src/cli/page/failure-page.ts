@@ -13,8 +13,8 @@ import {
 import {
   filesOfFocus,
   readSources,
-  RECORDING_STEPS,
-  recordRun,
+  PRECOMPUTING_STEPS,
+  precomputeRun,
   renderPage,
   type SavedRun,
   type ShownRun,
@@ -104,20 +104,23 @@ async function renderRuns(terminal: Terminal, found: PageScenario, wanted: reado
   const { scenario } = found;
   const runs: ShownRun[] = [];
   let simulator: string | undefined;
-  await withProgress(createPageProgress(terminal, wanted.length * (1 + RECORDING_STEPS.length)), async (onProgress) => {
-    for (const [position, { load, ...words }] of wanted.entries()) {
-      const onStep = (step: string): void => onProgress({ run: words.title, step });
-      onStep('loading');
-      const saved = await callFromEventLoop(load);
-      if (position === 0) simulator = await findSimulator(found, saved);
-      const content =
-        simulator === undefined
-          ? await callFromEventLoop(() => recordRun(scenario, saved, onStep))
-          : { sources: readSources(filesOfFocus(saved.story), maskText) };
-      // The page has no use for tapes, which are not masked.
-      runs.push({ ...words, saved: { ...saved, plan: withoutTapes(saved.plan) }, ...content });
-    }
-  });
+  await withProgress(
+    createPageProgress(terminal, wanted.length * (1 + PRECOMPUTING_STEPS.length)),
+    async (onProgress) => {
+      for (const [position, { load, ...words }] of wanted.entries()) {
+        const onStep = (step: string): void => onProgress({ run: words.title, step });
+        onStep('loading');
+        const saved = await callFromEventLoop(load);
+        if (position === 0) simulator = await findSimulator(found, saved);
+        const content =
+          simulator === undefined
+            ? await callFromEventLoop(() => precomputeRun(scenario, saved, onStep))
+            : { sources: readSources(filesOfFocus(saved.story), maskText) };
+        // The page has no use for tapes, which are not masked.
+        runs.push({ ...words, saved: { ...saved, plan: withoutTapes(saved.plan) }, ...content });
+      }
+    },
+  );
   const parts = {
     styles: readPagePart('page.css'),
     program: readPagePart('program.js'),

@@ -1,12 +1,12 @@
 /** The data from which the page draws a failure of Raft, and its story. */
 import { describe, expect, it } from 'vitest';
-import { recordOverview, RunModel, storyOf } from '@barksim/debugger';
+import { buildOverview, RunModel, storyOf } from '@barksim/debugger';
 import { findScenario } from '@barksim/scenarios';
 import { Timeline } from '@barksim/sim-core/internal';
 
 describe('a failure of Raft', () => {
   const timeline = new Timeline(findScenario('raft/figure-8')!, '0', { bug: 'R1' });
-  const run = recordOverview(new RunModel(timeline), undefined);
+  const run = buildOverview(new RunModel(timeline), undefined);
 
   it('has the log of the leader that overwrites a committed entry, and names that entry', () => {
     const { nodes, about, eventIndex } = run.violation!;

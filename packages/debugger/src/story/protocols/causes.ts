@@ -2,7 +2,7 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import type { MessageFates, SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/replayed-events.ts';
+import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import { isWorthTelling } from '../../model/short-texts.ts';
 import { formatPath } from '../../rendering/paths.ts';
 import { ValueHistory } from './value-history.ts';
@@ -37,7 +37,7 @@ export class Causes {
   }
 
   /** `followed` has the values for which the event is of interest. Their earlier writers are causes too. */
-  of(event: RecordedEvent, followed: readonly NodeValue[]): Link[] {
+  of(event: ReplayedEvent, followed: readonly NodeValue[]): Link[] {
     return [
       ...this.#triggersOf(event),
       ...this.#readsOf(event),
@@ -64,14 +64,14 @@ export class Causes {
     return [...new Map(deeds.map(({ gist, eventIndex }) => [gist.kind, { index: eventIndex }])).values()];
   }
 
-  #triggersOf({ index, cause, accesses }: RecordedEvent): Link[] {
+  #triggersOf({ index, cause, accesses }: ReplayedEvent): Link[] {
     const message = this.#fates.arrivingIn(index);
     if (message !== undefined) return [{ index: message.senderIndex, message }];
     if (accesses !== undefined && accesses.notified.length > 0) return accesses.notified.map((at) => ({ index: at }));
     return cause === undefined ? [] : [{ index: cause.index }];
   }
 
-  #readsOf({ index, header: { node }, accesses }: RecordedEvent): Link[] {
+  #readsOf({ index, header: { node }, accesses }: ReplayedEvent): Link[] {
     if (accesses === undefined) return this.lastStepsOf(node, index);
     const values = accesses.reads.map((path) => ({ node: node!, path }));
     const onDisk = [...accesses.diskReads].flatMap((name): Link | [] => {
@@ -85,7 +85,7 @@ export class Causes {
    * A timer fires because nothing has cancelled it. So it depends on the messages since it was set: those that its node
    * sent at that time, and the last one that it has received or missed from each node.
    */
-  #awaitedBy({ index, header, cause }: RecordedEvent): Link[] {
+  #awaitedBy({ index, header, cause }: ReplayedEvent): Link[] {
     if (header.kind !== 'timer' || cause === undefined) return [];
     const own = this.#fates.sentBy(cause.index);
     const awaited = this.#fates.lastSentTo(header.node!, cause.index, index);

@@ -3,7 +3,7 @@ import type { Fault, FaultDefinition, Micros } from '@barksim/sim-core';
 import { faultInWords } from '../../model/describe-event.ts';
 import type { SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/replayed-events.ts';
+import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { PlacedSentence } from '../../model/run-event.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { describeUntoldFaults } from '../describe-faults.ts';
@@ -24,7 +24,7 @@ interface Exposure {
 }
 
 export interface Chain {
-  readonly events: readonly RecordedEvent[];
+  readonly events: readonly ReplayedEvent[];
   /** The messages that the story tells as lost. */
   readonly lost: readonly SentMessage[];
 }
@@ -81,7 +81,7 @@ function listExposures({ events, lost }: Chain, narration: Narration): Exposure[
   return [...events.flatMap((event) => exposuresOfEvent(event, narration)), ...lost.map(exposureOfLoss)];
 }
 
-function exposuresOfEvent(event: RecordedEvent, { fates }: Narration): Exposure[] {
+function exposuresOfEvent(event: ReplayedEvent, { fates }: Narration): Exposure[] {
   const { index, atMicros: toMicros, cause, changes } = event;
   const fromMicros = cause?.atMicros ?? toMicros;
   return changes.flatMap(({ node, hasBooted }): Exposure[] => {

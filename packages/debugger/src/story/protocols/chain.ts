@@ -2,7 +2,7 @@
 import type { ReportedViolation, Timeline } from '@barksim/sim-core';
 import { findCheckedValues } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/replayed-events.ts';
+import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { Causes, type Link, type NodeValue } from './causes.ts';
 import { followWrittenValues } from './written-values.ts';
@@ -14,7 +14,7 @@ const MAX_DISTANCE = 4;
 
 /** An event that has led to the violation. */
 export interface ChainEvent {
-  readonly event: RecordedEvent;
+  readonly event: ReplayedEvent;
   /** Number of steps on the shortest way to the violation. */
   readonly distance: number;
   /** Its links to later events, nearest first. */

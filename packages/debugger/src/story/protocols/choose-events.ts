@@ -4,7 +4,7 @@
  */
 import type { ReportedViolation } from '@barksim/sim-core';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/replayed-events.ts';
+import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { ChainEvent } from './chain.ts';
 import { changedFields } from './value-history.ts';
 
@@ -35,7 +35,7 @@ export function chooseEvents(
     index === violation.evidence ||
     index === culprit?.event.index;
   // A narrator knows best what is routine.
-  const routineOf = (event: RecordedEvent): number => {
+  const routineOf = (event: ReplayedEvent): number => {
     const narrated = narration.sentencesIn(event.index).filter(({ isNarrated }) => isNarrated);
     if (narrated.length === 0) return logarithm(alike.get(event)!.length, PER_STEP.count);
     return 3 - Math.max(1, ...narrated.map(({ importance }) => importance)) - TURNING_POINT_STEPS;
@@ -44,7 +44,7 @@ export function chooseEvents(
     const age = violation.eventIndex - event.index + MIN_AGE;
     return distance + logarithm(age, PER_STEP.age) + routineOf(event);
   };
-  const nearerAlike = new Map<readonly RecordedEvent[], number>();
+  const nearerAlike = new Map<readonly ReplayedEvent[], number>();
   const others = chain
     .filter((step) => !isEssential(step) && isTellable(step.event, narration))
     .map((step) => ({ step, steps: stepsTo(step) }))
@@ -72,14 +72,14 @@ function logarithm(value: number, base: number): number {
 }
 
 /** The chain leads through a sync that only releases messages, and through the packets of a process, without a line. */
-function isTellable({ index, header, accesses }: RecordedEvent, narration: Narration): boolean {
+function isTellable({ index, header, accesses }: ReplayedEvent, narration: Narration): boolean {
   if (accesses === undefined || header.node === undefined) return narration.sentencesIn(index).length > 0;
   return (header.kind !== 'sync' && header.kind !== 'release') || accesses.notified.length > 0;
 }
 
 /** Returns for each event all events that are like it, on any node. */
-function groupByBehavior(narration: Narration): Map<RecordedEvent, readonly RecordedEvent[]> {
-  const groups = new Map<string, RecordedEvent[]>();
+function groupByBehavior(narration: Narration): Map<ReplayedEvent, readonly ReplayedEvent[]> {
+  const groups = new Map<string, ReplayedEvent[]>();
   return new Map(
     narration.events.map((event) => {
       const behavior = behaviorOf(event, narration);
@@ -92,7 +92,7 @@ function groupByBehavior(narration: Narration): Map<RecordedEvent, readonly Reco
 }
 
 /** Equal for events that handle the same type of message or timer, change the same fields, and send the same types. */
-function behaviorOf(event: RecordedEvent, narration: Narration): string {
+function behaviorOf(event: ReplayedEvent, narration: Narration): string {
   const { index, header, accesses } = event;
   const kinds = narration.sentencesIn(index).map(({ gist }) => gist.kind);
   if (accesses === undefined) return kinds.join();

@@ -2,7 +2,7 @@
 import type { Focus, ReportedViolation, SourcePlace, Timeline } from '@barksim/sim-core';
 import { AccessRecorder, NO_EXCEPTION, placeOfCaller, type StatePath } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
-import type { RecordedEvent } from '../../model/replayed-events.ts';
+import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import type { ChainEvent } from './chain.ts';
 import { changedFields, overlaps } from './value-history.ts';
@@ -105,7 +105,7 @@ function findPlace(step: ChainEvent, narration: Narration, timeline: Timeline): 
 }
 
 /** Of the fields that an event changes, returns the half that events of its type change least often. */
-function findUnusualChanges(event: RecordedEvent, { events }: Narration): string[] {
+function findUnusualChanges(event: ReplayedEvent, { events }: Narration): string[] {
   const ofType = events.filter(({ header }) => header.type === event.header.type).flatMap(changedFields);
   const counts = new Map(
     changedFields(event).map((field) => [field, ofType.filter((other) => other === field).length]),

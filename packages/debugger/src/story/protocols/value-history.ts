@@ -1,6 +1,6 @@
 /** Finds the event that last changed a value in the state of a node, or a log, cell or file on its disk. */
 import { lookUp, type StatePath } from '@barksim/sim-core/internal';
-import type { NodeChange, RecordedEvent } from '../../model/replayed-events.ts';
+import type { NodeChange, ReplayedEvent } from '../../model/replayed-events.ts';
 import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
 
 /** The events that change a value, in order. Those of its parts are found when they are needed. */
@@ -13,7 +13,7 @@ export class ValueHistory {
   readonly #states = new Map<string, Changes & { readonly changes: Array<NodeChange & { index: number }> }>();
   readonly #diskWrites = new Map<string, number[]>();
 
-  constructor(events: readonly RecordedEvent[]) {
+  constructor(events: readonly ReplayedEvent[]) {
     for (const { index, changes, accesses } of events) {
       for (const change of changes) {
         if (!this.#states.has(change.node)) this.#states.set(change.node, { changes: [], parts: new Map() });
@@ -58,7 +58,7 @@ export function overlaps(one: StatePath, other: StatePath): boolean {
 }
 
 /** Returns the fields of its node's state that the handler of an event has changed, in alphabetical order. */
-export function changedFields({ change }: RecordedEvent): string[] {
+export function changedFields({ change }: ReplayedEvent): string[] {
   const fields = new Set(change?.patches.map(({ path }) => String(path[0])));
   return [...fields].filter(isWorthTelling).sort();
 }

@@ -126,7 +126,7 @@ export interface FactsOfRun {
   readonly activity: RunActivity;
 }
 
-/** Number of events before the violation that a story covers. Recording them takes less than a second. */
+/** Number of events before the violation that a story covers. Replaying them takes less than a second. */
 export const MAX_EVENTS = 10_000;
 /** Number of stack traces for origins that a story takes in any events. They cost about a second. */
 export const FREE_ORIGINS = 20_000;

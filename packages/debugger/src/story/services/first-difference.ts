@@ -1,6 +1,6 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
 import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
-import { ActivityRecorder } from '../../model/activity-collector.ts';
+import { ActivityCollector } from '../../model/activity-collector.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, UUID } from './excerpts.ts';
@@ -34,10 +34,10 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
   // A trial is compared with its serial runs. Without its fault, its requests may still overlap.
   if (plan.trialSeed !== undefined) return undefined;
   let originCount = 0;
-  const recorder = new ActivityRecorder(undefined, () => (originCount += 1) <= FREE_ORIGINS);
+  const collector = new ActivityCollector(undefined, () => (originCount += 1) <= FREE_ORIGINS);
   try {
-    timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, recorder);
-    return withOwnPlaces(recorder.finish().calls);
+    timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, collector);
+    return withOwnPlaces(collector.finish().calls);
   } catch (error) {
     if (timeline.tapes !== undefined && error instanceof ScenarioError) return undefined;
     throw error;

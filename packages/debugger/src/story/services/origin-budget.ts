@@ -4,7 +4,7 @@
  */
 import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
 import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
-import { ActivityRecorder } from '../../model/activity-collector.ts';
+import { ActivityCollector } from '../../model/activity-collector.ts';
 import type { RunActivity } from '../../model/run-activity.ts';
 import { RunModel, timelineOfFailure, type ToldFailure } from '../../model/run-model.ts';
 import { RunNodes } from '../../model/run-nodes.ts';
@@ -32,12 +32,12 @@ export function modelForStory(scenario: Scenario, failure: ToldFailure): RunMode
   const { violation } = failure;
   // Only services have origins, and a trace would slow down state machines.
   if (scenario.extension === undefined) return new RunModel(timelineOfFailure(scenario, failure), violation);
-  const recorder = new ActivityRecorder();
+  const collector = new ActivityCollector();
   const lines: TraceLine[] = [];
   let originCount = 0;
   const timeline = timelineOfFailure(scenario, failure, {
     trace(line) {
-      recorder.trace(line);
+      collector.trace(line);
       const age = violation.eventIndex - line.i;
       if (line.i > 0 && age >= 0 && age <= MAX_EVENTS && !ACTIVITY_KINDS.has(line.kind)) lines.push(line);
     },
@@ -47,7 +47,7 @@ export function modelForStory(scenario: Scenario, failure: ToldFailure): RunMode
     },
   });
   if (originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
-  const near = findEventsNearDraft(timeline, failure, lines, recorder.finish());
+  const near = findEventsNearDraft(timeline, failure, lines, collector.finish());
   return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
 }
 

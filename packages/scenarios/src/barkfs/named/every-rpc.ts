@@ -38,19 +38,19 @@ const MESSAGES: readonly (readonly [BarkfsMessage['type'], readonly NodeId[]])[]
 ];
 
 /** The client does not crash, because it would start its script again. */
-const TRIALS = MESSAGES.flatMap(([type, nodes]) =>
+const ROUNDS = MESSAGES.flatMap(([type, nodes]) =>
   (nodes === CLIENT ? [false] : [false, true]).map((crashes) => ({ type, nodes, crashes })),
 );
-const TRIAL_MICROS = 3 * SECOND;
+const ROUND_MICROS = 3 * SECOND;
 const FAULT_MICROS = 300 * MILLISECOND;
-const RUN_MICROS = (TRIALS.length + 1) * TRIAL_MICROS;
+const RUN_MICROS = (ROUNDS.length + 1) * ROUND_MICROS;
 const DATA = makeRecord(0, 0, 300);
 
-const STEPS = TRIALS.flatMap(({ type, crashes }, trial): ScriptStep[] => {
+const STEPS = ROUNDS.flatMap(({ type, crashes }, round): ScriptStep[] => {
   const path = `/${type}-${crashes ? 'crash' : 'loss'}`;
   return [
     perform({ f: 'create', path }),
-    { do: 'wait-until', micros: (trial + 1) * TRIAL_MICROS + 1 },
+    { do: 'wait-until', micros: (round + 1) * ROUND_MICROS + 1 },
     perform({ f: 'write', path, offset: 0, data: DATA }),
     perform({ f: 'read', path, offset: 0, length: DATA.length }),
   ];
@@ -70,8 +70,8 @@ function draw(streams: RandomStreams): Plan {
     registrationBoundMicros: 0,
     replicationBoundMicros: 0,
   };
-  const faults = TRIALS.map(({ type, nodes, crashes }, trial): Fault => {
-    const at = (trial + 1) * TRIAL_MICROS;
+  const faults = ROUNDS.map(({ type, nodes, crashes }, round): Fault => {
+    const at = (round + 1) * ROUND_MICROS;
     const window = { nodes, at, until: at + FAULT_MICROS };
     if (!crashes) return { kind: 'gray-failure', types: [type], atEnd: 'dropped', ...window };
     const writes = ['find-primary', 'adopt-version', 'version-adopted', 'write', 'mutation'].includes(type);
@@ -83,10 +83,10 @@ function draw(streams: RandomStreams): Plan {
 
 const ALL_WRITTEN: Check = at(
   RUN_MICROS,
-  { name: FILE_WHOLE, expected: `each of the ${TRIALS.length} files reads back with the data that was written` },
+  { name: FILE_WHOLE, expected: `each of the ${ROUNDS.length} files reads back with the data that was written` },
   (_nodes, { history }) => {
     const whole = history.operations.filter(({ operation, result }) => operation.f === 'read' && result?.data === DATA);
-    return whole.length === TRIALS.length ? undefined : `${whole.length} do`;
+    return whole.length === ROUNDS.length ? undefined : `${whole.length} do`;
   },
 );
 
@@ -95,7 +95,7 @@ export const barkfsEveryRpc: Scenario = defineScenario({
   name: 'barkfs/every-rpc',
   description:
     'a fault at every message of a write, one after the other\n' +
-    `A write to a new chunk takes ${MESSAGES.length} kinds of messages. A client writes ${TRIALS.length} files. Each ` +
+    `A write to a new chunk takes ${MESSAGES.length} kinds of messages. A client writes ${ROUNDS.length} files. Each ` +
     'time, the next kind is lost, or its receivers crash while they handle it. Every write must succeed.',
   duration: RUN_MICROS,
   rules: {

@@ -33,7 +33,7 @@ export function assumeSuccess(
   return {
     ...master,
     onMessage: (state, message, from, host) =>
-      handle(state, host, (recording) => master.onMessage(state, message, from, recording)),
-    onTimer: (state, timer, host) => handle(state, host, (recording) => master.onTimer(state, timer, recording)),
+      handle(state, host, (watched) => master.onMessage(state, message, from, watched)),
+    onTimer: (state, timer, host) => handle(state, host, (watched) => master.onTimer(state, timer, watched)),
   };
 }

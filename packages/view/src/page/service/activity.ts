@@ -29,8 +29,8 @@ export interface SourceLine extends SourcePlace {
   readonly text: string;
 }
 
-export function listItems({ recording, sources }: ShownRun): PaneItems {
-  const { calls = [], output = [], crashes = [] } = recording?.run.activity ?? {};
+export function listItems({ precomputed, sources }: ShownRun): PaneItems {
+  const { calls = [], output = [], crashes = [] } = precomputed?.run.activity ?? {};
   return {
     calls,
     output,
@@ -41,7 +41,7 @@ export function listItems({ recording, sources }: ShownRun): PaneItems {
         .map((line, position) => ({ file, line: position + 1, text: line })),
     ),
     crashes: crashes.filter(({ files }) => files.length > 0),
-    exposed: recording?.exposed ?? [],
+    exposed: precomputed?.exposed ?? [],
   };
 }
 

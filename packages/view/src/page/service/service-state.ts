@@ -21,9 +21,9 @@ export class ServiceState {
   readonly items = computed(() => listItems(this.#page.tab.value.source));
   /** The items that match the search. */
   readonly found = computed(() => searchItems(this.items.value, this.#page.words.value));
-  /** The panes that have items. Empty unless the run is recorded. */
+  /** The panes that have items. Empty unless the run is precomputed. */
   readonly panes = computed(() =>
-    this.#page.tab.value.source.recording === undefined
+    this.#page.tab.value.source.precomputed === undefined
       ? []
       : PANES.filter((pane) => this.items.value[pane].length > 0),
   );
@@ -57,7 +57,7 @@ export class ServiceState {
     // The line of another call would seem to belong to the selected one.
     const others =
       call === undefined
-        ? this.#page.tab.value.source.recording?.places
+        ? this.#page.tab.value.source.precomputed?.places
         : this.items.value.output.flatMap(({ eventIndex, place }) =>
             place === undefined ? [] : { eventIndex, ...place },
           );
@@ -114,7 +114,7 @@ export class ServiceState {
   /** Selects the next event at a line of the source, or else the first one. */
   selectPlace(place: SourcePlace): void {
     const isThere = (other?: SourcePlace): boolean => other?.file === place.file && other.line === place.line;
-    const visits = this.#page.tab.value.source.recording!.places.filter(isThere);
+    const visits = this.#page.tab.value.source.precomputed!.places.filter(isThere);
     const visit = visits.find(({ eventIndex }) => eventIndex > this.#index.value!) ?? visits[0];
     if (visit === undefined) return;
     const call = callsAt(this.items.value.calls, visit.eventIndex).find((each) =>

@@ -82,7 +82,7 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
 /** The number of a line with events leads to them. */
 function Lines({ state, lines }: { state: PageState; lines: readonly SourceLine[] }): JSX.Element {
   const { service, words, tab } = state;
-  const visited = new Set(tab.value.source.recording?.places.map(nameOf));
+  const visited = new Set(tab.value.source.precomputed?.places.map(nameOf));
   const current = service.place.value && nameOf(service.place.value);
   return (
     <div class="lines">

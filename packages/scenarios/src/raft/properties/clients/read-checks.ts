@@ -6,8 +6,6 @@
  */
 import {
   termAt,
-  type ClientReply,
-  type KeyValueClientState,
   type RaftOptions,
   type RaftState,
   type ReadIndexReply,
@@ -20,7 +18,7 @@ import { countIn, isQuorum, voterSetsOf } from '../observed/node-sets.ts';
 import type { OperationChecks } from './operation-checks.ts';
 import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
-import { messageOf } from '../observed/raft-event.ts';
+import { isAwaitedRead } from '../observed/sent-messages.ts';
 
 /** Number of rounds kept per leader. Says nothing about reads that are older. */
 const ROUNDS_KEPT = 32;
@@ -202,26 +200,4 @@ function confirmedBy({ replied }: LeaderRounds, leader: NodeId, round: number, {
 /** Returns the longest safe lease: no clock within the drift bound counts a minimum election timeout in that time. */
 export function leaseMicros({ electionTimeoutMinMicros, clockDriftBoundPpm }: RaftOptions): Micros {
   return Math.floor((electionTimeoutMinMicros * MILLION) / (MILLION + clockDriftBoundPpm));
-}
-
-/** Identifies an operation of a client. */
-export interface OperationNumber {
-  readonly session: number;
-  readonly sequence: number;
-}
-
-/** Whether the client is waiting for this operation, and it is a read outside the log. */
-export function isAwaitedRead(client: NodeId, { session, sequence }: OperationNumber, view: WorldView): boolean {
-  if (view.kindOf(client) !== 'kv-client') return false;
-  const state: KeyValueClientState = view.stateOf(client);
-  return state.isDirect && state.command !== null && state.session === session && state.sequence === sequence;
-}
-
-/** Whether the reply belongs to the read request that the current event delivers. */
-export function isReplyToCurrentRead(to: NodeId, reply: ClientReply | ReadIndexReply, view: WorldView): boolean {
-  const request = messageOf(view);
-  if (request === undefined || view.handledFrom !== to) return false;
-  if (request.type !== 'read-request' && request.type !== 'read-index-request') return false;
-  if (request.session !== reply.session || request.sequence !== reply.sequence) return false;
-  return reply.type === 'client-reply' || (request.type === 'read-index-request' && request.client === reply.client);
 }

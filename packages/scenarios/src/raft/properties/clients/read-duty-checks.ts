@@ -11,8 +11,8 @@ import { isQuorum, voterSetsOf } from '../observed/node-sets.ts';
 import { LEASES_USED, READS_SERVED } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { messageOf } from '../observed/raft-event.ts';
-import type { OperationNumber, ReadChecks } from './read-checks.ts';
-import { isAwaitedRead, leaseMicros } from './read-checks.ts';
+import { isAwaitedRead, type OperationNumber } from '../observed/sent-messages.ts';
+import { leaseMicros, type ReadChecks } from './read-checks.ts';
 
 interface Read extends OperationNumber {
   readonly client: NodeId;

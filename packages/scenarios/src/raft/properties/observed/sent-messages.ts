@@ -1,8 +1,8 @@
 /** Collects what a node sends during an event, for the checks that need the state of the node after the event. */
-import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
+import type { ClientReply, KeyValueClientState, RaftMessage, ReadIndexReply } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
-import { isAwaitedRead, isReplyToCurrentRead } from '../clients/read-checks.ts';
+import { messageOf } from './raft-event.ts';
 
 export interface ExpiredSession {
   readonly client: NodeId;
@@ -98,4 +98,26 @@ export class SentMessages {
     this.hasRefusedChange = false;
     this.hasConfirmedChange = false;
   }
+}
+
+/** Identifies an operation of a client. */
+export interface OperationNumber {
+  readonly session: number;
+  readonly sequence: number;
+}
+
+/** Whether the client is waiting for this operation, and it is a read outside the log. */
+export function isAwaitedRead(client: NodeId, { session, sequence }: OperationNumber, view: WorldView): boolean {
+  if (view.kindOf(client) !== 'kv-client') return false;
+  const state: KeyValueClientState = view.stateOf(client);
+  return state.isDirect && state.command !== null && state.session === session && state.sequence === sequence;
+}
+
+/** Whether the reply belongs to the read request that the current event delivers. */
+function isReplyToCurrentRead(to: NodeId, reply: ClientReply | ReadIndexReply, view: WorldView): boolean {
+  const request = messageOf(view);
+  if (request === undefined || view.handledFrom !== to) return false;
+  if (request.type !== 'read-request' && request.type !== 'read-index-request') return false;
+  if (request.session !== reply.session || request.sequence !== reply.sequence) return false;
+  return reply.type === 'client-reply' || (request.type === 'read-index-request' && request.client === reply.client);
 }
