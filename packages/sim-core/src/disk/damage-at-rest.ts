@@ -1,6 +1,6 @@
 /**
- * Damages durable data: unreadable sectors and misdirected writes. The original data is kept. Damage lasts until the
- * data is rewritten, or until the fault with its label ends.
+ * Damages durable data: flipped bits, unreadable sectors and misdirected writes. The original data is kept. Damage
+ * lasts until the data is rewritten, or until the fault with its label ends.
  */
 import type { RandomStream } from '../random/stream.ts';
 import { SECTOR_BYTES } from './damage.ts';
@@ -19,63 +19,71 @@ import type { SimDisk } from './sim-disk.ts';
 import type { SimFile } from './sim-file.ts';
 import type { SimLog } from './sim-log.ts';
 
-/** Selects data by prefix. Null selects nothing of that type. */
+/** Selects data by the start of its name. Without any prefix, it selects the whole disk. */
 export interface Places {
-  readonly cellPrefix?: string | null;
-  readonly logPrefix?: string | null;
-  readonly filePrefix?: string | null;
+  readonly cellPrefix?: string;
+  readonly logPrefix?: string;
+  readonly filePrefix?: string;
 }
 
-export interface Candidates {
-  readonly cells: readonly SimCell[];
-  /** Logs with durable records. */
-  readonly logs: readonly SimLog[];
-  /** Files with durable bytes. */
-  readonly files: readonly SimFile[];
-}
-
-/** Returns the selected data that can be damaged. */
-export function candidates(
+/** Picks one of the selected cells, logs with durable records, and files with durable bytes, if there is any. */
+function pickData(
   disk: SimDisk,
-  { cellPrefix = null, logPrefix = null, filePrefix = null }: Places,
-): Candidates {
-  return {
-    cells: cellPrefix === null ? [] : disk.cellsWithPrefix(cellPrefix),
-    logs:
-      logPrefix === null
-        ? []
-        : disk
-            .allLogs()
-            .filter((log) => log.name.startsWith(logPrefix) && log.durableLastIndex >= log.durableFirstIndex),
-    files:
-      filePrefix === null
-        ? []
-        : disk.allFiles().filter((file) => file.name.startsWith(filePrefix) && file.durableLength > 0),
-  };
+  places: Places,
+  stream: RandomStream,
+): { cell?: SimCell; log?: SimLog; file?: SimFile } {
+  const byDefault = (places.cellPrefix ?? places.logPrefix ?? places.filePrefix) === undefined ? '' : undefined;
+  const { cellPrefix = byDefault, logPrefix = byDefault, filePrefix = byDefault } = places;
+  const isIn = (prefix: string | undefined, name: string): boolean => prefix !== undefined && name.startsWith(prefix);
+  const cells = cellPrefix === undefined ? [] : disk.cellsWithPrefix(cellPrefix);
+  const logs = disk
+    .allLogs()
+    .filter((log) => isIn(logPrefix, log.name) && log.durableLastIndex >= log.durableFirstIndex);
+  const files = disk.allFiles().filter((file) => isIn(filePrefix, file.name) && file.durableLength > 0);
+  const all = [...cells.map((cell) => ({ cell })), ...logs.map((log) => ({ log })), ...files.map((file) => ({ file }))];
+  return all.length === 0 ? {} : all[stream.int(0, all.length - 1)]!;
 }
 
 /** Returns the index of a random durable record. */
-export function randomRecord(log: SimLog, stream: RandomStream): number {
+function randomRecord(log: SimLog, stream: RandomStream): number {
   return stream.int(log.durableFirstIndex, log.durableLastIndex);
 }
 
 /** Makes a random record, cell or sector unreadable. Returns false if the selection is empty. */
 export function loseSector(disk: SimDisk, places: Places, label: string, stream: RandomStream): boolean {
-  const { cells, logs, files } = candidates(disk, places);
-  if (cells.length + logs.length + files.length === 0) return false;
-  const at = stream.int(0, cells.length + logs.length + files.length - 1);
-  const cell = cells[at];
-  const log = logs[at - cells.length];
-  if (cell !== undefined) {
-    cell.damage({ label, value: undefined, code: 'EIO' });
-  } else if (log !== undefined) {
-    log.damage({ label, index: randomRecord(log, stream), code: 'EIO' });
-  } else {
-    const file = files[at - cells.length - logs.length] as SimFile;
+  const { cell, log, file } = pickData(disk, places, stream);
+  cell?.damage({ label, value: undefined, code: 'EIO' });
+  log?.damage({ label, index: randomRecord(log, stream), code: 'EIO' });
+  if (file !== undefined) {
     const offset = stream.int(0, Math.ceil(file.durableLength / SECTOR_BYTES) - 1) * SECTOR_BYTES;
     file.damage({ label, offset, length: Math.min(SECTOR_BYTES, file.durableLength - offset), bytes: null });
   }
-  return true;
+  return (cell ?? log ?? file) !== undefined;
+}
+
+/**
+ * Corrupts a random record, cell or byte of a file. With `hitsEnd`, the record is the last one of its log. Returns false
+ * if the selection is empty.
+ */
+export function flipBit(
+  disk: SimDisk,
+  places: Places & { readonly hitsEnd?: boolean },
+  label: string,
+  stream: RandomStream,
+): boolean {
+  const { cell, log, file } = pickData(disk, places, stream);
+  cell?.damage({ label, value: undefined, code: 'ECORRUPT' });
+  if (log !== undefined) {
+    const index = places.hitsEnd === true ? log.durableLastIndex : randomRecord(log, stream);
+    log.damage({ label, index, code: 'ECORRUPT' });
+  }
+  if (file !== undefined) {
+    const offset = stream.int(0, file.durableLength - 1);
+    const bytes = file.pristineDurable(offset, 1);
+    bytes[0] = bytes[0]! ^ (1 << stream.int(0, 7));
+    file.damage({ label, offset, length: 1, bytes });
+  }
+  return (cell ?? log ?? file) !== undefined;
 }
 
 /** Makes the oldest write durable, possibly at the wrong location. Returns whether it was misdirected. */

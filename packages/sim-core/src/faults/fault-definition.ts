@@ -3,7 +3,7 @@ import type { FaultEffect } from '../engine/faults/fault-effect.ts';
 import type { Target } from '../values/fault-data.ts';
 import type { NodeFeature } from '../contract/node-kind.ts';
 import type { FaultDrawing } from './fault-drawing.ts';
-import type { CrashFault } from './kinds/crash.ts';
+import type { CrashFault } from './kinds/crashes.ts';
 
 export type FaultFamily = 'links' | 'partitions' | 'processes' | 'clocks' | 'disks' | 'load';
 

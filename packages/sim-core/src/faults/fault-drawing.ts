@@ -3,8 +3,7 @@ import type { Target } from '../values/fault-data.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { DateChange, NodeFeature, NodeKind } from '../contract/node-kind.ts';
 import type { RandomStream } from '../random/stream.ts';
-import { MILLISECOND, SECOND, type Micros } from '../values/time.ts';
-import type { CrashFault } from './kinds/crash.ts';
+import { SECOND, type Micros } from '../values/time.ts';
 
 /** The request to draw one fault of a kind. */
 export interface FaultDrawing {
@@ -107,15 +106,4 @@ export function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: M
   const length = Math.min(until - at, Math.floor(latest / 2));
   const start = Math.min(at, latest - length);
   return { at: start, until: start + length };
-}
-
-/** Power losses of the nodes while the fault lasts, for faults that have no effect without one. */
-export function drawPowerLosses({ random, at, until }: FaultDrawing, nodes: readonly Target[]): CrashFault[] {
-  const faults: CrashFault[] = [];
-  const count = random.int(0, 2);
-  for (let i = 0; i < count && until - at > 2; i += 1) {
-    const from = random.int(at + 1, until - 1);
-    faults.push({ kind: 'crash', nodes, at: from, until: Math.min(from + random.int(1, 300 * MILLISECOND), until) });
-  }
-  return faults;
 }

@@ -1,17 +1,17 @@
-/** The built-in kinds of faults. `kinds/` defines each one. */
+/** The built-in kinds of faults. `kinds/` has a table for each family. */
 import { shapeProblem } from '../engine/faults/fault-shape.ts';
 import type { TriggerOf } from '../engine/faults/trigger.ts';
 import type { AddedFault } from '../values/extension-types.ts';
 import { NODES_FIELD, targetsIn, type AnyFault, type FaultField, type Target } from '../values/fault-data.ts';
 import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
 import { withEffect, type ProgramFaultKind } from './program-faults.ts';
-import * as kinds from './kinds/index.ts';
+import { BUILT_IN_KINDS } from './kinds/index.ts';
 
 type FaultOf<Definition> = Definition extends FaultDefinition<infer F> ? F : never;
 
 /** A fault: its kind, start, end and parameters. */
 // oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it
-export type Fault = FaultOf<(typeof kinds)[keyof typeof kinds]> | AddedFault;
+export type Fault = FaultOf<(typeof BUILT_IN_KINDS)[number]> | AddedFault;
 
 /** Name of a kind of fault, such as `crash`. */
 export type FaultKind = Fault['kind'];
@@ -25,7 +25,7 @@ export interface Trigger extends TriggerOf<TriggeredFault> {}
 const FAMILIES: readonly FaultFamily[] = ['partitions', 'processes', 'links', 'disks', 'clocks', 'load'];
 
 /** The built-in definitions, by family, then by name. */
-export const FAULT_DEFINITIONS: readonly FaultDefinition[] = sortFaultKinds(Object.values<FaultDefinition>(kinds));
+export const FAULT_DEFINITIONS: readonly FaultDefinition[] = sortFaultKinds(BUILT_IN_KINDS);
 
 /** Returns the definitions by family, then by name. Swarms draw them in this order. */
 export function sortFaultKinds(definitions: readonly FaultDefinition[]): FaultDefinition[] {

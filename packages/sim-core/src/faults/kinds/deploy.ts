@@ -9,7 +9,7 @@ import type { World } from '../../engine/world.ts';
 import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { findUnknownVersion } from './restart-as.ts';
+import { findUnknownVersion } from './crashes.ts';
 
 /** An instance whose grace period would not end before `until` is left alone. */
 export interface DeployFault extends FaultWindow {

@@ -1,65 +1,26 @@
-/** Every kind of fault, one line each. The order does not matter. */
-export { bandwidth } from './bandwidth.ts';
-export { bitRot } from './bit-rot.ts';
-export { bootLoop } from './boot-loop.ts';
-export { bridgePartition } from './bridge-partition.ts';
-export { burstLoss } from './burst-loss.ts';
-export { callFault } from './call-fault.ts';
-export { chainPartition } from './chain-partition.ts';
-export { clockCorrection } from './clock-correction.ts';
-export { clockDrift } from './clock-drift.ts';
-export { clockFreeze } from './clock-freeze.ts';
-export { clockJitter } from './clock-jitter.ts';
-export { clockSlew } from './clock-slew.ts';
-export { clockStep } from './clock-step.ts';
-export { clog } from './clog.ts';
-export { correlatedCrash } from './correlated-crash.ts';
-export { connectionReset } from './connection-reset.ts';
-export { corruption } from './corruption.ts';
-export { crash } from './crash.ts';
-export { crashAndWipe } from './crash-and-wipe.ts';
-export { crashAt } from './crash-at.ts';
-export { delayShape } from './delay-shape.ts';
-export { deploy } from './deploy.ts';
-export { diskFull } from './disk-full.ts';
-export { diskLatency } from './disk-latency.ts';
-export { dnsFailure } from './dns-failure.ts';
-export { duplication } from './duplication.ts';
-export { flapping } from './flapping.ts';
-export { grayFailure } from './gray-failure.ts';
-export { idleDrop } from './idle-drop.ts';
-export { isolation } from './isolation.ts';
-export { kill } from './kill.ts';
-export { lateDelivery } from './late-delivery.ts';
-export { latentSector } from './latent-sector.ts';
-export { leapSecond } from './leap-second.ts';
-export { loss } from './loss.ts';
-export { lostWorkers } from './lost-workers.ts';
-export { misdirectedRead } from './misdirected-read.ts';
-export { misdirectedWrite } from './misdirected-write.ts';
-export { oneWayPartition } from './one-way-partition.ts';
-export { partialPartition } from './partial-partition.ts';
-export { partialSync } from './partial-sync.ts';
-export { partition } from './partition.ts';
-export { pause } from './pause.ts';
-export { readErrors } from './read-errors.ts';
-export { refusedConnections } from './refused-connections.ts';
-export { reorder } from './reorder.ts';
-export { reorderedWrites } from './reordered-writes.ts';
-export { replay } from './replay.ts';
-export { restart } from './restart.ts';
-export { restartAs } from './restart-as.ts';
-export { ringPartition } from './ring-partition.ts';
-export { rollbackDisk } from './rollback-disk.ts';
-export { slowDisk } from './slow-disk.ts';
-export { slowLink } from './slow-link.ts';
-export { slowNode } from './slow-node.ts';
-export { slowService } from './slow-service.ts';
-export { stalledDisk } from './stalled-disk.ts';
-export { startDate } from './start-date.ts';
-export { syncFails } from './sync-fails.ts';
-export { syncHangs } from './sync-hangs.ts';
-export { syncLies } from './sync-lies.ts';
-export { tornWrite } from './torn-write.ts';
-export { wipeDisk } from './wipe-disk.ts';
-export { writeErrors } from './write-errors.ts';
+/** Every built-in kind of fault. The order does not matter. */
+import { callFault } from './call-fault.ts';
+import { CLOCK_KINDS } from './clocks.ts';
+import { CONNECTION_KINDS } from './connections.ts';
+import { CRASH_KINDS } from './crashes.ts';
+import { deploy } from './deploy.ts';
+import { DISK_CONTENT_KINDS } from './disk-contents.ts';
+import { DISK_OPERATION_KINDS } from './disk-operations.ts';
+import { LINK_KINDS } from './links.ts';
+import { LOAD_KINDS } from './load.ts';
+import { PARTITION_KINDS } from './partitions.ts';
+import { STALL_KINDS } from './stalls.ts';
+
+export const BUILT_IN_KINDS = [
+  ...LINK_KINDS,
+  ...CONNECTION_KINDS,
+  ...PARTITION_KINDS,
+  ...CRASH_KINDS,
+  ...STALL_KINDS,
+  ...CLOCK_KINDS,
+  ...DISK_OPERATION_KINDS,
+  ...DISK_CONTENT_KINDS,
+  ...LOAD_KINDS,
+  deploy,
+  callFault,
+];

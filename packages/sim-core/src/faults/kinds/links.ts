@@ -1,0 +1,376 @@
+/** Faults that lose, change, repeat or delay single messages. */
+import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
+import type { BurstLoss } from '../../network/burst-loss.ts';
+import type { Link } from '../../network/link.ts';
+import { DROP_POLICIES, type DropPolicy } from '../../network/send-queue.ts';
+import type { DelayShape } from '../../random/delay.ts';
+import type { RandomStream } from '../../random/stream.ts';
+import type { FaultWindow, Target } from '../../values/fault-data.ts';
+import { HOUR, MILLISECOND, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
+import { drawEveryNode, drawNodes, type FaultDrawing } from '../fault-drawing.ts';
+import { choice, flag, optional, type NodesFault } from '../fault-fields.ts';
+
+/** `from` and `to` select the links. Absent: every node. */
+export interface LinkFault extends FaultWindow {
+  readonly from?: readonly Target[];
+  readonly to?: readonly Target[];
+}
+
+/** A kind of fault that changes the selected links. It leaves out the selection and the times. */
+interface LinkKind<F> extends Pick<FaultDefinition, 'kind' | 'summary' | 'source' | 'fields' | 'frequency'> {
+  readonly draw: (random: RandomStream) => Omit<F, keyof LinkFault | 'kind'>;
+  /** Whether no message gets through, at least for a part of the duration. */
+  readonly cuts?: (fault: F) => boolean;
+  readonly apply: (fault: F, link: Link) => void;
+}
+
+/** All messages, in parts per million. */
+const ALL = 1_000_000;
+
+function onLinks<F extends LinkFault>({ fields, draw, cuts, apply, ...rest }: LinkKind<F>): FaultDefinition<F> {
+  return {
+    ...rest,
+    family: 'links',
+    fields: [
+      ...fields,
+      optional('from', 'targets', 'affected senders', 'every node'),
+      optional('to', 'targets', 'affected receivers', 'every node'),
+    ],
+    draw(drawing) {
+      const { random, at, until } = drawing;
+      return [{ kind: rest.kind, ...draw(random), ...drawLinks(drawing), at, until } as LinkFault as F];
+    },
+    ...(cuts !== undefined && { cuts: (fault, link) => cuts(fault) && selects(fault, link) }),
+    applyToLink(fault, link) {
+      if (selects(fault, link)) apply(fault, link);
+    },
+  };
+}
+
+function selects({ from, to }: LinkFault, link: LinkEnds): boolean {
+  return (from === undefined || from.includes(link.from)) && (to === undefined || to.includes(link.to));
+}
+
+/** All links, or the links from or to some nodes. */
+function drawLinks(drawing: FaultDrawing): Pick<LinkFault, 'from' | 'to'> {
+  const selection = drawing.random.int(0, 2);
+  if (selection === 0) return {};
+  return selection === 1 ? { from: drawNodes(drawing) } : { to: drawNodes(drawing) };
+}
+
+export interface LossFault extends LinkFault {
+  readonly kind: 'loss';
+  readonly ppm: number;
+}
+
+const loss = onLinks<LossFault>({
+  kind: 'loss',
+  summary: 'messages are lost independently of each other',
+  source: 'fair-lossy links (Cachin, Guerraoui and Rodrigues, 2.4.2)',
+  fields: [{ name: 'ppm', type: 'ppm', description: 'probability that a message is lost' }],
+  frequency: 'often',
+  draw: (random) => ({ ppm: random.pick([50_000, 300_000, 800_000]) }),
+  cuts: (fault) => fault.ppm === ALL,
+  apply: (fault, link) => link.addLoss(fault.ppm),
+});
+
+/** Each link changes between a good and a bad state on its own. See `BurstLoss` for the model. */
+export interface BurstLossFault extends LinkFault, Pick<BurstLoss, 'enterPpm' | 'leavePpm'> {
+  readonly kind: 'burst-loss';
+  /** Default: all messages. */
+  readonly badLossPpm?: number;
+  /** Default: none. */
+  readonly goodLossPpm?: number;
+}
+
+const burstLoss = onLinks<BurstLossFault>({
+  kind: 'burst-loss',
+  summary: 'messages are lost in bursts',
+  source: 'Gilbert 1960 and Elliott 1963, two-state model of burst noise',
+  fields: [
+    { name: 'enterPpm', type: 'ppm', description: 'probability for each message that a good link turns bad' },
+    { name: 'leavePpm', type: 'ppm', description: 'probability for each message that a bad link turns good' },
+    { name: 'badLossPpm', type: 'ppm', default: ALL, description: 'loss probability while the link is bad' },
+    { name: 'goodLossPpm', type: 'ppm', default: 0, description: 'loss probability while the link is good' },
+  ],
+  draw: (random) => ({ enterPpm: random.pick([20_000, 100_000]), leavePpm: random.pick([50_000, 300_000]) }),
+  // Shorter bursts are over after some messages.
+  cuts: (fault) => fault.leavePpm === 0 && (fault.badLossPpm ?? ALL) === ALL,
+  apply({ enterPpm, leavePpm, badLossPpm = ALL, goodLossPpm = 0 }, link) {
+    link.addBurstLoss({ enterPpm, leavePpm, badLossPpm, goodLossPpm });
+  },
+});
+
+/** Changes one value in a message. Links with a checksum drop the message. Other links deliver the corrupted copy. */
+export interface CorruptionFault extends LinkFault {
+  readonly kind: 'corruption';
+  readonly ppm: number;
+  /** Delivers corrupted messages even on links with a checksum. Default: false. */
+  readonly evadesChecksum?: boolean;
+}
+
+const corruption = onLinks<CorruptionFault>({
+  kind: 'corruption',
+  summary: 'messages are corrupted in flight; links with a checksum drop them',
+  source: 'Stone and Partridge, When the CRC and TCP Checksum Disagree, SIGCOMM 2000; Amazon S3, 20 July 2008',
+  fields: [
+    { name: 'ppm', type: 'ppm', description: 'probability that a message is corrupted' },
+    flag('evadesChecksum', 'checksums miss the corruption, so that the receiver gets the message'),
+  ],
+  // Checksums detect all drawn corruption: the protocols do not promise to survive the rest.
+  draw: (random) => ({ ppm: random.pick([20_000, 200_000]) }),
+  cuts: (fault) => fault.ppm === ALL,
+  apply: (fault, link) => link.addCorruption(fault.ppm, fault.evadesChecksum ?? false),
+});
+
+export interface DuplicationFault extends LinkFault {
+  readonly kind: 'duplication';
+  readonly ppm: number;
+  readonly spreadMicros: Micros;
+}
+
+const duplication = onLinks<DuplicationFault>({
+  kind: 'duplication',
+  summary: 'messages are delivered twice',
+  source: 'retransmission below the application (TigerBeetle VOPR: packet replay)',
+  fields: [
+    { name: 'ppm', type: 'ppm', description: 'probability that a message is duplicated' },
+    {
+      name: 'spreadMicros',
+      type: 'micros',
+      max: WIDEST_SPREAD,
+      description: 'maximum extra delay of the copy, on top of its own link delay',
+    },
+  ],
+  frequency: 'often',
+  draw: (random) => ({
+    ppm: random.pick([50_000, 300_000, 1_000_000]),
+    spreadMicros: random.pick([1, 30, 300, 1_500]) * MILLISECOND,
+  }),
+  apply: (fault, link) => link.addDuplication(fault.ppm, fault.spreadMicros),
+});
+
+/** Affects messages that are sent during the fault. Their second delivery may come after it. */
+export interface ReplayFault extends LinkFault {
+  readonly kind: 'replay';
+  readonly ppm: number;
+  readonly afterMicros: Micros;
+  readonly spreadMicros?: Micros;
+}
+
+/** Limits both fields, so that their sum is at most `WIDEST_SPREAD`. */
+const MAX_WAIT: Micros = WIDEST_SPREAD / 2;
+
+const replay = onLinks<ReplayFault>({
+  kind: 'replay',
+  summary: 'messages are delivered a second time, much later',
+  source: 'TigerBeetle, packet simulator: packets are replayed',
+  fields: [
+    { name: 'ppm', type: 'ppm', description: 'probability that a message is replayed' },
+    { name: 'afterMicros', type: 'micros', max: MAX_WAIT, description: 'minimum time from sending to the replay' },
+    { name: 'spreadMicros', type: 'micros', default: 0, max: MAX_WAIT, description: 'maximum extra time' },
+  ],
+  // Replays may come from an earlier term or lease, but arrive before the quiet time ends.
+  draw(random) {
+    const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;
+    return { ppm: random.pick([30_000, 300_000]), afterMicros, spreadMicros: Math.floor(afterMicros / 2) };
+  },
+  apply: ({ ppm, afterMicros, spreadMicros = 0 }, link) => link.addReplay(ppm, afterMicros, afterMicros + spreadMicros),
+});
+
+export interface ReorderFault extends LinkFault {
+  readonly kind: 'reorder';
+  readonly ppm: number;
+  readonly windowMicros: Micros;
+}
+
+const reorder = onLinks<ReorderFault>({
+  kind: 'reorder',
+  summary: 'messages are delayed, so that later messages overtake them',
+  source: 'several paths and parallel connections (Bellardo and Savage, Measuring Packet Reordering, 2002)',
+  fields: [
+    { name: 'ppm', type: 'ppm', description: 'probability that a message is delayed' },
+    { name: 'windowMicros', type: 'micros', max: WIDEST_SPREAD, description: 'maximum extra delay' },
+  ],
+  frequency: 'often',
+  draw: (random) => ({
+    ppm: random.pick([50_000, 300_000, 800_000]),
+    windowMicros: random.pick([5, 50, 200, 1_000]) * MILLISECOND,
+  }),
+  apply: (fault, link) => link.addReordering(fault.ppm, fault.windowMicros),
+});
+
+export interface SlowLinkFault extends LinkFault {
+  readonly kind: 'slow-link';
+  readonly extraMicros: Micros;
+  /** Default: 0. */
+  readonly microsPerKilobyte?: Micros;
+}
+
+const slowLink = onLinks<SlowLinkFault>({
+  kind: 'slow-link',
+  summary: 'every message takes longer',
+  source: 'FoundationDB simulation: clogged pairs',
+  fields: [
+    { name: 'extraMicros', type: 'micros', description: 'extra delay of each message' },
+    {
+      name: 'microsPerKilobyte',
+      type: 'micros',
+      default: 0,
+      max: 1_000_000_000,
+      description: 'extra delay for each 1,000 bytes of a message',
+    },
+  ],
+  frequency: 'often',
+  draw: (random) => ({
+    extraMicros: random.int(MILLISECOND, 200 * MILLISECOND),
+    microsPerKilobyte: random.chance(300_000) ? random.pick([10, 200]) * MILLISECOND : 0,
+  }),
+  apply: (fault, link) => link.slowDown(fault.extraMicros, fault.microsPerKilobyte ?? 0),
+});
+
+/** If several such faults overlap, the last one to start determines the distribution. */
+export interface DelayShapeFault extends LinkFault {
+  readonly kind: 'delay-shape';
+  readonly delay: DelayShape;
+}
+
+const DRAWN_SHAPES: readonly DelayShape[] = [
+  { kind: 'uniform', minMicros: MILLISECOND, maxMicros: 100 * MILLISECOND },
+  { kind: 'heavy-tailed', minMicros: MILLISECOND, maxMicros: 800 * MILLISECOND },
+  { kind: 'exponential', minMicros: MILLISECOND, meanMicros: 50 * MILLISECOND, maxMicros: 500 * MILLISECOND },
+];
+
+const delayShape = onLinks<DelayShapeFault>({
+  kind: 'delay-shape',
+  summary: 'message delays follow another distribution',
+  source: 'Dean and Barroso, The Tail at Scale, CACM 2013',
+  fields: [{ name: 'delay', type: 'delay', description: 'distribution of the delay' }],
+  draw: (random) => ({ delay: random.pick(DRAWN_SHAPES) }),
+  apply: (fault, link) => link.setDelay(fault.delay),
+});
+
+/** Each link has its own send queue. When the fault ends, queued messages are sent at once. */
+export interface BandwidthFault extends LinkFault {
+  readonly kind: 'bandwidth';
+  readonly bytesPerSecond: number;
+  /** Limits the send queue. The message that is being transmitted does not count. Default: no limit. */
+  readonly queueMessages?: number;
+  readonly queueBytes?: number;
+  /** Default: newest. */
+  readonly drop?: DropPolicy;
+}
+
+const bandwidth = onLinks<BandwidthFault>({
+  kind: 'bandwidth',
+  summary: 'links have limited bandwidth, and messages wait in a send queue',
+  source: 'Gettys and Nichols, Bufferbloat, ACM Queue 2011',
+  fields: [
+    { name: 'bytesPerSecond', type: 'count', min: 1, description: 'bandwidth of each link' },
+    optional('queueMessages', 'count', 'maximum queue length', 'no limit'),
+    optional('queueBytes', 'count', 'maximum queue size in bytes', 'no limit'),
+    choice('drop', DROP_POLICIES, 'newest', 'which message to drop when the queue is full'),
+  ],
+  draw(random) {
+    const bytesPerSecond = random.pick([2_000, 10_000, 50_000]);
+    const drop = random.pick(['newest', 'oldest', 'random'] as const);
+    return { bytesPerSecond, queueMessages: random.pick([3, 20, 200]), drop };
+  },
+  apply({ bytesPerSecond, queueMessages, queueBytes, drop = 'newest' }, link) {
+    const isLimited = queueMessages !== undefined || queueBytes !== undefined;
+    const limit = {
+      drop,
+      ...(queueMessages !== undefined && { messages: queueMessages }),
+      ...(queueBytes !== undefined && { bytes: queueBytes }),
+    };
+    link.limitBandwidth(bytesPerSecond, isLimited ? limit : undefined);
+  },
+});
+
+export interface ClogFault extends LinkFault {
+  readonly kind: 'clog';
+}
+
+const clog = onLinks<ClogFault>({
+  kind: 'clog',
+  summary: 'links block all messages, and deliver them in order when the fault ends',
+  source: 'FoundationDB simulation: clogged interfaces; turmoil: hold and release',
+  fields: [],
+  draw: () => ({}),
+  cuts: () => true,
+  apply: (fault, link) => link.block(fault.kind),
+});
+
+/** Each period starts with the time that the link is up. While down, the link drops messages at both ends. */
+export interface FlappingFault extends LinkFault {
+  readonly kind: 'flapping';
+  readonly periodMicros: Micros;
+  readonly upPpm: number;
+}
+
+const flapping = onLinks<FlappingFault>({
+  kind: 'flapping',
+  summary: 'links go up and down periodically',
+  source: 'Gill, Jain and Nagappan, Understanding Network Failures in Data Centers, SIGCOMM 2011',
+  fields: [
+    { name: 'periodMicros', type: 'micros', min: 1, max: HOUR, description: 'length of one up and down cycle' },
+    { name: 'upPpm', type: 'ppm', description: 'share of the period in which links are up' },
+  ],
+  draw: (random) => ({
+    periodMicros: random.pick([10, 100, 600]) * MILLISECOND,
+    upPpm: random.pick([200_000, 500_000, 800_000]),
+  }),
+  cuts: (fault) => fault.upPpm < ALL,
+  apply: (fault, link) => link.flap(fault.at, fault.periodMicros, fault.upPpm),
+});
+
+/**
+ * A node changes when it restarts, or when the `epoch` of its group returns another value. The end of the fault delivers
+ * all messages that still wait. FIFO links are not affected.
+ */
+export interface LateDeliveryFault extends NodesFault {
+  readonly kind: 'late-delivery';
+  readonly ppm: number;
+  /** Default: 1. */
+  readonly changes?: number;
+}
+
+const lateDelivery: FaultDefinition<LateDeliveryFault> = {
+  kind: 'late-delivery',
+  family: 'links',
+  summary: 'messages wait until their receiver has restarted or has another epoch, or until the fault ends',
+  source: 'old duplicates from an earlier incarnation (RFC 1337); replies from an earlier term (Raft, §5.1)',
+  fields: [
+    { name: 'nodes', type: 'targets', description: 'affected receivers' },
+    { name: 'ppm', type: 'ppm', description: 'probability that a message waits' },
+    { name: 'changes', type: 'count', min: 1, default: 1, description: 'number of changes that it waits for' },
+  ],
+  frequency: 'often',
+  draw(drawing) {
+    const { random, cluster, at } = drawing;
+    const nodes = random.chance(500_000) ? drawEveryNode(drawing) : drawNodes(drawing);
+    const ppm = random.pick([10_000, 50_000, 200_000]);
+    // The fault must last long enough for other faults to change the receivers.
+    const until = random.int(drawing.until, cluster.endMicros);
+    return [{ kind: 'late-delivery', nodes, ppm, changes: random.pick([1, 1, 2, 3]), at, until }];
+  },
+  applyToNode(fault, node) {
+    node.late.faults.push(fault);
+  },
+};
+
+export const LINK_KINDS = [
+  loss,
+  burstLoss,
+  corruption,
+  duplication,
+  replay,
+  reorder,
+  slowLink,
+  delayShape,
+  bandwidth,
+  clog,
+  flapping,
+  lateDelivery,
+];

@@ -1,0 +1,364 @@
+/**
+ * Faults that separate pairs of nodes. Every partition drops or blocks their messages.
+ *
+ * By default, a partition heals at once. With `healSpreadMicros`, the separated pairs heal one after the other, in a
+ * random order.
+ */
+import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
+import type { World } from '../../engine/world.ts';
+import type { Link } from '../../network/link.ts';
+import { shuffled } from '../../random/shuffled.ts';
+import type { RandomStream } from '../../random/stream.ts';
+import type { FaultField, FaultWindow, Target } from '../../values/fault-data.ts';
+import type { NodeId } from '../../values/ids.ts';
+import type { Micros } from '../../values/time.ts';
+import type { FaultDefinition } from '../fault-definition.ts';
+import { drawEveryNode, drawNode, drawNodes, drawServerId, type FaultDrawing } from '../fault-drawing.ts';
+import { flag, optional } from '../fault-fields.ts';
+
+export interface PartitionWindow extends FaultWindow {
+  /** Blocks messages and delivers them after the partition, instead of dropping them. Default: false. */
+  readonly hold?: boolean;
+  /** Heals the pairs of nodes one after the other, within this time after `until`. Default: 0, all at once. */
+  readonly healSpreadMicros?: Micros;
+}
+
+const PARTITION_FIELDS: readonly FaultField[] = [
+  flag('hold', 'messages are delivered after the partition instead of dropped'),
+  {
+    name: 'healSpreadMicros',
+    type: 'micros',
+    default: 0,
+    description: 'time after the end in which the pairs of nodes heal one after the other',
+    details: '0: all at once',
+  },
+];
+
+/** Whether messages from one node to another are cut off. All targets of the fault are resolved. */
+type Separates<F> = (fault: F, from: NodeId, to: NodeId) => boolean;
+
+type Groups = readonly (readonly Target[])[];
+
+interface AnyPartition extends PartitionWindow {
+  readonly kind: string;
+}
+
+/** A kind of partition only decides which pairs of nodes are separated. */
+interface PartitionKind<F> extends Pick<
+  FaultDefinition<F>,
+  'kind' | 'summary' | 'source' | 'fields' | 'frequency' | 'roles' | 'draw'
+> {
+  readonly separates: Separates<F>;
+}
+
+function definePartition<F extends AnyPartition>({ separates, fields, ...rest }: PartitionKind<F>): FaultDefinition<F> {
+  const cuts = (fault: F, { from, to }: LinkEnds): boolean => from !== to && separates(fault, from, to);
+  return {
+    ...rest,
+    family: 'partitions',
+    fields: [...fields, ...PARTITION_FIELDS],
+    cuts,
+    applyToLink(fault, link, world) {
+      if (!cuts(fault, link)) return;
+      if (hasHealed(fault, link, world, separates)) return;
+      if (fault.hold === true) link.block(fault.kind);
+      else link.cut(fault.kind);
+    },
+    healingInstants(fault, world) {
+      if (fault.until === undefined) return [];
+      return (fault.healSpreadMicros ?? 0) === 0 ? [fault.until] : healingOf(fault, world, separates).instants;
+    },
+    healingLinks(fault, world) {
+      if ((fault.healSpreadMicros ?? 0) === 0 || world.nowMicros < (fault.until ?? Infinity)) return [];
+      const { healedAtMicros } = healingOf(fault, world, separates);
+      return world.network
+        .usedLinks()
+        .filter(({ from, to }) => healedAtMicros[pairOf(from, to, world)] === world.nowMicros);
+    },
+  };
+}
+
+function hasHealed<F extends AnyPartition>(
+  fault: F,
+  { from, to }: Link,
+  world: World,
+  separates: Separates<F>,
+): boolean {
+  const now = world.faults.linksAppliedAtMicros;
+  if (fault.until === undefined || now < fault.until || (fault.healSpreadMicros ?? 0) === 0) return false;
+  return healingOf(fault, world, separates).healedAtMicros[pairOf(from, to, world)]! <= now;
+}
+
+/** The schedule by which a partition heals. */
+interface Healing {
+  /** When each pair of nodes heals, by `pairOf`. Infinity if the pair is not separated. */
+  readonly healedAtMicros: readonly Micros[];
+  /** All of these times, and the end. */
+  readonly instants: readonly Micros[];
+}
+
+/** Cached in the fault controller, because every link needs it whenever link faults are applied. */
+function healingOf<F extends AnyPartition>(fault: F, world: World, separates: Separates<F>): Healing {
+  return world.faults.derive(fault, () => scheduleHealing(fault, world, separates));
+}
+
+/** Spaces the pairs evenly over the healing time, in random order. */
+function scheduleHealing<F extends AnyPartition>(fault: F, world: World, separates: Separates<F>): Healing {
+  const pairs: number[] = [];
+  for (let b = 1; b < world.nodes.length; b += 1) {
+    for (let a = 0; a < b; a += 1) {
+      if (separates(fault, a, b) || separates(fault, b, a)) pairs.push(pairOf(a, b, world));
+    }
+  }
+  shuffle(pairs, world.streams.fromItsStart(`healing/${fault.kind}/${fault.at}`));
+  const { until = Infinity, healSpreadMicros = 0 } = fault;
+  const steps = Math.max(1, pairs.length - 1);
+  const healedAtMicros = new Array<Micros>(world.nodes.length ** 2).fill(Infinity);
+  const instants = new Set<Micros>();
+  for (const [position, pair] of pairs.entries()) {
+    const atMicros = until + Math.floor((healSpreadMicros * position) / steps);
+    healedAtMicros[pair] = atMicros;
+    instants.add(atMicros);
+  }
+  instants.add(until + healSpreadMicros);
+  return { healedAtMicros, instants: [...instants] };
+}
+
+function shuffle(items: number[], random: RandomStream): void {
+  for (let last = items.length - 1; last > 0; last -= 1) {
+    const other = random.int(0, last);
+    [items[last], items[other]] = [items[other]!, items[last]!];
+  }
+}
+
+/** A number for two nodes in either order. */
+function pairOf(one: NodeId, other: NodeId, { nodes }: World): number {
+  return one < other ? one * nodes.length + other : other * nodes.length + one;
+}
+
+/** Whether two nodes are in different groups. A node without a group joins `others`, or reaches all if that is -1. */
+function areApart(groups: Groups, one: NodeId, other: NodeId, others = -1): boolean {
+  const [oneGroup, otherGroup] = [groupOf(groups, one) ?? others, groupOf(groups, other) ?? others];
+  return oneGroup >= 0 && otherGroup >= 0 && oneGroup !== otherGroup;
+}
+
+function groupOf(groups: Groups, node: NodeId): number | undefined {
+  // A plain loop, because this runs for every link whenever a fault starts or ends.
+  for (let group = 0; group < groups.length; group += 1) if (groups[group]!.includes(node)) return group;
+  return undefined;
+}
+
+/** Draws the options that all partitions have. Healing in steps takes the second half of the window. */
+function drawPartitionWindow({ random, at, until }: FaultDrawing): PartitionWindow {
+  const hold = random.chance(150_000) ? { hold: true } : {};
+  if (!random.chance(200_000)) return { at, until, ...hold };
+  const healSpreadMicros = Math.floor((until - at) / 2);
+  return { at, until: until - healSpreadMicros, healSpreadMicros, ...hold };
+}
+
+export interface PartitionFault extends PartitionWindow {
+  readonly kind: 'partition';
+  readonly groups: readonly (readonly Target[])[];
+  /** The group (0: the first) that all other nodes join. Default: other nodes reach every node. */
+  readonly othersJoin?: number;
+}
+
+const partition = definePartition<PartitionFault>({
+  kind: 'partition',
+  summary: 'groups of nodes cannot reach each other',
+  source: 'Bailis and Kingsbury, The Network is Reliable, ACM Queue 2014',
+  fields: [
+    { name: 'groups', type: 'groups', description: 'lists of nodes' },
+    optional(
+      'othersJoin',
+      'count',
+      'number of the group (from 0) that other nodes, such as clients, join',
+      'they reach every node',
+    ),
+  ],
+  frequency: 'often',
+  draw(drawing) {
+    const { random, cluster } = drawing;
+    const everyNode = drawEveryNode(drawing);
+    const side: Target[] = cluster.roles.length > 0 && random.chance(400_000) ? [random.pick(cluster.roles)] : [];
+    for (const node of everyNode) if (random.chance(side.length === 1 ? 250_000 : 500_000)) side.push(node);
+    const othersJoin = random.chance(200_000) ? { othersJoin: random.int(0, 1) } : {};
+    return [{ kind: 'partition', groups: [side, everyNode], ...othersJoin, ...drawPartitionWindow(drawing) }];
+  },
+  separates: ({ groups, othersJoin }, from, to) => areApart(groups, from, to, othersJoin),
+});
+
+export interface IsolationFault extends PartitionWindow {
+  readonly kind: 'isolation';
+  readonly nodes: readonly Target[];
+  /** Nodes that stay connected to all others, such as clients. Default: none. */
+  readonly except?: readonly Target[];
+}
+
+const isolation = definePartition<IsolationFault>({
+  kind: 'isolation',
+  summary: 'each of the nodes is cut off from all other nodes',
+  source: 'Jepsen: partition-random-node, isolated primaries',
+  fields: [
+    { name: 'nodes', type: 'targets', description: 'isolated nodes', details: 'they do not reach each other either' },
+    optional('except', 'targets', 'nodes that still reach the isolated nodes, such as clients', 'none'),
+  ],
+  draw(drawing) {
+    const { random, cluster } = drawing;
+    const clients = Array.from({ length: cluster.nodeCount }, (_, node) => node).filter(
+      (node) => !cluster.servers.includes(node),
+    );
+    const except = clients.length > 0 && random.chance(300_000) ? { except: clients } : {};
+    return [{ kind: 'isolation', nodes: drawNodes(drawing), ...except, ...drawPartitionWindow(drawing) }];
+  },
+  separates({ nodes, except = [] }, from, to) {
+    return (nodes.includes(from) || nodes.includes(to)) && !except.includes(from) && !except.includes(to);
+  },
+});
+
+/** An empty list stands for all nodes that are not in the other list. */
+export interface OneWayPartitionFault extends PartitionWindow {
+  readonly kind: 'one-way-partition';
+  readonly from: readonly Target[];
+  readonly to: readonly Target[];
+}
+
+const oneWayPartition = definePartition<OneWayPartitionFault>({
+  kind: 'one-way-partition',
+  summary: 'messages in one direction are lost, and the other direction works',
+  source: 'Cloudflare, A Byzantine failure in the real world, 2020',
+  fields: [
+    {
+      name: 'from',
+      type: 'targets',
+      description: 'senders of the lost messages',
+      details: 'empty: all nodes not in `to`',
+    },
+    {
+      name: 'to',
+      type: 'targets',
+      description: 'receivers of the lost messages',
+      details: 'empty: all nodes not in `from`',
+    },
+  ],
+  frequency: 'often',
+  draw(drawing) {
+    const { random } = drawing;
+    const from = random.chance(300_000) ? [] : drawNodes(drawing);
+    const to = from.length > 0 && random.chance(400_000) ? [] : drawNodes(drawing);
+    return [{ kind: 'one-way-partition', from, to, ...drawPartitionWindow(drawing) }];
+  },
+  separates: (fault, from, to) => isOnSide(fault.from, fault.to, from) && isOnSide(fault.to, fault.from, to),
+});
+
+function isOnSide(side: readonly Target[], otherSide: readonly Target[], node: NodeId): boolean {
+  return side.length === 0 ? !otherSide.includes(node) : side.includes(node);
+}
+
+export interface PartialPartitionFault extends PartitionWindow {
+  readonly kind: 'partial-partition';
+  readonly pairs: readonly (readonly [Target, Target])[];
+}
+
+const partialPartition = definePartition<PartialPartitionFault>({
+  kind: 'partial-partition',
+  summary: 'some pairs of nodes cannot reach each other, but other nodes reach both',
+  source: 'Alfatafta et al., Toward a Generic Fault Tolerance Technique for Partial Network Partitioning, OSDI 2020',
+  fields: [{ name: 'pairs', type: 'pairs', description: 'pairs of nodes that cannot reach each other' }],
+  draw(drawing) {
+    const pairs: [Target, Target][] = [];
+    const count = drawing.random.int(1, 4);
+    for (let i = 0; i < count; i += 1) pairs.push([drawNode(drawing), drawServerId(drawing)]);
+    return [{ kind: 'partial-partition', pairs, ...drawPartitionWindow(drawing) }];
+  },
+  separates: ({ pairs }, from, to) => pairs.some((pair) => pair.includes(from) && pair.includes(to)),
+});
+
+export interface BridgePartitionFault extends PartitionWindow {
+  readonly kind: 'bridge-partition';
+  readonly bridge: Target;
+  readonly groups: readonly (readonly Target[])[];
+}
+
+/**
+ * The role of the bridge node while the partition lasts, so that other faults can target it. A scenario may define its
+ * own role of this name.
+ */
+const BRIDGE_ROLE = 'bridge';
+
+const bridgePartition = definePartition<BridgePartitionFault>({
+  kind: 'bridge-partition',
+  summary: 'groups of nodes are separated, except for one node that reaches all of them',
+  source: 'Jepsen: the bridge nemesis',
+  fields: [
+    { name: 'bridge', type: 'target', description: 'the node that reaches all groups' },
+    { name: 'groups', type: 'groups', description: 'lists of nodes', details: 'they may include the bridge' },
+  ],
+  roles: { [BRIDGE_ROLE]: ({ bridge }) => bridge },
+  // Sometimes the bridge then crashes.
+  draw(drawing) {
+    const { random, at, until, cluster } = drawing;
+    const [first = 0, ...rest] = shuffled(random, cluster.servers);
+    const groups = [rest.filter((_, place) => place % 2 === 0), rest.filter((_, place) => place % 2 === 1)];
+    const bridge: Target = random.chance(300_000) ? drawNode(drawing) : first;
+    const partition = { kind: 'bridge-partition', bridge, groups, ...drawPartitionWindow(drawing) } as const;
+    const crashesAt = at + Math.floor((until - at) / 4);
+    return random.chance(200_000) && crashesAt > at
+      ? [partition, { kind: 'crash', nodes: [BRIDGE_ROLE], at: crashesAt, until }]
+      : [partition];
+  },
+  separates: ({ bridge, groups }, from, to) => from !== bridge && to !== bridge && areApart(groups, from, to),
+});
+
+export interface ChainPartitionFault extends PartitionWindow {
+  readonly kind: 'chain-partition';
+  readonly nodes: readonly Target[];
+}
+
+const chainPartition = definePartition<ChainPartitionFault>({
+  kind: 'chain-partition',
+  summary: 'the nodes form a chain, and each reaches only its neighbors',
+  source: 'Ng, Haridi and Carbone, Omni-Paxos, EuroSys 2023: the chained scenario',
+  fields: [
+    { name: 'nodes', type: 'targets', description: 'the chain, in order', details: 'other nodes reach every node' },
+  ],
+  draw(drawing) {
+    const nodes = shuffled(drawing.random, drawEveryNode(drawing));
+    return [{ kind: 'chain-partition', nodes, ...drawPartitionWindow(drawing) }];
+  },
+  separates({ nodes }, from, to) {
+    return nodes.includes(from) && nodes.includes(to) && Math.abs(nodes.indexOf(from) - nodes.indexOf(to)) !== 1;
+  },
+});
+
+export interface RingPartitionFault extends PartitionWindow {
+  readonly kind: 'ring-partition';
+  readonly nodes: readonly Target[];
+}
+
+const ringPartition = definePartition<RingPartitionFault>({
+  kind: 'ring-partition',
+  summary: 'the nodes form a ring, and each reaches only its two neighbors',
+  source: 'Jepsen: partition-majorities-ring',
+  fields: [
+    { name: 'nodes', type: 'targets', description: 'the ring, in order', details: 'other nodes reach every node' },
+  ],
+  draw(drawing) {
+    const nodes = shuffled(drawing.random, drawEveryNode(drawing));
+    return [{ kind: 'ring-partition', nodes, ...drawPartitionWindow(drawing) }];
+  },
+  separates({ nodes }, from, to) {
+    const distance = Math.abs(nodes.indexOf(from) - nodes.indexOf(to));
+    return nodes.includes(from) && nodes.includes(to) && distance !== 1 && distance !== nodes.length - 1;
+  },
+});
+
+export const PARTITION_KINDS = [
+  partition,
+  isolation,
+  oneWayPartition,
+  partialPartition,
+  bridgePartition,
+  chainPartition,
+  ringPartition,
+];
