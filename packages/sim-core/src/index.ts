@@ -141,10 +141,10 @@ export { setTraps, trapModules } from './guards/traps.ts';
 export { STREAM_PIECES, type CreateMask } from './trace/secrets.ts';
 
 // Recordings of real clusters
-export * from './recording/recording.ts';
-export * from './recording/record-program.ts';
-export * from './recording/merge-recordings.ts';
-export { FOLLOWS_RECORDING } from './recording/replay-world.ts';
+export * from './capture/capture.ts';
+export * from './capture/capture-program.ts';
+export * from './capture/merge-captures.ts';
+export { FOLLOWS_RECORDING } from './capture/replay-world.ts';
 
 // Failures
 export * from './failure/failure.ts';

@@ -6,7 +6,7 @@ import { findProject } from '../project/project.ts';
 import { quoted } from '../output/command-lines.ts';
 import { checkSeeds } from '../test-runners/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';
-import { checkRecordedFailure, recordedFailuresOf } from '../test-runners/recorded-failure.ts';
+import { checkRecordedFailure, recordedFailuresOf } from '../test-runners/saved-failure.ts';
 import { explainUsage } from '../test-runners/simulation-error.ts';
 
 // Before a scenario can keep a reference to a function of Node.js.

@@ -7,7 +7,7 @@ import { findProject } from '../project/project.ts';
 import { quoted } from '../output/command-lines.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { checkArguments, type SimulationOptions } from './options.ts';
-import { checkRecordedFailure, recordedFailuresOf } from './recorded-failure.ts';
+import { checkRecordedFailure, recordedFailuresOf } from './saved-failure.ts';
 import { withoutUsageStack } from './simulation-error.ts';
 import { whenAwaited } from './when-awaited.ts';
 

@@ -6,7 +6,7 @@ import { withGuards, withoutGuards } from '../guards/guards.ts';
 import { trapModules } from '../guards/traps.ts';
 import { checkPlainData } from '../plain-data/plain-data.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
-import { arrivalsOf, withInputs, withSchedule } from '../recording/replay-world.ts';
+import { arrivalsOf, withInputs, withSchedule } from '../capture/replay-world.ts';
 import type { RunOptions } from './run.ts';
 import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';

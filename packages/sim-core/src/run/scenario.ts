@@ -21,7 +21,7 @@ import type { WorldView } from '../properties/observer.ts';
 import type { DisabledRule, Rule } from '../properties/rules.ts';
 import type { Tested } from '../properties/tested.ts';
 import type { RandomStreams } from '../random/seeded-streams.ts';
-import type { NodeInput, Schedule } from '../recording/recording.ts';
+import type { NodeInput, Schedule } from '../capture/capture.ts';
 import type { RunOptions, RunReport } from './run.ts';
 import type { Micros } from '../values/time.ts';
 import type { CreateMask } from '../trace/secrets.ts';

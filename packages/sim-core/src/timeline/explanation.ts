@@ -3,7 +3,7 @@ import type { SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
 import type { NodeId } from '../values/ids.ts';
-import { AccessRecorder } from './access-recorder.ts';
+import { AccessRecorder } from './access-tracker.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { shownState } from './inspection.ts';
 import { lookUp, type StatePath } from './state-path.ts';

@@ -23,7 +23,7 @@ import type { Plan, Scenario } from '../run/scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { ACTIVITY_KINDS, EVENT_KINDS, groupByEvent } from '../trace/tracer.ts';
-import { AccessRecorder, type Accesses, type AccessListener } from './access-recorder.ts';
+import { AccessRecorder, type Accesses, type AccessListener } from './access-tracker.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { loadWorld } from './checkpoint.ts';

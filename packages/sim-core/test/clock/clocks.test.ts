@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MINUTE, type NodeClockOptions } from '../../src/index.ts';
 import { SimClock, type ClockChoice } from '../../src/clock/sim-clock.ts';
-import { hostOf, recorder, worldOf } from '../support/recorder.ts';
+import { hostOf, recorder, worldOf } from '../support/inbox-worlds.ts';
 
 const HOUR = 60 * MINUTE;
 

@@ -11,7 +11,7 @@ import {
   type RunOptions,
   type World,
 } from '../../src/internal.ts';
-import { fired, hostOf, note, notes, recorder, scenarioOf, worldOf } from '../support/recorder.ts';
+import { fired, hostOf, note, notes, recorder, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 10 } } as const;
 const tick = (host: Host): void => void host.after(1_000, { type: 'Tick' });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadWorld, saveWorld, WorldSource, type DiskError, type Fault } from '../../src/internal.ts';
 import type { SimDisk } from '../../src/disk/sim-disk.ts';
 import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
-import { hostOf, recorder, scenarioOf, worldOf } from '../support/recorder.ts';
+import { hostOf, recorder, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 const records = (disk: SimDisk): unknown[] => {
   const log = disk.log('wal');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DiskError } from '../../src/index.ts';
 import type { SimDisk } from '../../src/disk/sim-disk.ts';
-import { worldOf } from '../support/recorder.ts';
+import { worldOf } from '../support/inbox-worlds.ts';
 import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
 
 type Lay = Partial<{

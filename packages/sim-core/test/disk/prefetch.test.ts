@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { digest, loadWorld, saveWorld, type Fault } from '../../src/internal.ts';
-import { fired, hostOf, recorder, worldOf } from '../support/recorder.ts';
+import { fired, hostOf, recorder, worldOf } from '../support/inbox-worlds.ts';
 
 const disk = { syncMinMicros: 1_000, syncMaxMicros: 1_000, readDelay: { kind: 'constant', micros: 200 } } as const;
 const bytes = Uint8Array.of(1, 2, 3);

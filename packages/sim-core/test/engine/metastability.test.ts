@@ -12,7 +12,7 @@ import {
   type Micros,
   type Scenario,
 } from '../../src/internal.ts';
-import { scenarioOf } from '../support/recorder.ts';
+import { scenarioOf } from '../support/inbox-worlds.ts';
 
 /** Replies to every request, even if the client has given up. */
 const server: AnyProgram = {

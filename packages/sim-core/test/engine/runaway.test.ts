@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
 import { runSeed, Timeline, type Scenario } from '../../src/index.ts';
-import { recorder, scenarioOf } from '../support/recorder.ts';
+import { recorder, scenarioOf } from '../support/inbox-worlds.ts';
 
 /** The first node sends a message. `send` handles each message. */
 function scenarioWith(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CallFault, NodeId, World } from '../../src/internal.ts';
-import { hostOf, received, worldOf } from '../support/recorder.ts';
+import { hostOf, received, worldOf } from '../support/inbox-worlds.ts';
 
 const UNTIL = 100_000;
 const onPing = { kind: 'call-fault', nodes: [0], call: 'Ping', at: 0, until: UNTIL } as const;

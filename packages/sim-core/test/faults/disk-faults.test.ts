@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DiskError, FAULT_DEFINITIONS, type Disk, type Fault, type World } from '../../src/internal.ts';
 import { demonstrate, worldWith, type Demonstration } from '../support/demonstrate.ts';
-import { hostOf } from '../support/recorder.ts';
+import { hostOf } from '../support/inbox-worlds.ts';
 
 /** Duration of each measurement. */
 const MEASURING = 5_000;

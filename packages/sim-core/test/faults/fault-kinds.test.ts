@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FAULT_DEFINITIONS, findFaultDefinition, type NodeId, type World } from '../../src/internal.ts';
 import { demonstrate, link, worldWith, type Demonstration } from '../support/demonstrate.ts';
-import { hostOf, note, received, worldOf } from '../support/recorder.ts';
+import { hostOf, note, received, worldOf } from '../support/inbox-worlds.ts';
 
 /** Duration of each measurement. */
 const MEASURING = 5_000;

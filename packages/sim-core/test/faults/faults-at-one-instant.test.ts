@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Disk, Fault, World } from '../../src/internal.ts';
 import { worldWith } from '../support/demonstrate.ts';
-import { hostOf, note, recorder, worldOf } from '../support/recorder.ts';
+import { hostOf, note, recorder, worldOf } from '../support/inbox-worlds.ts';
 
 const AT = 5_000;
 

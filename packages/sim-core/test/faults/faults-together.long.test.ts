@@ -11,7 +11,7 @@ import {
   type World,
 } from '../../src/internal.ts';
 import { faultOf, vulnerableRing } from '../support/field-values.ts';
-import { linksOf } from '../support/recorder.ts';
+import { linksOf } from '../support/inbox-worlds.ts';
 
 const LAST_END = 300_000;
 const lasting = FAULT_DEFINITIONS.filter(({ isMomentary }) => isMomentary !== true);

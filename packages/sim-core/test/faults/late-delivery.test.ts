@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../../src/internal.ts';
-import { hostOf, note, received, worldOf, type RecorderState, type Setup } from '../support/recorder.ts';
+import { hostOf, note, received, worldOf, type RecorderState, type Setup } from '../support/inbox-worlds.ts';
 
 const late: Fault = { kind: 'late-delivery', nodes: [1], ppm: 1_000_000, at: 0, until: 100_000 };
 

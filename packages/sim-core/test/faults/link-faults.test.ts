@@ -7,7 +7,7 @@ import {
   type TraceLine,
   type World,
 } from '../../src/internal.ts';
-import { hostOf, linksOf, note, notes, received, recorder, worldOf, type Setup } from '../support/recorder.ts';
+import { hostOf, linksOf, note, notes, received, recorder, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 import { mean, rate } from '../support/statistics.ts';
 

@@ -9,7 +9,7 @@ import {
   type TraceLine,
 } from '../../src/internal.ts';
 import { withoutGuards } from '../../src/guards/guards.ts';
-import { recorder, scenarioOf } from '../support/recorder.ts';
+import { recorder, scenarioOf } from '../support/inbox-worlds.ts';
 
 type Call = [call: string, instead: string, attempt: () => unknown];
 

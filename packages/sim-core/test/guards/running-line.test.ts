@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { placeOfCaller, runSeed, type TraceLine } from '../../src/internal.ts';
-import { note, recorder, scenarioOf } from '../support/recorder.ts';
+import { note, recorder, scenarioOf } from '../support/inbox-worlds.ts';
 
 it('names the line of the node that sends, and no line of the engine or of the code that starts the run', () => {
   const sender = recorder({ start: (host) => host.send(1, note('hello')) });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadWorld, runSeed, saveWorld, WorldSource, type TraceLine, type World } from '../../src/internal.ts';
-import { hostOf, recorder, scenarioOf, worldOf } from '../support/recorder.ts';
+import { hostOf, recorder, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 /** Operations as `client operation outcome result (invoked-returned)`. */
 function told(world: World): string[] {

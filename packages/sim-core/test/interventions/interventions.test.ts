@@ -10,7 +10,7 @@ import {
   type Reseed,
   type TraceLine,
 } from '../../src/internal.ts';
-import { fired, hostOf, note, notes, received, scenarioOf, worldOf, type Setup } from '../support/recorder.ts';
+import { fired, hostOf, note, notes, received, scenarioOf, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 
 const QUIET: Setup = { link: { delay: { kind: 'constant', micros: 100 } } };

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, LinkOptions, TraceLine, Typed, World } from '../../src/internal.ts';
 import { estimateBytes } from '../../src/plain-data/estimate-bytes.ts';
-import { hostOf, note, notes, received, worldOf, type Setup } from '../support/recorder.ts';
+import { hostOf, note, notes, received, worldOf, type Setup } from '../support/inbox-worlds.ts';
 
 /** Every message has 1,000 bytes. It takes 1 millisecond to transmit, and then 100 microseconds to arrive. */
 const LINK: Partial<LinkOptions> = { delay: { kind: 'constant', micros: 100 }, bytesPerSecond: 1_000_000 };

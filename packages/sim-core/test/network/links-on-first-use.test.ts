@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { WorldSource, type Fault, type World } from '../../src/internal.ts';
-import { hostOf, linksOf, note, notes, recorder, worldOf } from '../support/recorder.ts';
+import { hostOf, linksOf, note, notes, recorder, worldOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 
 const UNTIL = 2_000_000;

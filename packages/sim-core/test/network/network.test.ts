@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkOptions, TraceLine, World } from '../../src/internal.ts';
-import { hostOf, note, notes, received, recorder, worldOf, type Setup } from '../support/recorder.ts';
+import { hostOf, note, notes, received, recorder, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { rate } from '../support/statistics.ts';
 
 /** Sends `count` notes from n1 to n2, one every `everyMicros`, and waits until all have arrived. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../../src/internal.ts';
 import { healedAt, liveness } from '../support/demonstrate.ts';
-import { hostOf, note, notes, recorder, worldOf } from '../support/recorder.ts';
+import { hostOf, note, notes, recorder, worldOf } from '../support/inbox-worlds.ts';
 
 const AT = 10_000;
 const nodes = [0];

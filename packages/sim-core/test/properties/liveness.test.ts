@@ -12,7 +12,7 @@ import {
   type World,
   type WorldView,
 } from '../../src/internal.ts';
-import { hostOf, note, notes, recorder, scenarioOf } from '../support/recorder.ts';
+import { hostOf, note, notes, recorder, scenarioOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 
 const PHASE = { atMicros: 1_000_000, boundMicros: 500_000 };

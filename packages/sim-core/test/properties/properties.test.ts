@@ -9,7 +9,7 @@ import {
   type TraceLine,
   type WorldView,
 } from '../../src/index.ts';
-import { note, recorder, scenarioOf, type Handlers, type Setup } from '../support/recorder.ts';
+import { note, recorder, scenarioOf, type Handlers, type Setup } from '../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 100 } } as const;
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, LivenessDemand, World } from '../../src/internal.ts';
 import type { WorldOptions } from '../../src/engine/world.ts';
-import { recorder, worldOf } from './recorder.ts';
+import { recorder, worldOf } from './inbox-worlds.ts';
 
 /** A measurement with its results in a healthy world and during the fault. */
 export interface Demonstration {

@@ -8,7 +8,7 @@ import {
   type Host,
   type TraceLine,
 } from '../../src/internal.ts';
-import { scenarioOf, type Setup } from '../support/recorder.ts';
+import { scenarioOf, type Setup } from '../support/inbox-worlds.ts';
 
 interface State {
   sum: number;

@@ -8,7 +8,7 @@ import {
   pendingTimers,
   type Fault,
 } from '../../src/internal.ts';
-import { hostOf, note, worldOf } from '../support/recorder.ts';
+import { hostOf, note, worldOf } from '../support/inbox-worlds.ts';
 
 const faults: readonly Fault[] = [
   { kind: 'crash', at: 1_000, nodes: [1] },

@@ -8,7 +8,7 @@ import {
   type Fault,
   type TraceLine,
 } from '../../src/internal.ts';
-import { linksOf } from '../support/recorder.ts';
+import { linksOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 
 /** Faults that use all state of a link: bursts, send queues, blocked messages and partly healed partitions. */

@@ -16,7 +16,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '../../src/internal.ts';
-import { recorder, scenarioOf } from '../support/recorder.ts';
+import { recorder, scenarioOf } from '../support/inbox-worlds.ts';
 import { ringProgram, ringScenario } from '../support/ring.ts';
 
 const faults: readonly Fault[] = [

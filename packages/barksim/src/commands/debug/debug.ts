@@ -17,7 +17,7 @@ import { asHarnessError } from '../../errors/harness-error.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
 import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
 import { asSeed } from '../../input/option-values.ts';
-import { isRecordingFolder, readRecording } from '../../cli/recording-folder.ts';
+import { isRecordingFolder, readRecording } from '../../cli/capture-folder.ts';
 import { lineSourceOf } from './line-source.ts';
 import { UsageError } from '../../errors/usage-error.ts';
 import { completeOption, defineCommand, refuseOptions, type CommandContext } from '../../cli/command.ts';

@@ -26,7 +26,7 @@ import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { ignoreTimeout, isTimeoutError } from '../../errors/harness-error.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
-import { replayRecordedFile } from '../../runs/recorded-file.ts';
+import { replayRecordedFile } from '../../runs/replay-saved-file.ts';
 import { failuresByTitle, type CampaignReport, type RecordedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';

@@ -9,7 +9,7 @@ import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { asHarnessError } from '../../errors/harness-error.ts';
 import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
 import { asInteger, parseValue } from '../../input/option-values.ts';
-import { isRecordingFolder } from '../../cli/recording-folder.ts';
+import { isRecordingFolder } from '../../cli/capture-folder.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
 import { Narration } from '../../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
@@ -23,7 +23,7 @@ import { UsageError } from '../../errors/usage-error.ts';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
-import { replayRecording } from './replay-recording.ts';
+import { replayRecording } from './replay-capture.ts';
 import {
   EVENTS_OPTION,
   FILE_ARGUMENT,

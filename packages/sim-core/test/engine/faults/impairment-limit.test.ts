@@ -9,7 +9,7 @@ import {
   type NodeId,
   type World,
 } from '../../../src/internal.ts';
-import { recorder, worldOf } from '../../support/recorder.ts';
+import { recorder, worldOf } from '../../support/inbox-worlds.ts';
 
 const END_MICROS = 3 * SECOND;
 const RECOVERY_MICROS = 100 * MILLISECOND;

@@ -11,7 +11,7 @@ import {
   type Scenario,
 } from '../../../src/internal.ts';
 import { ImmerRunner } from '../../../src/engine/handlers/immer-runner.ts';
-import { note, recorder, scenarioOf } from '../../support/recorder.ts';
+import { note, recorder, scenarioOf } from '../../support/inbox-worlds.ts';
 
 /** Writes and sends every 10 ms. `begun` and `ended` count the handler calls. */
 const worker = (): AnyProgram =>

@@ -4,7 +4,7 @@ import { sized, SLOW } from '../../../../../test-kit.ts';
 import { runSeed, SECOND, type Fault, type RunOptions } from '../../../src/index.ts';
 import { undraft } from '../../../src/engine/handlers/immer-runner.ts';
 import { aliasingGossipProgram, gossipScenario } from '../../support/gossip.ts';
-import { recorder, scenarioOf } from '../../support/recorder.ts';
+import { recorder, scenarioOf } from '../../support/inbox-worlds.ts';
 import { ringScenario } from '../../support/ring.ts';
 
 const faults: readonly Fault[] = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { deepFreeze, runSeed, NO_EXCEPTION, type AnyProgram, type Host, type RunReport } from '../../../src/index.ts';
 import { deferFreezing } from '../../../src/internal.ts';
-import { recorder, scenarioOf } from '../../support/recorder.ts';
+import { recorder, scenarioOf } from '../../support/inbox-worlds.ts';
 
 /** A program with the given handlers. */
 function program(boot: (host: Host<any, any>) => unknown, handlers: Partial<AnyProgram> = {}): AnyProgram {

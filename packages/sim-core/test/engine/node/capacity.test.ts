@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CapacityOptions, Fault, World } from '../../../src/internal.ts';
-import { fired, hostOf, note, received, worldOf } from '../../support/recorder.ts';
+import { fired, hostOf, note, received, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;
 const plain: CapacityOptions = {

@@ -8,7 +8,7 @@ import {
   type World,
 } from '../../../src/internal.ts';
 import { ImmerRunner } from '../../../src/engine/handlers/immer-runner.ts';
-import { hostOf, note, notes, recorder, scenarioOf, worldOf } from '../../support/recorder.ts';
+import { hostOf, note, notes, recorder, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;
 

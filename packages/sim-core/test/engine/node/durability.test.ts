@@ -8,7 +8,7 @@ import {
   type Observer,
   type WorldView,
 } from '../../../src/internal.ts';
-import { fired, hostOf, note, notes, received, recorder, scenarioOf, worldOf } from '../../support/recorder.ts';
+import { fired, hostOf, note, notes, received, recorder, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 10 } } as const;
 

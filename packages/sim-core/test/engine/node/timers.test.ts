@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, Host, TimerId, World } from '../../../src/internal.ts';
-import { fired, hostOf, note, recorder, worldOf, type Setup } from '../../support/recorder.ts';
+import { fired, hostOf, note, recorder, worldOf, type Setup } from '../../support/inbox-worlds.ts';
 
 /** Creates a world with one node. `fired` returns the fired timers as `[time, name]`. */
 function oneNode(setup: Setup = {}): { world: World; host: Host; firedAt: () => [number, string][] } {

@@ -10,7 +10,7 @@ import {
 } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { asHarnessError } from '../../errors/harness-error.ts';
-import { readRecording } from '../../cli/recording-folder.ts';
+import { readRecording } from '../../cli/capture-folder.ts';
 import { replayLine } from '../../output/command-lines.ts';
 import { Narration, tracingFor } from '../../output/narration.ts';
 import { saveFailure } from '../../output/out-directory.ts';

@@ -8,7 +8,7 @@ import type { Intervention } from '../interventions/intervention.ts';
 import type { AnyProgram, Host } from '../contract/node-contract.ts';
 import type { WorldView } from '../properties/observer.ts';
 import type { Micros } from '../values/time.ts';
-import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './recording.ts';
+import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './capture.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost } from './tapped-host.ts';
 
 /** Violated if a program does not do what it did in the recording, for example because its code has changed. */

@@ -2,7 +2,7 @@
 import { describeFailure, PLAIN } from '@barksim/debugger';
 import { callWithin, describeError, findRecordedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { replayRecordedFile } from '../runs/recorded-file.ts';
+import { replayRecordedFile } from '../runs/replay-saved-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import type { Limiter } from '../runs/replay-and-search.ts';
 import { describeTrace } from '../runs/runs.ts';

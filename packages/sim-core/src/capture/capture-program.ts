@@ -3,7 +3,7 @@ import type { Typed } from '../values/ids.ts';
 import type { AnyProgram, Host } from '../contract/node-contract.ts';
 import { payloadText } from '../values/payload.ts';
 import type { Micros } from '../values/time.ts';
-import type { EventCause, RecordingEntry, Tag } from './recording.ts';
+import type { EventCause, RecordingEntry, Tag } from './capture.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost, type Tap } from './tapped-host.ts';
 
 export interface RecordingSink {

@@ -2,7 +2,7 @@
 import type { Fault } from '../faults/fault.ts';
 import type { NodeId } from '../values/ids.ts';
 import { SECOND, type Micros } from '../values/time.ts';
-import type { EventCause, HostCall, NodeInput, RecordedBoot, Schedule, ScheduledEvent, Tag } from './recording.ts';
+import type { EventCause, HostCall, NodeInput, RecordedBoot, Schedule, ScheduledEvent, Tag } from './capture.ts';
 
 /** Leaves time for a sync or a kill between two events. */
 const MIN_GAP_MICROS = 4;
