@@ -9,14 +9,14 @@ import {
   type Disk,
   type Host,
   type Log,
-  type OperationRecorder,
+  type HistoryWriter,
   type Typed,
 } from '@barksim/sim-core';
 
 export function copyingHost(host: Host): Host {
   return wrapHost(host, {
     disk: copyingDisk(host.disk),
-    history: copyingRecorder(host.history),
+    history: copyingHistory(host.history),
     send: (to, message) => host.send(to, copyData(message, 'message')),
     sendWhenDurable: (to, message) => host.sendWhenDurable(to, copyData(message, 'message')),
     whenDurable: (timer: Typed) => host.whenDurable(copyData(timer, 'timer')),
@@ -24,7 +24,7 @@ export function copyingHost(host: Host): Host {
   });
 }
 
-function copyingRecorder(history: OperationRecorder): OperationRecorder {
+function copyingHistory(history: HistoryWriter): HistoryWriter {
   return {
     invoke: (operation) => history.invoke(copyData(operation, 'operation')),
     ok: (id, result) => history.ok(id, copyData(result, 'result')),

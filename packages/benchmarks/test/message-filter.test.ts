@@ -5,7 +5,7 @@ import { messageFilterOf } from 'barkfs';
 import { expect, test } from 'vitest';
 import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
 
-const NAMES = IS_LONG_RUN ? /^barkfs\/(?!recorded)/ : /^barkfs\/snapshots$/;
+const NAMES = IS_LONG_RUN ? /^barkfs\/(?!captured)/ : /^barkfs\/snapshots$/;
 
 function roleOf({ kind }: AnyProgram): 'master' | 'chunkserver' | 'gateway' {
   if (kind === 'master') return kind;

@@ -7,7 +7,7 @@ import {
   type NodeId,
   type NodeSpec,
   type OperationId,
-  type OperationRecorder,
+  type HistoryWriter,
   type Probe,
   type RandomStream,
   type TimerId,
@@ -198,7 +198,7 @@ export class NodeRun implements Host {
     note() {},
   };
 
-  readonly history: OperationRecorder = {
+  readonly history: HistoryWriter = {
     invoke: (operation) => {
       this.#invokedCount += 1;
       const id = this.#invokedCount * this.#nodeCount + this.id;

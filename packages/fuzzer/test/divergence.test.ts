@@ -63,7 +63,7 @@ describe('the event trails of two runs', () => {
       stateBefore: { value: null, list: [] },
     });
     expect(divergence.differences[0]).toMatchObject({ part: 'effects', path: '[0].data.value' });
-    const delivery = first.recorded.find(({ header }) => header?.kind === 'message');
+    const delivery = first.events.find(({ header }) => header?.kind === 'message');
     expect(delivery?.cause).toMatchObject({ how: 'sent it', header: { kind: 'timer' } });
   });
 });

@@ -35,7 +35,7 @@ describe('a replay', () => {
     expect(outcomes).toEqual(['unchecked', 'unchecked', 'gone']);
   });
 
-  it('is the recorded run', () => {
+  it('is the saved run', () => {
     const replay = replayFailure(tokenRing, failure);
     expect(replay).toMatchObject({ outcome: 'reproduced', isSameRun: true, divergence: undefined });
     expect(replay.report.violations).toEqual([failure.violation]);
@@ -57,7 +57,7 @@ describe('a replay', () => {
     expect(replayFailure(cold, taped)).toMatchObject({ outcome: 'nondeterministic', isSameRun: true });
   });
 
-  it('is strict if the recorded run was', () => {
+  it('is strict if the saved run was', () => {
     const strict = failureOf(tokenRing, runSeed(tokenRing, '0', { bug: 'D1', strict: true }))!;
     expect(strict.fingerprint).not.toBe(failure.fingerprint);
     expect(replayFailure(tokenRing, strict).isSameRun).toBe(true);
@@ -99,12 +99,12 @@ describe('a replay', () => {
 });
 
 describe('the runs after a change', () => {
-  const violatedBy = (scenario: Scenario, recorded: Failure): (string | undefined)[] =>
-    runsAfterChange(scenario, recorded).map(
+  const violatedBy = (scenario: Scenario, saved: Failure): (string | undefined)[] =>
+    runsAfterChange(scenario, saved).map(
       ({ seed, options }) => runSeed(scenario, seed, options).violations[0]?.property,
     );
 
-  it('show a bug that the recorded seed does not show any more', () => {
+  it('show a bug that the saved seed does not show any more', () => {
     let hidden = failure;
     for (let seed = 1; replayFailure(tokenRing, hidden).outcome !== 'gone'; seed += 1)
       hidden = { ...failure, seed: String(seed) };

@@ -1,17 +1,17 @@
-/** Writes the recording of one boot of a node: `<name>.<boot>.jsonl`, with a header in the first line. */
+/** Writes the capture of one boot of a node: `<name>.<boot>.jsonl`, with a header in the first line. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { RECORDING_FORMAT, recordProgram, type AnyProgram, type RecordingHeader, type Typed } from '@barksim/sim-core';
+import { CAPTURE_FORMAT, captureProgram, type AnyProgram, type CaptureHeader, type Typed } from '@barksim/sim-core';
 import type { RealDisk } from './disk/real-disk.ts';
 import { makeDirectory } from './disk/system-calls.ts';
-import type { NodeOptions, RecordingOptions } from './node-options.ts';
+import type { NodeOptions, CaptureOptions } from './node-options.ts';
 
-export class RecordingFile {
+export class CaptureFile {
   /** Runs in place of the node's program. */
   readonly program: AnyProgram;
   readonly #descriptor: number;
 
-  constructor({ directory, ...scenario }: RecordingOptions, { name, cluster, program }: NodeOptions, disk: RealDisk) {
+  constructor({ directory, ...scenario }: CaptureOptions, { name, cluster, program }: NodeOptions, disk: RealDisk) {
     makeDirectory(directory);
     const fileOf = (boot: number): string => path.join(directory, `${name}.${boot}.jsonl`);
     let boot = 1;
@@ -20,8 +20,8 @@ export class RecordingFile {
     const write = (line: unknown): void => fs.appendFileSync(this.#descriptor, `${JSON.stringify(line)}\n`);
     const nodes = cluster.nodes.map((node) => node.name);
     const diskPosition = disk.position;
-    write({ format: RECORDING_FORMAT, ...scenario, nodes, node: name, boot, diskPosition } satisfies RecordingHeader);
-    this.program = recordProgram(program, {
+    write({ format: CAPTURE_FORMAT, ...scenario, nodes, node: name, boot, diskPosition } satisfies CaptureHeader);
+    this.program = captureProgram(program, {
       boot,
       write,
       diskPosition: () => disk.position,
@@ -29,9 +29,9 @@ export class RecordingFile {
     });
   }
 
-  /** Returns the message that the program gets. A node that records wraps its messages. */
+  /** Returns the message that the program gets. A node with a capture wraps its messages. */
   unwrap(received: Typed & { readonly value?: Typed }): Typed {
-    return 'recordingTag' in received ? (received.value ?? { type: '' }) : received;
+    return 'captureTag' in received ? (received.value ?? { type: '' }) : received;
   }
 
   close(): void {

@@ -1,5 +1,5 @@
 /** The options of a real node. */
-import type { Micros, NodeProgram, NodeId, OperationRecorder, Typed } from '@barksim/sim-core';
+import type { Micros, NodeProgram, NodeId, HistoryWriter, Typed } from '@barksim/sim-core';
 import type { Cluster } from './cluster-file.ts';
 import type { Logger } from './logger.ts';
 import type { Credentials } from './network/transport.ts';
@@ -26,11 +26,11 @@ export interface NodeOptions<State = any, Options = any> {
   /** `host:port`, for example behind NAT. Default: the address of the node in the cluster. */
   readonly listen?: string | undefined;
   /** Receives the operations of a client program, and their results. */
-  readonly history?: OperationRecorder;
+  readonly history?: HistoryWriter;
   /** Returns what other nodes get from `statusOf`, as plain data. `events` has those since the boot, by name. */
   readonly status?: (state: State, monotonicMicros: Micros, events: ReadonlyMap<string, NodeEvent>) => unknown;
-  /** Records the inputs of the node, for `barksim replay`. All nodes must do so from their first boot. */
-  readonly recording?: RecordingOptions | undefined;
+  /** Captures the inputs of the node, for `barksim replay`. All nodes must do so from their first boot. */
+  readonly capture?: CaptureOptions | undefined;
   /** Default: JSON lines on standard error. */
   readonly log?: Logger;
   /** Default: 64 MiB for a message, and 128 MiB for the others. */
@@ -46,7 +46,7 @@ export interface NodeEvent {
   readonly atMillis: number;
 }
 
-export interface RecordingOptions {
+export interface CaptureOptions {
   /** Each boot of each node adds a file. */
   readonly directory: string;
   /** Name of a scenario that builds the same nodes from `settings`. Its properties are checked in a replay. */

@@ -1,5 +1,5 @@
 /** Runs a client program on a real node, and gives the rest of the process its results as promises. */
-import type { OperationRecorder, Typed } from '@barksim/sim-core';
+import type { HistoryWriter, Typed } from '@barksim/sim-core';
 import type { NodeOptions } from './node-options.ts';
 import { startNode, type RealNode } from './real-node.ts';
 
@@ -31,7 +31,7 @@ export async function startClient<State, Options>(
   let waiting: { resolve(result: unknown): void; reject(error: unknown): void } | undefined;
   let endError: unknown;
   let count = 0;
-  const history: OperationRecorder = {
+  const history: HistoryWriter = {
     invoke: () => (count += 1),
     ok: (_id, result) => waiting?.resolve(result),
     fail: (_id, reason) => waiting?.reject(new Error(`${reason}: the operation has not taken effect`)),

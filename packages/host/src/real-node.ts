@@ -5,7 +5,7 @@ import type http from 'node:http';
 import path from 'node:path';
 import { inspect } from 'node:util';
 import { ContractError, nodeKindOf, readAlways, SeededStreams } from '@barksim/sim-core';
-import type { AnyProgram, Host, Micros, NodeId, OperationRecorder, Probe, Typed } from '@barksim/sim-core';
+import type { AnyProgram, Host, Micros, NodeId, HistoryWriter, Probe, Typed } from '@barksim/sim-core';
 import { listen, nodeIdOf, type Cluster } from './cluster-file.ts';
 import { claimDisk } from './disk/disk-label.ts';
 import { RealDisk } from './disk/real-disk.ts';
@@ -14,7 +14,7 @@ import { Metrics } from './metrics.ts';
 import { openMonotonicClock, THIS_MACHINE } from './monotonic-clock.ts';
 import { Transport } from './network/transport.ts';
 import { DEFAULT_LIMITS, type NodeEvent, type NodeLimits, type NodeOptions } from './node-options.ts';
-import { RecordingFile } from './capture-file.ts';
+import { CaptureFile } from './capture-file.ts';
 import { SetupError } from './setup-error.ts';
 import { Timers } from './timers.ts';
 
@@ -92,7 +92,7 @@ export class RealNode<State = unknown> {
   #resolveEnded!: (end: Promise<NodeEnd>) => void;
   #readClock!: () => Micros;
   #disk!: RealDisk;
-  #recording: RecordingFile | undefined;
+  #capture: CaptureFile | undefined;
   #program!: AnyProgram;
   #host!: Host;
   #state!: State;
@@ -180,7 +180,7 @@ export class RealNode<State = unknown> {
   }
 
   start(): void {
-    const { directory, program, options, recording } = this.#options;
+    const { directory, program, options, capture } = this.#options;
     this.#disk = new RealDisk(directory, {
       onPrefetched: (timer) => this.input(timer),
       onSynced: (seconds, bytes) => {
@@ -191,8 +191,8 @@ export class RealNode<State = unknown> {
       onFailure: (error) => this.#end({ code: 1, error }),
     });
     this.#readClock = openMonotonicClock(path.join(directory, 'clock'));
-    this.#recording = recording && new RecordingFile(recording, this.#options, this.#disk);
-    this.#program = this.#recording?.program ?? program;
+    this.#capture = capture && new CaptureFile(capture, this.#options, this.#disk);
+    this.#program = this.#capture?.program ?? program;
     this.#host = this.#createHost();
     this.#isRunning = true;
     this.log('info', 'boot', { program: program.kind, pid: process.pid });
@@ -276,7 +276,7 @@ export class RealNode<State = unknown> {
   #receive(envelope: Envelope, from: NodeId): void {
     if (!this.#isRunning || this.cluster.nodes[from]!.isRemoved === true) return;
     if ('type' in envelope) {
-      const message = this.#recording?.unwrap(envelope) ?? envelope;
+      const message = this.#capture?.unwrap(envelope) ?? envelope;
       const reason = from === this.id ? undefined : this.#options.refusalOf?.(message, from);
       if (reason !== undefined) {
         const peer = this.#options.cluster.nodes[from]!.name;
@@ -326,7 +326,7 @@ export class RealNode<State = unknown> {
   async #close(): Promise<void> {
     this.#timers.cancelAll();
     await this.#disk.close();
-    this.#recording?.close();
+    this.#capture?.close();
     this.#closeSockets();
     this.#unlockDisk();
   }
@@ -337,7 +337,7 @@ export class RealNode<State = unknown> {
   }
 }
 
-function ignoredHistory(): OperationRecorder {
+function ignoredHistory(): HistoryWriter {
   let count = 0;
   return { invoke: () => (count += 1), ok() {}, fail() {}, unknown() {} };
 }

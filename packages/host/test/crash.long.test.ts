@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FOLLOWS_RECORDING, mergeRecordings, QUIET_LINK, runSeed } from '@barksim/sim-core';
-import type { AnyProgram, RecordedBoot, RunReport, Scenario } from '@barksim/sim-core';
+import { FOLLOWS_CAPTURE, mergeCaptures, QUIET_LINK, runSeed } from '@barksim/sim-core';
+import type { AnyProgram, CapturedBoot, RunReport, Scenario } from '@barksim/sim-core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { localCluster, openDisk, startTestNode, temporaryDirectory } from './fixtures.ts';
@@ -14,9 +14,9 @@ import { BLOCK_BYTES, store } from './programs/store.mjs';
 const KILLS = Number(process.env['BARKSIM_KILLS'] ?? 4);
 
 /** Returns what the client was told. */
-async function killUnderLoad(directory: string, recorded?: string): Promise<{ number: number; index: number }[]> {
-  const recording = recorded === undefined ? undefined : { directory: recorded, scenario: 'store' };
-  const shared = { cluster: await localCluster(2), recording };
+async function killUnderLoad(directory: string, captured?: string): Promise<{ number: number; index: number }[]> {
+  const capture = captured === undefined ? undefined : { directory: captured, scenario: 'store' };
+  const shared = { cluster: await localCluster(2), capture };
   const client = await startTestNode({ ...shared, name: 'n1', program: store });
   const { acknowledged } = client.state;
   let number = 0;
@@ -57,16 +57,16 @@ test('everything that the client was told is on the disk after kill -9 at random
   await disk.close();
 });
 
-test('the simulator repeats a recording with kills exactly, and notices a changed program', async () => {
-  const recorded = temporaryDirectory();
-  const acknowledged = await killUnderLoad(temporaryDirectory(), recorded);
-  const read = (name: string): RecordedBoot => {
-    const lines = fs.readFileSync(path.join(recorded, name), 'utf8').split('\n').slice(0, -1);
+test('the simulator repeats a capture with kills exactly, and notices a changed program', async () => {
+  const captured = temporaryDirectory();
+  const acknowledged = await killUnderLoad(temporaryDirectory(), captured);
+  const read = (name: string): CapturedBoot => {
+    const lines = fs.readFileSync(path.join(captured, name), 'utf8').split('\n').slice(0, -1);
     const [header, ...entries] = lines.map((line) => JSON.parse(line));
     return { header, entries: entries.flat() };
   };
   const boots = [[read('n1.1.jsonl')], Array.from({ length: KILLS }, (_, boot) => read(`n2.${boot + 1}.jsonl`))];
-  const { untilMicros, omittedCount, ...plan } = mergeRecordings(boots);
+  const { untilMicros, omittedCount, ...plan } = mergeCaptures(boots);
   let clientState: unknown;
   const replay = (program: AnyProgram): RunReport => {
     const build: Scenario['build'] = () => ({
@@ -80,5 +80,5 @@ test('the simulator repeats a recording with kills exactly, and notices a change
   expect([omittedCount, replay(store).violations]).toEqual([0, []]);
   expect(clientState).toEqual({ acknowledged });
   const changed = replay({ ...store, onTimer: (_, put, host) => host.send(1, { ...put, number: -1 }) });
-  expect(changed.violations).toMatchObject([{ property: FOLLOWS_RECORDING, seen: 'this message with other contents' }]);
+  expect(changed.violations).toMatchObject([{ property: FOLLOWS_CAPTURE, seen: 'this message with other contents' }]);
 });

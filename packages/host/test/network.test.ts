@@ -118,13 +118,13 @@ test('nodes of different clusters refuse each other, also without TLS', async ()
 });
 
 test.each([false, true])(
-  'a refused message is logged, and only the next one arrives (recording: %s)',
-  async (records) => {
-    const recording = records ? { directory: temporaryDirectory(), scenario: 'relay' } : undefined;
+  'a refused message is logged, and only the next one arrives (capture: %s)',
+  async (hasCapture) => {
+    const capture = hasCapture ? { directory: temporaryDirectory(), scenario: 'relay' } : undefined;
     const [cluster, { log, has }] = [await localCluster(2), collectedLog()];
     const refusalOf = (message: object): string | undefined => ('data' in message ? undefined : 'no data');
-    const receiver = await startTestNode({ cluster, name: 'n2', program, log, refusalOf, recording });
-    const sender = await startTestNode({ cluster, name: 'n1', program, recording });
+    const receiver = await startTestNode({ cluster, name: 'n2', program, log, refusalOf, capture });
+    const sender = await startTestNode({ cluster, name: 'n1', program, capture });
     sender.input({ type: 'data' });
     await sendUntil(sender, () => receiver.state.length > 0);
     expect([receiver.state[0], has('no data')]).toEqual(['woof', true]);

@@ -2,11 +2,11 @@
  * For clients and test code that run as simulated processes: `import { history } from 'barksim/inside'`. Outside of a
  * simulation, these functions do nothing.
  */
-import type { OperationRecorder } from '@barksim/sim-core';
+import type { HistoryWriter } from '@barksim/sim-core';
 
 /** The functions of a simulated process. The exports below explain each function. */
 export interface Inside {
-  readonly history: OperationRecorder;
+  readonly history: HistoryWriter;
   readonly always: (condition: boolean | string, name: string, seen?: string) => void;
   readonly attempt: <Result>(call: () => Result) => Promise<Awaited<Result>>;
   readonly sometimes: (name: string) => void;

@@ -140,11 +140,11 @@ export { setTraps, trapModules } from './guards/traps.ts';
 // Credentials
 export { STREAM_PIECES, type CreateMask } from './trace/secrets.ts';
 
-// Recordings of real clusters
+// Captures of real clusters
 export * from './capture/capture.ts';
 export * from './capture/capture-program.ts';
 export * from './capture/merge-captures.ts';
-export { FOLLOWS_RECORDING } from './capture/replay-world.ts';
+export { FOLLOWS_CAPTURE } from './capture/replay-world.ts';
 
 // Failures
 export * from './failure/failure.ts';

@@ -11,7 +11,7 @@ export { endTerminatedRun } from './engine/handlers/moment.ts';
 export { withGuards, withoutGuards } from './guards/guards.ts';
 export { placeOfCaller } from './guards/running-line.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';
-export { AccessRecorder, type Accesses } from './timeline/access-tracker.ts';
+export { AccessTracker, type Accesses } from './timeline/access-tracker.ts';
 export { CauseFinder } from './timeline/causes.ts';
 export * from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';

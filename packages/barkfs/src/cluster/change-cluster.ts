@@ -18,8 +18,8 @@ import { MAX_NODES, nodeOptionsOf } from './node-options.ts';
 /** Like `readCluster`, but throws SetupError if the nodes of the cluster cannot change. */
 export function readChangeableCluster(folder: string): BarkfsCluster {
   const cluster = readCluster(folder);
-  if (cluster.record === true)
-    throw new SetupError('the nodes of a cluster that records cannot change. Set "record" to false, and restart it');
+  if (cluster.capture === true)
+    throw new SetupError('the nodes of a cluster with a capture cannot change. Set "capture" to false, and restart it');
   return cluster;
 }
 

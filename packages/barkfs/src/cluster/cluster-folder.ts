@@ -31,8 +31,8 @@ export interface BarkfsCluster {
   readonly nodes: readonly BarkfsNode[];
   /** False: nodes neither encrypt nor authenticate. All addresses must then be loopback addresses. */
   readonly tls?: boolean;
-  /** Whether all nodes record their inputs, in the folder `recording`. */
-  readonly record?: boolean;
+  /** Whether all nodes capture their inputs, in the folder `capture`. */
+  readonly capture?: boolean;
   readonly options?: Partial<BarkfsOptions>;
 }
 

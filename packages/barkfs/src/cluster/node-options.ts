@@ -47,7 +47,7 @@ const REAL_OPTIONS: Partial<BarkfsOptions> = {
 export interface ServerPrograms {
   readonly master: AnyProgram;
   readonly chunkServer: AnyProgram;
-  /** The known bug that the programs contain, for recordings. */
+  /** The known bug that the programs contain, for captures. */
   readonly bug?: string;
 }
 
@@ -63,9 +63,9 @@ export function nodeOptionsOf(
   const options = masterOptionsOf(cluster);
   const { chunkBytes, checksumBlockBytes } = options.barkfs;
   const directory = path.join(folder, name, 'disk');
-  const recording = {
-    directory: path.join(folder, 'recording'),
-    scenario: 'barkfs/recorded',
+  const capture = {
+    directory: path.join(folder, 'capture'),
+    scenario: 'barkfs/captured',
     settings: { names: cluster.nodes.map((node) => node.name), options },
     bug: programs.bug,
   };
@@ -81,11 +81,11 @@ export function nodeOptionsOf(
     notices: NOTICES,
     credentials: cluster.tls === false ? undefined : readCredentials(folder, name),
     status: statusOfNode(role, directory, revisionOf(cluster)),
-    recording: cluster.record === true ? recording : undefined,
+    capture: cluster.capture === true ? capture : undefined,
   };
 }
 
-export function masterOptionsOf({ nodes, record, options = {} }: BarkfsCluster): MasterOptions {
+export function masterOptionsOf({ nodes, capture, options = {} }: BarkfsCluster): MasterOptions {
   const idsOf = (role: Role): number[] => nodes.flatMap((node, id) => (node.role === role ? [id] : []));
   const masters = idsOf('master').filter((id) => nodes[id]!.isRemoved !== true);
   // Removed chunk servers keep their positions in `racks`.
@@ -97,8 +97,8 @@ export function masterOptionsOf({ nodes, record, options = {} }: BarkfsCluster):
     throw new SetupError(`invalid option "${name}" in cluster.json: expected ${hint}`);
   }
   const firstMasterCount = nodes.findIndex(({ role }) => role !== 'master');
-  // Any node that is added later may be a master. A cluster that records gets no further nodes.
-  const clusterSize = record === true ? firstMasterCount : MAX_NODES;
+  // Any node that is added later may be a master. A cluster with a capture gets no further nodes.
+  const clusterSize = capture === true ? firstMasterCount : MAX_NODES;
   return {
     ...DEFAULT_RAFT_OPTIONS,
     clusterSize,

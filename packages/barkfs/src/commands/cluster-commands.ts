@@ -17,7 +17,7 @@ const NEW_CLUSTER_OPTIONS = {
     defaultDescription: String(DEFAULT_PORT),
     coerce: integerUpTo(65_000, 'port'),
   },
-  record: { type: 'boolean', describe: 'Record the inputs of all nodes, for `barksim replay`' },
+  capture: { type: 'boolean', describe: 'Capture the inputs of all nodes, for `barksim replay`' },
 } as const;
 
 const UP_OPTIONS = {
@@ -66,9 +66,9 @@ export function addClusterCommands(parser: Argv<{ dir: string }>, programs: Serv
     'init',
     'Create the folder of a cluster for several machines',
     (command) => command.options({ masters: HOSTS, chunkservers: HOSTS, gateways: HOSTS, ...NEW_CLUSTER_OPTIONS }),
-    async ({ dir, masters, chunkservers, gateways, port = DEFAULT_PORT, record = false }) => {
+    async ({ dir, masters, chunkservers, gateways, port = DEFAULT_PORT, capture = false }) => {
       const hosts = { master: masters.split(','), chunkserver: chunkservers.split(','), gateway: gateways.split(',') };
-      await createCluster(dir, { hosts, port, record });
+      await createCluster(dir, { hosts, port, capture });
       console.log(`Created ${dir}. Copy cluster.json and ca.pem to every machine, and tokens.json to the gateways.`);
       console.log('Move the folder of each node to its machine, and run there:\n');
       for (const { name, role, address } of readCluster(dir).nodes)

@@ -31,7 +31,7 @@ export interface LocalLayout {
   readonly chunkservers: number | undefined;
   readonly port: number | undefined;
   readonly tls: boolean | undefined;
-  readonly record: boolean | undefined;
+  readonly capture: boolean | undefined;
 }
 
 export async function up(folder: string, layout: LocalLayout, restartMillis: number): Promise<void> {
@@ -89,11 +89,11 @@ export async function up(folder: string, layout: LocalLayout, restartMillis: num
 
 async function openCluster(folder: string, layout: LocalLayout): Promise<BarkfsCluster> {
   if (!fs.existsSync(clusterFileOf(folder))) {
-    const { masters = 3, chunkservers = 4, port = DEFAULT_PORT, tls = true, record = false } = layout;
+    const { masters = 3, chunkservers = 4, port = DEFAULT_PORT, tls = true, capture = false } = layout;
     await checkAddress(`${LOOPBACK}:${port}`);
     const local = (count: number): string[] => Array.from({ length: count }, () => LOOPBACK);
     const hosts = { master: local(masters), chunkserver: local(chunkservers), gateway: local(1) };
-    await createCluster(folder, { hosts, port, tls, record });
+    await createCluster(folder, { hosts, port, tls, capture });
   }
   const cluster = readCluster(folder);
   const address = cluster.nodes.find(({ role }) => role === 'gateway')!.http!;
@@ -102,7 +102,7 @@ async function openCluster(folder: string, layout: LocalLayout): Promise<BarkfsC
     chunkservers: countOf(cluster, 'chunkserver'),
     port: Number(address.split(':').at(-1)),
     tls: cluster.tls ?? true,
-    record: cluster.record ?? false,
+    capture: cluster.capture ?? false,
   };
   for (const [name, value] of Object.entries(actual)) {
     if ((layout[name as keyof LocalLayout] ?? value) !== value)
@@ -157,8 +157,7 @@ function countOf(cluster: BarkfsCluster, role: Role): number {
 function instructions(folder: string, cluster: BarkfsCluster, { url, token }: Connection): string {
   const option = folder === DEFAULT_FOLDER ? '' : ` --dir ${folder}`;
   const victim = cluster.nodes.find(({ role }) => role === 'chunkserver')!.name;
-  const replay =
-    cluster.record === true ? `\n  Replay it     npx barksim replay ${path.join(folder, 'recording')}` : '';
+  const replay = cluster.capture === true ? `\n  Replay it     npx barksim replay ${path.join(folder, 'capture')}` : '';
   return `BarkFS is up: ${cluster.nodes.map(({ name }) => name).join(', ')}.
 
   Copy files    npx barkfs put FILE${option}

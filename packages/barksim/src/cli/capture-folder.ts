@@ -1,35 +1,35 @@
-/** Reads the recording of a real cluster: a folder with a file for each boot of each node. */
+/** Reads the capture of a real cluster: a folder with a file for each boot of each node. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { mergeRecordings, RECORDING_FORMAT, SeededStreams } from '@barksim/sim-core';
-import type { MergedRecording, Micros, Plan, RecordedBoot, RecordingHeader } from '@barksim/sim-core';
-import { findBug, findRecordedScenario, type Catalog, type FoundScenario } from '../project/catalog.ts';
+import { mergeCaptures, CAPTURE_FORMAT, SeededStreams } from '@barksim/sim-core';
+import type { MergedCapture, Micros, Plan, CapturedBoot, CaptureHeader } from '@barksim/sim-core';
+import { findBug, findScenarioOfFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { UsageError } from '../errors/usage-error.ts';
 
 const FILE_NAME = /\.\d+\.jsonl$/;
 
-export interface RecordedRun extends FoundScenario {
+export interface CapturedRun extends FoundScenario {
   readonly seed: string;
   readonly options: { readonly plan: Plan; readonly untilMicros: Micros; readonly bug?: string };
   readonly omittedCount: number;
 }
 
-export function isRecordingFolder(name: string): boolean {
+export function isCaptureFolder(name: string): boolean {
   return (
     fs.existsSync(name) && fs.statSync(name).isDirectory() && fs.readdirSync(name).some((file) => FILE_NAME.test(file))
   );
 }
 
-/** Throws UsageError if the recording is incomplete, or does not fit its scenario. */
-export async function readRecording(catalog: Catalog, folder: string): Promise<RecordedRun> {
-  const [header, { untilMicros, omittedCount, ...recorded }] = readFolder(folder);
-  const found = await findRecordedScenario(catalog, header.scenario).catch((error: unknown) => {
+/** Throws UsageError if the capture is incomplete, or does not fit its scenario. */
+export async function readCapture(catalog: Catalog, folder: string): Promise<CapturedRun> {
+  const [header, { untilMicros, omittedCount, ...captured }] = readFolder(folder);
+  const found = await findScenarioOfFile(catalog, header.scenario).catch((error: unknown) => {
     throw error instanceof UsageError ? new UsageError(`cannot run ${folder}: ${error.message}`) : error;
   });
   const { scenario } = found;
   const plan = {
     settings: header.settings ?? (scenario.drawSettings ?? scenario.draw)(new SeededStreams('0')).settings,
-    ...recorded,
+    ...captured,
   };
   const names = scenario
     .build(plan)
@@ -43,7 +43,7 @@ export async function readRecording(catalog: Catalog, folder: string): Promise<R
   return { ...found, seed: '0', options: { plan, untilMicros, ...bug }, omittedCount };
 }
 
-function readFolder(folder: string): [RecordingHeader, MergedRecording] {
+function readFolder(folder: string): [CaptureHeader, MergedCapture] {
   try {
     const files = fs.readdirSync(folder).filter((file) => FILE_NAME.test(file));
     const boots = files.flatMap((file) => readBoot(path.join(folder, file)));
@@ -57,14 +57,14 @@ function readFolder(folder: string): [RecordingHeader, MergedRecording] {
       if (missing !== undefined) throw new Error(`${missing} is missing or empty. Collect the files of all machines`);
       return own;
     });
-    return [header, mergeRecordings(byNode)];
+    return [header, mergeCaptures(byNode)];
   } catch (error) {
-    throw new UsageError(`cannot read the recording in ${folder}: ${(error as Error).message}`);
+    throw new UsageError(`cannot read the capture in ${folder}: ${(error as Error).message}`);
   }
 }
 
 /** Returns nothing for a process that died before its first event. */
-function readBoot(file: string): RecordedBoot[] {
+function readBoot(file: string): CapturedBoot[] {
   // The last line is empty or incomplete.
   const [header, ...lines] = fs
     .readFileSync(file, 'utf8')
@@ -72,6 +72,6 @@ function readBoot(file: string): RecordedBoot[] {
     .slice(0, -1)
     .map((line) => JSON.parse(line));
   if (lines.length === 0) return [];
-  if (header.format !== RECORDING_FORMAT) throw new Error(`${file} does not have the format ${RECORDING_FORMAT}`);
+  if (header.format !== CAPTURE_FORMAT) throw new Error(`${file} does not have the format ${CAPTURE_FORMAT}`);
   return [{ header, entries: lines.flat() }];
 }

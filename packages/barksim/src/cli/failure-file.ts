@@ -18,7 +18,7 @@ import {
   type Failure,
   type Scenario,
 } from '@barksim/sim-core/internal';
-import { findBug, findRecordedScenario, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
+import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../errors/usage-error.ts';
 
@@ -64,7 +64,7 @@ async function adaptTapes(scenario: Scenario, failure: Failure): Promise<Failure
 async function readWithScenario(catalog: Catalog, file: string): Promise<FailureWithScenario> {
   try {
     const failure = readFailureFile(file);
-    const found = await findRecordedScenario(catalog, failure.scenario);
+    const found = await findScenarioOfFile(catalog, failure.scenario);
     if (failure.options.bug !== null) findBug(found.scenario, failure.options.bug);
     return { failure, ...found };
   } catch (error) {

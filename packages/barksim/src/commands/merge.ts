@@ -9,7 +9,7 @@ import {
   shrunkFileOf,
   withCampaignGaps,
 } from '@barksim/fuzzer';
-import { findRecordedScenario } from '../project/catalog.ts';
+import { findScenarioOfFile } from '../project/catalog.ts';
 import type { CampaignReport } from '../output/campaign-report.ts';
 import { currentCommit } from '../project/commit.ts';
 import { UsageError } from '../errors/usage-error.ts';
@@ -30,14 +30,14 @@ export const mergeCommand = defineCommand({
     const { catalog, terminal } = await withScenarioOptions(context, args);
     const reports = new CampaignReports(terminal, args);
     const { campaign, ...merged } = readShards(args.directories);
-    const { scenario } = await findRecordedScenario(catalog, campaign.scenario).catch((error: unknown) => {
+    const { scenario } = await findScenarioOfFile(catalog, campaign.scenario).catch((error: unknown) => {
       throw error instanceof UsageError ? new UsageError(`cannot merge the campaign: ${error.message}`) : error;
     });
     const result = withCampaignGaps(scenario, merged.result);
     return reports.report(scenario, {
       ...merged,
       result,
-      recorded: [],
+      saved: [],
       commit: result.failures.find(({ failure }) => failure?.commit)?.failure?.commit ?? currentCommit(),
       options: campaign.options,
     });

@@ -125,9 +125,9 @@ async function openFile(context: CommandContext, file: string, args: ViewArgumen
   if (args.format === 'html') refuseOptions(args, ['seed-time'], 'cannot be used with a page: add --format');
   const { catalog, terminal } = await withScenarioOptions(context, args);
   const read = await readFailure(catalog, file, terminal);
-  const { scenario, catalogUrl, failure: recorded } = read;
-  const { seed } = recorded;
-  const options = replayOptions(recorded);
+  const { scenario, catalogUrl, failure: saved } = read;
+  const { seed } = saved;
+  const options = replayOptions(saved);
   return {
     name: file,
     page: pageFileOf(file),
@@ -138,8 +138,8 @@ async function openFile(context: CommandContext, file: string, args: ViewArgumen
         // The code may have changed since the failure was saved.
         const failure = failureOf(scenario, runSeed(scenario, seed, options));
         if (failure === undefined)
-          throw new UsageError(`cannot show ${file}: ${recorded.violation.property} does not fail any more`);
-        return exportWithinLimit(scenario, { ...failure, ...originOf(recorded) }, exported);
+          throw new UsageError(`cannot show ${file}: ${saved.violation.property} does not fail any more`);
+        return exportWithinLimit(scenario, { ...failure, ...originOf(saved) }, exported);
       }),
   };
 }

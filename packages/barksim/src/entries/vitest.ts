@@ -6,7 +6,7 @@ import { findProject } from '../project/project.ts';
 import { quoted } from '../output/command-lines.ts';
 import { checkSeeds } from '../test-runners/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';
-import { checkRecordedFailure, recordedFailuresOf } from '../test-runners/saved-failure.ts';
+import { checkSavedFailure, savedFailuresOf } from '../test-runners/saved-failure.ts';
 import { explainUsage } from '../test-runners/simulation-error.ts';
 
 // Before a scenario can keep a reference to a function of Node.js.
@@ -21,7 +21,7 @@ type SimTest = (name: string, scenario: Scenario, options?: SimulationOptions) =
 
 /**
  * Adds a test that runs `scenario` with many seeds. It fails if a seed violates a property or cannot run, if two runs of
- * a seed differ, or if the seeds did not reach what the options expect. Each recorded failure is a test of its own.
+ * a seed differ, or if the seeds did not reach what the options expect. Each saved failure is a test of its own.
  *
  * The tests have no time limit of their own, but each run has one.
  *
@@ -39,24 +39,24 @@ export const simTest: SimTest & { readonly only: SimTest; readonly skip: SimTest
 function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI['only']): SimTest {
   return (name, scenario, typedOptions = {}) => {
     const options = explainUsage(() => checkArguments(scenario, typedOptions, failures));
-    const recorded = recordedFailuresOf({ scenario, options });
+    const saved = savedFailuresOf({ scenario, options });
     let isFixed = true;
-    const addRecorded = (file: string): void => {
+    const addSaved = (file: string): void => {
       const ownName = `failure ${path.basename(file, path.extname(file))}`;
       addTest(ownName, { timeout: 0 }, async ({ task }) => {
         const howToRepeat = (): string => commandOf(task, `${name} ${ownName}`);
         try {
-          await checkRecordedFailure({ scenario, options, howToRepeat }, file);
+          await checkSavedFailure({ scenario, options, howToRepeat }, file);
         } catch (error) {
           isFixed = false;
           throw error;
         }
       });
     };
-    if (recorded.length > 0) addGroup(name, () => recorded.forEach(addRecorded));
+    if (saved.length > 0) addGroup(name, () => saved.forEach(addSaved));
     add(name, { timeout: 0 }, async ({ task, skip }) => {
       // The seeds would find the same bug again.
-      if (!isFixed) skip('a recorded failure does not pass');
+      if (!isFixed) skip('a saved failure does not pass');
       const howToRepeat = (seed: string): string => `BARKSIM_SEED=${quoted(seed)} ${commandOf(task, name)}`;
       await checkSeeds({ scenario, options, howToRepeat });
     });

@@ -5,10 +5,10 @@ import type { CodeCoverageReport } from './code-coverage.ts';
 import { replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A recorded failure that ran before the campaign. */
-export interface RecordedFailure {
+/** A saved failure that ran before the campaign. */
+export interface SavedFailure {
   /** The file in the project. */
-  readonly recordedFile: string;
+  readonly savedFile: string;
   /** The file to replay. It is a new one if only a similar run fails. */
   readonly file: string;
   /** Undefined if the failure does not occur any more. */
@@ -33,7 +33,7 @@ export interface FoundHarm {
 
 export interface CampaignReport {
   readonly result: CampaignResult;
-  readonly recorded: readonly RecordedFailure[];
+  readonly saved: readonly SavedFailure[];
   /** Failure files by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
   /** Files of the failures that were shrunk, by the same key. */

@@ -8,12 +8,12 @@ import { grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface ReplayReport {
-  readonly recorded: Failure;
+  readonly saved: Failure;
   readonly file: string;
   readonly replay: Replay;
   /** That of the code which has run now. */
   readonly commit: Commit | undefined;
-  /** The same violation in a similar run, which was searched because the recorded one is gone. */
+  /** The same violation in a similar run, which was searched because the saved one is gone. */
   readonly other: { readonly failure: Failure; readonly file: string | undefined } | undefined;
 }
 
@@ -41,22 +41,22 @@ export function describeReplay(
 /** Says so if the code is at another commit than the file. Uncommitted changes matter only if the run has changed. */
 function describeOtherCode(
   { width }: Terminal,
-  { recorded: { commit: saved }, commit, replay }: ReplayReport,
+  { saved: { commit: savedAt }, commit, replay }: ReplayReport,
 ): string[] {
-  if (saved === undefined) return [];
-  const isOther = commit !== undefined && commit.hash !== saved.hash;
-  if (!isOther && (replay.isSameRun || (commit !== undefined && !saved.isDirty))) return [];
+  if (savedAt === undefined) return [];
+  const isOther = commit !== undefined && commit.hash !== savedAt.hash;
+  if (!isOther && (replay.isSameRun || (commit !== undefined && !savedAt.isDirty))) return [];
   const here = isOther ? `, and this code is at ${describeCommit(commit)}` : '';
-  const sentence = wrapped(`The file was saved at ${describeCommit(saved)}${here}.`, width);
-  return isOther && !replay.isSameRun && !saved.isDirty
-    ? [sentence, `To get that code: ${checkoutLine(saved)}`]
+  const sentence = wrapped(`The file was saved at ${describeCommit(savedAt)}${here}.`, width);
+  return isOther && !replay.isSameRun && !savedAt.isDirty
+    ? [sentence, `To get that code: ${checkoutLine(savedAt)}`]
     : [sentence];
 }
 
 /** Says why the failure ran more than once, if it did not simply repeat. */
 function describeRepeats({ hasDroppedTapes, isSameRun, outcome }: Replay): string {
   const tapes = ' The run leaves the tape in its file, so it started again with the installed servers.';
-  const twice = ' The fingerprint is not the recorded one, so the file ran twice, with the same result.';
+  const twice = ' The fingerprint is not the saved one, so the file ran twice, with the same result.';
   return (hasDroppedTapes ? tapes : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }
 
@@ -67,12 +67,12 @@ function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay
   return ` These interventions affected nothing: ${names.slice(0, 3).join(', ')}${more}.`;
 }
 
-function verdictOf({ recorded, replay, other }: ReplayReport): string {
-  const [property, { eventIndex }] = [titleOf(recorded.violation), recorded.violation];
+function verdictOf({ saved, replay, other }: ReplayReport): string {
+  const [property, { eventIndex }] = [titleOf(saved.violation), saved.violation];
   const { outcome, report, isSameRun } = replay;
   const [found] = report.violations;
   if (other !== undefined)
-    return `Reproduced: the recorded run does not fail any more, but a similar one with seed ${other.failure.seed} does.`;
+    return `Reproduced: the saved run does not fail any more, but a similar one with seed ${other.failure.seed} does.`;
   switch (outcome) {
     case 'reproduced':
       if (found!.eventIndex !== eventIndex)
@@ -83,7 +83,7 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
     case 'different':
       return `Another property fails: ${titleOf(found!)} instead of ${property}.`;
     case 'unchecked':
-      return describeUnchecked(recorded);
+      return describeUnchecked(saved);
     case 'inconclusive':
       return `Inconclusive: ${property} does not fail, but a check could not be decided: ${report.inconclusive.join('; ')}.`;
     case 'nondeterministic':
@@ -91,9 +91,9 @@ function verdictOf({ recorded, replay, other }: ReplayReport): string {
     case 'gone':
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but does not fail this scenario.`;
-      if (recorded.plan.trialSeed !== undefined) return describeGone(recorded, ', compared with new serial runs');
+      if (saved.plan.trialSeed !== undefined) return describeGone(saved, ', compared with new serial runs');
       return describeGone(
-        recorded,
+        saved,
         isSameRun ? ', in the same run' : `, also not with the same faults and ${OTHER_SEEDS} other seeds`,
       );
   }
@@ -110,16 +110,16 @@ export function describeUnchecked({ violation }: Failure): string {
 }
 
 export function replayAsJson(replayReport: ReplayReport, wallMillis: number): object {
-  const { recorded, replay, other } = replayReport;
+  const { saved, replay, other } = replayReport;
   const { story } = other?.failure ?? replay.failure ?? {};
   const { violations, inconclusive, events, simulatedMicros, fingerprint, strict, coverage, unmatchedInterventions } =
     replay.report;
   return {
-    scenario: recorded.scenario,
-    seed: recorded.failingSeed?.seed ?? null,
-    bug: recorded.options.bug,
+    scenario: saved.scenario,
+    seed: saved.failingSeed?.seed ?? null,
+    bug: saved.options.bug,
     outcome: outcomeOf(replayReport),
-    recorded: { ...recorded.violation, fingerprint: recorded.fingerprint, commit: recorded.commit ?? null },
+    saved: { ...saved.violation, fingerprint: saved.fingerprint, commit: saved.commit ?? null },
     commit: replayReport.commit ?? null,
     violations,
     story: story === undefined ? null : storyInLines(story),

@@ -55,10 +55,10 @@ export async function findScenario(
 }
 
 /**
- * Finds the scenario of a failure file, a shard or a recording. Such a file may come from anybody, so its `name` never
+ * Finds the scenario of a failure file, a shard or a capture. Such a file may come from anybody, so its `name` never
  * chooses a file to run. It is a scenario of the project or a built-in one, unless the user has named another.
  */
-export async function findRecordedScenario(catalog: Catalog, name: string): Promise<FoundScenario> {
+export async function findScenarioOfFile(catalog: Catalog, name: string): Promise<FoundScenario> {
   if (catalog.named !== undefined) return findScenario(catalog, catalog.named, name);
   if (name.startsWith(PROGRAMS_PREFIX))
     throw new UsageError('it comes from program files: name them with --programs, and repeat their options');

@@ -22,19 +22,19 @@ export type Limiter = <Result>(
 
 export interface SearchedReplay {
   readonly replay: Replay;
-  /** The same violation in another run, and the exception of that run. Only if the recorded one is gone. */
+  /** The same violation in another run, and the exception of that run. Only if the saved one is gone. */
   readonly similar?: { readonly failure: Failure; readonly exception: unknown };
 }
 
-/** After a change of the code, messages may arrive at other times, so that the recorded run misses the bug. */
+/** After a change of the code, messages may arrive at other times, so that the saved run misses the bug. */
 export async function replayAndSearch(
   scenario: Scenario,
   failure: Failure,
   limit: Limiter,
   { trace, narration }: RunOutputs = {},
 ): Promise<SearchedReplay> {
-  const recorded = { scenario, seed: failure.seed, options: replayOptions(failure), trace };
-  const replay = await limit(recorded, () => replayWithStory(scenario, failure, tracingFor({ trace, narration })));
+  const saved = { scenario, seed: failure.seed, options: replayOptions(failure), trace };
+  const replay = await limit(saved, () => replayWithStory(scenario, failure, tracingFor({ trace, narration })));
   // The same run cannot hide the bug.
   if (replay.isSameRun || replay.failure !== undefined || replay.divergence !== undefined) return { replay };
   for (const { seed, options } of runsAfterChange(scenario, failure)) {

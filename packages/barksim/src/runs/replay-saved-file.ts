@@ -1,19 +1,19 @@
-/** Replays the file of a recorded failure. Its scenario may have changed since. */
+/** Replays the file of a saved failure. Its scenario may have changed since. */
 import { adaptFailure, describeError, findOutdatedName, InputFileError, readFailureFile } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 import { UncheckedFailureError, UsageError } from '../errors/usage-error.ts';
 
 /** Rejects with UsageError if the file is broken or outdated, or if its run is undecided and that is not allowed. */
-export async function replayRecordedFile(
+export async function replaySavedFile(
   scenario: Scenario,
   file: string,
   limit: Limiter,
   { allowsUndecided = false } = {},
 ): Promise<SearchedReplay> {
-  let recorded: Failure;
+  let saved: Failure;
   try {
-    recorded = readFailureFile(file);
+    saved = readFailureFile(file);
   } catch (error) {
     if (error instanceof InputFileError) throw new UsageError(`${error.message}. Restore the file, or delete it.`);
     throw error;
@@ -22,7 +22,7 @@ export async function replayRecordedFile(
     `${file} is outdated: ${scenario.name} ${why}. ${remedy}, or delete the file.`;
   let failure: Failure;
   try {
-    failure = adaptFailure(scenario, recorded);
+    failure = adaptFailure(scenario, saved);
   } catch (error) {
     const [reason] = describeError(error).split('\n');
     throw new UsageError(outdated(`cannot run its plan (${reason})`, 'Correct the plan'));
@@ -31,7 +31,7 @@ export async function replayRecordedFile(
   const { replay, similar } = searched;
   // A failure may be gone only because its plan names something that was renamed.
   const isGone = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
-  const name = isGone ? findOutdatedName(scenario, recorded) : undefined;
+  const name = isGone ? findOutdatedName(scenario, saved) : undefined;
   if (name !== undefined) throw new UsageError(outdated(`has no ${name}`, 'Write its new name into the file'));
   if (isGone && replay.outcome === 'unchecked')
     throw new UncheckedFailureError(

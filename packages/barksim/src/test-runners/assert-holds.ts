@@ -7,14 +7,14 @@ import { findProject } from '../project/project.ts';
 import { quoted } from '../output/command-lines.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { checkArguments, type SimulationOptions } from './options.ts';
-import { checkRecordedFailure, recordedFailuresOf } from './saved-failure.ts';
+import { checkSavedFailure, savedFailuresOf } from './saved-failure.ts';
 import { withoutUsageStack } from './simulation-error.ts';
 import { whenAwaited } from './when-awaited.ts';
 
 export type { SimulationOptions } from './options.ts';
 
 /**
- * Runs a scenario with its recorded failures, and then with many seeds. Rejects if a seed violates a property or cannot
+ * Runs a scenario with its saved failures, and then with many seeds. Rejects if a seed violates a property or cannot
  * run, if two runs of a seed differ, or if the seeds did not reach what the options expect. The message explains the
  * failure.
  *
@@ -38,8 +38,8 @@ async function check(wanted: Scenario | string | URL, typedOptions: SimulationOp
   const scenario = await resolveScenario(wanted);
   const { failures } = await findProject(process.cwd());
   const options = checkArguments(scenario, typedOptions, path.relative('', failures));
-  for (const file of recordedFailuresOf({ scenario, options }))
-    await checkRecordedFailure({ scenario, options, howToRepeat }, file);
+  for (const file of savedFailuresOf({ scenario, options }))
+    await checkSavedFailure({ scenario, options, howToRepeat }, file);
   await checkSeeds({ scenario, options, howToRepeat: (seed) => `${howToRepeat()} with BARKSIM_SEED=${quoted(seed)}` });
 }
 

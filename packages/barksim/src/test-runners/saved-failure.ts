@@ -1,8 +1,8 @@
-/** Runs a recorded failure again, to check that its bug is still fixed. */
+/** Runs a saved failure again, to check that its bug is still fixed. */
 import { describeFailure, PLAIN } from '@barksim/debugger';
-import { callWithin, describeError, findRecordedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
+import { callWithin, describeError, findSavedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { replayRecordedFile } from '../runs/replay-saved-file.ts';
+import { replaySavedFile } from '../runs/replay-saved-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import type { Limiter } from '../runs/replay-and-search.ts';
 import { describeTrace } from '../runs/runs.ts';
@@ -14,22 +14,22 @@ import { SimulationError, withoutUsageStack } from './simulation-error.ts';
  * Returns the files to run before the seeds of a test. There are none if the test plants a bug or expects a violation, or
  * if the user repeats a single seed.
  */
-export function recordedFailuresOf({ scenario, options }: Pick<SimulationTest, 'scenario' | 'options'>): string[] {
+export function savedFailuresOf({ scenario, options }: Pick<SimulationTest, 'scenario' | 'options'>): string[] {
   const { bug, violates, failures } = options;
   const { BARKSIM_SEED: seed = '' } = process.env;
   if (bug !== undefined || violates !== undefined || seed !== '') return [];
-  return findRecordedFailures(failures, scenario.name);
+  return findSavedFailures(failures, scenario.name);
 }
 
 /** Rejects with SimulationError if the bug is not fixed, or if the file is broken or outdated. */
-export async function checkRecordedFailure(test: SimulationTest, file: string): Promise<void> {
+export async function checkSavedFailure(test: SimulationTest, file: string): Promise<void> {
   const { scenario, howToRepeat } = test;
   const { seedLimitMillis = SEED_LIMIT_MILLIS } = test.options;
   const limit: Limiter = (run, work) =>
     callFromEventLoop(() => callWithin(seedLimitMillis, run, work, describeTrace)).catch((error) => {
       throw new SimulationError(`${scenario.name} cannot run ${file}: ${describeError(error)}`, error);
     });
-  const { replay, similar } = await replayRecordedFile(scenario, file, limit, test.options).catch(withoutUsageStack);
+  const { replay, similar } = await replaySavedFile(scenario, file, limit, test.options).catch(withoutUsageStack);
   if (replay.divergence !== undefined)
     throw new SimulationError(describeDivergence({ errorStyle: PLAIN, width: TEXT_WIDTH }, replay.divergence));
   const found = similar?.failure ?? replay.failure;

@@ -18,7 +18,7 @@ describe('exit status 0', () => {
     expect(filesIn('.')).toEqual([]);
   });
 
-  it('if a failure is gone, with the recorded seed and with others', async () => {
+  it('if a failure is gone, with the saved seed and with others', async () => {
     await barksim(['run', 'raft/steady', '--bug', 'E3']);
     const file = onlyFailureFile();
     edit(file, (content) => ({ ...content, options: { ...content.options, bug: null } }));

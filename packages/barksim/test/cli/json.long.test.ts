@@ -81,7 +81,7 @@ describe('--json prints only one object, on one line', () => {
       scenario: 'raft/steady',
       seed: '0',
       outcome: 'reproduced',
-      recorded: { ...violations[0], fingerprint },
+      saved: { ...violations[0], fingerprint },
       fingerprint,
       violations,
       hasDroppedTapes: false,

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { RECORDING_FORMAT } from '@barksim/sim-core';
+import { CAPTURE_FORMAT } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
 import { inThisProcess } from '../support/in-this-process.ts';
@@ -25,17 +25,17 @@ describe.each([
     const { failures } = parsed(await barksim(['fuzz', 'raft/steady', ...options, '--out', 'shard']));
     for (const name of filesIn('shard').filter((each) => !each.endsWith('.html')))
       write(`shard/${name}`, read(`shard/${name}`).replaceAll('"raft/steady"', JSON.stringify(scenario)));
-    fs.mkdirSync(inDirectory('recording'));
-    const header = { format: RECORDING_FORMAT, scenario, nodes: ['n1'], node: 'n1', boot: 1 };
+    fs.mkdirSync(inDirectory('capture'));
+    const header = { format: CAPTURE_FORMAT, scenario, nodes: ['n1'], node: 'n1', boot: 1 };
     write(
-      'recording/n1.1.jsonl',
+      'capture/n1.1.jsonl',
       `${JSON.stringify(header)}\n${JSON.stringify([['event', 0, 0, 0, ['boot']], ['end']])}\n`,
     );
 
     const file = inDirectory(failures[0].file);
     for (const args of [
       ...['replay', 'shrink', 'view', 'view --format svg', 'debug'].map((command) => [...command.split(' '), file]),
-      ...['replay', 'debug'].map((command) => [command, inDirectory('recording')]),
+      ...['replay', 'debug'].map((command) => [command, inDirectory('capture')]),
       ['merge', inDirectory('shard')],
     ]) {
       const { status, stderr } = await inThisProcess(args);

@@ -116,8 +116,8 @@ describe('a failure file', () => {
     const [whole, small] = await failuresOf(scenario);
     const env = OTHER_SYSTEM;
     for (const file of [whole, small]) {
-      const { outcome, fingerprint, recorded } = await replay(file, env);
-      expect([outcome, fingerprint]).toEqual(['reproduced', recorded.fingerprint]);
+      const { outcome, fingerprint, saved } = await replay(file, env);
+      expect([outcome, fingerprint]).toEqual(['reproduced', saved.fingerprint]);
     }
     expect(await barksim(['view', small, '--out', 'page.html'], { env })).toMatchObject({
       status: 0,

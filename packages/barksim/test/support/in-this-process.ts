@@ -8,7 +8,7 @@ import { createTerminal } from '../../src/output/terminal.ts';
 export async function inThisProcess(
   args: readonly string[],
 ): Promise<{ status: number; stdout: string; stderr: string }> {
-  const [stdout, stderr] = [recorder(), recorder()];
+  const [stdout, stderr] = [collector(), collector()];
   const streams = { stdin: process.stdin, stdout: stdout.stream, stderr: stderr.stream };
   const terminal = createTerminal(streams as unknown as NodeJS.Process, {}, 'barksim');
   const status = await runCommandLine({
@@ -21,7 +21,7 @@ export async function inThisProcess(
   return { status, stdout: stdout.text(), stderr: stderr.text() };
 }
 
-function recorder(): { stream: Writable; text: () => string } {
+function collector(): { stream: Writable; text: () => string } {
   const chunks: string[] = [];
   const stream = new Writable({
     write(chunk: Buffer, _encoding, done) {

@@ -49,7 +49,7 @@ function edit(file: string, change: (failure: any) => void): void {
 
 afterEach(() => vi.unstubAllEnvs());
 
-describe('a recorded failure', () => {
+describe('a saved failure', () => {
   it('fails the test before any seed runs, until the bug is fixed', async () => {
     const file = await findBug();
     const message = await run(diceWithBug());
@@ -146,13 +146,13 @@ export default defineScenario({
 });
 `;
 
-  it('runs recorded failures first, and reports those that are not fixed', SLOW, async () => {
+  it('runs saved failures first, and reports those that are not fixed', SLOW, async () => {
     const file = path.join(workingDirectory(), 'sim/dice.sim.ts');
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.dirname(file));
     fs.writeFileSync(file, PLAYER);
     const first = parsed(await barksim(['fuzz', 'dice', '--seeds', '1', '--json']));
-    expect(first).toMatchObject({ recorded: [], failures: [{ property: 'no six' }] });
+    expect(first).toMatchObject({ saved: [], failures: [{ property: 'no six' }] });
     const { smallFile } = first.failures[0];
 
     const again = await barksim(['fuzz', 'dice', '--seeds', '1']);
@@ -163,7 +163,7 @@ export default defineScenario({
 
     fs.writeFileSync(file, PLAYER.replace('int(1, 6)', 'int(1, 5)'));
     const fixed = await barksim(['fuzz', 'dice', '--seeds', '1']);
-    expect(fixed).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Recorded failures: 1 fixed\n\n/) });
+    expect(fixed).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Saved failures: 1 fixed\n\n/) });
 
     fs.writeFileSync(path.join(workingDirectory(), smallFile), '');
     expect(await barksim(['fuzz', 'dice'])).toMatchObject({
@@ -189,7 +189,7 @@ export default defineScenario({
     await barksim(['shrink', file]);
     const afterShrinking = await barksim(fuzz);
     expect(afterShrinking.stderr).not.toContain('skipped');
-    expect(parsed(afterShrinking).recorded).toMatchObject([{ property: 'no six' }]);
+    expect(parsed(afterShrinking).saved).toMatchObject([{ property: 'no six' }]);
   });
 
   describe('after a change of the scenario', () => {

@@ -46,13 +46,13 @@ describe('simTest in a terminal', () => {
     expect(output).toMatch(/❯ .*onRoll dice\.spec\.ts:15:13/);
   });
 
-  it('runs a recorded failure as a test of its own. If it does not pass, no seeds run', () => {
+  it('runs a saved failure as a test of its own. If it does not pass, no seeds run', () => {
     const again = runVitest('dice', '-t', 'handler');
     expect(again).toContain('1 failed | 5 skipped (6)');
     expect(again).toMatch(
       /FAIL {2}dice\.spec\.ts > shows where a handler throws > failure dice\.seed-no-faults\.small\nSimulationError: dice still fails/,
     );
-    expect(again).toContain('[a recorded failure does not pass]');
+    expect(again).toContain('[a saved failure does not pass]');
     expect(again).toContain(
       String.raw`Replay: npx vitest run dice.spec.ts -t 'shows where a handler throws failure dice\.seed-no-faults\.small'`,
     );

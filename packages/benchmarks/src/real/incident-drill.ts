@@ -19,14 +19,14 @@ export async function incidentDrill(folder: string): Promise<void> {
     const { status } = spawnSync(process.execPath, [BARKSIM, ...args], { cwd: folder, stdio: 'inherit' });
     if (status !== 0 && status !== 1) throw new Error(`barksim ${args[0]} has ended with status ${status}`);
   };
-  barksim('replay', 'barkfs-data/recording');
+  barksim('replay', 'barkfs-data/capture');
   const failure = `barksim-failures/${fs.readdirSync(path.join(folder, 'barksim-failures'))[0]}`;
   barksim('shrink', failure);
-  console.log(`\nThe recording and the failure files are in ${folder}.`);
+  console.log(`\nThe capture and the failure files are in ${folder}.`);
 }
 
 async function causeIncident(folder: string): Promise<void> {
-  const options = ['--record', '--restart-after', '3600'];
+  const options = ['--capture', '--restart-after', '3600'];
   const { client, pidOf, stop } = await startBarkfs(folder, options, PLANTED_BARKFS);
   try {
     for (const name of NAMES) await client.put(name, contentOf(name));

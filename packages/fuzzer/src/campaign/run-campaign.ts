@@ -10,7 +10,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import { callFromEventLoop, NO_FAULTS, type Failure, type Scenario } from '@barksim/sim-core';
-import { unrecordedDivergence } from '../divergence/compare-trails.ts';
+import { divergenceWithoutDetails } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
 import { examineFailure } from '../seeds/examine-failure.ts';
@@ -297,7 +297,7 @@ class Campaign {
   #addColdMismatch(summary: string): void {
     if (this.#hasMismatch(NO_FAULTS)) return;
     const runs = { seed: NO_FAULTS, between: ['a cold run', 'a warm run'], nodeNames: [] } as const;
-    this.#totals.nondeterministic.push({ seed: NO_FAULTS, divergence: unrecordedDivergence(summary, runs) });
+    this.#totals.nondeterministic.push({ seed: NO_FAULTS, divergence: divergenceWithoutDetails(summary, runs) });
   }
 
   #hasMismatch(seed: string): boolean {

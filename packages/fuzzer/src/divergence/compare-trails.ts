@@ -1,5 +1,5 @@
 /** Compares the event trails of two runs of a seed, and describes the first event that differs. */
-import { toPlainJson, type Cause, type EventTrail, type RecordedEvent, type TraceLine } from '@barksim/sim-core';
+import { toPlainJson, type Cause, type EventTrail, type TrailEvent, type TraceLine } from '@barksim/sim-core';
 import { differencesBetween, type ValueDifference } from './differences.ts';
 
 export type DifferentPart = 'event' | 'state before' | 'effects' | 'state after' | 'timers' | 'random streams';
@@ -59,8 +59,8 @@ export interface ComparedRuns {
 
 /** Describes the difference at event `at`. The recorded windows of both trails must include this event. */
 export function compareTrails(first: EventTrail, second: EventTrail, at: number, runs: ComparedRuns): Divergence {
-  const [left, right] = [first, second].map(({ recorded }) => recorded.find(({ index }) => index === at));
-  const common = first.recorded
+  const [left, right] = [first, second].map(({ events }) => events.find(({ index }) => index === at));
+  const common = first.events
     .filter(({ index, header }) => index < at && header !== undefined)
     .map(({ header }) => plainLine(header as TraceLine));
   const node = left?.node ?? right?.node;
@@ -85,7 +85,7 @@ export function compareTrails(first: EventTrail, second: EventTrail, at: number,
 }
 
 /** A divergence without details, because the event was not recorded. */
-export function unrecordedDivergence(summary: string, runs: ComparedRuns): Divergence {
+export function divergenceWithoutDetails(summary: string, runs: ComparedRuns): Divergence {
   return {
     summary,
     between: runs.between,
@@ -106,7 +106,7 @@ export function unrecordedDivergence(summary: string, runs: ComparedRuns): Diver
   };
 }
 
-function differencesOfEvents(left: RecordedEvent, right: RecordedEvent): EventDifference[] {
+function differencesOfEvents(left: TrailEvent, right: TrailEvent): EventDifference[] {
   const parts: [DifferentPart, unknown, unknown][] = [
     ['event', left.header, right.header],
     ['state before', left.before, right.before],
@@ -123,12 +123,7 @@ function differencesOfEvents(left: RecordedEvent, right: RecordedEvent): EventDi
   return found;
 }
 
-function summarize(
-  seed: string,
-  at: number,
-  left: RecordedEvent | undefined,
-  right: RecordedEvent | undefined,
-): string {
+function summarize(seed: string, at: number, left: TrailEvent | undefined, right: TrailEvent | undefined): string {
   if (left === undefined || right === undefined)
     return `two runs of seed ${seed} differ from event ${at} on: one of them ended before it`;
   const where = `two runs of seed ${seed} differ from event ${at} on${at === 0 ? ' (the start)' : ''}`;

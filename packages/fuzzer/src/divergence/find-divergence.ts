@@ -11,7 +11,7 @@ import {
 import {
   compareTrails,
   firstDifference,
-  unrecordedDivergence,
+  divergenceWithoutDetails,
   type ComparedRuns,
   type Divergence,
 } from './compare-trails.ts';
@@ -39,7 +39,7 @@ export function findDivergence(scenario: Scenario, seed: string, options: Diverg
   const again = (window?: EventWindow): EventTrail => recordTrail(scenario, seed, options, window);
   const runs = comparedRuns(scenario, seed, options, ['one run', 'the other']);
   const none = `seed ${seed} gave different fingerprints, but ${2 * PAIRS_FOR_KNOWN_MISMATCH} traced runs matched: the mismatch is rare, or only the first run leaves state behind`;
-  return divergenceOf([again, again], runs, PAIRS_FOR_KNOWN_MISMATCH) ?? unrecordedDivergence(none, runs);
+  return divergenceOf([again, again], runs, PAIRS_FOR_KNOWN_MISMATCH) ?? divergenceWithoutDetails(none, runs);
 }
 
 export function comparedRuns(
@@ -70,7 +70,7 @@ export function divergenceOf([first, second]: TrailPair, runs: ComparedRuns, pai
     if (next !== undefined && isWithin(window, next)) return compareTrails(left, right, next, runs);
     at = next ?? at;
   }
-  return unrecordedDivergence(
+  return divergenceWithoutDetails(
     `two runs of seed ${runs.seed} differ from about event ${at} on; the event changes from run to run, or most runs match`,
     runs,
   );

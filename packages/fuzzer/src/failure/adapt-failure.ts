@@ -1,4 +1,4 @@
-/** Adapts a recorded failure to a scenario that has changed since. */
+/** Adapts a saved failure to a scenario that has changed since. */
 import { namesIn, nodeNamesOf, targetsOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { renumberNodes } from '../shrink/renumber-nodes.ts';
 import { refuseForeignText } from './foreign-text.ts';

@@ -26,7 +26,7 @@ export type ReplayOutcome =
   /** Another property is violated. */
   | 'different'
   | 'gone'
-  /** No property is violated, but the recorded one is not checked any more. */
+  /** No property is violated, but the saved one is not checked any more. */
   | 'unchecked'
   /** No property is violated, but a check could not be decided. */
   | 'inconclusive'
@@ -39,7 +39,7 @@ export interface Replay {
   readonly report: RunReport;
   /** The violation. Undefined if the failure is gone. */
   readonly failure: Failure | undefined;
-  /** Whether the fingerprint is the recorded one. If not, the code or the file has changed. */
+  /** Whether the fingerprint is the saved one. If not, the code or the file has changed. */
   readonly isSameRun: boolean;
   /** Whether the run started again without its tapes, because it leaves them. */
   readonly hasDroppedTapes: boolean;
@@ -48,7 +48,7 @@ export interface Replay {
 }
 
 /**
- * Runs a saved failure again. It runs twice if it has tapes, or if the run is not the recorded one. Both runs must then
+ * Runs a saved failure again. It runs twice if it has tapes, or if the run is not the saved one. Both runs must then
  * be equal. `tracing` gets the lines of one run.
  */
 export function replayFailure(
@@ -127,7 +127,7 @@ function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport)
     .some(({ seed, options }) => lists(runSeed(scenario, seed, options)));
 }
 
-/** A run that may show a recorded failure. */
+/** A run that may show a saved failure. */
 export interface ReplayRun {
   readonly seed: string;
   readonly options: RunOptions;
@@ -141,23 +141,23 @@ function runAsFound(failure: Failure): ReplayRun | undefined {
   return { seed, options: { ...others, ...options } };
 }
 
-/** Number of other seeds that run with the plan of a recorded failure. */
+/** Number of other seeds that run with the plan of a saved failure. */
 export const OTHER_SEEDS = 20;
 
 /**
- * Returns the runs that may show the bug of a recorded failure after the program has changed. They count only if they
+ * Returns the runs that may show the bug of a saved failure after the program has changed. They count only if they
  * violate the same property: the interventions of a shrunk failure may violate others, such as progress, in a longer run.
  *
- * - the recorded run, but until its usual end, because the violation may occur later now
+ * - the saved run, but until its usual end, because the violation may occur later now
  * - the seed that found the failure, if the failure was shrunk
  * - other seeds with the same plan, because messages may arrive at other times now
  */
 export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun[] {
   // Its replay has renewed the plan of a trial, and other seeds give the same run.
   if (failure.plan.trialSeed !== undefined) return [];
-  const recorded = replayOptions(failure);
+  const saved = replayOptions(failure);
   const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
-  const options = { ...recorded, plan: withoutTapes(failure.plan), untilMicros };
+  const options = { ...saved, plan: withoutTapes(failure.plan), untilMicros };
   const found = runAsFound(failure);
   // Depends on the failure, so that the files of other seeds do not replace those of another failure.
   const first = BigInt(`0x${failure.fingerprint.slice(0, 8)}`);

@@ -1,5 +1,5 @@
 /**
- * Recorded failures: the shrunk failures in a directory. They run again before any new seeds, so that a fixed bug stays
+ * Saved failures: the shrunk failures in a directory. They run again before any new seeds, so that a fixed bug stays
  * fixed.
  */
 import fs from 'node:fs';
@@ -8,15 +8,15 @@ import { readFailureFile, SHRUNK_ENDING, shrunkFileOf } from './failure-file.ts'
 import { InputFileError } from './versioned-file.ts';
 
 /**
- * Returns the files with a recorded failure of the scenario, and those that cannot be read. Failures of planted bugs do
+ * Returns the files with a saved failure of the scenario, and those that cannot be read. Failures of planted bugs do
  * not count, because nobody fixes them.
  */
-export function findRecordedFailures(directory: string, scenario: string): string[] {
+export function findSavedFailures(directory: string, scenario: string): string[] {
   return shrunkFilesIn(directory).filter((file) => (scenarioOf(file) ?? scenario) === scenario);
 }
 
-/** Returns the files with a recorded failure, by the name of their scenario. */
-export function groupRecordedFailures(directory: string): Map<string, string[]> {
+/** Returns the files with a saved failure, by the name of their scenario. */
+export function groupSavedFailures(directory: string): Map<string, string[]> {
   const groups = new Map<string, string[]>();
   for (const file of shrunkFilesIn(directory)) {
     const name = scenarioOf(file);

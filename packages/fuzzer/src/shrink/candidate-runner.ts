@@ -141,8 +141,8 @@ export class CandidateRunner {
    * SeedTimeoutError.
    */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
-    const { untilMicros: _until, ...recorded } = replayOptions(this.#failure);
-    const options = { ...recorded, ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
+    const { untilMicros: _until, ...saved } = replayOptions(this.#failure);
+    const options = { ...saved, ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
     const ended = runStoppable(() => runSeed(this.#scenario, seed, options), this.#limitMillis);
     if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
     const report = ended.result;

@@ -1,4 +1,4 @@
-/** Shrinks a failure that comes from the recording of a real cluster. */
+/** Shrinks a failure that comes from the capture of a real cluster. */
 import { MILLISECOND } from '@barksim/sim-core';
 import { movedEarlier, timesOf } from './earlier-times.ts';
 import { changePlan, type Candidate, type FailingRun, type Stage } from './failing-run.ts';

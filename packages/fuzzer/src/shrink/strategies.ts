@@ -55,8 +55,8 @@ export function chooseStrategy(scenario: Scenario, { inputs, schedule, trialSeed
   // The runs with which a trial is compared would not fit a changed plan.
   if (trialSeed !== undefined) return { ...fewestFaults(undefined), rounds: [] };
   const kinds = nodeKindsOf(scenario);
-  const isRecorded = (inputs ?? schedule) !== undefined;
-  if (!isRecorded && kinds.some(({ features }) => features.includes('connections')))
+  const isCaptured = (inputs ?? schedule) !== undefined;
+  if (!isCaptured && kinds.some(({ features }) => features.includes('connections')))
     return fewestFaults(scenario.extension?.work);
   const eventCost = Math.max(...kinds.map((kind) => kind.eventCost));
   return { ...FEWEST_EVENTS, maxEvents: Math.ceil(FEWEST_EVENTS.maxEvents / eventCost) };
@@ -84,7 +84,7 @@ const REPEATED_STAGES: readonly StartStage[] = [
 const FEWEST_EVENTS: Strategy = {
   rounds: [
     function* (start) {
-      // Other seeds would not have the inputs of a recording.
+      // Other seeds would not have the inputs of a capture.
       let smallest = yield start.plan.inputs === undefined ? tryOtherSeeds : leaveSchedule;
       // A run that still follows its schedule allows no changes.
       if (smallest.plan.schedule !== undefined) return;
@@ -106,7 +106,7 @@ const FEWEST_EVENTS: Strategy = {
   skipsRepeats: false,
   // Only a run that is likely to count has more than `maxEvents`: it is in overtime.
   costOf: (report, maxEvents) => Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN,
-  // A recording can only get shorter after it has left its schedule, with any number of events.
+  // A capture can only get shorter after it has left its schedule, with any number of events.
   maxEventsOf: ({ maxEvents }, smallest, found) =>
     maxEvents === Infinity ? maxEvents : Math.min(maxEvents, Math.max(found.events, smallest.events) + 1),
   isBetter: (run, best) => sizeOf(run) <= sizeOf(best),

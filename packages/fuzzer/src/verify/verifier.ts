@@ -8,7 +8,7 @@
  * The first mismatches are diagnosed in separate processes (`diagnose.ts`).
  */
 import type { Scenario } from '@barksim/sim-core';
-import { unrecordedDivergence, type Divergence } from '../divergence/compare-trails.ts';
+import { divergenceWithoutDetails, type Divergence } from '../divergence/compare-trails.ts';
 import { comparedRuns } from '../divergence/find-divergence.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
@@ -64,7 +64,7 @@ export class Verifier {
     if (this.#diagnosed >= MAX_DIAGNOSED) {
       const runs = comparedRuns(this.#scenario, seed, this.#run, ['one run', 'the other']);
       const summary = `two runs of seed ${seed} differ; only the first ${MAX_DIAGNOSED} mismatches are diagnosed`;
-      return { seed, divergence: unrecordedDivergence(summary, runs) };
+      return { seed, divergence: divergenceWithoutDetails(summary, runs) };
     }
     this.#diagnosed += 1;
     const first = seedsAt(this.#seeds, 0, Math.min(this.#seeds.count ?? HISTORY, HISTORY));

@@ -1,4 +1,4 @@
-/** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Recordings name this scenario. */
+/** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Captures name this scenario. */
 import { defineScenario, group, observer, SECOND, type Scenario } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import {
@@ -16,7 +16,7 @@ import { makeBarkfsPrograms } from './programs.ts';
 import { barkfsObserver } from './properties/barkfs-observer.ts';
 import { barkfsZoo } from './zoo/index.ts';
 
-interface RecordedSettings {
+interface CapturedSettings {
   /** Masters, chunk servers, gateways. */
   readonly names: readonly string[];
   readonly options: MasterOptions;
@@ -30,16 +30,16 @@ const SAMPLE_OPERATIONS: readonly FileOperation[] = [
 
 const { master, chunkServer } = makeBarkfsPrograms();
 
-export const barkfsRecorded: Scenario = defineScenario({
-  name: 'barkfs/recorded',
+export const barkfsCaptured: Scenario = defineScenario({
+  name: 'barkfs/captured',
   description:
-    'the nodes of a real cluster, for replays of `barkfs up --record`\n' +
-    'A recording provides the nodes, their options, the operations of the gateways and the kills. All safety properties ' +
-    'of the swarm are checked. Without a recording, a gateway writes a file and reads it.',
+    'the nodes of a real cluster, for replays of `barkfs up --capture`\n' +
+    'A capture provides the nodes, their options, the operations of the gateways and the kills. All safety properties ' +
+    'of the swarm are checked. Without a capture, a gateway writes a file and reads it.',
   duration: 4 * SECOND,
   faults: {
     until: null,
-    draw(): Plan<RecordedSettings> {
+    draw(): Plan<CapturedSettings> {
       const barkfs = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] });
       const options = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 1, barkfs };
       const inputs = SAMPLE_OPERATIONS.map((operation, position) => {

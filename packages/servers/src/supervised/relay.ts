@@ -73,7 +73,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol<P>) {
     this.#host = host;
     this.#port = port;
-    this.#tape = host.probe.openTape((recorded, run) => new ServerTape(setup, host.place, recorded, run));
+    this.#tape = host.probe.openTape((saved, run) => new ServerTape(setup, host.place, saved, run));
     this.#disk = new ServerDisk(this.#tape.exchange, host.probe);
     this.#bootSeed = host.random.next() >>> 0;
     this.#syncRandom = new SeededStreams(String(this.#bootSeed)).stream('syncs');

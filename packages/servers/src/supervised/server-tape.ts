@@ -1,6 +1,6 @@
 /**
  * The requests that one node has made to its real server during a run, and the replies. The state of a server follows from
- * its requests. So a recorded tape can replace the server, and repeating the requests restores any of its states.
+ * its requests. So a saved tape can replace the server, and repeating the requests restores any of its states.
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
@@ -25,7 +25,7 @@ interface Entry {
 }
 
 /** A tape in a failure file, as compressed JSON. Of each request, it has only a hash. */
-interface Recorded {
+interface SavedTape {
   readonly digest: string;
   /** Such as `PostgreSQL 16.4`. */
   readonly server: string | undefined;
@@ -41,14 +41,14 @@ interface RunLog {
   /** The entries of all tapes, in the order of the run. `isPlayed`: the reply is that of a failure file. */
   readonly entries: (Entry & { readonly tape: ServerTape; readonly isPlayed: boolean })[];
   readonly tapes: Set<ServerTape>;
-  /** Set once the run has asked a real server. No recorded tape replies from then on. */
+  /** Set once the run has asked a real server. No saved tape replies from then on. */
   isLive: boolean;
 }
 
 const runLogs = new WeakMap<object, RunLog>();
 
 /**
- * A recorded tape may be forged, and a client may put its replies into requests. So no real server gets a request until the
+ * A saved tape may be forged, and a client may put its replies into requests. So no real server gets a request until the
  * real servers have confirmed all earlier replies of the run, also those of other nodes.
  */
 export class ServerTape implements Tape {
@@ -60,11 +60,11 @@ export class ServerTape implements Tape {
   readonly #key: string;
   readonly #run: RunLog;
   readonly #entries: Entry[] = [];
-  readonly #recorded: Recorded['entries'];
+  readonly #saved: SavedTape['entries'];
   /** The name of the server that has given the replies. */
   #server: string | undefined;
 
-  constructor(setup: ServerSetup, place: ServerPlace, recorded: string | undefined, run: object) {
+  constructor(setup: ServerSetup, place: ServerPlace, saved: string | undefined, run: object) {
     const [node, additions] = [place.name, setup.forNode?.(place) ?? {}];
     this.#prepare = () => addNodeLaunch(setup.prepare(), additions);
     this.#digest = `${setup.digest} ${additions.digest ?? shortHash(JSON.stringify(additions))}`;
@@ -73,8 +73,8 @@ export class ServerTape implements Tape {
     if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
     this.#run = runLogs.get(run)!;
     this.#run.tapes.add(this);
-    const tape = recorded === undefined ? undefined : withoutGuards(() => decode(recorded, node));
-    this.#recorded = tape?.digest === this.#digest ? tape.entries : [];
+    const tape = saved === undefined ? undefined : withoutGuards(() => decode(saved, node));
+    this.#saved = tape?.digest === this.#digest ? tape.entries : [];
     this.#server = tape?.server;
   }
 
@@ -104,8 +104,8 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    const recorded: Recorded = { digest: this.#digest, server: this.#server, entries };
-    return zlib.gzipSync(JSON.stringify(recorded)).toString('base64');
+    const saved: SavedTape = { digest: this.#digest, server: this.#server, entries };
+    return zlib.gzipSync(JSON.stringify(saved)).toString('base64');
   }
 
   listOutputs(): string[] {
@@ -118,7 +118,7 @@ export class ServerTape implements Tape {
 
   #play(request: ServerRequest): ServerReply | undefined {
     if (this.#run.isLive) return undefined;
-    const [hash, reply] = this.#recorded[this.#entries.length] ?? [];
+    const [hash, reply] = this.#saved[this.#entries.length] ?? [];
     return hash !== undefined && hash === hashOf(request) ? reply : undefined;
   }
 
@@ -242,10 +242,10 @@ class Instance {
   }
 }
 
-function decode(text: string, node: string): Recorded {
+function decode(text: string, node: string): SavedTape {
   try {
     const json = zlib.gunzipSync(Buffer.from(text, 'base64'), { maxOutputLength: constants.MAX_STRING_LENGTH });
-    const tape = JSON.parse(json.toString()) as Recorded;
+    const tape = JSON.parse(json.toString()) as SavedTape;
     if (hasShapeOfTape(tape)) return tape;
   } catch {
     // It is not compressed JSON, or it lacks a list or an object.
@@ -256,7 +256,7 @@ function decode(text: string, node: string): Recorded {
   );
 }
 
-function hasShapeOfTape({ digest, server = '', entries }: Recorded): boolean {
+function hasShapeOfTape({ digest, server = '', entries }: SavedTape): boolean {
   return (
     [digest, server].every((each) => typeof each === 'string') &&
     entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))

@@ -22,9 +22,9 @@ async function planOf(scenario: Scenario): Promise<Plan> {
 }
 
 it('tells whether a run has left its tapes', async () => {
-  const [recorded, changed] = [1, 2].map((value) => failing(`await ask(await connect(), 'select ${value}')`));
-  const plan = await planOf(recorded!);
-  expect((await run(recorded!, '1', { plan })).report.hasLeftTapes).toBeUndefined();
+  const [saved, changed] = [1, 2].map((value) => failing(`await ask(await connect(), 'select ${value}')`));
+  const plan = await planOf(saved!);
+  expect((await run(saved!, '1', { plan })).report.hasLeftTapes).toBeUndefined();
   expect((await run(changed!, '1', { plan })).report.hasLeftTapes).toBe(true);
 });
 

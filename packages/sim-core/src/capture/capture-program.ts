@@ -1,46 +1,46 @@
-/** Records the events of a program. Its messages and timers carry a tag, which tells where they come from. */
+/** Captures the events of a program. Its messages and timers carry a tag, which tells where they come from. */
 import type { Typed } from '../values/ids.ts';
 import type { AnyProgram, Host } from '../contract/node-contract.ts';
 import { payloadText } from '../values/payload.ts';
 import type { Micros } from '../values/time.ts';
-import type { EventCause, RecordingEntry, Tag } from './capture.ts';
+import type { EventCause, CaptureEntry, Tag } from './capture.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost, type Tap } from './tapped-host.ts';
 
-export interface RecordingSink {
+export interface CaptureSink {
   readonly boot: number;
   /** The entries must survive the end of the process once this returns. */
-  write(entries: readonly RecordingEntry[]): void;
+  write(entries: readonly CaptureEntry[]): void;
   diskPosition(): number;
   /** Time of day. It only has to be roughly the same on all nodes. */
   nowMicros(): Micros;
 }
 
 interface Tagged extends Typed {
-  readonly recordingTag?: Tag;
+  readonly captureTag?: Tag;
   readonly value: Typed;
 }
 
 /** Returns a program for one boot. The host must not let messages leave before the handler has returned. */
-export function recordProgram(program: AnyProgram, sink: RecordingSink): AnyProgram {
-  const entries: RecordingEntry[] = [];
+export function captureProgram(program: AnyProgram, sink: CaptureSink): AnyProgram {
+  const entries: CaptureEntry[] = [];
   let tagCount = 0;
 
   function tagged(value: Typed): Required<Tagged> {
     tagCount += 1;
-    return { type: value.type, recordingTag: `${sink.boot}.${tagCount}`, value };
+    return { type: value.type, captureTag: `${sink.boot}.${tagCount}`, value };
   }
 
   const tapOf = (host: Host): Tap => ({
     clock: host.clock,
     send(to, message) {
       const sent = tagged(message);
-      entries.push(['send', `${to} ${message.type}`, hashOfMessage(message), sent.recordingTag]);
+      entries.push(['send', `${to} ${message.type}`, hashOfMessage(message), sent.captureTag]);
       host.send(to, sent);
     },
     timer(timer, start) {
       const started = tagged(timer);
       const id = start(started) ?? 0;
-      entries.push(['timer', timer.type, id, started.recordingTag]);
+      entries.push(['timer', timer.type, id, started.captureTag]);
       return id;
     },
     cancelTimer: (id) => host.cancelTimer(id),
@@ -55,7 +55,7 @@ export function recordProgram(program: AnyProgram, sink: RecordingSink): AnyProg
     },
   });
 
-  function record<Result>(cause: EventCause, host: Host, handler: (host: Host) => Result): Result {
+  function capture<Result>(cause: EventCause, host: Host, handler: (host: Host) => Result): Result {
     entries.push(['event', sink.nowMicros(), host.clock.monotonic(), host.clock.wall(), cause]);
     try {
       return handler(tappedHost(host, tapOf(host)));
@@ -68,16 +68,17 @@ export function recordProgram(program: AnyProgram, sink: RecordingSink): AnyProg
   return {
     ...program,
     timerTypes: [...program.timerTypes, ...TAP_TIMER_TYPES],
-    start: (host, options) => record(['boot'], host, (tapped) => program.start(tapped, options)),
-    onMessage(state, { recordingTag, value }: Tagged, from, host) {
-      if (recordingTag === undefined) throw new Error(`node ${from} does not record: expected all nodes to, or none`);
-      record(['tag', from, recordingTag], host, (tapped) => program.onMessage(state, value, from, tapped));
+    start: (host, options) => capture(['boot'], host, (tapped) => program.start(tapped, options)),
+    onMessage(state, { captureTag, value }: Tagged, from, host) {
+      if (captureTag === undefined)
+        throw new Error(`node ${from} has no capture: expected all nodes to have one, or none`);
+      capture(['tag', from, captureTag], host, (tapped) => program.onMessage(state, value, from, tapped));
     },
     onTimer(state, timer: Tagged, host) {
-      const { recordingTag, value } = timer;
-      if (recordingTag === undefined)
-        record(['input', withTextPayloads(timer)], host, (tapped) => program.onTimer(state, timer, tapped));
-      else record(['tag', host.id, recordingTag], host, (tapped) => onTappedTimer(program, state, value, tapped));
+      const { captureTag, value } = timer;
+      if (captureTag === undefined)
+        capture(['input', withTextPayloads(timer)], host, (tapped) => program.onTimer(state, timer, tapped));
+      else capture(['tag', host.id, captureTag], host, (tapped) => onTappedTimer(program, state, value, tapped));
     },
   };
 }

@@ -1,15 +1,15 @@
 /**
- * Recordings of real clusters. A recording has the order and the time of each node's events, and what the host returned
+ * Captures of real clusters. A capture has the order and the time of each node's events, and what the host returned
  * to its handlers. It does not have the contents of messages, timers and disks: a replay computes them again.
  */
 import type { NodeId, Typed } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 
-export const RECORDING_FORMAT = 'barksim-recording/1';
+export const CAPTURE_FORMAT = 'barksim-capture/1';
 
 /** Describes one boot of one node. */
-export interface RecordingHeader {
-  readonly format: typeof RECORDING_FORMAT;
+export interface CaptureHeader {
+  readonly format: typeof CAPTURE_FORMAT;
   readonly scenario: string;
   readonly settings?: unknown;
   readonly bug?: string | undefined;
@@ -38,14 +38,14 @@ export type CallKind = 'send' | 'timer' | 'reset' | 'random' | 'free-space' | 'w
 export type HostCall<Effect> = readonly [kind: CallKind, subject: string, value: number, effect?: Effect];
 
 /** An event is followed by its calls, and by `end` unless the process died in the handler. */
-export type RecordingEntry =
+export type CaptureEntry =
   | readonly [kind: 'event', timeOfDay: Micros, monotonic: Micros, wall: Micros, cause: EventCause]
   | HostCall<Tag>
   | readonly [kind: 'end'];
 
-export interface RecordedBoot {
-  readonly header: RecordingHeader;
-  readonly entries: readonly RecordingEntry[];
+export interface CapturedBoot {
+  readonly header: CaptureHeader;
+  readonly entries: readonly CaptureEntry[];
 }
 
 /** Work that a node gets from outside the cluster, as a call of `onTimer`. It is lost if the node is down. */
@@ -55,7 +55,7 @@ export interface NodeInput {
   readonly timer: Typed;
 }
 
-/** A recorded event in virtual time. */
+/** A captured event in virtual time. */
 export interface ScheduledEvent {
   readonly atMicros: Micros;
   /** The clocks of the node. */

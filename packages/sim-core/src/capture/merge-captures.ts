@@ -1,23 +1,23 @@
-/** Merges the recordings of all nodes into one order of events, in virtual time. */
+/** Merges the captures of all nodes into one order of events, in virtual time. */
 import type { Fault } from '../faults/fault.ts';
 import type { NodeId } from '../values/ids.ts';
 import { SECOND, type Micros } from '../values/time.ts';
-import type { EventCause, HostCall, NodeInput, RecordedBoot, Schedule, ScheduledEvent, Tag } from './capture.ts';
+import type { EventCause, HostCall, NodeInput, CapturedBoot, Schedule, ScheduledEvent, Tag } from './capture.ts';
 
 /** Leaves time for a sync or a kill between two events. */
 const MIN_GAP_MICROS = 4;
 
-export interface MergedRecording {
+export interface MergedCapture {
   readonly schedule: Schedule;
   readonly inputs: readonly NodeInput[];
-  /** A kill for each process that ended before the recording did. */
+  /** A kill for each process that ended before the capture did. */
   readonly faults: readonly Fault[];
   readonly untilMicros: Micros;
-  /** Number of events that are left out, because they follow from events that are not in the recording. */
+  /** Number of events that are left out, because they follow from events that are not in the capture. */
   readonly omittedCount: number;
 }
 
-interface RecordedEvent {
+interface CapturedEvent {
   readonly node: NodeId;
   readonly timeOfDay: Micros;
   readonly monotonic: Micros;
@@ -28,10 +28,10 @@ interface RecordedEvent {
   atMicros: Micros;
 }
 
-/** `boots` has the recordings of each node, in order. */
-export function mergeRecordings(boots: readonly (readonly RecordedBoot[])[]): MergedRecording {
-  const recorded = boots.map(eventsOfNode);
-  const ordered = orderEvents(recorded);
+/** `boots` has the captures of each node, in order. */
+export function mergeCaptures(boots: readonly (readonly CapturedBoot[])[]): MergedCapture {
+  const captured = boots.map(eventsOfNode);
+  const ordered = orderEvents(captured);
   const untilMicros = ordered.at(-1)?.atMicros ?? 0;
   const effects = new Map<string, Micros>();
   const inputs: NodeInput[] = [];
@@ -45,12 +45,12 @@ export function mergeRecordings(boots: readonly (readonly RecordedBoot[])[]): Me
     inputs,
     faults: byNode.flatMap((events) => killsOf(events, untilMicros)).sort((left, right) => left.at - right.at),
     untilMicros,
-    omittedCount: recorded.flat().length - ordered.length,
+    omittedCount: captured.flat().length - ordered.length,
   };
 }
 
-function eventsOfNode(boots: readonly RecordedBoot[], node: NodeId): RecordedEvent[] {
-  const events: RecordedEvent[] = [];
+function eventsOfNode(boots: readonly CapturedBoot[], node: NodeId): CapturedEvent[] {
+  const events: CapturedEvent[] = [];
   for (const [position, { entries }] of boots.entries()) {
     for (const entry of entries) {
       if (entry[0] === 'event') {
@@ -59,7 +59,7 @@ function eventsOfNode(boots: readonly RecordedBoot[], node: NodeId): RecordedEve
       } else if (entry[0] === 'end') events.at(-1)!.isCut = false;
       else events.at(-1)!.calls.push(entry);
     }
-    // A write is recorded first, and the process may have died before it. Writes to files are assumed to be done.
+    // A write is captured first, and the process may have died before it. Writes to files are assumed to be done.
     const last = entries.at(-1);
     if (last?.[0] === 'write' && last[1] !== 'file' && last[2] === boots[position + 1]?.header.diskPosition)
       events.at(-1)!.calls.pop();
@@ -68,21 +68,21 @@ function eventsOfNode(boots: readonly RecordedBoot[], node: NodeId): RecordedEve
 }
 
 /** Orders events by the time of day, but never before their cause, and sets their virtual time. */
-function orderEvents(recorded: readonly (readonly RecordedEvent[])[]): RecordedEvent[] {
-  const ordered: RecordedEvent[] = [];
-  const positions = recorded.map(() => 0);
+function orderEvents(captured: readonly (readonly CapturedEvent[])[]): CapturedEvent[] {
+  const ordered: CapturedEvent[] = [];
+  const positions = captured.map(() => 0);
   const tags = new Set<string>();
-  const add = (event: RecordedEvent): void => {
+  const add = (event: CapturedEvent): void => {
     ordered.push(event);
     positions[event.node]! += 1;
     for (const [, , , tag] of event.calls) if (tag !== undefined) tags.add(`${event.node} ${tag}`);
   };
   // Simulated nodes boot at time 0.
-  for (const [boot] of recorded) add(boot!);
+  for (const [boot] of captured) add(boot!);
   const start = Math.min(...ordered.map(({ timeOfDay }) => timeOfDay));
   for (;;) {
-    let next: RecordedEvent | undefined;
-    for (const [node, events] of recorded.entries()) {
+    let next: CapturedEvent | undefined;
+    for (const [node, events] of captured.entries()) {
       const event = events[positions[node]!];
       if (event === undefined || event.timeOfDay >= (next?.timeOfDay ?? Infinity)) continue;
       if (event.cause[0] !== 'tag' || tags.has(`${event.cause[1]} ${event.cause[2]}`)) next = event;
@@ -93,7 +93,7 @@ function orderEvents(recorded: readonly (readonly RecordedEvent[])[]): RecordedE
   }
 }
 
-function scheduled(event: RecordedEvent, effects: ReadonlyMap<string, Micros>): ScheduledEvent {
+function scheduled(event: CapturedEvent, effects: ReadonlyMap<string, Micros>): ScheduledEvent {
   const { node, atMicros, monotonic, wall, isCut } = event;
   const calls = event.calls.map(([kind, subject, value, tag]): HostCall<Micros> => {
     const effect = effects.get(`${node} ${tag}`);
@@ -102,12 +102,12 @@ function scheduled(event: RecordedEvent, effects: ReadonlyMap<string, Micros>): 
   return { atMicros, monotonic, wall, calls, ...(isCut && { isCut }) };
 }
 
-function killsOf(events: readonly RecordedEvent[], untilMicros: Micros): Fault[] {
+function killsOf(events: readonly CapturedEvent[], untilMicros: Micros): Fault[] {
   return events.flatMap(({ node, atMicros, isCut }, position): Fault[] => {
     const kill = { kind: 'kill', nodes: [node], writesBack: true, at: atMicros + 1 } as const;
     const next = events[position + 1];
     if (next !== undefined) return next.cause[0] === 'boot' ? [{ ...kill, until: next.atMicros }] : [];
-    // A recording does not tell a dead process from a silent one.
+    // A capture does not tell a dead process from a silent one.
     return isCut || untilMicros - atMicros > SECOND ? [kill] : [];
   });
 }

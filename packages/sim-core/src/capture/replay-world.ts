@@ -1,5 +1,5 @@
 /**
- * Makes a simulated cluster follow a recording. Every event of a schedule has a virtual time of its own, so the time
+ * Makes a simulated cluster follow a capture. Every event of a schedule has a virtual time of its own, so the time
  * tells which event a handler repeats. A replay therefore has no state, and checkpoints work as in any other run.
  */
 import type { NodeSpec, WorldSpec } from '../engine/world-spec.ts';
@@ -11,14 +11,14 @@ import type { Micros } from '../values/time.ts';
 import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './capture.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost } from './tapped-host.ts';
 
-/** Violated if a program does not do what it did in the recording, for example because its code has changed. */
-export const FOLLOWS_RECORDING = 'node/follows-recording';
+/** Violated if a program does not do what it did in the capture, for example because its code has changed. */
+export const FOLLOWS_CAPTURE = 'node/follows-capture';
 
 const KILLED = 137;
-/** Programs learn of a sync when they did in the recording. A program that has exited waits for the end of its kill. */
+/** Programs learn of a sync when they did in the capture. A program that has exited waits for the end of its kill. */
 const INSTANT_DISK = { syncMinMicros: 1, syncMaxMicros: 1, restartMicros: 2 };
 
-/** A recording can have more inputs than a node can have pending timers. */
+/** A capture can have more inputs than a node can have pending timers. */
 const INPUTS_AT_ONCE = 256;
 
 interface NextInputs {
@@ -68,11 +68,11 @@ export function withSchedule({ nodes, network, observer }: WorldSpec, schedule: 
     })),
     network,
     disk: INSTANT_DISK,
-    ...(observer && { observer: (view, report) => observer(withRecordedClocks(view, schedule), report) }),
+    ...(observer && { observer: (view, report) => observer(withCapturedClocks(view, schedule), report) }),
   };
 }
 
-/** Returns interventions that deliver or lose each message as recorded. */
+/** Returns interventions that deliver or lose each message as captured. */
 export function arrivalsOf({ nodes }: WorldSpec, schedule: Schedule): Intervention[] {
   const counts = new Map<string, number>();
   return schedule.flatMap((events, from) =>
@@ -104,7 +104,7 @@ function replayEvent<Result>(events: readonly ScheduledEvent[], host: Host, hand
   const { atMicros, monotonic, wall, calls, isCut } = events[positionAt(events, now)]!;
   let position = 0;
   const diverge = (expected: string, seen: string): never => {
-    host.probe.always(false, FOLLOWS_RECORDING, `${expected}, as in the recording`, seen);
+    host.probe.always(false, FOLLOWS_CAPTURE, `${expected}, as in the capture`, seen);
     return host.exit(KILLED);
   };
   const nextCall = (kind: CallKind, subject: string): HostCall<Micros> => {
@@ -160,8 +160,8 @@ function positionAt(events: readonly ScheduledEvent[], atMicros: Micros): number
   return low;
 }
 
-/** Between two events of a node, its clocks run in virtual time, but not beyond their next recorded reading. */
-function withRecordedClocks(view: WorldView, schedule: Schedule): WorldView {
+/** Between two events of a node, its clocks run in virtual time, but not beyond their next captured reading. */
+function withCapturedClocks(view: WorldView, schedule: Schedule): WorldView {
   const reader = (clock: 'monotonic' | 'wall') => (node: NodeId) => {
     const events = schedule[node]!;
     const position = positionAt(events, view.nowMicros);

@@ -1,4 +1,4 @@
-/** Reduces the calls of a host to a few kinds, so that a recording and its replay see the same calls. */
+/** Reduces the calls of a host to a few kinds, so that a capture and its replay see the same calls. */
 import type { Disk } from '../disk/disk.ts';
 import type { SimCell } from '../disk/sim-cell.ts';
 import type { NodeId, TimerId, Typed } from '../values/ids.ts';

@@ -85,7 +85,7 @@ export interface Host<Message extends Typed = Typed, Timer extends Typed = Typed
   readonly disk: Disk;
   readonly probe: Probe;
   /** Records the operations of a client, for the history checkers. */
-  readonly history: OperationRecorder;
+  readonly history: HistoryWriter;
 }
 
 /** The clocks of one node. Both may drift. */
@@ -110,7 +110,7 @@ export interface Probe {
 }
 
 /** Records the operations of a client. */
-export interface OperationRecorder {
+export interface HistoryWriter {
   /** Records that an operation starts. `operation` is plain data, such as `{ f: 'put', key: 'a', value: 3 }`. */
   invoke(operation: unknown): OperationId;
   /** The operation took effect, with this result. */

@@ -18,7 +18,7 @@ export interface NodeKind<State = any> {
   /** Names the kind in errors, such as `Node.js process`. */
   readonly name: string;
   /**
-   * Whether the state is all of the node's memory. Checkpoints, exhaustive searches and the recording of reads and
+   * Whether the state is all of the node's memory. Checkpoints, exhaustive searches and the tracking of reads and
    * changes depend on it. Otherwise the state is a summary in plain data, and tools execute a run again from its start.
    */
   readonly canCheckpoint: boolean;

@@ -56,7 +56,7 @@ export interface RuntimeProbe extends Probe {
    * Returns the tape of this node. `create` runs in its first life. It gets the tape of the plan, if there is one, and an
    * object that is the same for all tapes of the run.
    */
-  openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T;
+  openTape<T extends Tape>(create: (saved: string | undefined, run: object) => T): T;
   /** Puts files outside of the simulation on the disk of this node, in place of those of an earlier call. */
   attachFiles(files: ExternalFiles): ExternalSyncs;
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */

@@ -23,21 +23,21 @@ export class StaleTapeError extends ContractError {
 
 /** The tapes of a run, by the name of the node. */
 export class Tapes {
-  readonly #recorded: Readonly<Record<string, string>>;
+  readonly #saved: Readonly<Record<string, string>>;
   readonly #open = new Map<string, Tape>();
 
-  constructor(recorded: Readonly<Record<string, string>> = {}) {
-    this.#recorded = recorded;
+  constructor(saved: Readonly<Record<string, string>> = {}) {
+    this.#saved = saved;
   }
 
-  open<T extends Tape>(node: string, create: (recorded: string | undefined, run: object) => T): T {
-    if (!this.#open.has(node)) this.#open.set(node, create(this.#recorded[node], this));
+  open<T extends Tape>(node: string, create: (saved: string | undefined, run: object) => T): T {
+    if (!this.#open.has(node)) this.#open.set(node, create(this.#saved[node], this));
     return this.#open.get(node) as T;
   }
 
   /** Whether the plan has tapes, and the run has still asked an installed program. */
   get areLeft(): boolean {
-    return Object.keys(this.#recorded).length > 0 && [...this.#open.values()].some((tape) => tape.hasAskedProgram);
+    return Object.keys(this.#saved).length > 0 && [...this.#open.values()].some((tape) => tape.hasAskedProgram);
   }
 
   /** Returns undefined if no node has a tape. */

@@ -14,7 +14,7 @@ export interface Failure {
   readonly seed: string;
   /**
    * The seed that fails without a plan. For a shrunk failure, it gives the run before shrinking. Missing if the plan does
-   * not come from a seed, as for a recording or a branch.
+   * not come from a seed, as for a capture or a branch.
    */
   readonly failingSeed?: SeedRun;
   /** The commit at which the file was saved. Missing outside of a Git repository. */

@@ -6,7 +6,7 @@ import { DiskError } from '../disk/disk-error.ts';
 import { deepFreeze } from '../fingerprint/deep-freeze.ts';
 import { SimHistory, type OperationRecord } from '../history/history.ts';
 import type { NodeId, TimerId, Typed } from '../values/ids.ts';
-import type { Host, NodeClock, OperationRecorder, Probe } from '../contract/node-contract.ts';
+import type { Host, NodeClock, HistoryWriter, Probe } from '../contract/node-contract.ts';
 import { readAlways } from '../properties/check-result.ts';
 import type { Micros } from '../values/time.ts';
 import { ContractError } from '../validation/contract-error.ts';
@@ -138,7 +138,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
     note: (text) => void this.notes.push(typeof text === 'string' ? text : text()),
   };
 
-  readonly history: OperationRecorder = {
+  readonly history: HistoryWriter = {
     invoke: (operation) => this.#history.invoke(this.id, deepFreeze(operation)),
     ok: (id, result) => this.#history.end(this.id, id, 'ok', deepFreeze(result)),
     fail: (id, reason) => this.#history.end(this.id, id, 'failed', reason),

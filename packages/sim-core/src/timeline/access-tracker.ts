@@ -38,7 +38,7 @@ const DISK_METHODS = {
   file: { reads: ['read', 'readPayload'], writes: ['write', 'truncate', 'remove'] },
 } as const;
 
-export class AccessRecorder extends ImmerRunner {
+export class AccessTracker extends ImmerRunner {
   readonly #world: World;
   readonly #listener: AccessListener;
   #accesses = noAccesses();

@@ -27,7 +27,7 @@ export interface EventWindow {
 }
 
 /** An event with all details, as plain data. */
-export interface RecordedEvent {
+export interface TrailEvent {
   /** Counted from 1. Index 0 is the start of the run, when all nodes boot. */
   readonly index: number;
   readonly atMicros: Micros;
@@ -56,7 +56,7 @@ export interface EventTrail {
   /** `pass`, `violation of ...`, or the error that ended the run. */
   readonly ending: string;
   /** The events in the window. */
-  readonly recorded: readonly RecordedEvent[];
+  readonly events: readonly TrailEvent[];
   /** Places in the code of processes that may make runs differ, each with its reason. */
   readonly suspects: readonly string[];
 }
@@ -66,23 +66,23 @@ export type EventTrailOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' 
 /** Limits the memory use. Later events of a run are not recorded. */
 const MAX_EVENTS = 500_000;
 
-/** Runs a seed strictly. An error ends the recording and is part of the result. */
+/** Runs a seed strictly. An error ends the trail and is part of the result. */
 export function recordTrail(
   scenario: Scenario,
   seed: string,
   options: EventTrailOptions,
   window?: EventWindow,
 ): EventTrail {
-  return new TrailRecorder(scenario, seed, options, window).record();
+  return new TrailBuilder(scenario, seed, options, window).record();
 }
 
-class TrailRecorder {
+class TrailBuilder {
   readonly #source: WorldSource;
   readonly #world: World;
   readonly #window: EventWindow;
   readonly #causes: CauseFinder;
   readonly #hashes: number[] = [];
-  readonly #recorded: RecordedEvent[] = [];
+  readonly #events: TrailEvent[] = [];
 
   // The current event.
   #lines: TraceLine[] = [];
@@ -116,7 +116,7 @@ class TrailRecorder {
     }
     const suspects = world.realms.flatMap((realm) => realm.endDiagnosis?.() ?? []);
     const fingerprint = world.fingerprint.toString();
-    return { hashes: this.#hashes, fingerprint, ending, recorded: this.#recorded, suspects };
+    return { hashes: this.#hashes, fingerprint, ending, events: this.#events, suspects };
   }
 
   #run(): void {
@@ -154,10 +154,10 @@ class TrailRecorder {
     const streams = this.#streamsOf(node);
     const [high, low] = world.fingerprint.save();
     this.#hashes.push(digest([high, low, this.#linesHash, this.#timersOf(node), streams, world.coverage.size]));
-    if (before !== undefined) this.#recorded.push(this.#describeEvent(index, node, before, streams));
+    if (before !== undefined) this.#events.push(this.#describeEvent(index, node, before, streams));
   }
 
-  #describeEvent(index: number, node: SimNode | undefined, before: readonly unknown[], streams: number): RecordedEvent {
+  #describeEvent(index: number, node: SimNode | undefined, before: readonly unknown[], streams: number): TrailEvent {
     const { nodes, nowMicros, secrets } = this.#world;
     const byName = (states: readonly unknown[]): unknown =>
       Object.fromEntries(nodes.map(({ name }, id) => [name, states[id]]));

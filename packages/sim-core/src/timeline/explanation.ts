@@ -3,7 +3,7 @@ import type { SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
 import type { NodeId } from '../values/ids.ts';
-import { AccessRecorder } from './access-tracker.ts';
+import { AccessTracker } from './access-tracker.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { shownState } from './inspection.ts';
 import { lookUp, type StatePath } from './state-path.ts';
@@ -67,12 +67,12 @@ function findReads(timeline: Timeline, index: number): StateWrite[] | undefined 
   if (!timeline.hasCheckpoints) return undefined;
   if (index === 0) return [];
   const world = timeline.worldAt(index - 1);
-  const recorder = new AccessRecorder(world);
-  world.runThroughImmer(recorder);
+  const tracker = new AccessTracker(world);
+  world.runThroughImmer(tracker);
   timeline.advance(world, index);
   const { node } = world.queue;
   world.dispose();
-  const paths = recorder.take().reads;
+  const paths = tracker.take().reads;
   const writes = new Map<number, StatePath[]>();
   for (const [position, write] of findLastWrites(timeline, node, paths, index - 1, index - READS_SEARCH).entries()) {
     writes.set(write, [...(writes.get(write) ?? []), paths[position] as StatePath]);

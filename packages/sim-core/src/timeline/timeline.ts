@@ -23,7 +23,7 @@ import type { Plan, Scenario } from '../run/scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { ACTIVITY_KINDS, EVENT_KINDS, groupByEvent } from '../trace/tracer.ts';
-import { AccessRecorder, type Accesses, type AccessListener } from './access-tracker.ts';
+import { AccessTracker, type Accesses, type AccessListener } from './access-tracker.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { loadWorld } from './checkpoint.ts';
@@ -355,12 +355,12 @@ export class Timeline {
     const events: TimelineEvent[] = [];
     let lines: TraceLine[] = [];
     let cause: Cause | undefined;
-    let isRecording = true;
+    let isCollecting = true;
     const listen = (listened: World): ((line: TraceLine) => void) => {
       const finder = findsCauses ? new CauseFinder(listened) : undefined;
       return (line) => {
         listener?.trace(line);
-        if (!isRecording || ACTIVITY_KINDS.has(line.kind)) return;
+        if (!isCollecting || ACTIVITY_KINDS.has(line.kind)) return;
         if (EVENT_KINDS.has(line.kind)) cause = finder?.causeOf(line);
         finder?.add(line);
         lines.push(line);
@@ -375,8 +375,8 @@ export class Timeline {
       let eventLines: TraceLine[] = first === 0 ? lines : [];
       if (first === 0) events.push(startEvent(eventLines));
       const end = Math.min(last, this.totalEvents);
-      const recorder = accesses && new AccessRecorder(world, accesses);
-      const runner = recorder ?? new ImmerRunner(true);
+      const tracker = accesses && new AccessTracker(world, accesses);
+      const runner = tracker ?? new ImmerRunner(true);
       world.runThroughImmer(runner);
       execute(world, () => {
         // Execute one more event than needed. Messages dropped between two events are lines of the earlier event.
@@ -398,11 +398,11 @@ export class Timeline {
             lines: eventLines,
             change: runner.lastChange,
             ...(findsCauses && { cause }),
-            ...(recorder && { accesses: recorder.take() }),
+            ...(tracker && { accesses: tracker.take() }),
           });
         }
       });
-      isRecording = false;
+      isCollecting = false;
       // This runner records nothing. Without any, state machines would change the recorded states in place.
       world.runThroughImmer(new ImmerRunner(false));
       if (listener !== undefined) this.advance(world, this.totalEvents, () => onWorld?.(world));

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MINUTE, type NodeClockOptions } from '../../src/index.ts';
 import { SimClock, type ClockChoice } from '../../src/clock/sim-clock.ts';
-import { hostOf, recorder, worldOf } from '../support/inbox-worlds.ts';
+import { hostOf, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const HOUR = 60 * MINUTE;
 
 /** Readings of both clocks of a node. */
 function readAt(micros: number, clock: NodeClockOptions): [monotonic: number, wall: number] {
-  const world = worldOf({ programs: [recorder()], nodes: [{ clock }] });
+  const world = worldOf({ programs: [inbox()], nodes: [{ clock }] });
   world.runUntil(micros);
   const host = hostOf(world, 0);
   return [host.clock.monotonic(), host.clock.wall()];
@@ -32,7 +32,7 @@ describe('the clocks of a node', () => {
 
   it('keep running through a crash and a restart', () => {
     const world = worldOf({
-      programs: [recorder()],
+      programs: [inbox()],
       nodes: [{ clock: { driftPpm: 100_000 } }],
       faults: [{ kind: 'crash', at: 100, until: 200, nodes: [0] }],
     });

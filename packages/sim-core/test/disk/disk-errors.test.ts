@@ -11,13 +11,13 @@ import {
   type RunOptions,
   type World,
 } from '../../src/internal.ts';
-import { fired, hostOf, note, notes, recorder, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
+import { fired, hostOf, note, notes, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 10 } } as const;
 const tick = (host: Host): void => void host.after(1_000, { type: 'Tick' });
 
 /** Writes a cell, and then reads it every millisecond. */
-const reader = recorder({
+const reader = inbox({
   start(host) {
     host.disk.cell('count').write(((host.disk.cell<number>('count').read() ?? 0) as number) + 1);
     tick(host);
@@ -44,7 +44,7 @@ describe('a disk error that a handler does not catch', () => {
   });
 
   it('does not stop a program that catches it', () => {
-    const careful = recorder({
+    const careful = inbox({
       start: tick,
       onTimer(_state, _timer, host) {
         try {
@@ -57,7 +57,7 @@ describe('a disk error that a handler does not catch', () => {
       },
     });
     const world = worldOf({
-      programs: [careful, recorder()],
+      programs: [careful, inbox()],
       link,
       faults: [{ kind: 'disk-full', at: 0, nodes: [0] }],
     });
@@ -79,7 +79,7 @@ describe('a disk error that a handler does not catch', () => {
   });
 
   it('discards messages that wait for a sync, pending timers and open operations', () => {
-    const holder = recorder({
+    const holder = inbox({
       start(host) {
         host.disk.log('wal').append('a');
         host.sendWhenDurable(1, note('held'));
@@ -89,7 +89,7 @@ describe('a disk error that a handler does not catch', () => {
       },
       onTimer: (_state, _timer, host) => void host.disk.log('wal').get(1),
     });
-    const world = worldOf({ programs: [holder, recorder()], link, faults: [{ ...faults[0], at: 100 } as Fault] });
+    const world = worldOf({ programs: [holder, inbox()], link, faults: [{ ...faults[0], at: 100 } as Fault] });
     world.runUntil(900_000);
     expect([notes(world, 1), fired(world, 0).length, world.nodes[0]?.awaitingSync.length]).toEqual([[], 1, 0]);
     // The operating system continues the sync.
@@ -102,7 +102,7 @@ describe('a failed sync', () => {
   const faults: Fault[] = [{ kind: 'sync-fails', at: 0, until: 1_500, nodes: [0] }];
   const failing = (cache: 'kept' | 'reverted', onSyncFailed?: (state: any, error: DiskError, host: Host) => void) =>
     worldOf({
-      programs: [{ ...recorder(), ...(onSyncFailed && { onSyncFailed }) }, recorder()],
+      programs: [{ ...inbox(), ...(onSyncFailed && { onSyncFailed }) }, inbox()],
       link,
       faults: [{ ...faults[0], cache } as Fault],
     });
@@ -192,7 +192,7 @@ describe('a failed sync', () => {
   it('is reported to a paused program when it resumes', () => {
     const at: number[] = [];
     const program = {
-      ...recorder(),
+      ...inbox(),
       onSyncFailed: (_state: any, _error: DiskError, host: Host) => void at.push(host.clock.monotonic()),
     };
     const world = worldOf({
@@ -209,7 +209,7 @@ describe('a failed sync', () => {
 describe('a program on a disk with all faults', () => {
   /** Writes, reads the data back, sends it, and keeps it in its state. */
   const worker = {
-    ...recorder({
+    ...inbox({
       start: (host) => {
         const log = host.disk.log('wal');
         for (let index = log.firstIndex; index <= log.lastIndex; index += 1) {
@@ -267,7 +267,7 @@ describe('a program on a disk with all faults', () => {
   ]);
   const spec = { disk: { syncMinMicros: 100, syncMaxMicros: 2_000, restartMicros: 3_000 } };
   const scenario = scenarioOf({
-    programs: [worker, recorder()],
+    programs: [worker, inbox()],
     faults: [...kinds, ...moments] as Fault[],
     durationMicros: 1_000_000,
     spec,
@@ -317,7 +317,7 @@ describe('a failed sync during a pause', () => {
   function paused(extra: readonly Fault[] = []): World {
     const told: Record<number, boolean> = {};
     const worker = {
-      ...recorder({
+      ...inbox({
         onMessage: (_state, _message, _from, host) =>
           host.sendWhenDurable(1, note(told[host.id] === true ? 'after' : 'asserts a')),
       }),
@@ -333,7 +333,7 @@ describe('a failed sync during a pause', () => {
       ...extra,
     ];
     const world = worldOf({
-      programs: [worker, recorder(), recorder()],
+      programs: [worker, inbox(), inbox()],
       faults,
       link: { delay: { kind: 'constant', micros: 100 } },
     });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadWorld, saveWorld, WorldSource, type DiskError, type Fault } from '../../src/internal.ts';
 import type { SimDisk } from '../../src/disk/sim-disk.ts';
 import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
-import { hostOf, recorder, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
+import { hostOf, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 const records = (disk: SimDisk): unknown[] => {
   const log = disk.log('wal');
@@ -22,7 +22,7 @@ const rewriteAll = (disk: SimDisk): void => {
 
 /** The first sync fails, and the cache keeps the lost writes. */
 const FAILS: Fault = { kind: 'sync-fails', at: 0, until: 1_500, nodes: [0] };
-const tolerant = { ...recorder(), onSyncFailed: () => {} };
+const tolerant = { ...inbox(), onSyncFailed: () => {} };
 
 function afterFailedSync(): SimDisk {
   const world = worldOf({ programs: [tolerant], faults: [FAILS] });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { digest, loadWorld, saveWorld, type Fault } from '../../src/internal.ts';
-import { fired, hostOf, recorder, worldOf } from '../support/inbox-worlds.ts';
+import { fired, hostOf, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const disk = { syncMinMicros: 1_000, syncMaxMicros: 1_000, readDelay: { kind: 'constant', micros: 200 } } as const;
 const bytes = Uint8Array.of(1, 2, 3);
@@ -56,7 +56,7 @@ describe('prefetch', () => {
 
   it('shows writes that happen meanwhile, and read errors', () => {
     const seen: unknown[] = [];
-    const program = recorder({
+    const program = inbox({
       onTimer(_state, _timer, host) {
         try {
           seen.push(host.disk.file('data').readPayload(0, 3));

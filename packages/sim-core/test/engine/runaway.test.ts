@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
 import { runSeed, Timeline, type Scenario } from '../../src/index.ts';
-import { recorder, scenarioOf } from '../support/inbox-worlds.ts';
+import { inbox, scenarioOf } from '../support/inbox-worlds.ts';
 
 /** The first node sends a message. `send` handles each message. */
 function scenarioWith(
@@ -10,7 +10,7 @@ function scenarioWith(
   spreadMicros = delayMicros,
 ): Scenario {
   const program = {
-    ...recorder(),
+    ...inbox(),
     start: (host: any) => {
       if (host.id === 0) host.send(1, { type: 'Ping' });
       return {};

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Disk, Fault, World } from '../../src/internal.ts';
 import { worldWith } from '../support/demonstrate.ts';
-import { hostOf, note, recorder, worldOf } from '../support/inbox-worlds.ts';
+import { hostOf, note, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const AT = 5_000;
 
@@ -98,8 +98,8 @@ describe('two simultaneous faults of one kind on one node', () => {
       { kind: 'crash-at', at: AT, until: 10_000, nodes: [0], point: 'before-send' },
       { kind: 'crash-at', at: AT, until: 20_000, nodes: [0], point: 'before-write' },
     ];
-    const writer = recorder({ onMessage: (_state, _message, _from, host) => host.disk.cell('step').write(1) });
-    const world = worldOf({ programs: [writer, recorder()], faults });
+    const writer = inbox({ onMessage: (_state, _message, _from, host) => host.disk.cell('step').write(1) });
+    const world = worldOf({ programs: [writer, inbox()], faults });
     world.runUntil(AT);
     hostOf(world, 1).send(0, note('write'));
     expect([9_000, 10_000, 19_999, 20_000].map((at) => isUp(world, at))).toEqual([false, false, false, true]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../../src/internal.ts';
-import { hostOf, note, received, worldOf, type RecorderState, type Setup } from '../support/inbox-worlds.ts';
+import { hostOf, note, received, worldOf, type InboxState, type Setup } from '../support/inbox-worlds.ts';
 
 const late: Fault = { kind: 'late-delivery', nodes: [1], ppm: 1_000_000, at: 0, until: 100_000 };
 
@@ -23,7 +23,7 @@ function arrivals(world: World, timersAtMicros: readonly number[]): number[] {
 }
 
 describe('a late message', () => {
-  const epochOfTimers = [undefined, { epoch: ({ fired }: RecorderState) => fired.length }];
+  const epochOfTimers = [undefined, { epoch: ({ fired }: InboxState) => fired.length }];
 
   it('survives a crash of its receiver, and arrives with the first event after the restart', () => {
     const world = withMessage({ faults: [late, { kind: 'crash', nodes: [1], at: 2_000, until: 3_000 }] });

@@ -7,7 +7,7 @@ import {
   type TraceLine,
   type World,
 } from '../../src/internal.ts';
-import { hostOf, linksOf, note, notes, received, recorder, worldOf, type Setup } from '../support/inbox-worlds.ts';
+import { hostOf, linksOf, note, notes, received, inbox, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 import { mean, rate } from '../support/statistics.ts';
 
@@ -373,7 +373,7 @@ describe('runs with every link fault', () => {
   });
 
   it('leave all links healthy after the faults end', () => {
-    const world = worldOf({ programs: Array.from({ length: 5 }, () => recorder()), link: CONSTANT, faults });
+    const world = worldOf({ programs: Array.from({ length: 5 }, () => inbox()), link: CONSTANT, faults });
     world.runUntil(3_000_000);
     expect(linksOf(world).every((link) => link.isPlain)).toBe(true);
     expect(

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, NodeId, TraceLine, World } from '../../src/internal.ts';
-import { hostOf, note, notes, recorder, worldOf } from '../support/inbox-worlds.ts';
+import { hostOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const LINK = { delay: { kind: 'constant', micros: 100 } } as const;
 
 function worldWith(nodeCount: number, faults: readonly Fault[], seed = '1', trace?: (line: TraceLine) => void): World {
-  const programs = Array.from({ length: nodeCount }, () => recorder());
+  const programs = Array.from({ length: nodeCount }, () => inbox());
   return worldOf({ programs, link: LINK, faults }, seed, trace === undefined ? {} : { trace });
 }
 
@@ -303,7 +303,7 @@ describe('the role of the bridge', () => {
   });
 
   it('is available even if the bridge is itself given as a role', () => {
-    const programs = Array.from({ length: 3 }, () => recorder());
+    const programs = Array.from({ length: 3 }, () => inbox());
     const faults: Fault[] = [{ kind: 'bridge-partition', at: 0, bridge: 'leader', groups: [[0], [1], [2]] }];
     const world = worldOf({ programs, faults, spec: { roles: { leader: () => 1 } } });
     world.runUntil(0);

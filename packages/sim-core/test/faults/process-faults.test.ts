@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../../src/internal.ts';
-import { fired, hostOf, note, notes, received, recorder, sendAt, worldOf, type Setup } from '../support/inbox-worlds.ts';
+import { fired, hostOf, note, notes, received, inbox, sendAt, worldOf, type Setup } from '../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;
 
@@ -170,9 +170,9 @@ describe('a crash that wipes', () => {
 
 describe('a restart as another version', () => {
   const versions = {
-    next: { program: { ...recorder(), kind: 'recorder-2' } },
+    next: { program: { ...inbox(), kind: 'inbox-2' } },
     last: {
-      program: { ...recorder(), kind: 'recorder-3', messageTypes: ['Note', 'Ping', 'Pong', 'New'] },
+      program: { ...inbox(), kind: 'inbox-3', messageTypes: ['Note', 'Ping', 'Pong', 'New'] },
       options: { flag: true },
     },
   };
@@ -192,14 +192,14 @@ describe('a restart as another version', () => {
     );
     hostOf(world, 1).disk.cell('term').write(7);
     expect([4_999, 5_000, 10_000, 19_999, 20_000].map((at) => kindAt(world, at))).toEqual([
-      'recorder',
-      'recorder-2',
-      'recorder-2',
-      'recorder-2',
-      'recorder',
+      'inbox',
+      'inbox-2',
+      'inbox-2',
+      'inbox-2',
+      'inbox',
     ]);
     expect(world.view.bootCountOf(1)).toBe(4);
-    expect(world.view.kindOf(0)).toBe('recorder');
+    expect(world.view.kindOf(0)).toBe('inbox');
   });
 
   it('ends independently of others; the last one to start determines the version', () => {
@@ -211,10 +211,10 @@ describe('a restart as another version', () => {
       setup,
     );
     expect([6_000, 11_000, 21_000, 31_000].map((at) => kindAt(world, at))).toEqual([
-      'recorder-2',
-      'recorder-3',
-      'recorder-3',
-      'recorder',
+      'inbox-2',
+      'inbox-3',
+      'inbox-3',
+      'inbox',
     ]);
   });
 
@@ -353,8 +353,8 @@ describe('a node that is restarted while it is paused', () => {
 
   it('boots when the pause ends, before it handles waiting messages', () => {
     const booted: number[] = [];
-    const program = recorder({ start: (host) => void booted.push(host.clock.monotonic()) });
-    const world = worldWith(faults, { programs: [recorder(), program] });
+    const program = inbox({ start: (host) => void booted.push(host.clock.monotonic()) });
+    const world = worldWith(faults, { programs: [inbox(), program] });
     sendAt(world, 7_000, 'arrived since');
     world.runUntil(8_999);
     expect([booted, world.view.isUp(1), world.view.isPaused(1)]).toEqual([[0], false, true]);

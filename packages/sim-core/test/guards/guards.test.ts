@@ -9,7 +9,7 @@ import {
   type TraceLine,
 } from '../../src/internal.ts';
 import { withoutGuards } from '../../src/guards/guards.ts';
-import { recorder, scenarioOf } from '../support/inbox-worlds.ts';
+import { inbox, scenarioOf } from '../support/inbox-worlds.ts';
 
 type Call = [call: string, instead: string, attempt: () => unknown];
 
@@ -61,19 +61,19 @@ function realWorld(): unknown[] {
 
 /** Scenarios that make the call in one place. */
 const PLACES: readonly [place: string, scenario: (attempt: () => unknown) => Scenario][] = [
-  ['boot', (attempt) => scenarioOf({ programs: [recorder({ start: () => void attempt() })] })],
+  ['boot', (attempt) => scenarioOf({ programs: [inbox({ start: () => void attempt() })] })],
   [
     'a message handler',
     (attempt) => {
       const boot = (host: Host): void => host.send(0, { type: 'Ping' });
-      return scenarioOf({ programs: [recorder({ start: boot, onMessage: () => void attempt() })] });
+      return scenarioOf({ programs: [inbox({ start: boot, onMessage: () => void attempt() })] });
     },
   ],
   [
     'a timer handler',
     (attempt) => {
       const boot = (host: Host): void => void host.after(10, { type: 'Tick' });
-      return scenarioOf({ programs: [recorder({ start: boot, onTimer: () => void attempt() })] });
+      return scenarioOf({ programs: [inbox({ start: boot, onTimer: () => void attempt() })] });
     },
   ],
   [
@@ -81,7 +81,7 @@ const PLACES: readonly [place: string, scenario: (attempt: () => unknown) => Sce
     (attempt) => {
       const boot = (host: Host): void => host.send(0, { type: 'Ping' });
       const observer = (): Observer => ({ afterEvent: () => void attempt(), save: () => null, load() {} });
-      return scenarioOf({ programs: [recorder({ start: boot })], spec: { observer } });
+      return scenarioOf({ programs: [inbox({ start: boot })], spec: { observer } });
     },
   ],
   [
@@ -186,16 +186,16 @@ describe('guards', () => {
     const boot = (host: Host): void => host.send(0, { type: 'Ping' });
     const stamps: number[] = [];
     const trace = (_line: TraceLine): void => void stamps.push(Date.now());
-    runSeed(scenarioOf({ programs: [recorder({ start: boot })] }), '1', { trace });
+    runSeed(scenarioOf({ programs: [inbox({ start: boot })] }), '1', { trace });
     expect(stamps.length).toBeGreaterThan(1);
     const onMessage = (): void => void Date.now();
-    expect(() => runSeed(scenarioOf({ programs: [recorder({ start: boot, onMessage })] }), '1', { trace })).toThrow(
+    expect(() => runSeed(scenarioOf({ programs: [inbox({ start: boot, onMessage })] }), '1', { trace })).toThrow(
       'Date.now',
     );
   });
 
   it('work in a run that a trace sink starts', () => {
-    const inner = recorder({ start: () => void Math.random() });
+    const inner = inbox({ start: () => void Math.random() });
     withGuards(() => {
       withoutGuards(() => {
         expect(() => runSeed(scenarioOf({ programs: [inner] }), '1')).toThrow('Math.random was called');
@@ -207,7 +207,7 @@ describe('guards', () => {
   });
 
   it('restore fake timers too', () => {
-    const run = (): unknown => runSeed(scenarioOf({ programs: [recorder()] }), '1');
+    const run = (): unknown => runSeed(scenarioOf({ programs: [inbox()] }), '1');
     run();
     vi.useFakeTimers();
     const fake = setTimeout;

@@ -1,13 +1,13 @@
 import fs from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { placeOfCaller, runSeed, type TraceLine } from '../../src/internal.ts';
-import { note, recorder, scenarioOf } from '../support/inbox-worlds.ts';
+import { note, inbox, scenarioOf } from '../support/inbox-worlds.ts';
 
 it('names the line of the node that sends, and no line of the engine or of the code that starts the run', () => {
-  const sender = recorder({ start: (host) => host.send(1, note('hello')) });
+  const sender = inbox({ start: (host) => host.send(1, note('hello')) });
   // A function of this file would itself be the innermost line.
   const peek = vi.fn<(line: TraceLine) => unknown>(placeOfCaller);
-  runSeed(scenarioOf({ programs: [sender, recorder()] }), '1', { strict: true, peek });
+  runSeed(scenarioOf({ programs: [sender, inbox()] }), '1', { strict: true, peek });
   const placeAt = (kind: string): any =>
     peek.mock.results[peek.mock.calls.findIndex(([line]) => line.kind === kind)]!.value;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadWorld, runSeed, saveWorld, WorldSource, type TraceLine, type World } from '../../src/internal.ts';
-import { hostOf, recorder, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
+import { hostOf, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 /** Operations as `client operation outcome result (invoked-returned)`. */
 function told(world: World): string[] {
@@ -122,7 +122,7 @@ describe('a history', () => {
 
   it('adds invocations and returns to the trace', () => {
     const lines: TraceLine[] = [];
-    const boot = recorder({ start: ({ history }) => history.fail(history.invoke({ f: 'get' }), 'no leader') });
+    const boot = inbox({ start: ({ history }) => history.fail(history.invoke({ f: 'get' }), 'no leader') });
     runSeed(scenarioOf({ programs: [boot] }), '1', { trace: (line) => lines.push(line) });
     expect(lines.filter(({ kind }) => kind === 'invoke' || kind === 'return')).toEqual([
       { i: 0, atMicros: 0, kind: 'invoke', node: 'n1', data: { id: 1, operation: { f: 'get' } } },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { WorldSource, type Fault, type World } from '../../src/internal.ts';
-import { hostOf, linksOf, note, notes, recorder, worldOf } from '../support/inbox-worlds.ts';
+import { hostOf, linksOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 
 const UNTIL = 2_000_000;
@@ -22,7 +22,7 @@ const faults: readonly Fault[] = [
 
 describe('links are created on first use', () => {
   it('so a large cluster has only the links that its messages use', () => {
-    const world = worldOf({ programs: Array.from({ length: 200 }, () => recorder()) });
+    const world = worldOf({ programs: Array.from({ length: 200 }, () => inbox()) });
     expect(world.network.usedLinks()).toEqual([]);
     hostOf(world, 0).send(199, note('a'));
     hostOf(world, 7).send(3, note('b'));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkOptions, TraceLine, World } from '../../src/internal.ts';
-import { hostOf, note, notes, received, recorder, worldOf, type Setup } from '../support/inbox-worlds.ts';
+import { hostOf, note, notes, received, inbox, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { rate } from '../support/statistics.ts';
 
 /** Sends `count` notes from n1 to n2, one every `everyMicros`, and waits until all have arrived. */
@@ -114,7 +114,7 @@ describe('a link', () => {
 describe('a message from a node to itself', () => {
   it('arrives at once, after all other events that are due, and is never lost', () => {
     const order: string[] = [];
-    const busy = recorder({
+    const busy = inbox({
       start(host) {
         host.after(1_000, { type: 'Alarm' });
         host.after(1_000, { type: 'Tick' });

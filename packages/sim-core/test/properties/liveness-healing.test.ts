@@ -2,15 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../../src/internal.ts';
 import { healedAt, liveness } from '../support/demonstrate.ts';
-import { hostOf, note, notes, recorder, worldOf } from '../support/inbox-worlds.ts';
+import { hostOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const AT = 10_000;
 const nodes = [0];
 
 function world(faults: readonly Fault[], options = healedAt(AT)): World {
-  const versions = { next: { program: { ...recorder(), kind: 'recorder-2' } } };
+  const versions = { next: { program: { ...inbox(), kind: 'inbox-2' } } };
   return worldOf(
-    { programs: Array.from({ length: 4 }, () => recorder()), nodes: [{ versions }], faults, spec: { liveness } },
+    { programs: Array.from({ length: 4 }, () => inbox()), nodes: [{ versions }], faults, spec: { liveness } },
     '1',
     options,
   );
@@ -30,11 +30,11 @@ describe('a healed core', () => {
   it('returns to the default program version, and keeps its data', () => {
     const healed = world([{ kind: 'restart-as', at: 1_000, until: 20_000, nodes, version: 'next' }]);
     healed.runUntil(AT - 10);
-    expect(healed.view.kindOf(0)).toBe('recorder-2');
+    expect(healed.view.kindOf(0)).toBe('inbox-2');
     hostOf(healed, 0).disk.cell('term').write(7);
     healed.runUntil(AT);
     expect([healed.view.kindOf(0), healed.view.isUp(0), hostOf(healed, 0).disk.cell('term').read()]).toEqual([
-      'recorder',
+      'inbox',
       true,
       7,
     ]);
@@ -85,8 +85,8 @@ describe('a restart as another version', () => {
       {},
     );
     running.runUntil(7_000);
-    expect([running.view.kindOf(0), running.view.bootCountOf(0)]).toEqual(['recorder-2', 3]);
+    expect([running.view.kindOf(0), running.view.bootCountOf(0)]).toEqual(['inbox-2', 3]);
     running.runUntil(9_000);
-    expect([running.view.kindOf(0), running.view.bootCountOf(0)]).toEqual(['recorder', 4]);
+    expect([running.view.kindOf(0), running.view.bootCountOf(0)]).toEqual(['inbox', 4]);
   });
 });

@@ -12,7 +12,7 @@ import {
   type World,
   type WorldView,
 } from '../../src/internal.ts';
-import { hostOf, note, notes, recorder, scenarioOf } from '../support/inbox-worlds.ts';
+import { hostOf, note, notes, inbox, scenarioOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 
 const PHASE = { atMicros: 1_000_000, boundMicros: 500_000 };
@@ -43,7 +43,7 @@ function withPhase(scenario: Scenario): Scenario {
   return { ...scenario, withLiveness: (plan: Plan): Plan => ({ ...plan, liveness: { ...PHASE, core: null } }) };
 }
 
-const fourNodes = { programs: [recorder(), recorder(), recorder(), recorder()], faults, durationMicros: 1_000 };
+const fourNodes = { programs: [inbox(), inbox(), inbox(), inbox()], faults, durationMicros: 1_000 };
 
 function worldInPhase(overrides: Partial<LivenessDemand> = {}): World {
   const scenario = withPhase(
@@ -173,18 +173,18 @@ describe('a run with a liveness phase', () => {
 describe('a core without progress', () => {
   /** The first node sends a request to the second every 10 ms. The reply needs the third node, which is cut off. */
   const programs = [
-    recorder({
+    inbox({
       start: (host) => void host.after(10_000, { type: 'Tick' }),
       onTimer: (_state, _timer, host) => {
         host.send(1, { type: 'Ping' });
         host.after(10_000, { type: 'Tick' });
       },
     }),
-    recorder({
+    inbox({
       start: (host) => void host.after(60_000_000, { type: 'Alarm' }),
       onMessage: (_state, _message, _from, host) => host.send(2, { type: 'Pong' }),
     }),
-    recorder({ onMessage: (_state, _message, _from, host) => host.send(0, { type: 'Pong' }) }),
+    inbox({ onMessage: (_state, _message, _from, host) => host.send(0, { type: 'Pong' }) }),
   ];
   const scenario = withPhase(
     scenarioOf({

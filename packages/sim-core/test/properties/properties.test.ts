@@ -9,12 +9,12 @@ import {
   type TraceLine,
   type WorldView,
 } from '../../src/index.ts';
-import { note, recorder, scenarioOf, type Handlers, type Setup } from '../support/inbox-worlds.ts';
+import { note, inbox, scenarioOf, type Handlers, type Setup } from '../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 100 } } as const;
 
 /** The first of three nodes sends three notes to the second, one every 1,000 microseconds. */
-const speaker = recorder({
+const speaker = inbox({
   start: (host: Host<any, any>) => void host.after(1_000, { type: 'Tick', round: 1 }),
   onTimer(_state, { round }, host: Host<any, any>) {
     host.send(1, note(`round ${round}`));
@@ -23,7 +23,7 @@ const speaker = recorder({
 });
 
 function speakingTo(listener: Handlers, setup: Setup = {}): ReturnType<typeof scenarioOf> {
-  return scenarioOf({ programs: [speaker, recorder(listener), recorder()], link, durationMicros: 10_000, ...setup });
+  return scenarioOf({ programs: [speaker, inbox(listener), inbox()], link, durationMicros: 10_000, ...setup });
 }
 
 /** An observer with the given methods. */
@@ -143,9 +143,9 @@ describe('a program that breaks the node contract', () => {
 
   it('by returning a promise ends the run with an error', () => {
     expect(() => runSeed(speakingTo({ onMessage: async () => {} }), '1')).toThrow(ContractError);
-    const asynchronousBoot = { ...recorder(), start: async () => ({}) };
+    const asynchronousBoot = { ...inbox(), start: async () => ({}) };
     const scenario = scenarioOf({ programs: [asynchronousBoot as never] });
-    expect(() => runSeed(scenario, '1')).toThrow('boot of n1 (recorder) returned a promise: expected the state');
+    expect(() => runSeed(scenario, '1')).toThrow('boot of n1 (inbox) returned a promise: expected the state');
   });
 
   it('by having the name of another node is rejected', () => {
@@ -188,7 +188,7 @@ describe('an observer', () => {
       host.sendWhenDurable(1, { type: 'Ping' });
     };
     const setup = observing((view) => ({ onSend: () => void sends.push(view.nowMicros) }));
-    runSeed(scenarioOf({ programs: [recorder({ start: boot }), recorder()], ...setup }), '1');
+    runSeed(scenarioOf({ programs: [inbox({ start: boot }), inbox()], ...setup }), '1');
     expect(sends).toEqual([1_000]);
   });
 
@@ -216,9 +216,9 @@ describe('an observer', () => {
     const nodes = [{ clock: { wallOffsetMicros: 7 } }];
     runSeed(speakingTo({}, { ...setup, faults, nodes }), '1');
     expect(seen).toEqual([
-      ['n1', 'recorder', true, false, 0],
-      ['n2', 'recorder', false, false, 1],
-      ['n3', 'recorder', true, true, 0],
+      ['n1', 'inbox', true, false, 0],
+      ['n2', 'inbox', false, false, 1],
+      ['n3', 'inbox', true, true, 0],
       [10_007, 10_000, 10_000],
       [],
       undefined,

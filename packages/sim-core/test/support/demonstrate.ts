@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, LivenessDemand, World } from '../../src/internal.ts';
 import type { WorldOptions } from '../../src/engine/world.ts';
-import { recorder, worldOf } from './inbox-worlds.ts';
+import { inbox, worldOf } from './inbox-worlds.ts';
 
 /** A measurement with its results in a healthy world and during the fault. */
 export interface Demonstration {
@@ -23,10 +23,10 @@ export const liveness: LivenessDemand = {
   check: () => undefined,
 };
 
-/** Builds a world of four recorders. Links have a delay of 100 microseconds, and syncs take 1,000. */
+/** Builds a world of four inboxes. Links have a delay of 100 microseconds, and syncs take 1,000. */
 export function worldWith(faults: readonly object[], options: WorldOptions = {}): World {
   return worldOf(
-    { programs: Array.from({ length: 4 }, () => recorder()), link, faults: faults as Fault[], spec: { liveness } },
+    { programs: Array.from({ length: 4 }, () => inbox()), link, faults: faults as Fault[], spec: { liveness } },
     '1',
     options,
   );

@@ -33,12 +33,12 @@ export interface Fired {
   readonly timer: any;
 }
 
-export interface RecorderState {
+export interface InboxState {
   readonly received: Received[];
   readonly fired: Fired[];
 }
 
-/** Additional handlers of a recorder. */
+/** Additional handlers of an inbox. */
 export interface Handlers {
   start?(host: Host, options: any): void;
   onMessage?(state: any, message: any, from: NodeId, host: Host): unknown;
@@ -46,21 +46,21 @@ export interface Handlers {
 }
 
 /** A program with the message types `Note`, `Ping`, `Pong` and the timer types `Alarm`, `Tick`, `Saved`. */
-export function recorder(handlers: Handlers = {}): AnyProgram {
+export function inbox(handlers: Handlers = {}): AnyProgram {
   return {
-    kind: 'recorder',
+    kind: 'inbox',
     messageTypes: ['Note', 'Ping', 'Pong'],
     timerTypes: ['Alarm', 'Tick', 'Saved'],
-    start(host, options): RecorderState {
+    start(host, options): InboxState {
       handlers.start?.(host, options);
       return { received: [], fired: [] };
     },
-    onMessage(state: RecorderState, message: Typed, from, host) {
+    onMessage(state: InboxState, message: Typed, from, host) {
       // Equals the virtual time, except in tests of clock faults.
       state.received.push({ atMicros: host.clock.monotonic(), from, message });
       return handlers.onMessage?.(state, message, from, host) as undefined;
     },
-    onTimer(state: RecorderState, timer: Typed, host) {
+    onTimer(state: InboxState, timer: Typed, host) {
       state.fired.push({ atMicros: host.clock.monotonic(), timer });
       return handlers.onTimer?.(state, timer, host) as undefined;
     },
@@ -68,7 +68,7 @@ export function recorder(handlers: Handlers = {}): AnyProgram {
 }
 
 export interface Setup {
-  /** The programs of nodes `n1`, `n2` and so on. Default: three recorders. */
+  /** The programs of nodes `n1`, `n2` and so on. Default: three inboxes. */
   readonly programs?: readonly AnyProgram[];
   /** Other options of the nodes. */
   readonly nodes?: readonly (Partial<NodeSpec> | undefined)[];
@@ -80,9 +80,9 @@ export interface Setup {
 }
 
 export function scenarioOf(setup: Setup = {}): Scenario {
-  const programs = setup.programs ?? [recorder(), recorder(), recorder()];
+  const programs = setup.programs ?? [inbox(), inbox(), inbox()];
   return {
-    name: 'test/recorder',
+    name: 'test/inbox',
     summary: 'nodes that record messages and timers',
     description: '',
     durationMicros: setup.durationMicros ?? 10 * SECOND,
@@ -114,8 +114,8 @@ export function linksOf({ nodes, network }: World): Link[] {
   return nodes.flatMap((from) => nodes.map((to) => network.link(from.id, to.id)));
 }
 
-function stateOf(world: World, node: NodeId): RecorderState {
-  return world.view.stateOf(node) as RecorderState;
+function stateOf(world: World, node: NodeId): InboxState {
+  return world.view.stateOf(node) as InboxState;
 }
 
 export function received(world: World, node: NodeId): readonly Received[] {

@@ -16,7 +16,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '../../src/internal.ts';
-import { recorder, scenarioOf } from '../support/inbox-worlds.ts';
+import { inbox, scenarioOf } from '../support/inbox-worlds.ts';
 import { ringProgram, ringScenario } from '../support/ring.ts';
 
 const faults: readonly Fault[] = [
@@ -222,7 +222,7 @@ describe('a timeline', () => {
   it('shows messages dropped after the last event in that event', () => {
     const boot = (host: Host): void => host.send(1, { type: 'Ping' });
     const crash: Fault = { kind: 'crash', at: 0, nodes: [1] };
-    const short = new Timeline(scenarioOf({ programs: [recorder({ start: boot }), recorder()], faults: [crash] }), '1');
+    const short = new Timeline(scenarioOf({ programs: [inbox({ start: boot }), inbox()], faults: [crash] }), '1');
     expect(short.totalEvents).toBe(1);
     expect(short.eventAt(1).lines.map(({ kind }) => kind)).toEqual(['drop']);
     expect([...short.headers(1, 1)].map(({ lines }) => lines.map(({ kind }) => kind))).toEqual([['drop']]);
@@ -298,7 +298,7 @@ describe('the timeline of a run that ends early', () => {
     const boot = (): never => {
       throw new Error('cannot boot');
     };
-    const timeline = new Timeline(scenarioOf({ programs: [recorder({ start: boot })] }), '1');
+    const timeline = new Timeline(scenarioOf({ programs: [inbox({ start: boot })] }), '1');
     expect(timeline.totalEvents).toBe(0);
     expect(timeline.violation).toMatchObject({ eventIndex: 0, nodes: ['n1'] });
     expect(timeline.eventAt(0).lines.map(({ kind }) => kind)).toEqual(['boot', 'violation']);
@@ -316,7 +316,7 @@ describe('the timeline of a nondeterministic run', () => {
     let ticks = 0;
     const tick = (host: Host): void => void host.after(10, { type: 'Tick' });
     return scenarioOf({
-      programs: [recorder({ start: tick, onTimer: (_state, _timer, host) => (++ticks < 20 ? tick(host) : undefined) })],
+      programs: [inbox({ start: tick, onTimer: (_state, _timer, host) => (++ticks < 20 ? tick(host) : undefined) })],
     });
   }
 

@@ -7,7 +7,7 @@ import {
   gapsLine,
   type CampaignReport,
   type FailureGroup,
-  type RecordedFailure,
+  type SavedFailure,
 } from '../../output/campaign-report.ts';
 import { brokenSeedLine, replayLine, runLine } from '../../output/command-lines.ts';
 import { atCommit } from '../../output/commit-text.ts';
@@ -29,7 +29,7 @@ export interface CampaignFinding {
   readonly story?: readonly string[];
 }
 
-/** Nondeterminism comes first. Violations follow: those of recorded failures, and then one for each title. */
+/** Nondeterminism comes first. Violations follow: those of saved failures, and then one for each title. */
 export function findingsOf(terminal: Terminal, report: CampaignReport): CampaignFinding[] {
   const { result, options } = report;
   const { scenario, broken, nondeterministic, undecided, seedsRun } = result;
@@ -44,7 +44,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
     add('error', 'nondeterminism', what, different.divergence.summary, command);
   }
   findings.push(
-    ...report.recorded.flatMap((recorded) => recurrence(terminal, recorded)),
+    ...report.saved.flatMap((saved) => recurrence(terminal, saved)),
     ...failuresByTitle(result).map((failures) => violation(terminal, report, failures)),
   );
   const harm = report.harm?.found;
@@ -77,7 +77,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   }));
 }
 
-function recurrence(terminal: Terminal, { recordedFile: file, failure }: RecordedFailure): CampaignFinding[] {
+function recurrence(terminal: Terminal, { savedFile: file, failure }: SavedFailure): CampaignFinding[] {
   if (failure === undefined) return [];
   const { expected, seen } = failure.violation;
   const command = replayLine(terminal, file);

@@ -10,7 +10,7 @@ import { unexpectedProperties } from '../../output/unexpected-text.ts';
 export const jsonReporter: CampaignReporter = {
   isDocument: true,
   report(report, terminal) {
-    const { result, recorded, files, smallFiles, options, bug, workers, uncovered, unseen, codeCoverage } = report;
+    const { result, saved, files, smallFiles, options, bug, workers, uncovered, unseen, codeCoverage } = report;
     const { failures, events, wallMillis } = result;
     return JSON.stringify({
       scenario: result.scenario,
@@ -18,7 +18,7 @@ export const jsonReporter: CampaignReporter = {
       commit: report.commit ?? null,
       verdict: verdictOf(result),
       seedsRun: result.seedsRun,
-      recorded: recorded.map(({ file, failure }) => ({ file, property: failure?.violation.property ?? null })),
+      saved: saved.map(({ file, failure }) => ({ file, property: failure?.violation.property ?? null })),
       failures: failures.map(({ seed, property, title, failure }) => ({
         seed,
         property,

@@ -162,8 +162,8 @@ const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {
   pass: EXIT.pass,
 };
 
-function exitStatus({ result, recorded }: CampaignReport): ExitStatus {
+function exitStatus({ result, saved }: CampaignReport): ExitStatus {
   const status = STATUS[verdictOf(result)];
-  const isUnfixed = recorded.some(({ failure }) => failure !== undefined);
+  const isUnfixed = saved.some(({ failure }) => failure !== undefined);
   return isUnfixed && (status === EXIT.pass || status === EXIT.inconclusive) ? EXIT.violation : status;
 }

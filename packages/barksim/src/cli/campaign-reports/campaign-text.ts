@@ -37,7 +37,7 @@ export const textReporter: CampaignReporter = {
       firstFailure(terminal, report),
       describeHarm(terminal, report),
       ...gaps(terminal, report),
-      recordedFailures(terminal, report),
+      savedFailures(terminal, report),
       describeTotals(terminal, report),
       ...whatWasTested(terminal, report),
       codeCoverage === undefined ? '' : describeCodeCoverage(terminal, codeCoverage, showsDetails),
@@ -120,9 +120,8 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
 }
 
 function firstFailure(terminal: Terminal, report: CampaignReport): string {
-  const recorded = report.recorded.find(({ failure }) => failure !== undefined);
-  if (recorded?.failure !== undefined)
-    return describeFailure(recorded.failure, replayLine(terminal, recorded.file), terminal);
+  const saved = report.saved.find(({ failure }) => failure !== undefined);
+  if (saved?.failure !== undefined) return describeFailure(saved.failure, replayLine(terminal, saved.file), terminal);
   const first = failuresByTitle(report.result)
     .flat()
     .find(({ failure }) => failure !== undefined);
@@ -166,19 +165,17 @@ function commandsForOthers(terminal: Terminal, report: CampaignReport): string {
   return [terminal.style.strong(`To reproduce on another machine${changes}:`), ...commands].join('\n');
 }
 
-function recordedFailures({ style }: Terminal, { recorded }: CampaignReport): string {
-  if (recorded.length === 0) return '';
-  const rows = recorded.flatMap(({ file, failure }) =>
-    failure ? [[printable(titleOf(failure.violation)), file]] : [],
-  );
-  const title = style.strong('Recorded failures');
-  if (rows.length === 0) return `${title}: ${recorded.length} fixed`;
-  return `${title}: ${style.bad(`${rows.length} of ${recorded.length} not fixed`)}\n${alignedRows(rows)}`;
+function savedFailures({ style }: Terminal, { saved }: CampaignReport): string {
+  if (saved.length === 0) return '';
+  const rows = saved.flatMap(({ file, failure }) => (failure ? [[printable(titleOf(failure.violation)), file]] : []));
+  const title = style.strong('Saved failures');
+  if (rows.length === 0) return `${title}: ${saved.length} fixed`;
+  return `${title}: ${style.bad(`${rows.length} of ${saved.length} not fixed`)}\n${alignedRows(rows)}`;
 }
 
 function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
   const { failures } = report.result;
-  const isFirst = report.recorded.every(({ failure }) => failure === undefined);
+  const isFirst = report.saved.every(({ failure }) => failure === undefined);
   // A single failure has already been reported in full.
   const isReported = isFirst && failures.length === 1 && failures[0]?.failure !== undefined;
   const groups = isReported ? [] : failuresByTitle(report.result);

@@ -17,7 +17,7 @@ import { asHarnessError } from '../../errors/harness-error.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
 import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
 import { asSeed } from '../../input/option-values.ts';
-import { isRecordingFolder, readRecording } from '../../cli/capture-folder.ts';
+import { isCaptureFolder, readCapture } from '../../cli/capture-folder.ts';
 import { lineSourceOf } from './line-source.ts';
 import { UsageError } from '../../errors/usage-error.ts';
 import { completeOption, defineCommand, refuseOptions, type CommandContext } from '../../cli/command.ts';
@@ -43,7 +43,7 @@ export const debugCommand = defineCommand({
     target: {
       type: 'string',
       array: true,
-      describe: 'A failure file, the folder with a recording, a scenario, or program files',
+      describe: 'A failure file, the folder with a capture, a scenario, or program files',
     },
   },
   options: {
@@ -137,8 +137,8 @@ async function findRuns(
 ): Promise<[FoundRun, ...FoundRun[]]> {
   const [name] = words;
   if (name === undefined) throw new UsageError('missing target; usage: `barksim debug <target>`');
-  if (words.length > 1 || !(isRecordingFolder(name) || isFailureFile(name))) {
-    refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a recording: ${name} is a scenario itself`);
+  if (words.length > 1 || !(isCaptureFolder(name) || isFailureFile(name))) {
+    refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a capture: ${name} is a scenario itself`);
     const { scenario, catalogUrl } = await openScenario(context, words, args);
     const target = {
       ...targetOfSeed(scenario, args.seed ?? '0', seedOptions(scenario, args)),
@@ -146,18 +146,18 @@ async function findRuns(
     };
     return [{ target, description: printable(nameTarget(target)), catalogUrl }];
   }
-  const kind = isRecordingFolder(name) ? 'a recording' : 'a failure file';
+  const kind = isCaptureFolder(name) ? 'a capture' : 'a failure file';
   refuseOptions(
     args,
     ['seed', 'until', 'bug', 'liveness', 'only-harm'],
     `cannot be used with ${kind}: ${name} has a value of its own`,
   );
   const { catalog } = await withScenarioOptions(context, args);
-  if (isRecordingFolder(name)) {
-    const { scenario, seed, options, catalogUrl } = await readRecording(catalog, name);
+  if (isCaptureFolder(name)) {
+    const { scenario, seed, options, catalogUrl } = await readCapture(catalog, name);
     return [
       {
-        target: { scenario, seed, name: `${scenario.name}, recorded`, ...options },
+        target: { scenario, seed, name: `${scenario.name}, captured`, ...options },
         description: printable(name),
         catalogUrl,
       },

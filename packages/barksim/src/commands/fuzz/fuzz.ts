@@ -6,10 +6,10 @@ import { printable } from '@barksim/debugger';
 import { callFromEventLoop, NO_FAULTS, titleOf, type Failure } from '@barksim/sim-core';
 import {
   describeError,
-  findRecordedFailures,
+  findSavedFailures,
   findUnshrunkFailures,
   firstSeeds,
-  groupRecordedFailures,
+  groupSavedFailures,
   identifyCampaign,
   keyOfFailure,
   SEED_LIMIT_MILLIS,
@@ -26,8 +26,8 @@ import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { ignoreTimeout, isTimeoutError } from '../../errors/harness-error.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
-import { replayRecordedFile } from '../../runs/replay-saved-file.ts';
-import { failuresByTitle, type CampaignReport, type RecordedFailure } from '../../output/campaign-report.ts';
+import { replaySavedFile } from '../../runs/replay-saved-file.ts';
+import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
@@ -153,12 +153,12 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const commit = currentCommit();
   const files = new Map<string, string>();
   const early = new EarlyReport(terminal, scenario.name, options);
-  let recorded: RecordedFailure[];
+  let saved: SavedFailure[];
   let result: CampaignResult;
   try {
     warnOfUnshrunk(plan);
     await warnOfUnknownScenarios(catalog, plan);
-    recorded = await withRunProgress(terminal, 'replaying saved failures', () => replayRecorded(plan));
+    saved = await withRunProgress(terminal, 'replaying saved failures', () => replaySaved(plan));
     result = await runPlan(plan, files, early);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
@@ -173,12 +173,12 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     return EXIT.harness;
   }
   const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
-  const { failures, smallFiles } = await shrinkFirstFailures(plan, result, recorded, files);
+  const { failures, smallFiles } = await shrinkFirstFailures(plan, result, saved, files);
   const limits = { out: plan.out, seedLimitMillis: args['seed-time'], signal: plan.signal };
   const harm = mayRunAgain(plan, result) ? await findHarm(terminal, scenario, result, limits) : undefined;
   const campaign = {
     result: { ...result, failures },
-    recorded,
+    saved,
     files,
     smallFiles,
     harm,
@@ -203,14 +203,14 @@ function usageErrorOf({ terminal, scenario, options }: FuzzPlan, broken: BrokenS
   return new UsageError(`${scenario.name} cannot run seed ${seed}: ${message}\n  | Reproduce: ${command}`);
 }
 
-/** Shards do not run recorded failures: each would report the same ones. */
-function replaysRecorded({ shard, bug }: FuzzArguments): boolean {
+/** Shards do not run saved failures: each would report the same ones. */
+function replaysSaved({ shard, bug }: FuzzArguments): boolean {
   return shard === undefined && bug === undefined;
 }
 
 /** Prints to standard error, so that the line appears with every reporter. */
 function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void {
-  const files = replaysRecorded(args) ? findUnshrunkFailures(failures, scenario.name) : [];
+  const files = replaysSaved(args) ? findUnshrunkFailures(failures, scenario.name) : [];
   if (files[0] === undefined) return;
   const skipped = `skipped ${counted(files.length, 'saved failure')} in ${failures}`;
   const reason = 'only shrunk ones are replayed';
@@ -226,8 +226,8 @@ async function warnOfUnknownScenarios(
   catalog: Catalog,
   { terminal, scenario, failures, args }: FuzzPlan,
 ): Promise<void> {
-  if (!replaysRecorded(args)) return;
-  for (const [name, files] of groupRecordedFailures(failures)) {
+  if (!replaysSaved(args)) return;
+  for (const [name, files] of groupSavedFailures(failures)) {
     if (name === scenario.name || !(await isUnknownScenario(catalog, name))) continue;
     const skipped = `skipped ${counted(files.length, 'saved failure')} of the unknown scenario ${JSON.stringify(name)}`;
     const remedy = 'If you renamed it, change "scenario" in each file. If you removed it, delete them';
@@ -235,25 +235,19 @@ async function warnOfUnknownScenarios(
   }
 }
 
-async function replayRecorded({
-  terminal,
-  scenario,
-  catalogUrl,
-  failures,
-  args,
-}: FuzzPlan): Promise<RecordedFailure[]> {
-  if (!replaysRecorded(args)) return [];
+async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: FuzzPlan): Promise<SavedFailure[]> {
+  if (!replaysSaved(args)) return [];
   const limits = { catalogUrl, limitMillis: args['seed-time'] };
-  const recorded: RecordedFailure[] = [];
-  for (const file of findRecordedFailures(failures, scenario.name)) {
-    const { replay, similar } = await replayRecordedFile(scenario, file, (run, work) =>
+  const saved: SavedFailure[] = [];
+  for (const file of findSavedFailures(failures, scenario.name)) {
+    const { replay, similar } = await replaySavedFile(scenario, file, (run, work) =>
       runLimited({ ...run, ...limits }, work),
     );
     if (replay.divergence !== undefined) throw new Error(`nondeterminism: ${replay.divergence.summary}`);
     const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
-    recorded.push({ recordedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
+    saved.push({ savedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
   }
-  return recorded;
+  return saved;
 }
 
 /** Runs the campaign. Saves each failure as soon as it is found, so that an interruption loses none. */
@@ -317,19 +311,19 @@ function mayRunAgain({ args, signal }: FuzzPlan, result: CampaignResult): boolea
 
 /**
  * Replaces the first failure of each finding with a smaller one, which is saved beside it. Skips the finding of a
- * recorded failure, because that is small already.
+ * saved failure, because that is small already.
  */
 async function shrinkFirstFailures(
   plan: FuzzPlan,
   result: CampaignResult,
-  recorded: readonly RecordedFailure[],
+  saved: readonly SavedFailure[],
   files: ReadonlyMap<string, string>,
 ): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
   const smallFiles = new Map<string, string>();
   const shrunk = new Map<string, Failure>();
   const { terminal, scenario, args, signal } = plan;
   if (!mayRunAgain(plan, result)) return { failures: result.failures, smallFiles };
-  const known = recorded.map(({ failure }) => failure && titleOf(failure.violation));
+  const known = saved.map(({ failure }) => failure && titleOf(failure.violation));
   for (const [first] of failuresByTitle(result)) {
     const [{ title, failure }, key] = [first, keyOfFailure(first)];
     const file = files.get(key);

@@ -61,14 +61,14 @@ export function isInstalled({ directory, versions }: Defect): boolean {
   });
 }
 
-export function recordedFailureOf(defect: Defect): Failure {
+export function savedFailureOf(defect: Defect): Failure {
   return readFailureFile(path.join(defect.directory, 'failure.json'));
 }
 
 export async function exhibitOfDefect(defect: Defect): Promise<Exhibit> {
   const { published, control } = await importUserModule(path.join(defect.directory, 'entry.sim.ts'), defect.directory);
-  const recorded = recordedFailureOf(defect);
-  return { broken: published as Scenario, planted: {}, control: control as Scenario, seed: recorded.seed, recorded };
+  const saved = savedFailureOf(defect);
+  return { broken: published as Scenario, planted: {}, control: control as Scenario, seed: saved.seed, saved };
 }
 
 /** Returns the directory of the copy. Keeps an existing copy as it is. */

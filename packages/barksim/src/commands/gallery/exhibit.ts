@@ -21,7 +21,7 @@ export interface Exhibit {
   readonly control: Scenario;
   readonly seed: string;
   /** A shrunk run. Without it, the seed draws the plan. */
-  readonly recorded?: Failure;
+  readonly saved?: Failure;
 }
 
 export interface ExhibitResult {
@@ -35,10 +35,10 @@ export function exhibitOfIncident({ scenario, bug }: Incident): Exhibit {
   return { broken: scenario, planted: { bug }, control: scenario, seed: '0' };
 }
 
-export function reproduce({ broken, planted, seed, recorded }: Exhibit): Failure | undefined {
-  const options = { ...planted, ...(recorded && wholeRun(broken, recorded.plan)) };
+export function reproduce({ broken, planted, seed, saved }: Exhibit): Failure | undefined {
+  const options = { ...planted, ...(saved && wholeRun(broken, saved.plan)) };
   const failure = failureOf(broken, runSeed(broken, seed, options), options);
-  return failure && { ...failure, ...(recorded && originOf(recorded)) };
+  return failure && { ...failure, ...(saved && originOf(saved)) };
 }
 
 /** The control must not pass only because its run ends at the time of the violation. */
@@ -51,22 +51,22 @@ export function passesControl({ control }: Exhibit, { seed, plan }: Failure): bo
   return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
 }
 
-/** The seed of a recorded run fails only together with its plan. */
-function nameExhibit({ seed, recorded }: Exhibit): string {
-  return recorded === undefined ? `seed ${seed}` : 'the recorded run';
+/** The seed of a saved run fails only together with its plan. */
+function nameExhibit({ seed, saved }: Exhibit): string {
+  return saved === undefined ? `seed ${seed}` : 'the saved run';
 }
 
 export function check(exhibit: Exhibit): ExhibitResult {
   const failure = reproduce(exhibit);
   if (failure === undefined) return { isGood: false, text: `${nameExhibit(exhibit)} does not fail any more` };
-  const expected = exhibit.recorded?.violation.property;
+  const expected = exhibit.saved?.violation.property;
   const { property } = failure.violation;
   if (expected !== undefined && property !== expected)
     return { isGood: false, text: `${nameExhibit(exhibit)} violates "${property}" instead of "${expected}"` };
   return withControl(exhibit, failure, `${nameExhibit(exhibit)} violates "${property}"`);
 }
 
-/** Searches from seed 0, without the recorded run. */
+/** Searches from seed 0, without the saved run. */
 export async function hunt(exhibit: Exhibit): Promise<ExhibitResult> {
   const { broken: scenario, planted: run } = exhibit;
   const { failures, seedsRun, wallMillis } = await runCampaign({

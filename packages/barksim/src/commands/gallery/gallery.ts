@@ -11,7 +11,7 @@ import {
   isInRepository,
   isInstalled,
   listDefects,
-  recordedFailureOf,
+  savedFailureOf,
   type Defect,
 } from './defects.ts';
 import {
@@ -39,7 +39,7 @@ export const galleryCommand = defineCommand({
     check: {
       type: 'boolean',
       conflicts: 'hunt',
-      describe: 'Check that the recorded run fails, and that its control passes',
+      describe: 'Check that the saved run fails, and that its control passes',
     },
     hunt: { type: 'boolean', describe: 'Search for the failure again, and report seeds and time' },
     copy: {
@@ -109,8 +109,8 @@ async function showDefect(terminal: Terminal, defect: Defect): Promise<ExitStatu
     const exhibit = await exhibitOfDefect(defect);
     return callFromEventLoop(() => show(terminal, exhibit, command, control));
   }
-  print(terminal, 'This is a recording. To run it, you need a copy of the scenario with its packages.\n');
-  print(terminal, describeFailure(recordedFailureOf(defect), undefined, terminal));
+  print(terminal, 'This is a saved report. To run it, you need a copy of the scenario with its packages.\n');
+  print(terminal, describeFailure(savedFailureOf(defect), undefined, terminal));
   print(terminal, `\n${terminal.style.strong('Copy:')} ${command} --copy`);
   return EXIT.pass;
 }

@@ -1,16 +1,9 @@
-/** `barksim replay <folder>`: repeats the recording of a real cluster, and checks the properties of its scenario. */
+/** `barksim replay <folder>`: repeats the capture of a real cluster, and checks the properties of its scenario. */
 import { describeFailure, withStory } from '@barksim/debugger';
-import {
-  failureOf,
-  FOLLOWS_RECORDING,
-  formatMicros,
-  LAST_EVENTS_KEPT,
-  runSeed,
-  type RunReport,
-} from '@barksim/sim-core';
+import { failureOf, FOLLOWS_CAPTURE, formatMicros, LAST_EVENTS_KEPT, runSeed, type RunReport } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { asHarnessError } from '../../errors/harness-error.ts';
-import { readRecording } from '../../cli/capture-folder.ts';
+import { readCapture } from '../../cli/capture-folder.ts';
 import { replayLine } from '../../output/command-lines.ts';
 import { Narration, tracingFor } from '../../output/narration.ts';
 import { saveFailure } from '../../output/out-directory.ts';
@@ -20,15 +13,12 @@ import type { CommandContext } from '../../cli/command.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import type { ReplayArguments } from './replay.ts';
 
-export async function replayRecording(
-  { catalog, terminal }: CommandContext,
-  args: ReplayArguments,
-): Promise<ExitStatus> {
+export async function replayCapture({ catalog, terminal }: CommandContext, args: ReplayArguments): Promise<ExitStatus> {
   const { file: folder } = args;
-  const run = await readRecording(catalog, folder);
+  const run = await readCapture(catalog, folder);
   const { scenario, seed, options, omittedCount } = run;
   if (omittedCount > 0)
-    printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not recorded`);
+    printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not captured`);
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
   const narration = args.notes === true ? new Narration() : undefined;
   const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>
@@ -37,7 +27,7 @@ export async function replayRecording(
     .catch(asHarnessError(`cannot replay ${folder}`))
     .finally(() => narration?.print(terminal, run));
   const { violations, events } = report;
-  const verdict = violations[0]?.property === FOLLOWS_RECORDING ? 'inconclusive' : report.verdict;
+  const verdict = violations[0]?.property === FOLLOWS_CAPTURE ? 'inconclusive' : report.verdict;
   const failure = verdict === 'violation' ? withStory(scenario, failureOf(scenario, report)!) : undefined;
   const file = failure && saveFailure(terminal, args.out ?? run.failures, failure);
   const shown = { ...terminal, events: args.events };
@@ -52,9 +42,9 @@ function describeEnd({ violations: [divergence], inconclusive, events, simulated
   const repeated = `Repeated ${formatMicros(simulatedMicros)} of the cluster, in ${events} events.`;
   if (divergence === undefined) return [`${repeated} No property is violated.`, ...inconclusive].join('\n');
   return [
-    `${repeated} Then ${divergence.nodes[0]} does not follow the recording.`,
+    `${repeated} Then ${divergence.nodes[0]} does not follow the capture.`,
     `  expected  ${divergence.expected}`,
     `  seen      ${divergence.seen}`,
-    'A replay needs the code that was recorded. It cannot repeat disk errors and power losses.',
+    'A replay needs the code that was captured. It cannot repeat disk errors and power losses.',
   ].join('\n');
 }

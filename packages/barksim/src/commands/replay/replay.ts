@@ -9,7 +9,7 @@ import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { asHarnessError } from '../../errors/harness-error.ts';
 import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
 import { asInteger, parseValue } from '../../input/option-values.ts';
-import { isRecordingFolder } from '../../cli/capture-folder.ts';
+import { isCaptureFolder } from '../../cli/capture-folder.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
 import { Narration } from '../../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
@@ -23,7 +23,7 @@ import { UsageError } from '../../errors/usage-error.ts';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
-import { replayRecording } from './replay-capture.ts';
+import { replayCapture } from './replay-capture.ts';
 import {
   EVENTS_OPTION,
   FILE_ARGUMENT,
@@ -45,7 +45,7 @@ const OPTIONS = {
   notes: NOTES_OPTION,
   events: EVENTS_OPTION,
   'seed-time': SEED_TIME_OPTION,
-  out: { ...OUT_OPTION, defaultDescription: 'beside the file; for a recording, as in `run`' },
+  out: { ...OUT_OPTION, defaultDescription: 'beside the file; for a capture, as in `run`' },
   json: JSON_OPTION,
   ...SCENARIO_OPTIONS,
 } as const;
@@ -54,7 +54,7 @@ export type ReplayArguments = InferredOptionTypes<typeof OPTIONS> & { readonly f
 
 export const replayCommand = defineCommand({
   positionals: {
-    file: { ...FILE_ARGUMENT.file, describe: 'A failure file, or the folder with the recording of a real cluster' },
+    file: { ...FILE_ARGUMENT.file, describe: 'A failure file, or the folder with the capture of a real cluster' },
   },
   options: OPTIONS,
   examples: [
@@ -65,9 +65,9 @@ export const replayCommand = defineCommand({
   async execute(given, args) {
     const { catalog, terminal } = await withScenarioOptions(given, args);
     if (args.out !== undefined) checkOutDirectory(args.out);
-    if (isRecordingFolder(args.file)) {
-      refuseOptions(args, ['inspect-brk'], 'needs a failure file: replay the recording without it first');
-      return replayRecording({ catalog, terminal }, args);
+    if (isCaptureFolder(args.file)) {
+      refuseOptions(args, ['inspect-brk'], 'needs a failure file: replay the capture without it first');
+      return replayCapture({ catalog, terminal }, args);
     }
     const { file, 'inspect-brk': breakAt } = args;
     if (breakAt !== undefined) return replayInInspector(terminal, await readFailure(catalog, file, terminal), breakAt);
@@ -91,20 +91,20 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   const narration = args.notes === true ? new Narration() : undefined;
   const limit: Limiter = (run, work) => runLimited({ ...run, catalogUrl, limitMillis: args['seed-time'] }, work);
   const startedAt = performance.now();
-  const recorded = { scenario, seed: failure.seed, options: replayOptions(failure) };
+  const saved = { scenario, seed: failure.seed, options: replayOptions(failure) };
   const seed = failure.failingSeed?.seed ?? null;
   const { replay: replayed, similar } = await withRunProgress(terminal, 'replaying', () =>
     replayAndSearch(scenario, failure, limit, { trace, narration }),
   )
     .then((ended) => {
-      narration?.addTurningPoints(recorded);
+      narration?.addTurningPoints(saved);
       return ended;
     })
     .catch(asHarnessError(`cannot replay ${file}`, { scenario: failure.scenario, seed, outcome: 'error' }))
-    .finally(() => narration?.print(terminal, recorded));
+    .finally(() => narration?.print(terminal, saved));
   const directory = args.out ?? path.dirname(file);
   const other = similar && { failure: similar.failure, file: saveFailure(terminal, directory, similar.failure) };
-  const report = { recorded: failure, file, replay: replayed, commit: currentCommit(), other };
+  const report = { saved: failure, file, replay: replayed, commit: currentCommit(), other };
   if (args.json === true) printJson(terminal, replayAsJson(report, Math.round(performance.now() - startedAt)));
   else
     print(

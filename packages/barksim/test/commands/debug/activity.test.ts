@@ -57,7 +57,7 @@ function scenarioOf(programs: Readonly<Record<string, string>>, { faults = [], f
 
 type Arguments = Parameters<typeof scenarioOf>;
 
-/** Recording compares each event with the run without it, and throws if one differs. */
+/** The timeline compares each event with the run without it, and throws if one differs. */
 const record = (...args: Arguments): Promise<RunActivity> =>
   callFromEventLoop(() => new DebugCursor(new Timeline(scenarioOf(...args), '1')).model.activity);
 

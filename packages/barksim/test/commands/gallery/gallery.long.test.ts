@@ -42,8 +42,8 @@ describe('in a project that has only barksim', () => {
   });
   afterAll(() => fs.rmSync(project, { recursive: true }));
 
-  it('shows the recording of a defect, and says so', () => {
-    expect(gallery('kafkajs').stdout).toMatch(/This is a recording.*What happened.*gallery kafkajs --copy/s);
+  it('shows the saved report of a defect, and says so', () => {
+    expect(gallery('kafkajs').stdout).toMatch(/This is a saved report.*What happened.*gallery kafkajs --copy/s);
   });
 
   it('checks the outages, and says what it has left out', () => {

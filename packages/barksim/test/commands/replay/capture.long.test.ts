@@ -1,11 +1,11 @@
-/** The commands on a recording. A simulated cluster writes it, so that it is the same every time. */
+/** The commands on a capture. A simulated cluster writes it, so that it is the same every time. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { findScenario } from '@barksim/scenarios';
 import {
   learnAndDraw,
-  RECORDING_FORMAT,
-  recordProgram,
+  CAPTURE_FORMAT,
+  captureProgram,
   runSeed,
   type Scenario,
   type WorldView,
@@ -14,13 +14,13 @@ import { expect, it } from 'vitest';
 import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
 
 /** With the bug S5, a primary confirms a write before the last replica has it. */
-function record(bug?: string, header: object = { bug }): void {
-  const scenario = findScenario('barkfs/recorded')!;
+function capture(bug?: string, header: object = { bug }): void {
+  const scenario = findScenario('barkfs/captured')!;
   const plan = learnAndDraw(scenario, '0');
   const spec = scenario.build(plan, bug);
   const nodes = spec.nodes.map(({ name }) => name);
   const files = nodes.map((node): unknown[] => [
-    { format: RECORDING_FORMAT, scenario: scenario.name, nodes, node, boot: 1, diskPosition: 0, ...header },
+    { format: CAPTURE_FORMAT, scenario: scenario.name, nodes, node, boot: 1, diskPosition: 0, ...header },
   ]);
   let view: WorldView;
   const build: Scenario['build'] = () => ({
@@ -29,7 +29,7 @@ function record(bug?: string, header: object = { bug }): void {
       // The clocks disagree by more than a message takes.
       const nowMicros = (): number => view.nowMicros - id * 100;
       const write = (entries: unknown): void => void files[id]!.push(entries);
-      return { ...node, program: recordProgram(node.program, { boot: 1, write, nowMicros, diskPosition: () => 0 }) };
+      return { ...node, program: captureProgram(node.program, { boot: 1, write, nowMicros, diskPosition: () => 0 }) };
     }),
     disk: { syncMinMicros: 1, syncMaxMicros: 1 },
     network: { defaults: { ...spec.network.defaults, delay: { kind: 'uniform', minMicros: 1, maxMicros: 50 } } },
@@ -39,7 +39,7 @@ function record(bug?: string, header: object = { bug }): void {
     },
   });
   runSeed({ ...scenario, build }, '0', { plan: { ...plan, interventions: SLOW_REPLICA } });
-  fs.mkdirSync(path.join(workingDirectory(), 'recording'));
+  fs.mkdirSync(path.join(workingDirectory(), 'capture'));
   for (const [id, lines] of files.entries())
     fs.writeFileSync(fileOf(nodes[id]!), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
 }
@@ -48,21 +48,21 @@ const SLOW_REPLICA = ['cs1>cs2', 'cs2>cs3', 'cs3>cs1'].map(
   (link) => ({ on: `${link} mutation #1`, action: 'delay', delayMicros: 50_000 }) as const,
 );
 
-const fileOf = (node: string): string => path.join(workingDirectory(), 'recording', `${node}.1.jsonl`);
+const fileOf = (node: string): string => path.join(workingDirectory(), 'capture', `${node}.1.jsonl`);
 
-it('replays the recording of a correct cluster, and steps through it', async () => {
-  record();
-  expect(await barksim(['replay', 'recording'])).toMatchObject({
+it('replays the capture of a correct cluster, and steps through it', async () => {
+  capture();
+  expect(await barksim(['replay', 'capture'])).toMatchObject({
     status: 0,
     stdout: expect.stringContaining('No property is violated'),
   });
-  const debugged = await barksim(['debug', 'recording'], { input: 'goto 300\nback 3\nstate cs1\n' });
+  const debugged = await barksim(['debug', 'capture'], { input: 'goto 300\nback 3\nstate cs1\n' });
   expect(debugged).toMatchObject({ status: 0, stdout: expect.stringContaining('replicas') });
 });
 
 it('saves a violation, and shrinks it to the inputs that it needs', async () => {
-  record('S5');
-  const { verdict, file } = parsed(await barksim(['replay', 'recording', '--json']));
+  capture('S5');
+  const { verdict, file } = parsed(await barksim(['replay', 'capture', '--json']));
   expect(verdict).toBe('violation');
   const shrunk = parsed(await barksim(['shrink', file, '--max-events', '200000', '--json']));
   const { plan } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), shrunk.file), 'utf8'));
@@ -70,11 +70,11 @@ it('saves a violation, and shrinks it to the inputs that it needs', async () => 
   expect(plan.inputs.map(({ timer }: any) => timer.operation.f)).toEqual(['create', 'write']);
 });
 
-it('says that other code does not follow the recording, and which file is missing', async () => {
-  record('S5', {});
-  expect((await barksim(['replay', 'recording'])).stdout).toContain('does not follow the recording');
+it('says that other code does not follow the capture, and which file is missing', async () => {
+  capture('S5', {});
+  expect((await barksim(['replay', 'capture'])).stdout).toContain('does not follow the capture');
   fs.rmSync(fileOf('cs2'));
-  expect(await barksim(['replay', 'recording'])).toMatchObject({
+  expect(await barksim(['replay', 'capture'])).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('cs2.1.jsonl is missing'),
   });

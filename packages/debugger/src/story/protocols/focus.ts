@@ -1,6 +1,6 @@
 /** Chooses the one place to look: an event of the story, and the line at which its handler had its effect. */
 import type { Focus, ReportedViolation, SourcePlace, Timeline } from '@barksim/sim-core';
-import { AccessRecorder, NO_EXCEPTION, placeOfCaller, type StatePath } from '@barksim/sim-core/internal';
+import { AccessTracker, NO_EXCEPTION, placeOfCaller, type StatePath } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
@@ -93,9 +93,7 @@ function findPlace(step: ChainEvent, narration: Narration, timeline: Timeline): 
   const world = timeline.worldAt(index - 1, () => (line) => {
     if (line.i === index && line.kind === 'send') onSend(line.type);
   });
-  world.runThroughImmer(
-    new AccessRecorder(world, { onState, onDiskWrite, onAwaitingSync: ({ type }) => onSend(type) }),
-  );
+  world.runThroughImmer(new AccessTracker(world, { onState, onDiskWrite, onAwaitingSync: ({ type }) => onSend(type) }));
   try {
     timeline.advance(world, index);
   } finally {

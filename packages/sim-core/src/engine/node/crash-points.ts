@@ -7,7 +7,7 @@
  */
 import type { Disk } from '../../disk/disk.ts';
 import type { NodeId, TimerId, Typed } from '../../values/ids.ts';
-import type { Host, NodeClock, OperationRecorder, Probe } from '../../contract/node-contract.ts';
+import type { Host, NodeClock, HistoryWriter, Probe } from '../../contract/node-contract.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { Micros } from '../../values/time.ts';
 import { CrashSignal } from '../handlers/crash-signal.ts';
@@ -123,7 +123,7 @@ class WatchedHost implements Host {
   readonly clock: NodeClock;
   readonly random: RandomStream;
   readonly probe: Probe;
-  readonly history: OperationRecorder;
+  readonly history: HistoryWriter;
   readonly #node: SimNode;
   readonly #plain: Host;
   readonly #world: World;

@@ -13,7 +13,7 @@ import { rememberCaller } from '../../guards/call-site.ts';
 import type { SimHistory } from '../../history/history.ts';
 import type { NodeId, OperationId, TimerId, Typed } from '../../values/ids.ts';
 import type { InterventionController } from '../../interventions/intervention-controller.ts';
-import type { Host, NodeClock, OperationRecorder, Probe } from '../../contract/node-contract.ts';
+import type { Host, NodeClock, HistoryWriter, Probe } from '../../contract/node-contract.ts';
 import { readAlways } from '../../properties/check-result.ts';
 import type { RuleFinding } from '../../properties/findings.ts';
 import { addCounts, increase, type Tally } from '../../properties/tested.ts';
@@ -74,7 +74,7 @@ export class NodeHost implements Host {
   readonly random: RandomStream;
   readonly clock: NodeClock;
   readonly probe: Probe;
-  readonly history: OperationRecorder;
+  readonly history: HistoryWriter;
   readonly #world: Surroundings;
   readonly #node: SimNode;
 
@@ -310,7 +310,7 @@ class HostProbe implements RuntimeProbe {
     return this.#node.programFaults;
   }
 
-  openTape<T extends Tape>(create: (recorded: string | undefined, run: object) => T): T {
+  openTape<T extends Tape>(create: (saved: string | undefined, run: object) => T): T {
     return this.#world.tapes.open(this.#node.name, create);
   }
 
@@ -357,7 +357,7 @@ class HostProbe implements RuntimeProbe {
   }
 }
 
-class HostHistory implements OperationRecorder {
+class HostHistory implements HistoryWriter {
   readonly #world: Surroundings;
   readonly #node: SimNode;
 

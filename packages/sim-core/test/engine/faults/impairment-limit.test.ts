@@ -9,7 +9,7 @@ import {
   type NodeId,
   type World,
 } from '../../../src/internal.ts';
-import { recorder, worldOf } from '../../support/inbox-worlds.ts';
+import { inbox, worldOf } from '../../support/inbox-worlds.ts';
 
 const END_MICROS = 3 * SECOND;
 const RECOVERY_MICROS = 100 * MILLISECOND;
@@ -18,7 +18,7 @@ const RECOVERY_MICROS = 100 * MILLISECOND;
 const limit: ImpairmentLimit = { nodes: [0, 1, 2], mostImpaired: 1, recoveryMicros: RECOVERY_MICROS };
 
 /** A program that handles an event every five milliseconds. */
-const ticking = recorder({
+const ticking = inbox({
   start: (host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
   onTimer: (_state, _timer, host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
 });
@@ -161,7 +161,7 @@ describe('an impairment limit', () => {
   });
 
   it('counts a program that has stopped because of a disk error', () => {
-    const stopping = recorder({
+    const stopping = inbox({
       onTimer: (_state, _timer, { disk }) => disk.cell('a').write(1),
       start: (host) => void host.after(100_000, { type: 'Tick' }),
     });

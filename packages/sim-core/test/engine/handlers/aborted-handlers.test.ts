@@ -11,11 +11,11 @@ import {
   type Scenario,
 } from '../../../src/internal.ts';
 import { ImmerRunner } from '../../../src/engine/handlers/immer-runner.ts';
-import { note, recorder, scenarioOf } from '../../support/inbox-worlds.ts';
+import { note, inbox, scenarioOf } from '../../support/inbox-worlds.ts';
 
 /** Writes and sends every 10 ms. `begun` and `ended` count the handler calls. */
 const worker = (): AnyProgram =>
-  recorder({
+  inbox({
     start: (host) => {
       host.disk.cell('boots').write((host.disk.cell<number>('boots').read() ?? 0) + 1);
       host.after(10_000, { type: 'Tick' });
@@ -31,7 +31,7 @@ const worker = (): AnyProgram =>
   });
 
 /** Records its calls in order. For `abort`, also the state and whether the node is still up. */
-const recordingObserver: ObserverFactory = (view) => {
+const loggingObserver: ObserverFactory = (view) => {
   let calls: unknown[] = [];
   const stateOf = (node: NodeId): unknown[] => [view.stateOf(node).begun ?? 0, view.stateOf(node).ended ?? 0];
   return {
@@ -50,9 +50,9 @@ const FULL: Fault = { kind: 'disk-full', at: 15_000, until: 30_000, nodes: [0], 
 
 function scenario(faults: readonly Fault[]): Scenario {
   return scenarioOf({
-    programs: [worker(), recorder()],
+    programs: [worker(), inbox()],
     faults,
-    spec: { observer: recordingObserver },
+    spec: { observer: loggingObserver },
     durationMicros: 1_100_000,
   });
 }

@@ -4,7 +4,7 @@ import { sized, SLOW } from '../../../../../test-kit.ts';
 import { runSeed, SECOND, type Fault, type RunOptions } from '../../../src/index.ts';
 import { undraft } from '../../../src/engine/handlers/immer-runner.ts';
 import { aliasingGossipProgram, gossipScenario } from '../../support/gossip.ts';
-import { recorder, scenarioOf } from '../../support/inbox-worlds.ts';
+import { inbox, scenarioOf } from '../../support/inbox-worlds.ts';
 import { ringScenario } from '../../support/ring.ts';
 
 const faults: readonly Fault[] = [
@@ -62,7 +62,7 @@ describe('a run through Immer', () => {
   });
 
   it('gives the same violation if a handler throws', () => {
-    const throwing = recorder({
+    const throwing = inbox({
       start: (host) => void host.after(10, { type: 'Tick' }),
       onTimer(state) {
         state.received.push('changed before it threw');
@@ -75,7 +75,7 @@ describe('a run through Immer', () => {
   });
 
   it('gives the same report if a handler clones its state', () => {
-    const cloning = recorder({
+    const cloning = inbox({
       start: (host) => void host.after(10, { type: 'Tick' }),
       onTimer: (state, _timer, host) => host.disk.cell('copy').write(structuredClone(state)),
     });
@@ -85,13 +85,13 @@ describe('a run through Immer', () => {
   });
 
   it('rejects async handlers, like a direct run', () => {
-    const asynchronous = recorder({
+    const asynchronous = inbox({
       start: (host) => void host.after(10, { type: 'Tick' }),
       onTimer: async () => {},
     });
     for (const options of [directly, throughImmer]) {
       const run = (): unknown => runSeed(scenarioOf({ programs: [asynchronous] }), '1', options);
-      expect(run).toThrow('a handler of n1 (recorder) returned [object Promise]: expected nothing');
+      expect(run).toThrow('a handler of n1 (inbox) returned [object Promise]: expected nothing');
     }
   });
 });

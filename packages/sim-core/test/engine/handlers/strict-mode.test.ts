@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { deepFreeze, runSeed, NO_EXCEPTION, type AnyProgram, type Host, type RunReport } from '../../../src/index.ts';
 import { deferFreezing } from '../../../src/internal.ts';
-import { recorder, scenarioOf } from '../../support/inbox-worlds.ts';
+import { inbox, scenarioOf } from '../../support/inbox-worlds.ts';
 
 /** A program with the given handlers. */
 function program(boot: (host: Host<any, any>) => unknown, handlers: Partial<AnyProgram> = {}): AnyProgram {
-  return { ...recorder(), start: (host) => boot(host) ?? {}, onMessage() {}, onTimer() {}, ...handlers };
+  return { ...inbox(), start: (host) => boot(host) ?? {}, onMessage() {}, onTimer() {}, ...handlers };
 }
 
 /** Programs that change a value after passing it to the host, or a value that they got from the host. */
@@ -125,7 +125,7 @@ describe('a strict run', () => {
     const offender = program((host) => host.send(0, { type: 'Note' }), {
       onMessage: (state) => void (state.a = { f: () => {} }),
     });
-    expect(() => run(offender, { strict: true })).toThrow('in n1 (recorder), state.a.f is a function');
+    expect(() => run(offender, { strict: true })).toThrow('in n1 (inbox), state.a.f is a function');
     expect(run(offender, {}).verdict).toBe('pass');
   });
 });
@@ -157,7 +157,7 @@ describe('an object that two states share', () => {
     expect(runOf({ strict: true }).violations).toMatchObject([
       {
         seen: expect.stringContaining(
-          '(n1 (recorder) changed list of state: it is part of the options that n1 was booted with; expected',
+          '(n1 (inbox) changed list of state: it is part of the options that n1 was booted with; expected',
         ),
         nodes: ['n1'],
       },
@@ -193,10 +193,10 @@ describe('the explanation of a forbidden change', () => {
 
   it('names the node that passed the object to its host', () => {
     expect(explain((state) => (state.table.x = 1))).toMatch(
-      /\(n1 \(recorder\) changed table of state: n1 handed it to its host in event 1, in 'Note';/,
+      /\(n1 \(inbox\) changed table of state: n1 handed it to its host in event 1, in 'Note';/,
     );
     expect(explain((state) => state.list.push(1))).toMatch(
-      /\(n1 \(recorder\) changed list of state: n1 handed it to its host in event 1, in 'Note';/,
+      /\(n1 \(inbox\) changed list of state: n1 handed it to its host in event 1, in 'Note';/,
     );
   });
 

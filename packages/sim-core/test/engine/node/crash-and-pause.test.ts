@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault, World } from '../../../src/internal.ts';
-import { fired, hostOf, notes, received, recorder, sendAt, worldOf } from '../../support/inbox-worlds.ts';
+import { fired, hostOf, notes, received, inbox, sendAt, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;
 
@@ -30,7 +30,7 @@ describe('a crash', () => {
 
   it('keeps only durable data', () => {
     const seen: unknown[] = [];
-    const program = recorder({
+    const program = inbox({
       start: (host) =>
         void seen.push([host.disk.cell('term').read(), host.disk.log('wal').lastIndex, host.disk.cellNames()]),
     });

@@ -8,13 +8,13 @@ import {
   type World,
 } from '../../../src/internal.ts';
 import { ImmerRunner } from '../../../src/engine/handlers/immer-runner.ts';
-import { hostOf, note, notes, recorder, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
+import { hostOf, note, notes, inbox, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;
 
 /** On a `Ping`, writes, syncs, sends two messages, sets a timer, writes again and changes its state. */
 function worker(onPing?: (host: any, state: any) => void): AnyProgram {
-  return recorder({
+  return inbox({
     onMessage(state, message, _from, host) {
       if (message.type !== 'Ping') return;
       onPing?.(host, state);
@@ -35,7 +35,7 @@ const fault = { kind: 'crash-at', at: 5_000, until: 50_000, nodes: [1] } as cons
 function run(extra: Partial<Fault>, options: { immer?: boolean; program?: AnyProgram; before?: Fault[] } = {}): World {
   const world = worldOf({
     link,
-    programs: [recorder(), options.program ?? worker(), recorder()],
+    programs: [inbox(), options.program ?? worker(), inbox()],
     faults: [{ ...fault, ...extra } as Fault],
   });
   if (options.immer === true) world.runThroughImmer(new ImmerRunner(false));
@@ -98,7 +98,7 @@ describe.each([
   });
 
   it('counts a message of sendWhenDurable when it is sent', () => {
-    const program = recorder({
+    const program = inbox({
       onMessage(_state, _message, _from, host) {
         host.disk.cell('vote').write('n1');
         for (const text of ['a', 'b', 'c']) host.sendWhenDurable(2, note(text));
@@ -178,7 +178,7 @@ describe.each([
   });
 
   it('can interrupt a boot', () => {
-    const program = recorder({
+    const program = inbox({
       start: (host) => host.disk.cell('boots').write((host.disk.cell<number>('boots').read() ?? 0) + 1),
     });
     const restart: Fault = { kind: 'restart', at: 6_000, nodes: [0], loss: 'process' };
@@ -207,12 +207,12 @@ describe('a crash point', () => {
     const lines: TraceLine[] = [];
     const touched: number[] = [];
     const observer = (): Observer => ({ afterEvent: (node) => void touched.push(node), save: () => 0, load: () => {} });
-    const program = recorder({
+    const program = inbox({
       start: (host) => void host.after(10, { type: 'Tick' }),
       onTimer: (_s, _t, host) => host.send(1, note('x')),
     });
     const scenario = scenarioOf({
-      programs: [program, recorder()],
+      programs: [program, inbox()],
       faults: [{ ...fault, at: 5, nodes: [0], point: 'before-send' }],
       spec: { observer },
     });
@@ -239,7 +239,7 @@ describe('two crash points of a node', () => {
   it('take effect one after the other', () => {
     const world = worldOf({
       link,
-      programs: [recorder(), worker(), recorder()],
+      programs: [inbox(), worker(), inbox()],
       faults: [
         { ...fault, point: 'before-send', until: 20_000 },
         { ...fault, point: 'after-send', occurrence: 4, until: 90_000 },

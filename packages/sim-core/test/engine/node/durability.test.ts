@@ -8,7 +8,7 @@ import {
   type Observer,
   type WorldView,
 } from '../../../src/internal.ts';
-import { fired, hostOf, note, notes, received, recorder, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
+import { fired, hostOf, note, notes, received, inbox, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 10 } } as const;
 
@@ -134,7 +134,7 @@ describe('whenDurable', () => {
 
 describe('a node that writes, sends and crashes at random', () => {
   /** Numbers its writes, and sends some of the numbers once the writes are durable. */
-  const writer = recorder({
+  const writer = inbox({
     start: (host) => void host.after(100, { type: 'Tick' }),
     onTimer(_state, _timer, host: Host) {
       const counter = host.disk.cell<number>('counter');
@@ -166,7 +166,7 @@ describe('a node that writes, sends and crashes at random', () => {
     });
     for (let seed = 0; seed < 10; seed += 1) {
       const world = worldOf(
-        { programs: [writer, recorder()], faults: crashes, spec: { ...spec, observer } },
+        { programs: [writer, inbox()], faults: crashes, spec: { ...spec, observer } },
         String(seed),
       );
       world.runUntil(1_000_000);
@@ -175,7 +175,7 @@ describe('a node that writes, sends and crashes at random', () => {
   });
 
   it('can be saved and restored with pending writes and waiting messages', () => {
-    const source = new WorldSource(scenarioOf({ programs: [writer, recorder()], faults: crashes, spec }), '3', {});
+    const source = new WorldSource(scenarioOf({ programs: [writer, inbox()], faults: crashes, spec }), '3', {});
     const world = source.create({ strict: true });
     world.bootAll();
     const uninterrupted = source.create({ strict: true });

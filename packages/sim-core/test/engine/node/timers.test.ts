@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, Host, TimerId, World } from '../../../src/internal.ts';
-import { fired, hostOf, note, recorder, worldOf, type Setup } from '../../support/inbox-worlds.ts';
+import { fired, hostOf, note, inbox, worldOf, type Setup } from '../../support/inbox-worlds.ts';
 
 /** Creates a world with one node. `fired` returns the fired timers as `[time, name]`. */
 function oneNode(setup: Setup = {}): { world: World; host: Host; firedAt: () => [number, string][] } {
-  const world = worldOf({ programs: [recorder()], ...setup });
+  const world = worldOf({ programs: [inbox()], ...setup });
   return {
     world,
     host: hostOf(world, 0),
@@ -88,7 +88,7 @@ describe('a timer', () => {
   it('cannot be reset by its own handler', () => {
     const answers: boolean[] = [];
     let id: TimerId = 0;
-    const program = recorder({
+    const program = inbox({
       start: (host) => void (id = host.after(10, alarm('a'))),
       onTimer: (_state, _timer, host) => void answers.push(host.resetTimer(id, 10)),
     });
@@ -131,14 +131,14 @@ describe('a timer that is due during a pause', () => {
 
   it('can still be cancelled or reset by earlier events', () => {
     let ids: TimerId[] = [];
-    const program = recorder({
+    const program = inbox({
       onMessage: (_state, _message, _from, host) => {
         host.cancelTimer(ids[0] as TimerId);
         host.resetTimer(ids[1] as TimerId, 300);
       },
     });
     const { world, host, firedAt } = oneNode({
-      programs: [program, recorder()],
+      programs: [program, inbox()],
       faults,
       link: { delay: { kind: 'constant', micros: 450 } },
     });
@@ -152,7 +152,7 @@ describe('a timer that is due during a pause', () => {
 describe('timers on a drifting clock', () => {
   /** Returns the virtual time at which a timer of 1 s fires. */
   function firesAfter(driftPpm: number): number {
-    const world = worldOf({ programs: [recorder()], nodes: [{ clock: { driftPpm } }] });
+    const world = worldOf({ programs: [inbox()], nodes: [{ clock: { driftPpm } }] });
     hostOf(world, 0).after(1_000_000, alarm('a'));
     world.step(100_000_000);
     return world.nowMicros;
@@ -170,7 +170,7 @@ describe('timers on a drifting clock', () => {
     const arbitrary = fc.tuple(fc.integer({ min: -500_000, max: 500_000 }), fc.nat(10_000_000), fc.nat(10_000_000));
     fc.assert(
       fc.property(arbitrary, ([driftPpm, startMicros, delay]) => {
-        const world = worldOf({ programs: [recorder()], nodes: [{ clock: { driftPpm } }] });
+        const world = worldOf({ programs: [inbox()], nodes: [{ clock: { driftPpm } }] });
         const host = hostOf(world, 0);
         world.runUntil(startMicros);
         const before = host.clock.monotonic();
@@ -188,7 +188,7 @@ describe('timers on a drifting clock', () => {
 describe('pending timers, when the rate of the clock changes,', () => {
   /** Returns the virtual time at which a timer of 1 s fires. */
   function firesAfter(...faults: Fault[]): number | undefined {
-    const world = worldOf({ programs: [recorder()], faults });
+    const world = worldOf({ programs: [inbox()], faults });
     hostOf(world, 0).after(1_000_000, alarm('a'));
     while (world.step(100_000_000)) if (fired(world, 0).length > 0) return world.nowMicros;
     return undefined;
