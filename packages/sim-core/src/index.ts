@@ -87,6 +87,7 @@ export {
 export type { FaultDefinition, FaultFamily, FaultFrequency } from './faults/fault-definition.ts';
 export {
   NODES_FIELD,
+  TARGET_FIELDS,
   type AnyFault,
   type FaultField,
   type FaultWindow,
@@ -156,6 +157,7 @@ export type * from './failure/story.ts';
 export { readLogRecord } from './trace/log-records.ts';
 export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';
+export { DivergenceError } from './timeline/repetition.ts';
 export * from './timeline/event-trail.ts';
 export type { Cause } from './timeline/causes.ts';
 export type { Patch, StateChange } from './engine/handlers/immer-runner.ts';

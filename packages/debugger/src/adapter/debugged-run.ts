@@ -2,31 +2,21 @@
  * Answers the requests of an editor about a run. Reading an event may execute the run, which is not possible in a
  * microtask. After an `await`, such code therefore goes through `callFromEventLoop`.
  */
-import {
-  callFromEventLoop,
-  findCause,
-  nodeStatuses,
-  shownState,
-  type ReportedViolation,
-  type World,
-} from '@barksim/sim-core/internal';
+import { callFromEventLoop, type ReportedViolation } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
 import { CanceledError, type Direction, type MoveResult, type StepKind } from '../lines/line-types.ts';
-import { findMainCall, searchCalls } from '../model/find-calls.ts';
-import { summaryOf } from '../model/run-event.ts';
-import { describeBeforeAndAfter, describeChange, type ChangeLine } from '../rendering/changes.ts';
-import { PLAIN } from '../rendering/palette.ts';
-import { formatPath, listPaths } from '../rendering/paths.ts';
+import { formatPath } from '../rendering/paths.ts';
 import { parseCriterion } from '../session/commands/navigation.ts';
 import type { DebugSession } from '../session/debug-session.ts';
 import { openAtFocus } from '../session/open-at-focus.ts';
 import { openSession } from '../session/open-session.ts';
 import type { DebugTarget } from '../target.ts';
 import { Breakpoints, type Stop } from './breakpoints.ts';
-import { addCall, addCalls, addConsole } from './call-variables.ts';
+import { findStepTarget } from './event-steps.ts';
+import { DOCUMENT, EventView } from './event-view.ts';
 import { describeMoment, LineView, sourceAt } from './line-view.ts';
 import { Progress } from './progress.ts';
 import { messageOf, type ProtocolStream } from './protocol-stream.ts';
@@ -35,10 +25,6 @@ import { Variables, type StatePlace } from './variables.ts';
 
 /** Maximum number of characters in the answer to a command. */
 const WIDTH = 120;
-/** An event and the events that led to it. */
-const MAX_FRAMES = 20;
-/** Reference of the source `RunDocument`. */
-const DOCUMENT = 1;
 const THREAD = 1;
 
 /** Gets the arguments of a request, and returns the body of the response. */
@@ -71,6 +57,7 @@ export class DebuggedRun {
   readonly #session: DebugSession;
   readonly #lines: LineDebugger;
   readonly #lineView: LineView;
+  readonly #eventView: EventView;
   readonly #stream: ProtocolStream;
   readonly #progress: Progress;
   readonly #document: RunDocument;
@@ -95,6 +82,7 @@ export class DebuggedRun {
     this.#stream = stream;
     this.#progress = new Progress(stream);
     this.#document = new RunDocument(cursor.model);
+    this.#eventView = new EventView(cursor, this.#document, this.#variables);
     lines.onProgress = ({ phase, event, lastEvent }) =>
       this.#progress.show(phase === 'loading' ? phase : `${phase}, event ${event} of ${lastEvent}`, true);
     const changes = session.describeChanges(target);
@@ -158,10 +146,14 @@ export class DebuggedRun {
     stackTrace: (request: DebugProtocol.StackTraceArguments) => this.#describeStack(request),
     scopes: async ({ frameId }: DebugProtocol.ScopesArguments) => {
       const frame = this.#lineView.findFrame(frameId);
-      const nodes = { name: 'Nodes', variablesReference: this.#addNodes(frame?.event ?? frameId - 1), expensive: true };
-      if (frame === undefined) return { scopes: [...this.#describeScopes(frameId - 1), nodes] };
+      const nodes = {
+        name: 'Nodes',
+        variablesReference: this.#eventView.addNodes(frame?.event ?? frameId - 1),
+        expensive: true,
+      };
+      if (frame === undefined) return { scopes: [...this.#eventView.describeScopes(frameId - 1), nodes] };
       const parts = this.#variables.add(() =>
-        this.#describeScopes(frame.event).map(({ name, variablesReference }) => ({
+        this.#eventView.describeScopes(frame.event).map(({ name, variablesReference }) => ({
           name,
           value: '',
           variablesReference,
@@ -313,15 +305,7 @@ export class DebuggedRun {
     const isForward = direction === 'forward';
     if (kind === 'event') return this.#goTo(position + (isForward ? 1 : -1), 'step', 'first');
     if (kind !== 'request' && (await this.#hasLines())) return this.#arrive(await this.#lines.step(kind, direction));
-    return this.#goTo(await callFromEventLoop(() => this.#findEvent(kind, isForward)), 'step');
-  }
-
-  /** Returns the event to which a step leads in a run without lines. */
-  #findEvent(kind: StepKind | 'request', isForward: boolean): number {
-    const { position, end, model } = this.#cursor;
-    if (kind === 'request' || kind === 'over') return this.#findStep(isForward ? 'next' : 'previous');
-    if (!isForward) return this.#findCaller(position) ?? position;
-    return kind === 'out' ? (this.#findNextOfNode() ?? end) : (model.findEffect(position) ?? position + 1);
+    return this.#goTo(await callFromEventLoop(() => findStepTarget(this.#cursor, kind, isForward)), 'step');
   }
 
   /** Goes to the nearest breakpoint, at a line or at an event. */
@@ -370,24 +354,10 @@ export class DebuggedRun {
     return { result: lines.join('\n'), variablesReference: 0 };
   }
 
-  /** Returns the neighboring event, or in a run with requests the start of the neighboring one. No step skips the violation. */
-  #findStep(direction: 'next' | 'previous'): number {
-    const { position, end, model } = this.#cursor;
-    if (searchCalls(model.activity, []).length === 0) return position + (direction === 'next' ? 1 : -1);
-    const event = this.#cursor.findCall(direction) ?? (direction === 'next' ? end : 0);
-    const violation = model.violation?.eventIndex ?? position;
-    return (violation - position) * (event - violation) > 0 ? violation : event;
-  }
-
   /** Returns the event at a line of the document, if it has one. */
   #eventsAt(source: DebugProtocol.Source | undefined, line: number): number[] {
     const event = fileOf(source) === undefined ? this.#document.eventAt(line) : undefined;
     return event === undefined ? [] : [event];
-  }
-
-  #findNextOfNode(): number | undefined {
-    const { node } = this.#cursor.event.header;
-    return node === undefined ? undefined : this.#cursor.findNext({ node });
   }
 
   #parseCriterion(text: string): { readonly criterion: EventCriterion } | { readonly message: string } {
@@ -400,100 +370,7 @@ export class DebuggedRun {
 
   async #describeStack(request: DebugProtocol.StackTraceArguments): Promise<object> {
     const frames = this.#isByLine === true ? await this.#lineView.describeStack() : [];
-    return callFromEventLoop(() => this.#addEventFrames(frames, request));
-  }
-
-  #addEventFrames(
-    frames: DebugProtocol.StackFrame[],
-    { startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,
-  ): object {
-    let event: number | undefined = this.#cursor.position;
-    const maxFrames = frames.length + MAX_FRAMES;
-    const end = levels === 0 ? maxFrames : startFrame + levels;
-    while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {
-      frames.push(this.#describeFrame(event));
-      event = this.#findCaller(event);
-    }
-    const hasMore = event !== undefined && event > 0 && frames.length < maxFrames;
-    return { stackFrames: frames.slice(startFrame, end), totalFrames: frames.length + Number(hasMore) };
-  }
-
-  /** Returns the event that has led to this one. Skips TCP handshakes and other routine. */
-  #findCaller(event: number): number | undefined {
-    const { timeline, model } = this.#cursor;
-    let cause = findCause(timeline, event)?.index;
-    while (cause !== undefined && model.nodes.isRoutineEvent(timeline.eventAt(cause).header))
-      cause = findCause(timeline, cause)?.index;
-    return cause;
-  }
-
-  /** The id of its frame is the index of the event plus 1. */
-  #describeFrame(event: number): DebugProtocol.StackFrame {
-    const name = `#${event} ${summaryOf(this.#cursor.model.eventAt(event))}`;
-    const line = this.#document.lineOf(event);
-    const frame = { id: event + 1, name, line: line ?? 0, column: 1, canRestart: true };
-    if (line === undefined) return frame;
-    return { ...frame, source: { name: `${this.#cursor.timeline.scenario.name}.barksim`, sourceReference: DOCUMENT } };
-  }
-
-  #describeScopes(event: number): DebugProtocol.Scope[] {
-    const { activity } = this.#cursor.model;
-    const call = findMainCall(activity, event);
-    const { header, change } = this.#cursor.timeline.eventAt(event);
-    const scope = (name: string, variablesReference: number, expensive = false): DebugProtocol.Scope[] =>
-      variablesReference === 0 ? [] : [{ name, variablesReference, expensive }];
-    const { data } = header;
-    return [
-      ...scope('Call', call === undefined ? 0 : addCall(this.#variables, call)),
-      ...scope('Console', addConsole(this.#variables, activity, event, header.node)),
-      ...scope('Calls', addCalls(this.#variables, activity, event)),
-      ...scope('Changed', change === undefined ? 0 : this.#variables.add(() => describeChange(change).map(toVariable))),
-      ...scope('State', this.#addState(event, header.node)),
-      ...scope('Message', typeof data === 'object' && data !== null ? this.#variables.addValue(data) : 0),
-      ...scope('Why', event === 0 ? 0 : this.#variables.add(() => this.#explain(event)), true),
-    ];
-  }
-
-  /** Adds the status and the state of each node after an event. */
-  #addNodes(event: number): number {
-    return this.#variables.add(() => {
-      const world = this.#cursor.timeline.worldAt(event);
-      const nodes = nodeStatuses(world).map(({ node, status }) => ({
-        name: node,
-        value: status,
-        variablesReference: this.#addStateIn(world, node),
-      }));
-      world.dispose();
-      return nodes;
-    });
-  }
-
-  /** Adds the state of the node after an event. */
-  #addState(event: number, name: string | undefined): number {
-    if (name === undefined) return 0;
-    const world = this.#cursor.timeline.worldAt(event);
-    const reference = this.#addStateIn(world, name);
-    world.dispose();
-    return reference;
-  }
-
-  #addStateIn({ nodes }: World, name: string): number {
-    const state = shownState(nodes.find((node) => node.name === name)!);
-    return typeof state === 'object' && state !== null ? this.#variables.addValue(state, { node: name, path: [] }) : 0;
-  }
-
-  #explain(event: number): DebugProtocol.Variable[] {
-    const { cause, writes, origins } = this.#cursor.model.findReasons(event);
-    const describe = (index: number, name: string): DebugProtocol.Variable => ({
-      name,
-      value: index === 0 ? 'start of the run' : this.#describeFrame(index).name,
-      variablesReference: 0,
-    });
-    return [
-      ...(cause === undefined ? [] : [describe(cause.index, cause.how)]),
-      ...writes.map(({ index, paths }) => describe(index, listPaths(paths))),
-      ...origins.map((index) => describe(index, 'led to it')),
-    ];
+    return callFromEventLoop(() => this.#eventView.describeStack(frames, request));
   }
 }
 
@@ -504,8 +381,4 @@ function describeViolation({ expected, seen }: ReportedViolation, explanation = 
 /** Returns undefined for the document. */
 function fileOf(source: DebugProtocol.Source | undefined): string | undefined {
   return source?.sourceReference === DOCUMENT ? undefined : source?.path;
-}
-
-function toVariable(line: ChangeLine): DebugProtocol.Variable {
-  return { name: line.path, value: describeBeforeAndAfter(line, PLAIN), variablesReference: 0 };
 }

@@ -5,14 +5,12 @@ import {
   formatMicros,
   MILLISECOND,
   SECOND,
+  TARGET_FIELDS,
   type DelayShape,
   type Fault,
   type FaultDefinition,
   type FaultField,
-  type FieldType,
 } from '@barksim/sim-core';
-
-const TYPES_WITH_NODES: readonly FieldType[] = ['target', 'targets', 'groups', 'pairs'];
 
 /**
  * Such as `to n2, until 2.000000s (extra delay of each message: 126ms)`. Omits defaults, and the kind and the start,
@@ -25,7 +23,7 @@ export function describeFault(fault: Fault, nodeNames: readonly string[], show: 
     const field = fields.get(name);
     if (['kind', 'at', 'until'].includes(name) || value === field?.default) continue;
     if (field === undefined) parts.push(describeOtherField(name, value, show));
-    else if (TYPES_WITH_NODES.includes(field.type)) parts.push(`${name} ${describeTargets(value, nodeNames)}`);
+    else if (TARGET_FIELDS.includes(field.type)) parts.push(`${name} ${describeTargets(value, nodeNames)}`);
     else details.push(explainField(field, value));
   }
   if ('until' in fault && fault.until !== undefined) parts.push(`until ${formatMicros(fault.until)}`);
@@ -60,11 +58,11 @@ export function explainFault(
   const values: Readonly<Record<string, unknown>> = { ...fault };
   const given = fields.filter((field) => values[field.name] !== undefined && values[field.name] !== field.default);
   const places = given
-    .filter(({ type }) => TYPES_WITH_NODES.includes(type))
+    .filter(({ type }) => TARGET_FIELDS.includes(type))
     .map(({ name }) => ` ${PREPOSITIONS[name] ?? name} ${describeTargets(values[name], nodeNames, ', ')}`);
   const until = values['until'] === undefined ? '' : ` until ${formatMicros(values['until'] as number)}`;
   const details = given
-    .filter(({ type }) => !TYPES_WITH_NODES.includes(type))
+    .filter(({ type }) => !TARGET_FIELDS.includes(type))
     .map((field) => explainField(field, values[field.name]));
   return { text: `Fault ${fault.kind}${places.join('')}${until}: ${summary}`, remarks: details };
 }

@@ -1,5 +1,5 @@
 /** Adapts the faults of a plan to a cluster with fewer nodes. */
-import { fieldsOf, targetsOf, type Fault, type NodeId, type Plan } from '@barksim/sim-core';
+import { fieldsOf, TARGET_FIELDS, targetsOf, type Fault, type NodeId, type Plan } from '@barksim/sim-core';
 
 /**
  * Replaces the node ids in the faults. Nodes are matched by name. If a group such as `n1`, `n2`, `n3` has become smaller,
@@ -52,7 +52,7 @@ function renumber(fault: Fault, ids: ReadonlyMap<NodeId, NodeId>): Fault | undef
   const changed: Record<string, unknown> = { ...fault };
   for (const { name, type } of fieldsOf(fault)) {
     const value = changed[name];
-    if (value === undefined || !['target', 'targets', 'groups', 'pairs'].includes(type)) continue;
+    if (value === undefined || !TARGET_FIELDS.includes(type)) continue;
     changed[name] = replaceIds(value, ids, type === 'pairs');
     if (changed[name] === undefined) return undefined;
   }

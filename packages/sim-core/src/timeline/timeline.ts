@@ -14,10 +14,9 @@ import { WorldSource } from '../run/build-world.ts';
 import type { ActivityOptions } from '../engine/activity-tracer.ts';
 import { ImmerRunner, type StateChange } from '../engine/handlers/immer-runner.ts';
 import type { World, WorldOptions } from '../engine/world.ts';
-import { digest } from '../fingerprint/digest.ts';
 import type { BrokenRule } from '../properties/harm.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
-import { execute, NO_EXCEPTION, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run/run-seed.ts';
+import { execute, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run/run-seed.ts';
 import type { RunOptions } from '../run/run.ts';
 import type { Plan, Scenario } from '../run/scenario.ts';
 import type { Micros } from '../values/time.ts';
@@ -29,6 +28,7 @@ import { CheckpointStore } from './checkpoint-store.ts';
 import { loadWorld } from './checkpoint.ts';
 import { EventHashes } from './event-hashes.ts';
 import { PlanChange } from './plan-change.ts';
+import { hashOf, Repetition } from './repetition.ts';
 
 export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'shortOvertime'> {
   /** Minimum number of events between checkpoints. Default: 2000, so that most events are reached within milliseconds. */
@@ -70,14 +70,6 @@ export interface TimelineEvent {
   readonly accesses?: Accesses;
 }
 
-/** The run is nondeterministic: executing an event again gave another result. */
-export class DivergenceError extends Error {
-  override readonly name = 'DivergenceError';
-}
-
-const IDENTITY_ADVICE =
-  'barksim repeats it with copies of the states, so a state must not have one object in two places, or compare objects with ===.';
-
 /** Number of events that `headers` and `findPrevious` execute at once. */
 const CHUNK_SIZE = 2_000;
 
@@ -109,10 +101,7 @@ export class Timeline {
   readonly brokenRule: BrokenRule | undefined;
   readonly fingerprint: string;
   readonly #source: WorldSource;
-  /** The violation that ended the run, or null if the run ended at its time. */
-  readonly #ending: Violation | null;
-  /** The digests of the states after the last event. Only for runs with checkpoints. */
-  readonly #lastStates: readonly number[];
+  readonly #repetition: Repetition;
   #hashes = new EventHashes();
   /** Undefined if a kind of node cannot be checkpointed. */
   #checkpoints: CheckpointStore | undefined;
@@ -151,8 +140,6 @@ export class Timeline {
           world.finish();
         }
       });
-      this.#ending = ending;
-      this.#lastStates = world.canCheckpoint ? world.nodes.map(({ state }) => digestOfState(state)) : [];
       this.plan = resolvedPlan(this.#source.plan, world);
       this.totalEvents = world.eventCount;
       this.endMicros = world.nowMicros;
@@ -160,6 +147,8 @@ export class Timeline {
       this.violation = violation && reportViolation(world, violation);
       this.brokenRule = world.findings.firstIgnored;
       this.fingerprint = world.fingerprint.toString();
+      const first = { seed, untilMicros: this.untilMicros, hashes: this.#hashes, ending, violation: this.violation };
+      this.#repetition = new Repetition(world, first);
     } finally {
       world.dispose();
     }
@@ -200,7 +189,7 @@ export class Timeline {
     try {
       if (checkpoint === undefined) execute(world, () => world.bootAll());
       else loadWorld(world, checkpoint);
-      this.#repeatViolation(world);
+      this.#repetition.repeatViolation(world);
       this.advance(world, index);
       return world;
     } catch (error) {
@@ -280,46 +269,8 @@ export class Timeline {
   /** Executes events in a world from `worldAt`, up to event `index` or the end of the run. */
   advance(world: World, index: number, afterEvent?: () => void): void {
     execute(world, () => {
-      while (world.eventCount < index && this.#repeatStep(world)) afterEvent?.();
+      while (world.eventCount < index && this.#repetition.step(world)) afterEvent?.();
     });
-  }
-
-  /** Executes the next event, and compares its hash. Returns false at the end of the run. */
-  #repeatStep(world: World): boolean {
-    const hasStepped = world.step(this.untilMicros);
-    const index = hasStepped ? world.eventCount : world.eventCount + 1;
-    if (this.#hashes.at(index) !== (hasStepped ? hashOf(world) : undefined)) {
-      throw new DivergenceError(
-        `seed ${this.seed} is nondeterministic: event ${index} differs when the run is repeated. ${IDENTITY_ADVICE} ` +
-          'Nodes may share an object: run with --strict to find it, or `barksim fuzz --verify` for other causes',
-      );
-    }
-    this.#repeatViolation(world);
-    return hasStepped;
-  }
-
-  /**
-   * The hashes of events cover no states. Immer discards the changes of a handler that throws, so its node is left out.
-   */
-  #compareLastStates({ nodes, queue }: World): void {
-    const hasThrown = this.violation?.property === NO_EXCEPTION;
-    const differing = nodes.find(
-      ({ id, state }) =>
-        id in this.#lastStates && !(hasThrown && id === queue.node) && digestOfState(state) !== this.#lastStates[id],
-    );
-    if (differing === undefined) return;
-    throw new DivergenceError(
-      `the state of ${differing.name} differs when seed ${this.seed} is repeated. ${IDENTITY_ADVICE} ` +
-        'Nodes may also share an object: run with --strict to find it',
-    );
-  }
-
-  /** Reports the violation after the last event of the run. */
-  #repeatViolation(world: World): void {
-    if (this.#ending === null || world.eventCount < this.totalEvents) return;
-    const { property, expected, seen, nodes, eventIndex, atMicros, evidence } = this.#ending;
-    const events = { at: { eventIndex, atMicros }, ...(evidence !== undefined && { evidence }) };
-    world.violation(property, expected, seen, nodes, events);
   }
 
   #check(index: number): void {
@@ -384,10 +335,11 @@ export class Timeline {
           lines = [];
           runner.lastChange = undefined;
           const previous = world.eventCount;
-          reportExceptions(world, () => this.#repeatStep(world));
+          reportExceptions(world, () => this.#repetition.step(world));
           eventLines.push(...lines.filter(({ i }) => i === previous));
           if (world.eventCount > previous) onWorld?.(world);
-          if (world.eventCount > previous && world.eventCount === this.totalEvents) this.#compareLastStates(world);
+          if (world.eventCount > previous && world.eventCount === this.totalEvents)
+            this.#repetition.compareLastStates(world);
           if (world.eventCount === previous || previous === end) break;
           const [header, ...rest] = lines.filter(({ i }) => i > previous) as [TraceLine, ...TraceLine[]];
           eventLines = rest;
@@ -469,20 +421,6 @@ export interface EventLines {
 
 function tracingFor(listener: ActivityListener | undefined): Pick<WorldOptions, 'trace' | 'activity'> {
   return listener === undefined ? {} : { trace: (line) => listener.trace(line), activity: listener };
-}
-
-/** Returns 0 for a state that is not plain data. The run reports that itself. */
-function digestOfState(state: unknown): number {
-  try {
-    return digest(state, 'state');
-  } catch {
-    return 0;
-  }
-}
-
-/** Returns a hash of all events so far. */
-function hashOf({ fingerprint }: World): number {
-  return fingerprint.save()[1];
 }
 
 function startEvent(lines: readonly TraceLine[]): TimelineEvent {

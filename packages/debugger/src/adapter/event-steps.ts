@@ -1,0 +1,34 @@
+/** Finds the event to which a step of an editor leads, in a run without lines. */
+import { findCause } from '@barksim/sim-core/internal';
+import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import type { StepKind } from '../lines/line-types.ts';
+import { searchCalls } from '../model/find-calls.ts';
+
+export function findStepTarget(cursor: DebugCursor, kind: StepKind | 'request', isForward: boolean): number {
+  const { position, end, model } = cursor;
+  if (kind === 'request' || kind === 'over') return findNeighbor(cursor, isForward ? 'next' : 'previous');
+  if (!isForward) return findCaller(cursor, position) ?? position;
+  return kind === 'out' ? (findNextOfNode(cursor) ?? end) : (model.findEffect(position) ?? position + 1);
+}
+
+/** Returns the event that has led to this one. Skips TCP handshakes and other routine. */
+export function findCaller({ timeline, model }: DebugCursor, event: number): number | undefined {
+  let cause = findCause(timeline, event)?.index;
+  while (cause !== undefined && model.nodes.isRoutineEvent(timeline.eventAt(cause).header))
+    cause = findCause(timeline, cause)?.index;
+  return cause;
+}
+
+/** Returns the neighboring event, or in a run with requests the start of the neighboring one. No step skips the violation. */
+function findNeighbor(cursor: DebugCursor, direction: 'next' | 'previous'): number {
+  const { position, end, model } = cursor;
+  if (searchCalls(model.activity, []).length === 0) return position + (direction === 'next' ? 1 : -1);
+  const event = cursor.findCall(direction) ?? (direction === 'next' ? end : 0);
+  const violation = model.violation?.eventIndex ?? position;
+  return (violation - position) * (event - violation) > 0 ? violation : event;
+}
+
+function findNextOfNode(cursor: DebugCursor): number | undefined {
+  const { node } = cursor.event.header;
+  return node === undefined ? undefined : cursor.findNext({ node });
+}

@@ -1,0 +1,119 @@
+/** Shows events to an editor as frames, with their calls, states and reasons as scopes. */
+import { nodeStatuses, shownState, type World } from '@barksim/sim-core/internal';
+import type { DebugProtocol } from '@vscode/debugprotocol';
+import type { DebugCursor } from '../cursor/debug-cursor.ts';
+import { findMainCall } from '../model/find-calls.ts';
+import { summaryOf } from '../model/run-event.ts';
+import { describeBeforeAndAfter, describeChange, type ChangeLine } from '../rendering/changes.ts';
+import { PLAIN } from '../rendering/palette.ts';
+import { listPaths } from '../rendering/paths.ts';
+import { addCall, addCalls, addConsole } from './call-variables.ts';
+import { findCaller } from './event-steps.ts';
+import type { RunDocument } from './run-document.ts';
+import type { Variables } from './variables.ts';
+
+/** An event and the events that led to it. */
+const MAX_FRAMES = 20;
+/** Reference of the source `RunDocument`. */
+export const DOCUMENT = 1;
+
+export class EventView {
+  readonly #cursor: DebugCursor;
+  readonly #document: RunDocument;
+  readonly #variables: Variables;
+
+  constructor(cursor: DebugCursor, document: RunDocument, variables: Variables) {
+    this.#cursor = cursor;
+    this.#document = document;
+    this.#variables = variables;
+  }
+
+  /** Continues the frames of lines with the current event, and the events that led to it. */
+  describeStack(
+    frames: DebugProtocol.StackFrame[],
+    { startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,
+  ): object {
+    let event: number | undefined = this.#cursor.position;
+    const maxFrames = frames.length + MAX_FRAMES;
+    const end = levels === 0 ? maxFrames : startFrame + levels;
+    while (event !== undefined && event > 0 && frames.length < Math.min(end, maxFrames)) {
+      frames.push(this.#describeFrame(event));
+      event = findCaller(this.#cursor, event);
+    }
+    const hasMore = event !== undefined && event > 0 && frames.length < maxFrames;
+    return { stackFrames: frames.slice(startFrame, end), totalFrames: frames.length + Number(hasMore) };
+  }
+
+  /** The id of its frame is the index of the event plus 1. */
+  #describeFrame(event: number): DebugProtocol.StackFrame {
+    const name = `#${event} ${summaryOf(this.#cursor.model.eventAt(event))}`;
+    const line = this.#document.lineOf(event);
+    const frame = { id: event + 1, name, line: line ?? 0, column: 1, canRestart: true };
+    if (line === undefined) return frame;
+    return { ...frame, source: { name: `${this.#cursor.timeline.scenario.name}.barksim`, sourceReference: DOCUMENT } };
+  }
+
+  describeScopes(event: number): DebugProtocol.Scope[] {
+    const { activity } = this.#cursor.model;
+    const call = findMainCall(activity, event);
+    const { header, change } = this.#cursor.timeline.eventAt(event);
+    const scope = (name: string, variablesReference: number, expensive = false): DebugProtocol.Scope[] =>
+      variablesReference === 0 ? [] : [{ name, variablesReference, expensive }];
+    const { data } = header;
+    return [
+      ...scope('Call', call === undefined ? 0 : addCall(this.#variables, call)),
+      ...scope('Console', addConsole(this.#variables, activity, event, header.node)),
+      ...scope('Calls', addCalls(this.#variables, activity, event)),
+      ...scope('Changed', change === undefined ? 0 : this.#variables.add(() => describeChange(change).map(toVariable))),
+      ...scope('State', this.#addState(event, header.node)),
+      ...scope('Message', typeof data === 'object' && data !== null ? this.#variables.addValue(data) : 0),
+      ...scope('Why', event === 0 ? 0 : this.#variables.add(() => this.#explain(event)), true),
+    ];
+  }
+
+  /** Adds the status and the state of each node after an event. */
+  addNodes(event: number): number {
+    return this.#variables.add(() => {
+      const world = this.#cursor.timeline.worldAt(event);
+      const nodes = nodeStatuses(world).map(({ node, status }) => ({
+        name: node,
+        value: status,
+        variablesReference: this.#addStateIn(world, node),
+      }));
+      world.dispose();
+      return nodes;
+    });
+  }
+
+  /** Adds the state of the node after an event. */
+  #addState(event: number, name: string | undefined): number {
+    if (name === undefined) return 0;
+    const world = this.#cursor.timeline.worldAt(event);
+    const reference = this.#addStateIn(world, name);
+    world.dispose();
+    return reference;
+  }
+
+  #addStateIn({ nodes }: World, name: string): number {
+    const state = shownState(nodes.find((node) => node.name === name)!);
+    return typeof state === 'object' && state !== null ? this.#variables.addValue(state, { node: name, path: [] }) : 0;
+  }
+
+  #explain(event: number): DebugProtocol.Variable[] {
+    const { cause, writes, origins } = this.#cursor.model.findReasons(event);
+    const describe = (index: number, name: string): DebugProtocol.Variable => ({
+      name,
+      value: index === 0 ? 'start of the run' : this.#describeFrame(index).name,
+      variablesReference: 0,
+    });
+    return [
+      ...(cause === undefined ? [] : [describe(cause.index, cause.how)]),
+      ...writes.map(({ index, paths }) => describe(index, listPaths(paths))),
+      ...origins.map((index) => describe(index, 'led to it')),
+    ];
+  }
+}
+
+function toVariable(line: ChangeLine): DebugProtocol.Variable {
+  return { name: line.path, value: describeBeforeAndAfter(line, PLAIN), variablesReference: 0 };
+}
