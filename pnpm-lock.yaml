@@ -127,6 +127,9 @@ importers:
       '@barksim/host':
         specifier: workspace:*
         version: link:../host
+      '@barksim/onboarding':
+        specifier: workspace:*
+        version: link:../onboarding
       '@barksim/processes':
         specifier: workspace:*
         version: link:../processes
@@ -154,9 +157,6 @@ importers:
       '@types/pg':
         specifier: 8.15.5
         version: 8.15.5
-      '@types/shell-quote':
-        specifier: 1.7.5
-        version: 1.7.5
       '@types/yargs':
         specifier: 17.0.35
         version: 17.0.35
@@ -166,12 +166,6 @@ importers:
       cli-table3:
         specifier: 0.6.5
         version: 0.6.5
-      dotenv:
-        specifier: 16.6.1
-        version: 16.6.1
-      dotenv-expand:
-        specifier: 12.0.3
-        version: 12.0.3
       drizzle-orm:
         specifier: 0.45.1
         version: 0.45.1(@opentelemetry/api@1.10.0)(@types/pg@8.15.5)(better-sqlite3@13.2.0)(mysql2@3.27.0(@types/node@20.19.43))(pg@8.23.1)
@@ -193,9 +187,6 @@ importers:
       oxc-transform:
         specifier: 0.158.0
         version: 0.158.0
-      package-manager-detector:
-        specifier: 1.10.0
-        version: 1.10.0
       pg:
         specifier: 8.23.1
         version: 8.23.1
@@ -208,9 +199,6 @@ importers:
       rollup-plugin-license:
         specifier: 3.7.2
         version: 3.7.2(picomatch@4.0.7)(rollup@4.71.1)
-      shell-quote:
-        specifier: 1.12.0
-        version: 1.12.0
       sucrase:
         specifier: 3.35.1
         version: 3.35.1
@@ -488,6 +476,54 @@ importers:
       prom-client:
         specifier: 15.1.3
         version: 15.1.3
+
+  packages/onboarding:
+    dependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
+      '@barksim/debugger':
+        specifier: workspace:*
+        version: link:../debugger
+      '@barksim/fuzzer':
+        specifier: workspace:*
+        version: link:../fuzzer
+      '@barksim/processes':
+        specifier: workspace:*
+        version: link:../processes
+      '@barksim/servers':
+        specifier: workspace:*
+        version: link:../servers
+      '@barksim/services':
+        specifier: workspace:*
+        version: link:../services
+      '@barksim/sim-core':
+        specifier: workspace:*
+        version: link:../sim-core
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
+      '@types/shell-quote':
+        specifier: 1.7.5
+        version: 1.7.5
+      dotenv:
+        specifier: 16.6.1
+        version: 16.6.1
+      dotenv-expand:
+        specifier: 12.0.3
+        version: 12.0.3
+      package-manager-detector:
+        specifier: 1.10.0
+        version: 1.10.0
+      shell-quote:
+        specifier: 1.12.0
+        version: 1.12.0
+      tinyglobby:
+        specifier: 0.2.17
+        version: 0.2.17
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/processes:
     dependencies:

@@ -142,13 +142,21 @@ const copiedNativeFiles: Plugin = {
   },
 };
 
-/** `barksim init` writes this file into projects without TypeScript. Sucrase keeps comments and layout. */
-const javaScriptTemplate: Plugin = {
-  name: 'javascript-template',
-  buildStart() {
-    const template = fs.readFileSync(fileAt('templates/counter.sim.ts'), 'utf8');
-    const { code } = transform(template, { transforms: ['typescript'], disableESTransforms: true });
-    this.emitFile({ type: 'asset', fileName: 'counter.sim.js', source: code.replaceAll(/\n{3,}/g, '\n\n') });
+/** The files that `barksim init` writes. Projects without TypeScript get JavaScript: sucrase keeps comments and layout. */
+const copiedTemplates: Plugin = {
+  name: 'copied-templates',
+  transform: {
+    filter: { id: /onboarding.dist.init.templates\.js$/ },
+    handler(code) {
+      const directory = fileAt('../onboarding/templates');
+      const read = (name: string): string => fs.readFileSync(path.join(directory, name), 'utf8');
+      const emit = (name: string, source: string): string =>
+        this.emitFile({ type: 'asset', fileName: `templates/${name}`, source });
+      for (const name of fs.readdirSync(directory)) emit(name, read(name));
+      const counter = transform(read('counter.sim.ts'), { transforms: ['typescript'], disableESTransforms: true });
+      emit('counter.sim.js', counter.code.replaceAll(/\n{3,}/g, '\n\n'));
+      return { code: code.replace("'../../templates/'", "'./templates/'"), map: null };
+    },
   },
 };
 
@@ -251,7 +259,7 @@ export const code: BuildOptions = {
     copiedSources,
     copiedSqlite,
     copiedNativeFiles,
-    javaScriptTemplate,
+    copiedTemplates,
     editorExtension,
     constantFunctions,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),
@@ -327,11 +335,16 @@ const declarations: BuildOptions = {
  * The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it.
  * Node.js preloads the recorder with `--require`.
  */
-const COMMON_JS_ENTRIES = ['entries/jest', 'test-runners/jest-refusal', 'entries/inside', 'record/recorder'];
+const COMMON_JS_ENTRIES = [
+  'dist/entries/jest',
+  'dist/test-runners/jest-refusal',
+  'dist/entries/inside',
+  '../onboarding/dist/record/recorder',
+];
 
 /** Build these after `code`, which empties the directory. */
 export const commonJs: readonly BuildOptions[] = COMMON_JS_ENTRIES.map((name) => ({
-  input: fileAt(`dist/${name}.js`),
+  input: fileAt(`${name}.js`),
   platform: 'node',
   checks: { pluginTimings: false },
   output: { file: fileAt(`bundle/${path.basename(name)}.cjs`), format: 'cjs' },

@@ -12,9 +12,9 @@ import { packageFolders, WORKSPACE_ROOT, writeStamp } from '../bootstrap/workspa
 const FOLDERS_BESIDE_SRC = [
   'examples/counter',
   'packages/barkfs/page',
-  'packages/barksim/templates',
   'packages/course/exercises',
   'packages/gallery/entries',
+  'packages/onboarding/templates',
 ];
 
 /** @type {string} */

@@ -46,6 +46,8 @@ const SIMULATED_PACKAGES = ['sim-core', 'barkfs-nodes', 'scenarios', 'checkers']
 const IMPORTS = [
   ['sim-core/src', '@barksim/checkers', './values/time.ts'],
   ['fuzzer/src', '@barksim/barkfs-nodes/raft', '@barksim/sim-core/internal'],
+  ['servers/src', '@barksim/onboarding', '@barksim/services'],
+  ['onboarding/src', 'barksim', '@barksim/servers'],
   ['view/src', '@barksim/fuzzer', '@barksim/debugger'],
   ['scenarios/src', '@barksim/sim-core', '@barksim/authoring/protocols'],
   ['course/src', '@barksim/authoring/internal', '@barksim/authoring'],

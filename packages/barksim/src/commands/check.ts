@@ -15,11 +15,11 @@ import {
   type ModelRow,
 } from '@barksim/checkers/internal';
 import { withPrintableTexts, wrapped } from '@barksim/debugger';
-import { writeAtomically } from '@barksim/fuzzer';
+import { describeFileError, writeAtomically } from '@barksim/fuzzer';
 import { renderHistoryPage } from '@barksim/view';
 import { EXIT } from '../errors/exit-status.ts';
 import { asInteger, asPath } from '../input/option-values.ts';
-import { checkWritable, describeFileError } from '../output/out-directory.ts';
+import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../errors/usage-error.ts';
 import { defineCommand } from '../cli/command.ts';

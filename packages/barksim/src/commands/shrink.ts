@@ -1,14 +1,14 @@
 /** `barksim shrink <file>`: finds a smaller run that violates the same property. */
 import path from 'node:path';
 import { describeFailure, printable } from '@barksim/debugger';
-import { writeShrunkFailure, type ShrinkOptions } from '@barksim/fuzzer';
+import { describeFileError, writeShrunkFailure, type ShrinkOptions } from '@barksim/fuzzer';
 import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { EXIT } from '../errors/exit-status.ts';
 import { asHarnessError } from '../errors/harness-error.ts';
 import { readFailure } from '../cli/failure-file.ts';
 import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
-import { checkOutDirectory, describeFileError } from '../output/out-directory.ts';
+import { checkOutDirectory } from '../output/out-directory.ts';
 import { createShrinkProgress, withProgress } from '../output/progress.ts';
 import { describeGone, describeUnchecked } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportOptions } from '@barksim/debugger';
-import { writeAtomically } from '@barksim/fuzzer';
+import { describeFileError, writeAtomically } from '@barksim/fuzzer';
 import {
   failureOf,
   originOf,
@@ -21,7 +21,7 @@ import { asHarnessError } from '../errors/harness-error.ts';
 import { isFailureFile, readFailure } from '../cli/failure-file.ts';
 import { asPath, asSeed } from '../input/option-values.ts';
 import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
-import { checkWritable, describeFileError } from '../output/out-directory.ts';
+import { checkWritable } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../errors/usage-error.ts';

@@ -1,11 +1,11 @@
 /** Reports which of the user's code has run in processes: as a file in the format of lcov, and as text. */
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
-import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
+import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
 import { nodeKindsOf, safeFileName, type CodeCoverage, type Scenario } from '@barksim/sim-core';
 import { UsageError } from '../errors/usage-error.ts';
 import { counted, grouped } from './numbers.ts';
-import { checkOutDirectory, describeFileError } from './out-directory.ts';
+import { checkOutDirectory } from './out-directory.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
-import { makeDirectory, temporaryName, writeFailureFile } from '@barksim/fuzzer';
+import { describeFileError, findWriteProblem, makeDirectory, writeFailureFile } from '@barksim/fuzzer';
 import type { Failure } from '@barksim/sim-core';
 import { withCommit } from '../project/commit.ts';
 import { UsageError } from '../errors/usage-error.ts';
@@ -14,12 +14,12 @@ const warnedTerminals = new WeakSet<Terminal>();
 
 /** Throws UsageError if files cannot be created in `directory`. Leaves nothing behind. */
 export function checkOutDirectory(directory: string, option = '--out'): void {
-  const trial = path.join(directory, `.${randomUUID()}.trial`);
+  const probe = path.join(directory, `.${randomUUID()}.probe`);
   let made: readonly string[] = [];
   try {
     made = makeDirectory(directory);
-    fs.writeFileSync(trial, '');
-    fs.rmSync(trial);
+    fs.writeFileSync(probe, '');
+    fs.rmSync(probe);
   } catch (error) {
     throw new UsageError(`${option}: cannot write to the directory ${directory}: ${describeFileError(error)}`);
   } finally {
@@ -29,13 +29,8 @@ export function checkOutDirectory(directory: string, option = '--out'): void {
 
 /** Throws UsageError if `file` cannot be written. */
 export function checkWritable(option: string, file: string): void {
-  try {
-    const isReplaced = temporaryName(file) !== undefined;
-    if (!isReplaced && fs.statSync(file).isDirectory()) throw Object.assign(new Error(), { code: 'EISDIR' });
-    fs.accessSync(isReplaced ? `${path.dirname(file)}/` : file, fs.constants.W_OK);
-  } catch (error) {
-    throw new UsageError(`${option}: cannot write ${file}: ${describeFileError(error)}`);
-  }
+  const problem = findWriteProblem(file);
+  if (problem !== undefined) throw new UsageError(`${option}: cannot write ${file}: ${problem}`);
 }
 
 /**
@@ -79,27 +74,5 @@ function removeEmpty(directories: readonly string[]): void {
     for (const directory of directories.toReversed()) fs.rmdirSync(directory);
   } catch {
     // Another process uses the directory.
-  }
-}
-
-/** Describes an error of the file system in words. */
-export function describeFileError(error: unknown): string {
-  switch ((error as NodeJS.ErrnoException).code) {
-    case 'EACCES':
-    case 'EPERM':
-      return 'permission denied';
-    case 'EROFS':
-      return 'the file system is read-only';
-    case 'ENOTDIR':
-    case 'EEXIST':
-      return 'part of the path is a file';
-    case 'ENOSPC':
-      return 'no space left on device';
-    case 'ENOENT':
-      return 'no such directory';
-    case 'EISDIR':
-      return 'it is a directory';
-    default:
-      return (error as Error).message;
   }
 }

@@ -6,11 +6,10 @@
  * reported after the run.
  */
 import fs from 'node:fs';
-import { temporaryName } from '@barksim/fuzzer';
+import { describeFileError, temporaryName } from '@barksim/fuzzer';
 import { toPlainJson, type TraceLine } from '@barksim/sim-core';
 import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
 import { UsageError } from '../errors/usage-error.ts';
-import { describeFileError } from './out-directory.ts';
 import { printError, type Terminal } from './terminal.ts';
 
 const BUFFERED_CHARACTERS = 64 * 1024;

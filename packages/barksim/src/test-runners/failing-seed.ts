@@ -1,11 +1,11 @@
 /** Explains a failing seed to the user, and saves it. */
 import { describeFailure } from '@barksim/debugger';
-import { writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
+import { describeFileError, writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
 import { ignoreTimeout } from '../errors/harness-error.ts';
 import { largerBudgetFor, quoted } from '../output/command-lines.ts';
-import { describeCredentials, describeFileError } from '../output/out-directory.ts';
+import { describeCredentials } from '../output/out-directory.ts';
 import { withCommit } from '../project/commit.ts';
 import { shrinkFailure } from '../runs/runs.ts';
 import type { SimulationTest } from './options.ts';

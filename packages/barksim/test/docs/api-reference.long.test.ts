@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { readTemplate } from '../../src/templates.ts';
+import { COUNTER } from '../support/counter-template.ts';
 import { findDeclaration, readExports, type Declaration, type Export } from './api-declarations.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { workingDirectory } from '../support/spawn-barksim.ts';
@@ -105,7 +105,7 @@ it('the examples have no type errors', () => {
   installPackages();
   const write = (file: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), file), text);
   // Examples that need a scenario import the one of `barksim init`.
-  write('counter.sim.ts', readTemplate('counter.sim.ts'));
+  write('counter.sim.ts', COUNTER);
   for (const { entry, exports } of ENTRIES) {
     for (const { name, examples } of exports)
       for (const [i, example] of examples.entries()) write(`${path.basename(entry)}-${name}-${i}.ts`, example);

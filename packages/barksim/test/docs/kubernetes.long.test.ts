@@ -7,11 +7,12 @@ import { ConfigMap } from 'kubernetes-models/v1/ConfigMap';
 import { PersistentVolumeClaim } from 'kubernetes-models/v1/PersistentVolumeClaim';
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { COUNTER } from '../support/counter-template.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { filesIn, MAIN, workingDirectory } from '../support/spawn-barksim.ts';
 
-const template = (name: string): string => fs.readFileSync(new URL(`../../templates/${name}`, import.meta.url), 'utf8');
-const objects: any[] = parseAllDocuments(template('kubernetes.yml')).map((document) => document.toJS());
+const MANIFEST = fs.readFileSync(new URL('../../templates/kubernetes.yml', import.meta.url), 'utf8');
+const objects: any[] = parseAllDocuments(MANIFEST).map((document) => document.toJS());
 const [config, claim, fuzz, merge] = objects;
 
 describe('the manifest', () => {
@@ -76,7 +77,7 @@ describe('the commands of the Jobs', () => {
   const runIndex = (index: number) => runPod(fuzz, { JOB_COMPLETION_INDEX: String(index) });
 
   it('fail while a shard is missing, and pass with all', () => {
-    writeProject(template('counter.sim.ts'));
+    writeProject(COUNTER);
     expect(runIndex(0)).toMatchObject({ status: 0 });
     expect(runPod(merge)).toEqual({ status: 2, output: expect.stringContaining('missing shards 2/2') });
     expect(runIndex(1)).toMatchObject({ status: 0 });
@@ -84,7 +85,7 @@ describe('the commands of the Jobs', () => {
   });
 
   it('complete a shard that finds a violation, keep its file, and fail in the merge', () => {
-    const scenario = template('counter.sim.ts').replace('export default', 'const counter =');
+    const scenario = COUNTER.replace('export default', 'const counter =');
     writeProject(`${scenario}
       const broken = { ...counter, build: (plan) => counter.build(plan, 'answers-before-saving') };
       export default broken;`);

@@ -4,12 +4,12 @@
  */
 import fs from 'node:fs';
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
+import { describeFileError } from '@barksim/fuzzer';
 import { maskPrivateValues } from '@barksim/wire';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { describeTotals } from './campaign-text.ts';
 import { describeCommit } from '../../output/commit-text.ts';
-import { describeFileError } from '../../output/out-directory.ts';
 import { printError, type Terminal } from '../../output/terminal.ts';
 
 /** GitHub shows at most ten errors per step. */

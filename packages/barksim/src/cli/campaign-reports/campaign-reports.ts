@@ -2,6 +2,7 @@
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import {
+  describeFileError,
   makeDirectory,
   verdictOf,
   writeAtomically,
@@ -21,7 +22,7 @@ import type { CampaignReport, CampaignReporter } from '../../output/campaign-rep
 import { textReporter } from './campaign-text.ts';
 import { saveCodeCoverage } from '../../output/code-coverage.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
-import { checkWritable, describeFileError } from '../../output/out-directory.ts';
+import { checkWritable } from '../../output/out-directory.ts';
 import { findUnseen } from '../../output/remarks-text.ts';
 import { print, printError, type Terminal } from '../../output/terminal.ts';
 import { DETAILS_OPTION, JSON_OPTION } from '../shared-options.ts';

@@ -6,6 +6,7 @@ import { printable } from '@barksim/debugger';
 import { callFromEventLoop, NO_FAULTS, titleOf, type Failure } from '@barksim/sim-core';
 import {
   describeError,
+  describeFileError,
   findSavedFailures,
   findUnshrunkFailures,
   firstSeeds,
@@ -31,7 +32,7 @@ import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../o
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
-import { checkOutDirectory, describeFileError, saveFailure } from '../../output/out-directory.ts';
+import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
 import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
 import { EarlyReport } from './early-report.ts';
 import { pageFileOf, renderFailurePage } from '../../cli/page/failure-page.ts';

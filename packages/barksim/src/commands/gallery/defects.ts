@@ -3,14 +3,12 @@
  * does not depend on their packages. Users copy a folder into their project, and install its packages there.
  */
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { readFailureFile } from '@barksim/fuzzer';
+import { describeFileError, readFailureFile } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { importUserModule } from '../../project/import-user-module.ts';
 import { findUpwards } from '../../project/project.ts';
-import { describeFileError } from '../../output/out-directory.ts';
-import { PACKAGE } from '../../templates.ts';
 import { UsageError } from '../../errors/usage-error.ts';
 import type { Exhibit } from './exhibit.ts';
 
@@ -29,7 +27,10 @@ export interface Defect {
 /** The directory for the copies of a user. */
 const COPIES = 'barksim-gallery';
 
-const inPackage = (relative: string): string => fileURLToPath(new URL(relative, PACKAGE));
+/** The directory of barksim's `package.json`, seen from the bundle and from this file. */
+const PACKAGE = path.dirname(createRequire(import.meta.url).resolve('barksim/package.json'));
+
+const inPackage = (relative: string): string => path.join(PACKAGE, relative);
 const readJson = (...parts: string[]): any => JSON.parse(fs.readFileSync(path.join(...parts), 'utf8'));
 
 /** Whether barksim runs in its own repository, where the packages of all entries are installed. */

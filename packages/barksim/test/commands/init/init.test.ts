@@ -4,16 +4,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../../test-kit.ts';
-import { firstTestOf } from '../../../src/init/first-test.ts';
-import type { Consent } from '../../../src/init/consent.ts';
-import { placeTest } from '../../../src/init/place-test.ts';
-import type { UserProject } from '../../../src/init/user-project.ts';
+import { COUNTER } from '../../support/counter-template.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { barksim, filesIn, inShell, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
 
 const at = (file: string): string => path.join(workingDirectory(), file);
 const read = (file: string): string => fs.readFileSync(at(file), 'utf8');
-const COUNTER = fs.readFileSync(new URL('../../../templates/counter.sim.ts', import.meta.url), 'utf8');
 
 describe('init', () => {
   it('writes a test that passes, and a scenario with a bug that a campaign finds', SLOW, async () => {
@@ -170,37 +166,5 @@ describe('the first test', () => {
     expect(stdout).toContain('tests/barksim-counter.test.js');
     expect(stdout).toContain('fails, so check');
     expect(stdout).not.toContain('runs the test');
-  });
-
-  it.each([
-    ['mocha', 'test/barksim-counter.test.js', true],
-    ['tsx --test "src/**/*.spec.ts"', 'src/barksim-counter.spec.ts', true],
-    ['node --test checks/all.js', 'sim/counter.test.js', false],
-  ])('has a place for the test script %s', async (test, file, isMatched) => {
-    const project: Partial<UserProject> = {
-      directory: workingDirectory(),
-      testScript: test,
-      scripts: { test },
-      packages: {},
-      agent: 'npm',
-    };
-    const scenario = { name: 'counter', file: 'sim/counter.sim.ts', claim: 'it counts', seeds: 200 };
-    expect(await placeTest(project as UserProject, scenario, {} as Consent)).toMatchObject({ file, isMatched });
-    expect(filesIn('.')).toEqual([]);
-  });
-
-  it.each([
-    ['jest', { jest: '30' }, false, 'sim/counter.test.js', "require('barksim/jest')"],
-    ['jest', { jest: '30', vitest: '4' }, true, 'sim/counter.test.cjs', "require('barksim/jest')"],
-    ['node --experimental-vm-modules jest.js', {}, true, 'sim/counter.test.js', "from 'barksim/jest'"],
-    ['jest', { 'ts-jest': '29', '@types/jest': '30' }, false, 'sim/counter.test.ts', "from 'barksim/jest'"],
-    ['vitest', { jsdom: '27' }, true, 'sim/counter.test.ts', '@vitest-environment node'],
-    ['mocha', {}, true, 'sim/counter.test.js', '.timeout(0)'],
-    ['', {}, true, 'sim/counter.test.js', "from 'node:test'"],
-    ['ava', { ava: '6' }, true, 'sim/check-counter.js', "from 'node:test'"],
-  ])('fits the test script %s with %j', (testScript, packages, isModule, file, text) => {
-    const project = { testScript, packages, isModule, agent: 'npm' };
-    const scenario = { name: 'counter', file: 'sim/counter.sim.ts', claim: 'it counts', seeds: 200 };
-    expect(firstTestOf(project as UserProject, scenario)).toMatchObject({ file, text: expect.stringContaining(text) });
   });
 });

@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { writeEarlierRecording } from '../../../../onboarding/test/support/earlier-recording.ts';
 import { needMongo, needMysql } from '../../../../servers/test/installed-servers.ts';
-import { replaceFile } from '../../../src/record/saved-files.ts';
 import { createProject, read, record, write, writeScenario } from './project.ts';
 import { linkPackages } from '../../support/install-packages.ts';
 import { workingDirectory } from '../../support/spawn-barksim.ts';
@@ -65,7 +65,7 @@ it('saves the documents that tests write to their own database of MongoDB, and r
   needMongo(context);
   write('first.json', '{ "customers": [{ "name": "migrated" }] }');
   const earlier = '{\n"customers": [{ "name": "of an earlier recording" }] }';
-  replaceFile(path.join(workingDirectory(), 'sim/service.documents.json'), earlier);
+  writeEarlierRecording(path.join(workingDirectory(), 'sim/service.documents.json'), earlier);
   writeScenario(
     "db: mongoServer({ user: 'ann', password: 'secret', documents: ['first.json', 'sim/service.documents.json'] })",
   );

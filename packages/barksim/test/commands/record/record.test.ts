@@ -5,9 +5,8 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { writeEarlierRecording } from '../../../../onboarding/test/support/earlier-recording.ts';
 import { needPostgres } from '../../../../servers/test/installed-servers.ts';
-import { checkReplaceable, replaceFile } from '../../../src/record/saved-files.ts';
-import { describeMail } from '../../../src/record/session-text.ts';
 import { createProject, read, readEntries, record, write } from './project.ts';
 import { filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
 
@@ -57,17 +56,6 @@ describe('barksim record', () => {
     expect(stdout).not.toContain('Record again');
   });
 
-  it('shows the codes and links of a mail that has only HTML', () => {
-    const html = '<style>p {}</style><p>Code 1234</p>\n<a href="http://shop/?a&#x3D;1&amp;b=2">Confirm</a>';
-    expect(describeMail({ from: '', to: ['ann@example.com'], subject: 'Welcome', text: '', html })).toBe(
-      'Mail to ann@example.com: Welcome\n  Code 1234\n  Confirm\n  http://shop/?a=1&b=2',
-    );
-  });
-
-  it('shows no control characters of a mail', () => {
-    expect(describeMail({ from: '', to: [], subject: '', text: '', html: '&#27;[2J' })).toContain('\\u001b[2J');
-  });
-
   it(
     'masks private values and credentials that no reply has supplied, and keeps those of the scenario',
     SLOW,
@@ -107,7 +95,7 @@ describe('barksim record', () => {
       const unix = net.createServer(onConnection).listen(path.join(workingDirectory(), 'docker.sock'));
       await once(unix, 'listening');
       const { port } = tcp.address() as net.AddressInfo;
-      replaceFile(path.join(workingDirectory(), 'sim/service.har'), '{\n  "log": 1\n}\n');
+      writeEarlierRecording(path.join(workingDirectory(), 'sim/service.har'), '{\n  "log": 1\n}\n');
       const earlier = read('sim/service.har');
       write(
         'reset.cjs',
@@ -124,25 +112,4 @@ describe('barksim record', () => {
       expect([status, read('sim/service.har')]).toEqual([4, earlier]);
     },
   );
-
-  it.each([
-    ['service.har', '{\n  "log": 1\n}\n'],
-    ['service.documents.json', '{}\n'],
-    ['service.sql', 'insert into item values (1);\n'],
-  ])('replaces %s only if it has written it, and nobody has edited it', (name, text) => {
-    const file = path.join(workingDirectory(), name);
-    replaceFile(file, text);
-    if (!name.endsWith('.sql')) expect(JSON.parse(read(name))).toMatchObject(JSON.parse(text));
-    expect(() => checkReplaceable([file])).not.toThrow();
-    for (const own of [`${read(name)} `, text]) {
-      write(name, own);
-      expect(() => checkReplaceable([file])).toThrow('rename or delete it');
-    }
-  });
-
-  it('keeps an earlier recording that the user has renamed to the number of the process', () => {
-    write(`service.sql.${process.pid}`, 'mine');
-    replaceFile(path.join(workingDirectory(), 'service.sql'), '');
-    expect(read(`service.sql.${process.pid}`)).toBe('mine');
-  });
 });

@@ -5,7 +5,7 @@ import { readFailureFile } from '@barksim/fuzzer';
 import { incidents, scenarios } from '@barksim/scenarios';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
-import { readTemplate } from '../../../src/templates.ts';
+import { COUNTER } from '../../support/counter-template.ts';
 import { closeBrowser, openPage } from '../../support/open-page.ts';
 import { barksim, failureFilesIn, workingDirectory } from '../../support/spawn-barksim.ts';
 
@@ -14,7 +14,7 @@ afterAll(closeBrowser);
 const LAPTOP = { viewport: { width: 1_366, height: 768 } };
 
 const FILES = {
-  'counter.sim.ts': readTemplate('counter.sim.ts'),
+  'counter.sim.ts': COUNTER,
   'stock.sim.mjs': `import { always, defineScenario } from 'barksim';
 import { raftServers } from 'barksim/raft';
 const servers = raftServers({

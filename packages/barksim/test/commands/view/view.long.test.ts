@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
 import { formatFailure, type Failure, type Focus } from '@barksim/sim-core';
-import { readTemplate } from '../../../src/templates.ts';
+import { COUNTER } from '../../support/counter-template.ts';
 import { closeBrowser, openPage, readContent } from '../../support/open-page.ts';
 import { inShell } from '../../support/spawn-barksim.ts';
 
@@ -38,7 +38,7 @@ describe('the page of a failure', () => {
   let failure: Failure;
 
   beforeAll(() => {
-    const files = { 'counter.sim.ts': readTemplate('counter.sim.ts') };
+    const files = { 'counter.sim.ts': COUNTER };
     const found = findFailure(files, 'fuzz counter.sim.ts --bug answers-before-saving');
     file = found.page;
     failure = readFailureFile(found.file);

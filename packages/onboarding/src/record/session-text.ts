@@ -1,7 +1,6 @@
 /** Shows the mails of a recording, and tells what it lacks. */
 import { printable } from '@barksim/debugger';
 import type { Mail, Omission } from '@barksim/servers/internal';
-import { counted } from '../output/numbers.ts';
 import type { RequestStart } from './events.ts';
 import type { Session } from './session.ts';
 
@@ -61,4 +60,9 @@ export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }
 function describeRequests(requests: readonly RequestStart[], kind: string): string {
   const { method, url } = requests[0]!;
   return `Left out ${counted(requests.length, 'request')} ${kind}, such as ${method} ${url.replaceAll(/^\w+:\/\/[^/]*|\?.*/g, '')}.`;
+}
+
+/** `1 row`, `1,200 rows`. */
+export function counted(count: number, noun: string): string {
+  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,8 +1,8 @@
 import { generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
 import { declareOrigins } from '@barksim/wire';
 import { expect, it } from 'vitest';
-import { CredentialMask } from '../../../src/record/credentials.ts';
-import type { Exchange } from '../../../src/record/exchanges.ts';
+import { CredentialMask } from '../../src/record/credentials.ts';
+import type { Exchange } from '../../src/record/exchanges.ts';
 
 const [own, other] = [0, 1].map(() => generateKeyPairSync('ec', { namedCurve: 'P-256' }));
 

@@ -1,10 +1,8 @@
 /** Shows each command of the project that `init` wants to run, and asks before its first run. */
 import { createHash } from 'node:crypto';
-import { once } from 'node:events';
 import path from 'node:path';
-import readline from 'node:readline';
 import { printable } from '@barksim/debugger';
-import { printError, type Terminal } from '../output/terminal.ts';
+import type { Terminal } from '../frontend.ts';
 
 export interface ProjectCommand {
   /** For the shell, such as `npm run migrate`. */
@@ -34,10 +32,6 @@ export class Consent {
     this.#isYes = isYes;
   }
 
-  get canAsk(): boolean {
-    return this.#terminal.input.isTTY === true && this.#terminal.errors.isTTY === true;
-  }
-
   /** Allows the commands whose checksums are in the text of a scenario that an earlier `init` has written. */
   recall(scenario: string): void {
     this.#earlierScenario = scenario;
@@ -51,7 +45,7 @@ export class Consent {
       if (!this.#answers.has(key)) this.#answers.set(key, await this.#decide(command, purpose));
       areAllowed &&= this.#answers.get(key)!;
       // Without a terminal, the user sees all that `--yes` would run.
-      if (!areAllowed && this.canAsk) break;
+      if (!areAllowed && this.#terminal.canAsk) break;
     }
     return areAllowed;
   }
@@ -71,20 +65,9 @@ export class Consent {
       `To ${purpose}, \`init\` wants to run \`${line}\`${folder === '' ? '' : ` of ${folder}`}.`,
       ...scripts.map(([name, text]) => `  ${name}: ${text}`),
     ];
-    printError(this.#terminal, lines.map((each) => printable(each)).join('\n'));
-    const isAllowed = this.#isYes || (this.canAsk && (await this.#ask()));
+    this.#terminal.printProgress(lines.map((each) => printable(each)).join('\n'));
+    const isAllowed = this.#isYes || (this.#terminal.canAsk && (await this.#terminal.confirm('Run it?')));
     if (!isAllowed) this.#refused.add(line);
     return isAllowed;
-  }
-
-  /** The end of the input means no. The terminal stays in line mode, so Ctrl-C ends the program. */
-  async #ask(): Promise<boolean> {
-    const { input, errors } = this.#terminal;
-    if (input.readableEnded) return false;
-    errors.write('Run it? [y/N] ');
-    const reader = readline.createInterface({ input });
-    const [answer = ''] = await Promise.race([once(reader, 'line'), once(reader, 'close')]);
-    reader.close();
-    return /^y(?:es)?$/i.test(answer.trim());
   }
 }

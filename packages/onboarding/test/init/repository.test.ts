@@ -2,41 +2,45 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findSchemas } from '../../../src/init/find-schema.ts';
-import { describeLacking, expectKinds, expectServer } from '../../../src/init/find-servers.ts';
-import { withoutPlaceholders } from '../../../src/init/sample-values.ts';
-import { MONGO, MYSQL, POSTGRES } from '../../../src/init/server-kinds.ts';
-import { findServices, findStartCommands } from '../../../src/init/start-command.ts';
-import { readPackage, type Package } from '../../../src/repository/packages.ts';
-import { readSettings } from '../../../src/repository/settings.ts';
-import { workingDirectory } from '../../support/spawn-barksim.ts';
-import { writeProject } from '../../support/write-project.ts';
+import { findSchemas } from '../../src/init/find-schema.ts';
+import { describeLacking, expectKinds, expectServer } from '../../src/init/find-servers.ts';
+import { withoutPlaceholders } from '../../src/init/sample-values.ts';
+import { MONGO, MYSQL, POSTGRES } from '../../src/init/server-kinds.ts';
+import { findServices, findStartCommands } from '../../src/init/start-command.ts';
+import { readPackage, type Package } from '../../src/repository/packages.ts';
+import { readSettings } from '../../src/repository/settings.ts';
+import { projectWith } from '../support/project-folder.ts';
 
-function packageWith(manifest: object, ...files: string[]): Package {
-  writeProject({ 'package.json': manifest, ...Object.fromEntries(files.map((file) => [file, ''])) });
-  return readPackage(workingDirectory());
+/** A file is the path of an empty one, or has contents by path. */
+function packageWith(manifest: object, ...files: (string | Record<string, string | object>)[]): Package {
+  const contents = files.map((file) => (typeof file === 'string' ? { [file]: '' } : file));
+  return readPackage(projectWith(Object.assign({ 'package.json': manifest }, ...contents)));
 }
 
 describe('the settings', () => {
   it.each(['.env.example', '.env.local.sample', 'env-example', 'example.env', '.example.env', 'configs/.env.example'])(
     'come from %s',
     (file) => {
-      writeProject({ [file]: 'A=1 # one\nB="${A}:${HOME:-2}"' });
-      expect(readSettings(workingDirectory()).env).toEqual({ A: '1', B: '1:2' });
+      const folder = projectWith({ [file]: 'A=1 # one\nB="${A}:${HOME:-2}"' });
+      expect(readSettings(folder).env).toEqual({ A: '1', B: '1:2' });
     },
   );
 
   it('come from a compose file, which ranks below the template', () => {
     const api = { build: '.', environment: ['A=compose', 'B=${A:?needed}', 'C=3'] };
-    writeProject({ '.env.example': 'A=1\nC=', 'compose.yaml': { services: { api } } });
-    expect(readSettings(workingDirectory()).env).toEqual({ A: '1', B: '1', C: '3' });
+    const folder = projectWith({ '.env.example': 'A=1\nC=', 'compose.yaml': { services: { api } } });
+    expect(readSettings(folder).env).toEqual({ A: '1', B: '1', C: '3' });
   });
 
   it('never come from the files of one developer', () => {
     const api = { build: '.', env_file: ['.env', '.env.development'] };
-    writeProject({ '.env': 'A=secret', '.env.development': 'B=secret', 'compose.yaml': { services: { api } } });
-    if (process.platform !== 'win32') fs.symlinkSync('.env', path.join(workingDirectory(), '.env.example'));
-    expect(readSettings(workingDirectory()).env).toEqual({});
+    const folder = projectWith({
+      '.env': 'A=secret',
+      '.env.development': 'B=secret',
+      'compose.yaml': { services: { api } },
+    });
+    if (process.platform !== 'win32') fs.symlinkSync('.env', path.join(folder, '.env.example'));
+    expect(readSettings(folder).env).toEqual({});
   });
 
   it.each([
@@ -139,22 +143,22 @@ it('names the engine of Prisma, unless an adapter replaces it', () => {
 });
 
 it('orders the changes of Sqitch by its plan, and takes no file without a table for a schema', () => {
-  const service = packageWith({}, 'db/deploy/appschema.sql', 'db/deploy/accounts.sql');
-  writeProject({ 'db/sqitch.plan': '%project=shop\n\nappschema 2026\n@v1 2026\naccounts [appschema] 2026\n' });
+  const service = packageWith({}, 'db/deploy/appschema.sql', 'db/deploy/accounts.sql', {
+    'db/sqitch.plan': '%project=shop\n\nappschema 2026\n@v1 2026\naccounts [appschema] 2026\n',
+  });
   expect(findSchemas(service, service, [])).toEqual([{ sql: ['db/deploy/appschema.sql', 'db/deploy/accounts.sql'] }]);
 });
 
 it('does not take a build for another service', () => {
   const manifest = { scripts: { start: 'node server.js' } };
-  writeProject({ 'build/package.json': manifest });
-  expect(findServices(packageWith(manifest, 'server.ts', 'build/server.js'))).toHaveLength(1);
+  const project = packageWith(manifest, 'server.ts', 'build/server.js', { 'build/package.json': manifest });
+  expect(findServices(project)).toHaveLength(1);
 });
 
 it.each([
   ["SELECT pg_catalog.set_config('search_path', '', false);", false],
   ['create table orders ();', true],
 ])('takes a schema beside the migrations for their input, unless it is a dump: %s', (text, isInput) => {
-  const service = packageWith({ scripts: { migrate: 'dbmate up' } }, 'db/migrations/1.sql');
-  writeProject({ 'db/schema.sql': text });
+  const service = packageWith({ scripts: { migrate: 'dbmate up' } }, 'db/migrations/1.sql', { 'db/schema.sql': text });
   expect(findSchemas(service, service, [])[0]!.migrate!.inputs.includes('db/schema.sql')).toBe(isInput);
 });

@@ -10,7 +10,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { loadScenarioFile } from '../project/scenario-files.ts';
+import type { ScenarioLoader } from '../frontend.ts';
 import type { Address } from './find-servers.ts';
 
 export interface Connection extends Address {
@@ -59,10 +59,10 @@ export interface Trial extends Observations {
 const OBSERVED = 'observed ';
 const RUN_LIMIT_MILLIS = 300_000;
 
-export async function tryFile(base: string, file: string): Promise<Trial> {
+export async function tryFile(loader: ScenarioLoader, base: string, file: string): Promise<Trial> {
   const output: string[] = [];
   try {
-    const scenario = (await loadScenarioFile(file, base)).scenarios[0]!;
+    const scenario = (await loader.loadFile(file, base)).scenarios[0]!;
     const report = await run(scenario, ({ kind, type, node, data }) => {
       if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
     });

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { isFile } from '../repository/packages.ts';
 import { commandsIn } from '../repository/scripts.ts';
-import { readTemplate } from '../templates.ts';
+import { readTemplate } from './templates.ts';
 import type { Consent, ProjectCommand } from './consent.ts';
 import { amend, differs, withSamples, type Draft } from './draft.ts';
 import { variablesOf, type Schema } from './find-schema.ts';
@@ -146,7 +146,7 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
 
 /** Writes the files of the trial to the copy. The service runs from the project, which a simulation cannot change. */
 function observe(draft: Draft, workload: Workload | undefined): Promise<Trial> {
-  const { copy, service } = draft;
+  const { copy, loader, service } = draft;
   const base = copy.pathOf(draft.base);
   const placeOf = (file: string): string => path.join(copy.pathOf(service.directory), PRELOADS, file);
   copy.add(placeOf(OBSERVER), readTemplate(OBSERVER));
@@ -160,5 +160,5 @@ function observe(draft: Draft, workload: Workload | undefined): Promise<Trial> {
   trialCount += 1;
   const file = path.join(base, `.barksim-trial-${trialCount}.sim.mjs`);
   copy.add(file, scenarioText(moved, { workload, placeOf }));
-  return tryFile(base, file);
+  return tryFile(loader, base, file);
 }

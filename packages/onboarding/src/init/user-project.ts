@@ -3,8 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manager-detector';
 import { glob } from 'tinyglobby';
-import { findUpwards } from '../project/project.ts';
-import { findFiles, readPackage, type Package } from '../repository/packages.ts';
+import { findFiles, nearestWith, readPackage, type Package } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
 
 /** The nearest package. Without a `package.json`, the working directory. */
@@ -21,10 +20,9 @@ export interface UserProject extends Package {
   readonly agentVersion: string | undefined;
 }
 
-/** Examines the project of the working directory. Throws UsageError if its `package.json` is broken. */
+/** Examines the project of the working directory. Throws ProjectError if its `package.json` is broken. */
 export async function examineProject(): Promise<UserProject> {
-  const file = findUpwards('', ['package.json']);
-  const directory = file === undefined ? process.cwd() : path.dirname(file);
+  const directory = nearestWith('package.json', process.cwd()) ?? process.cwd();
   const manifest = readPackage(directory);
   const { type, packages } = manifest;
   const called = commandsOf(manifest, 'test').map(({ env, words }) => [...Object.values(env), ...words].join(' '));

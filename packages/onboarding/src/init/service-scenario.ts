@@ -3,7 +3,7 @@ import path from 'node:path';
 import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
 import { relativePath } from '../repository/packages.ts';
-import { readTemplate } from '../templates.ts';
+import { readTemplate } from './templates.ts';
 import { checksumOf } from './consent.ts';
 import type { Draft } from './draft.ts';
 import { isLocal, mainDatabaseOf, needsRealRedis, type Address, type Server } from './find-servers.ts';

@@ -7,9 +7,9 @@ import { parseNodeOptions, type GuestOptions } from '@barksim/processes';
 import type { TemporarySetup } from '@barksim/servers/internal';
 import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
+import { ProjectError } from '../project-error.ts';
 import { isFile } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
-import { UsageError } from '../errors/usage-error.ts';
 
 export interface Surroundings {
   /** That of the service's package. */
@@ -20,7 +20,7 @@ export interface Surroundings {
 
 type Node = NodeProcess & { readonly temporary?: TemporarySetup; readonly sidecars?: readonly Node[] };
 
-/** The service is the first process that is neither a server nor a stub. Throws UsageError if there is none. */
+/** The service is the first process that is neither a server nor a stub. Throws ProjectError if there is none. */
 export function surroundingsOf(scenario: Scenario): Surroundings {
   const { cluster, localhost = {} } = outlineOf(scenario) ?? {};
   const nodes = Object.entries(cluster?.programs ?? {}) as [string, Node][];
@@ -28,7 +28,7 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
     node.isReadyMade || node.isStub ? [] : (guestOptionsOf(node, name, cluster!.roster) ?? []),
   );
   if (service === undefined)
-    throw new UsageError(`the scenario ${scenario.name} has no service: expected a nodeProcess() in \`nodes\``);
+    throw new ProjectError(`the scenario ${scenario.name} has no service: expected a nodeProcess() in \`nodes\``);
   const servers = nodes.flatMap(([name, node]) => {
     const ports = Object.entries(localhost).flatMap(([port, target]) => (target === name ? [Number(port)] : []));
     const own = node.temporary === undefined ? [] : [{ setup: node.temporary, ports: [node.temporary.port, ...ports] }];

@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
 import { isWriteRoute } from '@barksim/services/internal';
+import type { ScenarioLoader } from '../frontend.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
 import type { Consent } from './consent.ts';
@@ -44,6 +45,7 @@ export interface Examination {
   readonly service: Package;
   /** The absolute path of the scenario. */
   readonly file: string;
+  readonly loader: ScenarioLoader;
   readonly consent: Consent;
   /** Gets the progress. */
   readonly tell: (text: string) => void;
@@ -56,12 +58,14 @@ export async function examineService(examination: Examination): Promise<Finding>
 
 async function examineWith(
   copy: ProjectCopy,
-  { project, service, file, consent, tell }: Examination,
+  { project, service, file, loader, consent, tell }: Examination,
 ): Promise<Finding> {
   for (const sentence of describeLacking(service)) tell(sentence);
   const settings = readSettings(service.directory);
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
-  const drafts = starts.map((start) => firstDraft({ base: project.directory, copy, service }, start, settings.env));
+  const drafts = starts.map((start) =>
+    firstDraft({ base: project.directory, copy, loader, service }, start, settings.env),
+  );
   const boot = await tryService(
     drafts,
     (database) => findSchemas(service, project, settings.initialSql, database),
@@ -92,8 +96,8 @@ async function examineWith(
 }
 
 /** Tries a scenario that the user has edited. */
-export async function examineScenario({ project, service, file }: Examination): Promise<Finding> {
-  const trial = await tryFile(project.directory, file);
+export async function examineScenario({ project, service, file, loader }: Examination): Promise<Finding> {
+  const trial = await tryFile(loader, project.directory, file);
   const state = stateOf(trial, findMissingTable(trial) !== undefined);
   return {
     name: trial.report?.scenario ?? 'service',

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { ProjectCopy } from '@barksim/servers/internal';
+import type { ScenarioLoader } from '../frontend.ts';
 import type { Package } from '../repository/packages.ts';
 import { readConfigTemplates, type Variables } from '../repository/settings.ts';
 import type { ProjectCommand } from './consent.ts';
@@ -29,6 +30,7 @@ export interface Draft {
   readonly base: string;
   /** Has the files of the trials. */
   readonly copy: ProjectCopy;
+  readonly loader: ScenarioLoader;
   readonly service: Package;
   readonly start: StartCommand;
   readonly env: Variables;
@@ -51,7 +53,7 @@ const WEB_PORTS = [80, 443];
 const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
 
 export function firstDraft(
-  place: Pick<Draft, 'base' | 'copy' | 'service'>,
+  place: Pick<Draft, 'base' | 'copy' | 'loader' | 'service'>,
   start: StartCommand,
   settings: Variables,
 ): Draft {

@@ -1,12 +1,16 @@
 /** The workflow for GitHub Actions that `barksim init` writes. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { DEFAULT_OUT_DIRECTORY, findProject } from '../project/project.ts';
-import { readTemplate } from '../templates.ts';
+import type { ScenarioLoader } from '../frontend.ts';
+import { readTemplate } from './templates.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
+/** The template gives this directory to `--out`. */
+const OUT_DIRECTORY = 'barksim-failures';
+
 export interface WorkflowOptions {
+  readonly loader: ScenarioLoader;
   /** Absolute path of the top of the repository. */
   readonly repository: string;
   /** The names of the scenarios. */
@@ -16,12 +20,12 @@ export interface WorkflowOptions {
 }
 
 export async function workflowOf(project: UserProject, options: WorkflowOptions): Promise<string> {
-  const { repository, names, systemPackages } = options;
+  const { loader, repository, names, systemPackages } = options;
   const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
-  const failures = hasManifest ? (await findProject(project.directory)).failures : path.resolve('sim/failures');
+  const failures = hasManifest ? await loader.findFailures(project.directory) : path.resolve('sim/failures');
   // A run that is similar to a saved failure is written beside that failure, and not to --out.
-  const uploaded = new Set([path.join(project.directory, DEFAULT_OUT_DIRECTORY), failures].map(inRepository));
+  const uploaded = new Set([path.join(project.directory, OUT_DIRECTORY), failures].map(inRepository));
   return readTemplate('workflow.yml')
     .replace('- run: npm ci', (step) => [...installationSteps(systemPackages), step].join('\n      '))
     .replace('working-directory: .', () => `working-directory: ${inRepository(project.directory)}`)

@@ -11,7 +11,6 @@ import {
   type Mail,
   type TemporaryServer,
 } from '@barksim/servers/internal';
-import { PACKAGE } from '../templates.ts';
 import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
 import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
 import type { SentMail } from './har.ts';
@@ -72,7 +71,8 @@ function describeCommand(
   copy: ProjectCopy,
   eventsFile: string,
 ): ConfinedCommand {
-  const recorder = fileURLToPath(new URL('bundle/recorder.cjs', PACKAGE));
+  // The bundle of barksim has `recorder.ts` under this name.
+  const recorder = fileURLToPath(new URL('recorder.cjs', import.meta.url));
   const env = {
     ...settings,
     [EVENTS_VARIABLE]: eventsFile,

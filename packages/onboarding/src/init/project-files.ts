@@ -2,12 +2,10 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
-import { describeFileError } from '../output/out-directory.ts';
-import { alignedRows } from '../output/tables.ts';
-import { print, type Terminal } from '../output/terminal.ts';
+import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
+import type { Terminal } from '../frontend.ts';
+import { ProjectError } from '../project-error.ts';
 import { isFile } from '../repository/packages.ts';
-import { UsageError } from '../errors/usage-error.ts';
 
 /** Texts by absolute path. */
 export type Files = Readonly<Record<string, string>>;
@@ -47,7 +45,7 @@ export function writeFiles(terminal: Terminal, files: Files): void {
       rows.push([path.relative('', file), mayWrite ? 'written' : 'exists, not changed']);
     }
   } finally {
-    if (rows.length > 0) print(terminal, alignedRows(rows));
+    if (rows.length > 0) terminal.printRows(rows);
   }
 }
 
@@ -56,6 +54,6 @@ function write(file: string, text: string): void {
     makeDirectory(path.dirname(file));
     writeAtomically(file, text);
   } catch (error) {
-    throw new UsageError(`cannot write ${path.relative('', file)}: ${describeFileError(error)}`);
+    throw new ProjectError(`cannot write ${path.relative('', file)}: ${describeFileError(error)}`);
   }
 }

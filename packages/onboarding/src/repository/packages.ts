@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parseDocument } from 'yaml';
-import { UsageError } from '../errors/usage-error.ts';
+import { ProjectError } from '../project-error.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -30,15 +30,21 @@ export interface Package extends Manifest {
 /** The folders that only a build fills. It may copy `package.json` there. */
 export const OUTPUT_FOLDERS: readonly string[] = ['dist', 'build', 'out'];
 
-/** Returns an empty package if the directory has no `package.json`. Throws UsageError if the file is broken. */
+/** Returns an empty package if the directory has no `package.json`. Throws ProjectError if the file is broken. */
 export function readPackage(directory: string): Package {
   const file = path.join(directory, 'package.json');
   try {
     const manifest: Manifest = isFile(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : {};
     return { scripts: {}, ...manifest, directory, packages: { ...manifest.dependencies, ...manifest.devDependencies } };
   } catch (error) {
-    throw new UsageError(`cannot read ${path.relative('', file)}: ${(error as Error).message}`);
+    throw new ProjectError(`cannot read ${path.relative('', file)}: ${(error as Error).message}`);
   }
+}
+
+/** Returns the nearest directory that has a file or folder of this name: `start`, or one above. */
+export function nearestWith(name: string, start: string): string | undefined {
+  if (fs.existsSync(path.join(start, name))) return start;
+  return start === path.dirname(start) ? undefined : nearestWith(name, path.dirname(start));
 }
 
 /** Returns a directory and its parents, up to the top of its workspace or repository. */

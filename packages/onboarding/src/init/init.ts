@@ -1,0 +1,287 @@
+/** `barksim init`: writes the scenario of the project's service. Once that tests something, also a test and a CI workflow. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { printable, wrapped } from '@barksim/debugger';
+import type { Frontend, Outcome, Terminal } from '../frontend.ts';
+import { ProjectError } from '../project-error.ts';
+import { nearestWith, relativePath } from '../repository/packages.ts';
+import { Consent } from './consent.ts';
+import type { Finding } from './examine-service.ts';
+import { systemPackagesOf } from './find-servers.ts';
+import type { TestedScenario } from './first-test.ts';
+import { stateOf, writeFiles, type Files } from './project-files.ts';
+import { findRecording, linesToAdd } from './recording.ts';
+import type { SystemPackage } from './server-kinds.ts';
+import { findServices } from './start-command.ts';
+import { readTemplate } from './templates.ts';
+import { commandLine, examineProject, isEmpty, type UserProject } from './user-project.ts';
+import { workflowOf } from './workflow.ts';
+
+/** A command to try next, and what it does. */
+type Hint = [command: string, effect: string];
+
+const OUTPUT_LINES = 8;
+const MAX_LINE_LENGTH = 1_500;
+/** Matches a stack trace, and captures its first two frames. */
+const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
+/** GitHub reads workflows only at the top of the repository. */
+const WORKFLOW = '.github/workflows/barksim.yml';
+const VERDICTS = {
+  broken: 'Not tested: the scenario cannot run.',
+  stopped: 'Not tested: the service does not start.',
+  empty: 'Not tested: the database lacks its tables. Create them before you record.',
+  failing: 'The service fails even without faults.',
+};
+
+export interface InitOptions {
+  /** Writes a small example, instead of a scenario for the project's service. */
+  readonly wantsExample: boolean;
+  /** Runs the scripts of the project without asking. */
+  readonly isYes: boolean;
+}
+
+interface Context extends Frontend {
+  readonly project: UserProject;
+  readonly consent: Consent;
+}
+
+/** Writes only the file of a dev container. */
+export async function initContainer({ terminal }: Frontend): Promise<Outcome> {
+  const project = await examineProject();
+  const [usual, other] = ['.devcontainer/devcontainer.json', '.devcontainer.json'].map((name) =>
+    path.relative('', path.join(project.directory, name)),
+  ) as [string, string];
+  const file = fs.existsSync(other) ? other : usual;
+  const text = readTemplate('devcontainer.json').replace('npm install', commandLine(project, 'install'));
+  const isNew = !fs.existsSync(file);
+  writeFiles(terminal, { [file]: text });
+  const next = isNew
+    ? 'Open the project in the container, in VS Code with "Dev Containers: Reopen in Container". Run barksim there.'
+    : 'Real servers need these packages of Debian in your container: postgresql redis-server gcc libc6-dev';
+  terminal.print(`\n${wrapped(next, terminal.width)}`);
+  return 'pass';
+}
+
+/** Works in the project of the working directory. Throws ProjectError. */
+export async function init({ terminal, loader }: Frontend, { wantsExample, isYes }: InitOptions): Promise<Outcome> {
+  const project = await examineProject();
+  const context = { terminal, loader, project, consent: new Consent(terminal, isYes) };
+  if (wantsExample) return initExample(context);
+  const files = await loader.findFiles(project.directory);
+  // A file in TypeScript outside of `src` would change the layout of the project's build.
+  const usual = path.join(project.directory, 'sim/service.sim.mjs');
+  const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
+  if (earlier === undefined && files.length > 0) return initWorkflow(context, files);
+  if (earlier === undefined && isEmpty(project)) return initExample(context);
+  return initService(context, earlier ?? usual);
+}
+
+async function initWorkflow(context: Context, files: readonly string[]): Promise<Outcome> {
+  const { terminal, loader, project } = context;
+  const loaded = await loader.loadFiles(project.directory);
+  const names = loaded.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
+  writeFiles(terminal, await workflowFile(context, names, systemPackagesOf(findServices(project)[0] ?? project)));
+  printParagraph(
+    terminal,
+    `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`,
+  );
+  adviseOnRecording(terminal, project, files);
+  warnAboutInstallation(terminal, project);
+  return 'pass';
+}
+
+function initExample(context: Context): Promise<Outcome> {
+  const { project } = context;
+  const file = `sim/counter.sim.${project.extension}`;
+  const text = readTemplate(`counter.sim.${project.isTypeScript ? 'ts' : 'js'}`);
+  return addTest(context, {
+    scenario: { name: 'counter', file, claim: 'the counter is linearizable', seeds: 200 },
+    files: { [path.join(project.directory, file)]: text },
+    systemPackages: [],
+    hint: [
+      barksimLine(project, 'fuzz counter --bug answers-before-saving'),
+      'plants a bug in the counter, and finds it',
+    ],
+  });
+}
+
+async function initService(context: Context, file: string): Promise<Outcome> {
+  const { terminal, loader, project, consent } = context;
+  const [service, ...others] = findServices(project);
+  const isEdited = ['edited', 'foreign'].includes(stateOf(file));
+  if (service === undefined && !isEdited) {
+    printParagraph(
+      terminal,
+      'Not tested: `init` finds no service. It expects a script "start" or "dev" that runs a file with Node.js.',
+    );
+    printHints(terminal, project, [[barksimLine(project, 'init --example'), 'writes a small example']]);
+    return 'inconclusive';
+  }
+  const tell = (text: string): void => terminal.printProgress(wrapped(printable(text), terminal.width));
+  const folders = others.map(({ directory }) => path.relative('', directory) || '.');
+  if (others.length > 0)
+    tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
+  const { examineScenario, examineService } = await import('./examine-service.ts');
+  if (stateOf(file) === 'unedited') consent.recall(fs.readFileSync(file, 'utf8'));
+  const examine = isEdited ? examineScenario : examineService;
+  const finding = await examine({ project, service: service ?? project, file, loader, consent, tell });
+  printFinding(terminal, finding);
+  printRefusals(context);
+  adviseOnRecording(terminal, project, isEdited ? [file] : []);
+  terminal.print('');
+  if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
+  return addTest(context, {
+    ...finding,
+    scenario: {
+      name: finding.name,
+      file: relativePath(project.directory, file),
+      claim: 'the service survives faults',
+      seeds: 20,
+    },
+    hint: [barksimLine(project, `fuzz ${finding.name} --time 1m`), 'searches for a minute, and shows what was tested'],
+  });
+}
+
+function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
+  if (facts.length > 0) printParagraph(terminal, facts.join(' '));
+  const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))]
+    .slice(-OUTPUT_LINES)
+    .flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
+  if (lines.length > 0)
+    terminal.print(`\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
+  for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
+}
+
+/** Names the commands that have been refused since the last call. */
+function printRefusals({ terminal, project, consent }: Context): void {
+  const lines = consent.takeRefused().map((line) => `\`${line}\``);
+  if (lines.length === 0) return;
+  const advice = terminal.canAsk
+    ? `. If you change your mind, run \`${barksimLine(project, 'init')}\` again.`
+    : `, because it has no terminal in which to ask you. To allow that, run \`${barksimLine(project, 'init --yes')}\`.`;
+  printParagraph(terminal, `\`init\` did not run ${lines.join(', ')}${advice}`);
+}
+
+/** Writes neither a test nor a workflow, because they would test nothing, or fail. */
+function stopUntested(
+  terminal: Terminal,
+  project: UserProject,
+  { files, name }: Finding,
+  state: Exclude<Finding['state'], 'tested'>,
+): Outcome {
+  if (Object.keys(files).length > 0) writeFiles(terminal, files);
+  const again: Hint = [barksimLine(project, 'init'), 'tries again, and keeps your edits'];
+  if (state === 'unused') {
+    const hasRecording = findRecording(project.directory) !== undefined;
+    const advice = hasRecording ? '' : ' Most writes need a login or a valid body, so record some.';
+    printParagraph(terminal, `Not tested: the workload is incomplete.${advice}`);
+    printHints(terminal, project, [...(hasRecording ? [] : recordingHints(project)), again]);
+    return 'inconclusive';
+  }
+  printParagraph(terminal, VERDICTS[state]);
+  printHints(terminal, project, [[barksimLine(project, `run ${name} --seed no-faults`), 'shows what happens'], again]);
+  return state === 'failing' ? 'violation' : 'inconclusive';
+}
+
+function recordingHints(project: UserProject): Hint[] {
+  const hint = (names: string[], effect: string): Hint[] => {
+    const script = names.find((name) => name in project.scripts && (name !== 'test' || project.testScript !== ''));
+    return script === undefined
+      ? []
+      : [[barksimLine(project, `record -- ${commandLine(project, 'run', script)}`), effect]];
+  };
+  return [
+    ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests of your API tests'),
+    ...hint(['start:dev', 'dev', 'start'], 'records while you use the service'),
+  ];
+}
+
+function adviseOnRecording(terminal: Terminal, { directory }: UserProject, files: readonly string[]): void {
+  const recording = files.length > 0 ? findRecording(directory) : undefined;
+  if (recording === undefined) return;
+  const lines = linesToAdd(files.map((file) => fs.readFileSync(file, 'utf8')).join('\n'), recording);
+  if (lines.length > 0)
+    terminal.print(
+      `\nTo use the recording, add this to your scenario:\n  ${lines.map((line) => printable(line)).join('\n  ')}`,
+    );
+}
+
+interface WorkingScenario extends Pick<Finding, 'files' | 'systemPackages'> {
+  readonly scenario: TestedScenario;
+  readonly hint: Hint;
+}
+
+/** Writes the files of a scenario, with its test and its workflow. */
+async function addTest(context: Context, working: WorkingScenario): Promise<Outcome> {
+  const { terminal, loader, project, consent } = context;
+  const { directory } = project;
+  const { scenario, files, systemPackages, hint } = working;
+  const { placeTest } = await import('./place-test.ts');
+  const test = await placeTest(project, scenario, consent);
+  const workflow = await workflowFile(context, [scenario.name], systemPackages);
+  writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
+  warnAboutInstallation(terminal, project);
+  if (!(await loader.findFiles(directory)).includes(path.join(directory, scenario.file))) {
+    terminal.printProgress('');
+    throw new ProjectError(`the config file does not match ${scenario.file}: add it to \`scenarios\``);
+  }
+  if (test.isMatched === undefined) {
+    const problem = consent.takeRefused().length > 0 ? 'was not allowed to run' : 'fails';
+    printParagraph(
+      terminal,
+      `\`${test.listCommand}\` ${problem}, so check that your test runner matches ${test.file}.`,
+    );
+  }
+  if (test.isMatched === false)
+    terminal.print(`\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
+  const seeds: Hint = [
+    barksimLine(project, `fuzz ${scenario.name} --seeds ${scenario.seeds}`),
+    'runs the seeds of the test',
+  ];
+  printHints(terminal, project, [test.isMatched ? [test.command, 'runs the test'] : seeds, hint]);
+  return 'pass';
+}
+
+async function workflowFile(
+  { loader, project }: Context,
+  names: readonly string[],
+  systemPackages: readonly SystemPackage[],
+): Promise<Files> {
+  const repository = repositoryOf(project);
+  return {
+    [path.join(repository, WORKFLOW)]: await workflowOf(project, { loader, repository, names, systemPackages }),
+  };
+}
+
+function barksimLine(project: UserProject, args: string): string {
+  // Yarn 1 drops the separator.
+  if (project.agent === 'yarn' && args.includes(' -- ')) return `npx barksim ${args}`;
+  return `${commandLine(project, 'execute-local', 'barksim')} ${args}`;
+}
+
+function printParagraph(terminal: Terminal, text: string): void {
+  terminal.print(['', ...text.split('\n').map((line) => wrapped(printable(line), terminal.width))].join('\n'));
+}
+
+function printHints(terminal: Terminal, { directory }: UserProject, hints: readonly Hint[]): void {
+  const move = directory === process.cwd() ? [] : [[`cd ${path.relative('', directory)}`, 'goes to the project']];
+  terminal.print('\nNext:');
+  terminal.printRows([...move, ...hints]);
+}
+
+function repositoryOf({ directory }: UserProject): string {
+  return nearestWith('.git', directory) ?? directory;
+}
+
+function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
+  const { directory, packages } = project;
+  const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
+  if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repositoryOf(project) + path.sep))
+    terminal.print(`\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`);
+
+  // barksim is not on npm, where its name may belong to a stranger.
+  if (!('barksim' in packages)) {
+    const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');
+    terminal.print(`\nbarksim is not a dependency of this project yet. Add it with \`${line}\`.`);
+  }
+}

@@ -1,0 +1,18 @@
+/** Reads the files that `barksim init` writes. They are real files, so that the type checker and the tests see them. */
+import fs from 'node:fs';
+
+/** The bundle of barksim has a copy of this folder. Only that has `counter.sim.js`, made from the TypeScript file. */
+const TEMPLATES = new URL('../../templates/', import.meta.url);
+
+type Template =
+  | `counter.sim.${'ts' | 'js'}`
+  | 'create-files.cjs'
+  | 'create-tables.mjs'
+  | 'devcontainer.json'
+  | 'observer.cjs'
+  | 'stub.mjs'
+  | 'workflow.yml';
+
+export function readTemplate(name: Template): string {
+  return fs.readFileSync(new URL(name, TEMPLATES), 'utf8');
+}

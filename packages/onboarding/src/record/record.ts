@@ -1,0 +1,153 @@
+/** `barksim record`: saves the requests that a service gets while a command runs, and the rows that its tests insert. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { findWriteProblem } from '@barksim/fuzzer';
+import { allowingMissingRecordings, confirmsWrite, isWrite } from '@barksim/services/internal';
+import { didYouMean, type Scenario } from '@barksim/sim-core';
+import { graphQlOperation } from '@barksim/wire';
+import type { Frontend, Outcome, ScenarioLoader, Terminal } from '../frontend.ts';
+import { ProjectError } from '../project-error.ts';
+import { CredentialMask } from './credentials.ts';
+import type { Exchange } from './exchanges.ts';
+import { formatHar, requestOf, responseOf } from './har.ts';
+import { checkReplaceable, replaceFile } from './saved-files.ts';
+import { counted, describeGaps, describeMail, NO_REQUESTS, NO_WRITES, ONLY_REDIRECTS } from './session-text.ts';
+import { recordSession, type Session } from './session.ts';
+import { surroundingsOf, type Surroundings } from './surroundings.ts';
+
+/** Absolute paths. */
+interface Files {
+  readonly har: string;
+  readonly sql: string;
+  readonly documents: string;
+}
+
+/** What a recorded command gets from its scenario, and the files of the recording. */
+export interface RecordingTarget {
+  readonly surroundings: Surroundings;
+  readonly files: Files;
+}
+
+export interface RecordOptions extends RecordingTarget {
+  readonly command: readonly string[];
+  /** Ends the command. What it has done until then is saved. */
+  readonly interruption: AbortSignal;
+}
+
+const SQL_HEADER = '-- The rows that were inserted outside of any request.';
+const ROW_FILES = { sql: { header: `${SQL_HEADER}\n`, noun: 'row' }, documents: { header: '', noun: 'document' } };
+
+/** Loads the scenario `name` of the project around `directory`. Throws ProjectError if `record` could not succeed. */
+export async function prepareRecording(
+  { loader }: Frontend,
+  directory: string,
+  name: string,
+): Promise<RecordingTarget> {
+  if (process.platform !== 'linux')
+    throw new ProjectError(
+      'only on Linux can barksim keep a command away from your files and databases. Use a dev container: `npx barksim init --devcontainer` writes its file',
+    );
+  const { scenario, files } = await findScenario(loader, directory, name);
+  const surroundings = surroundingsOf(scenario);
+  const problem = findWriteProblem(files.har);
+  if (problem !== undefined) throw new ProjectError(`the recording: cannot write ${files.har}: ${problem}`);
+  checkReplaceable(Object.values(files));
+  return { surroundings, files };
+}
+
+/** Runs the command, and saves the recording. */
+export async function record({ terminal }: Frontend, options: RecordOptions): Promise<Outcome> {
+  const { surroundings, files, command, interruption } = options;
+  terminal.printProgress('Recording until the command ends, or until you press Ctrl-C.');
+  const session = await recordSession(
+    {
+      ...surroundings,
+      command,
+      rowsFiles: rowsFilesOf(files),
+      onMail: (mail) => terminal.printProgress(describeMail(mail)),
+    },
+    interruption,
+  );
+  return report(terminal, session, surroundings, files);
+}
+
+async function findScenario(
+  loader: ScenarioLoader,
+  directory: string,
+  name: string,
+): Promise<{ scenario: Scenario; files: Files }> {
+  const rowsFiles = (await loader.findFiles(directory)).flatMap((file) => rowsFilesOf(filesBeside(file, name)));
+  const loaded = await allowingMissingRecordings(rowsFiles, () => loader.loadFiles(directory, name));
+  for (const { file, scenarios } of loaded) {
+    const scenario = scenarios.find((each) => each.name === name);
+    if (scenario !== undefined) return { scenario, files: filesBeside(file, name) };
+  }
+  const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
+  const hint = didYouMean(name, names) || '; run `barksim init` first, or name another one with --scenario';
+  throw new ProjectError(`unknown scenario ${JSON.stringify(name)}${hint}`);
+}
+
+function filesBeside(scenarioFile: string, name: string): Files {
+  const stem = path.join(path.dirname(scenarioFile), path.basename(name));
+  return { har: `${stem}.har`, sql: `${stem}.sql`, documents: `${stem}.documents.json` };
+}
+
+function rowsFilesOf({ sql, documents }: Files): string[] {
+  return [sql, documents];
+}
+
+function report(terminal: Terminal, session: Session, { settings }: Surroundings, files: Files): Outcome {
+  const { exchanges, fixtures, mails } = session;
+  const mask = new CredentialMask({ settings, exchanges, rows: fixtures?.text ?? '', mails: JSON.stringify(mails) });
+  const gaps = describeGaps(session).map((line) => mask.apply(line));
+  if (exchanges.length === 0) {
+    terminal.print(['', NO_REQUESTS, ...gaps].join('\n'));
+    return 'inconclusive';
+  }
+  terminal.print(['', ...save(session, mask, files), ...gaps, ...adviseOn(exchanges, terminal)].join('\n'));
+  return 'pass';
+}
+
+function adviseOn(exchanges: readonly Exchange[], { commandName }: Terminal): string[] {
+  const next = `Read the recording before you commit it. To use it, run \`${commandName} init\`.`;
+  if (exchanges.some(hasWritten)) return [next];
+  return exchanges.some(isRedirectedWrite) ? [next, ONLY_REDIRECTS] : [NO_WRITES];
+}
+
+/** Returns the lines that say what the files have. */
+function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, files: Files): string[] {
+  const { option = 'sql', text: rows = '', rowCount = 0 } = fixtures ?? {};
+  const writes = exchanges.filter(hasWritten);
+  const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
+  const lines = [`Wrote ${path.relative('', files.har)}: ${requests}.`];
+  // The user may have edited one meanwhile.
+  checkReplaceable(Object.values(files));
+  replaceFile(
+    files.har,
+    formatHar(exchanges, mails, (text) => mask.apply(text)),
+  );
+  // The scenario may name an earlier file, so that one is emptied and not removed.
+  if (rowCount > 0 || fs.existsSync(files[option])) {
+    const { header, noun } = ROW_FILES[option];
+    replaceFile(files[option], header + mask.apply(rows));
+    lines.push(
+      `Wrote ${path.relative('', files[option])}: ${counted(rowCount, noun)} inserted outside of any request.`,
+    );
+  }
+  return mask.count === 0
+    ? lines
+    : [...lines, `Masked ${counted(mask.count, 'value')} that came from .env, the shell or a client.`];
+}
+
+function hasWritten(exchange: Exchange): boolean {
+  const reply = { status: exchange.response.status, body: responseOf(exchange).body.toString() };
+  return isWriteRequest(exchange) && confirmsWrite(reply);
+}
+
+function isRedirectedWrite(exchange: Exchange): boolean {
+  return isWriteRequest(exchange) && exchange.response.status >= 300 && exchange.response.status < 400;
+}
+
+function isWriteRequest(exchange: Exchange): boolean {
+  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString()));
+}
