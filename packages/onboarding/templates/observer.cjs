@@ -1,6 +1,6 @@
 /**
  * `barksim init` preloads this module into a simulated service. It reports what the service reads, calls and serves, as
- * coverage. `src/init/trial.ts` has the types of the reports.
+ * coverage. `src/init/dry-run.ts` has the types of the reports.
  */
 const channels = require('node:diagnostics_channel');
 const fs = require('node:fs');

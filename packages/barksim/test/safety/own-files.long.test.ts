@@ -135,7 +135,7 @@ it('runs whole scripts that change nothing, in `init` and at a later miss of the
   expect(stderr).toContain('Running `npm run migrate && npm run seed`');
 });
 
-it('leaves nothing behind if `init` is killed during a trial', async () => {
+it('leaves nothing behind if `init` is killed during a dry run', async () => {
   missCache();
   expect(await expectNoChange(['init', '--yes'], killAt('Running'))).toMatchObject({ signal: 'SIGKILL' });
   expect(fs.existsSync(at('repo/api/sim'))).toBe(false);

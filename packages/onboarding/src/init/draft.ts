@@ -1,4 +1,4 @@
-/** The scenario of a service as data: what the repository says at first, and what each trial adds. */
+/** The scenario of a service as data: what the repository says at first, and what each dry run adds. */
 import { isIP } from 'node:net';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -23,12 +23,12 @@ import {
 import { isEssential, nextValue, sampleValue, selectsOtherDatabase, withoutPlaceholders } from './sample-values.ts';
 import { isDatabase, kindOfVariable, SERVER_KINDS, SMTP, type DatabaseKind } from './server-kinds.ts';
 import type { StartCommand } from './start-command.ts';
-import { findMissingTable, lacksModule, type Connection, type Login, type Trial } from './trial.ts';
+import { findMissingTable, lacksModule, type Connection, type Login, type DryRun } from './dry-run.ts';
 
 export interface Draft {
   /** Absolute path of the project that gets the scenario. */
   readonly base: string;
-  /** Has the files of the trials. */
+  /** Has the files of the dry runs. */
   readonly copy: ProjectCopy;
   readonly loader: ScenarioLoader;
   readonly service: Package;
@@ -71,30 +71,30 @@ export function firstDraft(
   return { ...filled, servers: serversOf(filled.env) };
 }
 
-/** Returns the draft with what the trial has shown to be missing. Returns an equal one if it has shown nothing. */
-export function amend(draft: Draft, trial: Trial): Draft {
+/** Returns the draft with what the dry run has shown to be missing. Returns an equal one if it has shown nothing. */
+export function amend(draft: Draft, dryRun: DryRun): Draft {
   const connected = withLogins(
-    trial.connections.reduce((each, connection) => withConnection(each, connection, trial), draft),
-    trial,
+    dryRun.connections.reduce((each, connection) => withConnection(each, connection, dryRun), draft),
+    dryRun,
   );
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
   const main = mainDatabaseOf(draft.servers);
-  const lacksLogin = main !== undefined && findLogin(main, trial) === undefined;
-  const hasRandomPort = trial.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
-  // Few trials send a mail, so the default port of the service stays unknown.
+  const lacksLogin = main !== undefined && findLogin(main, dryRun) === undefined;
+  const hasRandomPort = dryRun.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
+  // Few dry runs send a mail, so the default port of the service stays unknown.
   const hasIdleMail = connected.servers.some(({ kind, isCalled }) => kind === SMTP && isCalled !== true);
   const isNeeded = (name: string): boolean =>
     isEssential(name, lacksLogin ? main.kind : undefined) ||
     (hasRandomPort && name.endsWith('PORT')) ||
     (hasIdleMail && SMTP.pattern.test(name) && name.endsWith('_PORT'));
-  const amended = withFiles(withSamples(connected, trial.unset.filter(isNeeded)), [
-    ...trial.databaseFolders.map((folder): [string, string] => [`${folder}/`, '']),
-    ...trial.secrets.map((file): [string, string] => [file, secretOf(file, draft.env)]),
+  const amended = withFiles(withSamples(connected, dryRun.unset.filter(isNeeded)), [
+    ...dryRun.databaseFolders.map((folder): [string, string] => [`${folder}/`, '']),
+    ...dryRun.secrets.map((file): [string, string] => [file, secretOf(file, draft.env)]),
   ]);
   // A missing server or table explains a failure without any variable.
-  const isExplained = trial.connections.some(lackingFor) || findMissingTable(trial) !== undefined;
-  if (trial.hasBooted || isExplained || differs(draft, amended)) return amended;
-  return listRemedies(amended, trial).find((each) => differs(amended, each)) ?? amended;
+  const isExplained = dryRun.connections.some(lackingFor) || findMissingTable(dryRun) !== undefined;
+  if (dryRun.hasBooted || isExplained || differs(draft, amended)) return amended;
+  return listRemedies(amended, dryRun).find((each) => differs(amended, each)) ?? amended;
 }
 
 /** Returns the value that a variable with the name of the file has, or would get. */
@@ -111,14 +111,14 @@ export function differs(left: Draft, right: Draft): boolean {
 }
 
 /** Returns changes that may help a service which has not started, the most specific first. */
-function listRemedies(draft: Draft, trial: Trial): Draft[] {
-  const { output, unset } = trial;
+function listRemedies(draft: Draft, dryRun: DryRun): Draft[] {
+  const { output, unset } = dryRun;
   const { env } = draft;
   const text = stripVTControlCharacters(output.join('\n'));
   const all = Object.keys(env);
   const isVariable = (word: string): boolean => word in env || unset.includes(word) || VARIABLE_NAME.test(word);
   // The code frame of a missing module may show variables that are right.
-  const isSuspect = (word: string): boolean => isVariable(word) && !(lacksModule(trial) && env[word]);
+  const isSuspect = (word: string): boolean => isVariable(word) && !(lacksModule(dryRun) && env[word]);
   const named = (text.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(isSuspect);
   const empty = all.filter((name) => env[name] === '');
   const isShortSecret = (name: string): boolean => name.includes('SECRET') && env[name]!.length < 32;
@@ -185,13 +185,13 @@ export function lackingFor({ port, packages }: Connection): (typeof LACKING)[num
   );
 }
 
-function withConnection(draft: Draft, connection: Connection, trial: Trial): Draft {
+function withConnection(draft: Draft, connection: Connection, dryRun: DryRun): Draft {
   const { host, port, packages } = connection;
   const isSame = (other: Address): boolean => isSameAddress(connection, other);
   const known = draft.servers.find(isSame);
   if (known !== undefined) return withServer(draft, known, { ...known, isCalled: true });
   // A node has a name, and no address of its choice.
-  const isOutOfReach = isLocal(host) ? trial.ports.includes(port) : isIP(host) !== 0 || !/^[\w.-]+$/.test(host);
+  const isOutOfReach = isLocal(host) ? dryRun.ports.includes(port) : isIP(host) !== 0 || !/^[\w.-]+$/.test(host);
   if (isOutOfReach || draft.stubs.some(isSame)) return draft;
   // The client of a server may also call a web API.
   const kind = WEB_PORTS.includes(port)
@@ -201,7 +201,7 @@ function withConnection(draft: Draft, connection: Connection, trial: Trial): Dra
   if (kind === undefined) return lackingFor(connection) ? draft : { ...draft, stubs: [...draft.stubs, { host, port }] };
   const isInUse = (server: Server): boolean =>
     server.isCalled === true &&
-    trial.connections.some((each) => each.host === server.host && each.port === server.port);
+    dryRun.connections.some((each) => each.host === server.host && each.port === server.port);
   const expected = draft.servers.find((server) => server.kind === kind && !isInUse(server));
   // A service with several clients may choose another database than `init` has guessed.
   const guessed = draft.servers.find(
@@ -215,23 +215,23 @@ function isSameAddress(left: Address, right: Address): boolean {
 }
 
 /** Prefers a login to a database of the service. One that lacks a user does not count, if the server needs one. */
-function findLogin(server: Server<DatabaseKind>, { logins }: Trial): Login | undefined {
+function findLogin(server: Server<DatabaseKind>, { logins }: DryRun): Login | undefined {
   const usual = server.kind.login;
   const own = logins.filter((login) => isSameAddress(login, server) && (login.user || usual.user === undefined));
   return own.find(({ database = usual.database }) => database !== usual.database) ?? own[0];
 }
 
-function withLogins(draft: Draft, trial: Trial): Draft {
-  return databasesOf(draft.servers).reduce((each, server) => withLogin(each, server, trial), draft);
+function withLogins(draft: Draft, dryRun: DryRun): Draft {
+  return databasesOf(draft.servers).reduce((each, server) => withLogin(each, server, dryRun), draft);
 }
 
-function withLogin(draft: Draft, server: Server<DatabaseKind>, trial: Trial): Draft {
+function withLogin(draft: Draft, server: Server<DatabaseKind>, dryRun: DryRun): Draft {
   const { kind } = server;
-  const login = findLogin(server, trial);
+  const login = findLogin(server, dryRun);
   if (login === undefined) {
     // Without a user, the client takes that of the operating system, which a simulated process does not have.
-    const lacksUser = trial.logins.some((each) => isSameAddress(each, server));
-    const hasOwnVariable = trial.unset.some((name) => kindOfVariable(name, kind) === kind);
+    const lacksUser = dryRun.logins.some((each) => isSameAddress(each, server));
+    const hasOwnVariable = dryRun.unset.some((name) => kindOfVariable(name, kind) === kind);
     return kind.userVariable && lacksUser && !hasOwnVariable ? withSamples(draft, [kind.userVariable]) : draft;
   }
   const changes = (['user', 'database'] as const)

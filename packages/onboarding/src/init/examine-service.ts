@@ -14,7 +14,7 @@ import { findRecording } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
-import { findMissingTable, lacksModule, tryFile, type Trial } from './trial.ts';
+import { findMissingTable, lacksModule, tryFile, type DryRun } from './dry-run.ts';
 import { complete, describeSchema, tryService, usedDatabaseOf, type Attempt } from './try-service.ts';
 
 export interface Finding {
@@ -73,21 +73,21 @@ async function examineWith(
     tell,
   );
   const workload = workloadOf(boot);
-  const mayWrite = boot.trial.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
+  const mayWrite = boot.dryRun.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
   const attempt = mayWrite ? { ...boot, ...(await complete(boot.draft, workload)) } : boot;
-  const { draft, trial } = attempt;
-  const state = stateOf(trial, lacksTables(attempt));
+  const { draft, dryRun } = attempt;
+  const state = stateOf(dryRun, lacksTables(attempt));
   const openPoints = listOpenPoints(attempt, workload);
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
-  const hasServerErrors = trial.responses.some(({ status }) => status >= 500) || trial.gaps.length > 0;
+  const hasServerErrors = dryRun.responses.some(({ status }) => status >= 500) || dryRun.gaps.length > 0;
   return {
-    name: trial.report?.scenario ?? 'service',
+    name: dryRun.report?.scenario ?? 'service',
     state,
     files: { [file]: signed(scenarioText(draft, { workload, openPoints })), ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
     // A migration can read `.env`, so its output stays out of the scenario.
-    openPoints: [...openPoints, ...describeSchemaErrors(attempt), ...listWarnings(trial)],
-    output: !trial.hasBooted || state === 'failing' || hasServerErrors ? trial.output : [],
+    openPoints: [...openPoints, ...describeSchemaErrors(attempt), ...listWarnings(dryRun)],
+    output: !dryRun.hasBooted || state === 'failing' || hasServerErrors ? dryRun.output : [],
     systemPackages: systemPackagesOf(
       service,
       draft.servers.map(({ kind }) => kind),
@@ -97,52 +97,52 @@ async function examineWith(
 
 /** Tries a scenario that the user has edited. */
 export async function examineScenario({ project, service, file, loader }: Examination): Promise<Finding> {
-  const trial = await tryFile(loader, project.directory, file);
-  const state = stateOf(trial, findMissingTable(trial) !== undefined);
+  const dryRun = await tryFile(loader, project.directory, file);
+  const state = stateOf(dryRun, findMissingTable(dryRun) !== undefined);
   return {
-    name: trial.report?.scenario ?? 'service',
+    name: dryRun.report?.scenario ?? 'service',
     state,
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
-    openPoints: [...trial.gaps, ...listWarnings(trial)],
-    output: state === 'tested' ? [] : trial.output,
+    openPoints: [...dryRun.gaps, ...listWarnings(dryRun)],
+    output: state === 'tested' ? [] : dryRun.output,
     systemPackages: systemPackagesOf(service),
   };
 }
 
-function stateOf(trial: Trial, isEmpty: boolean): Finding['state'] {
-  if (trial.report === undefined) return 'broken';
-  if (!trial.hasBooted) return 'stopped';
-  if (trial.report.verdict === 'violation') return 'failing';
-  if (!trial.lacksWrites && trial.gaps.length === 0) return 'tested';
+function stateOf(dryRun: DryRun, isEmpty: boolean): Finding['state'] {
+  if (dryRun.report === undefined) return 'broken';
+  if (!dryRun.hasBooted) return 'stopped';
+  if (dryRun.report.verdict === 'violation') return 'failing';
+  if (!dryRun.lacksWrites && dryRun.gaps.length === 0) return 'tested';
   return isEmpty ? 'empty' : 'unused';
 }
 
-function lacksTables({ draft, trial, schemaErrors = [] }: Attempt): boolean {
-  if (trial.tables.length > 0) return false;
+function lacksTables({ draft, dryRun, schemaErrors = [] }: Attempt): boolean {
+  if (dryRun.tables.length > 0) return false;
   const database = usedDatabaseOf(draft);
   const needsTables = database === undefined ? schemaErrors.length > 0 : database.rowsOption === 'sql';
-  return findMissingTable(trial) !== undefined || (needsTables && describeSchema(draft) === undefined);
+  return findMissingTable(dryRun) !== undefined || (needsTables && describeSchema(draft) === undefined);
 }
 
 /** One kind of warning names a recorded request that does not replay. */
-function listWarnings({ report }: Trial): string[] {
+function listWarnings({ report }: DryRun): string[] {
   const warnings = (report?.remarks ?? []).filter(({ kind }) => kind === 'warning');
   return warnings.map(({ title, seen }) => `Look into the warning ${title}\n${seen}`);
 }
 
-function workloadOf({ draft, trial }: Attempt): Workload {
+function workloadOf({ draft, dryRun }: Attempt): Workload {
   const { base, service, env } = draft;
   // A write without data or a login that gets a redirect has probably been refused.
-  const accepted = trial.responses.filter(
+  const accepted = dryRun.responses.filter(
     ({ route, status }) => status > 0 && status < (isWriteRoute(route) ? 300 : 400),
   );
   const givenPort = Number(Object.entries(env).find(([name]) => /^(?:(?:API|APP|HTTP|SERVER)_)?PORT$/.test(name))?.[1]);
-  const ports = [...accepted.map((each) => each.port), ...trial.ports];
+  const ports = [...accepted.map((each) => each.port), ...dryRun.ports];
   const port = ports.find((each) => each === givenPort) ?? ports[0] ?? (givenPort || 3000);
   const working = accepted.filter((each) => each.port === port).map(({ route }) => route);
   // The scenario then finds the same crash.
-  const crashing = trial.requests.filter((route) => !trial.responses.some((each) => each.route === route));
+  const crashing = dryRun.requests.filter((route) => !dryRun.responses.some((each) => each.route === route));
   const routes = [
     ...crashing,
     ...working.filter(isWriteRoute),
@@ -151,10 +151,10 @@ function workloadOf({ draft, trial }: Attempt): Workload {
   const documents = findFiles(service.directory, '{,*/,*/*/}{openapi,swagger}.{json,yml,yaml}');
   const files = documents.map((each) => relativePath(base, path.join(service.directory, each)));
   // A write that needs no data, such as a logout, says little about the others.
-  const refused = trial.routes.find((route) => isWriteRoute(route) && !routes.includes(route));
+  const refused = dryRun.routes.find((route) => isWriteRoute(route) && !routes.includes(route));
   return {
     port,
-    startsLate: trial.tables.includes('late'),
+    startsLate: dryRun.tables.includes('late'),
     recording: findRecording(base),
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
     routes: routes.slice(0, MAX_STEPS),
@@ -163,7 +163,7 @@ function workloadOf({ draft, trial }: Attempt): Workload {
   };
 }
 
-function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workload): string[] {
+function listFacts({ draft, dryRun }: Attempt, { port, recording, routes }: Workload): string[] {
   const { env, givenEnv, files } = draft;
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
   const source = describeSchema(draft);
@@ -172,8 +172,8 @@ function listFacts({ draft, trial }: Attempt, { port, recording, routes }: Workl
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
     files !== undefined && `The simulated disk gets ${Object.keys(files).join(', ')}.`,
     source !== undefined && `The tables come from ${source}.`,
-    trial.hasBooted && `The service listens on port ${port}.`,
-    trial.hasBooted && steps !== '' && `The workload has ${steps}.`,
+    dryRun.hasBooted && `The service listens on port ${port}.`,
+    dryRun.hasBooted && steps !== '' && `The workload has ${steps}.`,
   ].filter((fact) => fact !== false);
 }
 
@@ -185,8 +185,8 @@ function describeSchemaErrors({ draft, schemaErrors = [] }: Attempt): readonly s
 }
 
 function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
-  const { draft, trial } = attempt;
-  const lacking = trial.connections.flatMap((connection) => lackingFor(connection) ?? []);
+  const { draft, dryRun } = attempt;
+  const lacking = dryRun.connections.flatMap((connection) => lackingFor(connection) ?? []);
   const database = mainDatabaseOf(draft.servers)?.kind;
   const rowsFile = findRecording(draft.base)?.rows.sql;
   const lacksSchema = database?.rowsOption === 'sql' && Object.keys(draft.schema).length === 0;
@@ -194,15 +194,15 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
-    trial.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
-    trial.report !== undefined &&
-      !trial.hasBooted &&
+    dryRun.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
+    dryRun.report !== undefined &&
+      !dryRun.hasBooted &&
       'The service does not get as far as listening on a port. `barksim run service` shows its output.',
-    !trial.hasBooted && `Port ${port} of the service is a guess. Check it if you edit the scenario.`,
+    !dryRun.hasBooted && `Port ${port} of the service is a guess. Check it if you edit the scenario.`,
     isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
-    trial.secrets.length > 0 &&
+    dryRun.secrets.length > 0 &&
       'The files in /run/secrets exist only in the simulation. For `barksim record`, supply these secrets yourself.',
-    lacksModule(trial) &&
+    lacksModule(dryRun) &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksSchema &&
       `The database starts empty. Unless the service creates its tables, set \`migrate\` or \`sql\` of ${database.create}. If it does, and your tests insert rows directly, make the service the \`command\` of \`migrate\`, with \`stopAfter\`, before you record.`,
@@ -214,7 +214,7 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     lacksSchema &&
       rowsFile !== undefined &&
       `The rows of ${rowsFile} are left out, because they need the tables of \`migrate\` or \`sql\`.`,
-    ...trial.gaps,
+    ...dryRun.gaps,
   ];
   return [...new Set(points.filter((point) => point !== false))];
 }

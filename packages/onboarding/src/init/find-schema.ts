@@ -80,7 +80,7 @@ export function findSchemas(
   ];
 }
 
-/** Returns the variables that the files of a migration seem to read. It runs outside of trials, where nothing observes it. */
+/** Returns the variables that the files of a migration seem to read. No dry run observes a migration. */
 export function variablesOf({ inputs }: Migration, base: string): string[] {
   const files = findFiles(
     base,

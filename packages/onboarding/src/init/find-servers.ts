@@ -26,7 +26,7 @@ export interface Server<Kind = ServerKind> extends Address {
   readonly database?: string | undefined;
   readonly password?: string | undefined;
   readonly replicaSet?: string | undefined;
-  /** Whether the service has connected to it in a trial. */
+  /** Whether the service has connected to it in a dry run. */
   readonly isCalled?: boolean;
 }
 
@@ -127,7 +127,7 @@ export function isLocal(host: string): boolean {
   return /^(?:localhost|127\.[\d.]+|\[?::1?]?|0\.0\.0\.0)$/.test(host);
 }
 
-/** Guesses the address of a server from the names of variables. A trial corrects it, once the service connects. */
+/** Guesses the address of a server from the names of variables. A dry run corrects it, once the service connects. */
 export function expectServer(kind: ServerKind, env: Variables, database: DatabaseKind = POSTGRES): Server {
   const entries = Object.entries(env).filter(
     ([name, value]) => !EMPTY_OR_FLAG.test(value) && !/TEST|SHADOW|PGADMIN/.test(name),

@@ -148,7 +148,7 @@ function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding
     .slice(-OUTPUT_LINES)
     .flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
   if (lines.length > 0)
-    terminal.print(`\nThe trial ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
+    terminal.print(`\nThe dry run ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
   for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
 }
 

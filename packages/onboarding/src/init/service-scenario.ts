@@ -1,4 +1,4 @@
-/** The text of the scenario that `barksim init` writes for a service. Trials run the same text. */
+/** The text of the scenario that `barksim init` writes for a service. Dry runs run the same text. */
 import path from 'node:path';
 import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
@@ -30,7 +30,7 @@ export const CREATE_TABLES = 'sim/create-tables.mjs';
 const COMMENT_WIDTH = 116;
 
 export interface TextOptions {
-  /** Without a workload, the scenario only starts the service, for a trial. */
+  /** Without a workload, the scenario only starts the service, for a dry run. */
   readonly workload?: Workload | undefined;
   readonly openPoints?: readonly string[];
   /** Returns the path by which the service imports a support file. Default: its place in the package. */

@@ -1,4 +1,4 @@
-/** What `barksim init` reads from the files of a repository, before any trial. */
+/** What `barksim init` reads from the files of a repository, before any dry run. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';

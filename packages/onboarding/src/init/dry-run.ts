@@ -44,7 +44,7 @@ interface Observations {
   readonly responses: { readonly route: string; readonly port: number; readonly status: number }[];
 }
 
-export interface Trial extends Observations {
+export interface DryRun extends Observations {
   readonly hasBooted: boolean;
   /** The lines that the service has printed, and at last the reason why the run has failed. */
   readonly output: readonly string[];
@@ -59,7 +59,7 @@ export interface Trial extends Observations {
 const OBSERVED = 'observed ';
 const RUN_LIMIT_MILLIS = 300_000;
 
-export async function tryFile(loader: ScenarioLoader, base: string, file: string): Promise<Trial> {
+export async function tryFile(loader: ScenarioLoader, base: string, file: string): Promise<DryRun> {
   const output: string[] = [];
   try {
     const scenario = (await loader.loadFile(file, base)).scenarios[0]!;
@@ -88,11 +88,11 @@ export async function tryFile(loader: ScenarioLoader, base: string, file: string
 }
 
 /** Returns the error of the database, if the service has printed that a table is missing. */
-export function findMissingTable({ output }: Trial): string | undefined {
+export function findMissingTable({ output }: DryRun): string | undefined {
   return /relation \S+ does not exist|Table \S+ doesn't exist|no such table(?:: [\w.]+)?/.exec(output.join('\n'))?.[0];
 }
 
-export function lacksModule({ hasBooted, output }: Trial): boolean {
+export function lacksModule({ hasBooted, output }: DryRun): boolean {
   return !hasBooted && /Cannot find (?:module|package)|prisma generate/.test(output.join());
 }
 
