@@ -38,7 +38,7 @@ import { redisServer } from 'barksim/servers';
 
 export default defineScenario({
   name: 'real',
-  nodes: { redis: redisServer({ real: true }) },
+  nodes: { redis: redisServer() },
   async finalCheck() {
     const socket = net.connect(6379, 'redis');
     socket.write('XLEN stream\\r\\n');

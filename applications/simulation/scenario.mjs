@@ -11,7 +11,7 @@ const SERVERS = {
   postgres: postgresServer,
   mysql: mysqlServer,
   mongo: mongoServer,
-  redis: (options) => redisServer({ ...options, real: true }),
+  redis: redisServer,
 };
 
 function toProcess([{ file, ...options }, ...sidecars]) {

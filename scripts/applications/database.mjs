@@ -12,7 +12,7 @@ import { MYSQL } from '../../packages/servers/dist/mysql/launch.js';
 import { POSTGRES } from '../../packages/servers/dist/postgres/launch.js';
 import { findInstallation } from '../../packages/servers/dist/supervised/installation.js';
 import { createServerDirectory, SERVER_USER } from '../../packages/servers/dist/supervised/server-directory.js';
-import { REDIS } from '../../packages/servers/dist/redis/real-redis.js';
+import { REDIS } from '../../packages/servers/dist/redis/launch.js';
 // oxlint-enable eslint/no-restricted-imports
 import { APPLICATIONS, run } from './folders.mjs';
 

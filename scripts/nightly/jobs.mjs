@@ -50,7 +50,7 @@ const SERVERS = {
   postgres: server('PostgreSQL', 'postgres/launch.js', 'POSTGRES'),
   mysql: server('MariaDB or MySQL', 'mysql/launch.js', 'MYSQL'),
   mongo: server('MongoDB', 'mongo/launch.js', 'MONGO'),
-  redis: server('Redis', 'redis/real-redis.js', 'REDIS'),
+  redis: server('Redis', 'redis/launch.js', 'REDIS'),
   etcd: need('etcd', 'command -v etcd'),
   nats: need('NATS', 'PATH="$PATH:/usr/sbin" command -v nats-server'),
 };
@@ -201,10 +201,10 @@ export function jobsOf(seed) {
     {
       name: 'service-zoo',
       async steps() {
-        /** @type {{ name: string, twin: string, needsPostgres?: boolean }[]} */
+        /** @type {{ name: string, twin: string, server?: string }[]} */
         const bugs = (await load('packages/benchmarks/dist/service-zoo/catalog.js')).readBugs();
         return forEach(bugs, (bug) => {
-          const needs = bug.needsPostgres === true ? needsOfServer('postgres') : [];
+          const needs = bug.server === undefined ? [] : needsOfServer(bug.server);
           const search = { name: bug.name, line: `npm run -s zoo:services -- ${bug.name}`, needs };
           if (bugs.find(({ twin }) => twin === bug.twin) !== bug) return search;
           return [search, { ...fuzz(bug.twin, seeds(200), 'packages/benchmarks/service-zoo'), needs }];

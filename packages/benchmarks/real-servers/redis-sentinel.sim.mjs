@@ -7,7 +7,7 @@ let redis;
 
 export default defineScenario({
   name: 'redis-sentinel',
-  nodes: { redis: [2, redisServer({ real: true, replication: true })], sentinel: [3, redisSentinel('redis')] },
+  nodes: { redis: [2, redisServer({ replication: true })], sentinel: [3, redisSentinel('redis')] },
   faults: { kinds: ['crash', 'partition', 'pause'], on: ['redis'], timeouts: ['1s'] },
   test: { steps: 12 },
   setup: () => (redis = new Redis({ sentinels, name: 'mymaster', commandTimeout: 1000 }).on('error', () => {})).ping(),

@@ -6,7 +6,7 @@ let redis;
 
 export default defineScenario({
   name: 'redis',
-  nodes: { redis: redisServer({ real: true }) },
+  nodes: { redis: redisServer() },
   faults: ['crash', 'partition', 'pause'],
   test: { steps: 12, pause: '1s' },
   setup: () => (redis = new Redis({ host: 'redis', commandTimeout: 1000 }).on('error', () => {})).ping(),

@@ -3,9 +3,11 @@ import { runSeed, type Scenario } from 'barksim';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
-import { needPostgres } from '../../servers/test/installed-servers.ts';
+import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
 import { countFoundIn100Seeds, PAGE, savedSeedOf, updatedPage } from '../src/service-zoo/results.ts';
+
+const NEEDS = { postgres: needPostgres, redis: needRedis };
 
 const bugs = readBugs();
 const names = [...new Set(bugs.flatMap(({ name, twin }) => [name, twin]))];
@@ -36,16 +38,16 @@ describe('the service zoo', () => {
   const passing = names.filter((name) => bugs.find((bug) => bug.name === name)?.needsNoFault !== true);
 
   it.for(sampled(passing, 2))('passes %s without faults', async (wanted, context) => {
-    if (bugs.some(({ name, twin, needsPostgres }) => needsPostgres && [name, twin].includes(wanted)))
-      needPostgres(context);
+    const { server } = bugs.find(({ name, twin }) => [name, twin].includes(wanted))!;
+    if (server !== undefined) NEEDS[server](context);
     const scenario = scenarios.find(({ name }) => name === wanted)!;
     const { verdict, violations } = await runSeed(scenario, 'no-faults');
     expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });
   });
 
   // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
-  it.for(sampled(bugs, 1))('shows $name in its saved seed', async ({ name, properties, needsPostgres }, context) => {
-    if (needsPostgres) needPostgres(context);
+  it.for(sampled(bugs, 1))('shows $name in its saved seed', async ({ name, properties, server }, context) => {
+    if (server !== undefined) NEEDS[server](context);
     const { violations } = await runSeed(
       scenarios.find((scenario) => scenario.name === name)!,
       savedSeedOf(name)!,

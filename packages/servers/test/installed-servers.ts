@@ -8,7 +8,7 @@ import { MYSQL } from '../src/mysql/launch.ts';
 import { MONGO } from '../src/mongo/launch.ts';
 import { POSTGRES } from '../src/postgres/launch.ts';
 import { findInstallation, type Installation, type Product } from '../src/supervised/installation.ts';
-import { REDIS } from '../src/redis/real-redis.ts';
+import { REDIS } from '../src/redis/launch.ts';
 
 const installations = new Map<Product, Installation>();
 

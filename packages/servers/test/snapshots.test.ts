@@ -109,8 +109,8 @@ describe('PostgreSQL', () => {
   });
 });
 
-it.for([false, true])('has the keys of Redis that do not expire (real: %s)', async (real, context) => {
-  if (real) needRedis(context);
+it('has the keys of Redis that do not expire', async (context) => {
+  needRedis(context);
   const commands = [
     'SET cache 1 EX 99',
     'SET cart:7 [1]',
@@ -121,7 +121,7 @@ it.for([false, true])('has the keys of Redis that do not expire (real: %s)', asy
     '',
   ];
   const { tables } = await read(
-    redisServer({ real, port }),
+    redisServer({ port }),
     `import net from 'node:net'; prepare();
     net.connect(${port}, 'db').write(${JSON.stringify(commands.join('\r\n'))}); await sleep(1000)`,
   );
@@ -138,7 +138,7 @@ it.for([false, true])('has the keys of Redis that do not expire (real: %s)', asy
 
 it('says that a server is down', async () => {
   const crash: Fault = { kind: 'crash', nodes: [0], at: 2 * SECOND, until: 8 * SECOND };
-  const { snapshots } = await read(redisServer({ port }), 'prepare(); await sleep(3000)', [crash]);
+  const { snapshots } = await read(smtpServer({ port }), 'prepare(); await sleep(3000)', [crash]);
   expect(snapshots).toEqual([{ nodes: {}, unreadable: { db: 'it is down' } }]);
 });
 

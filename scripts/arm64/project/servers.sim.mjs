@@ -17,7 +17,7 @@ async function askRedis(command) {
 
 export default defineScenario({
   name: 'servers',
-  nodes: { db: postgresServer(), redis: redisServer({ real: true }) },
+  nodes: { db: postgresServer(), redis: redisServer() },
   faults: ['crash', 'terminated-sessions'],
   test: { steps: 10 },
   async setup() {

@@ -1,7 +1,6 @@
-/** Servers to test against, as nodes of a scenario: databases, etcd, NATS, Kafka, SMTP and a load balancer. */
+/** Servers to test against, as nodes of a scenario: databases, etcd, NATS, SMTP and a load balancer. */
 export {
   etcdServer,
-  kafkaServer,
   linuxServer,
   loadBalancer,
   mongoServer,

@@ -24,7 +24,7 @@ async function ask(command) {
 
 export default defineScenario({
   name: 'cache',
-  nodes: { cache: redisServer({ real: true, persistence: '${persistence}' }) },
+  nodes: { cache: redisServer({ persistence: '${persistence}' }) },
   faults: [
     { kind: 'sync-lies', nodes: [0], at: 50_000, until: 2_000_000 },
     { kind: 'slow-disk', nodes: [0], extraMicros: 1_000, at: 50_000, until: 2_000_000 },

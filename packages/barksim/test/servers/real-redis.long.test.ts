@@ -15,7 +15,7 @@ import { redisServer } from 'barksim/servers';
 
 export default defineScenario({
   name: 'cache',
-  nodes: { cache: redisServer({ real: true }) },
+  nodes: { cache: redisServer() },
   async finalCheck() {
     const socket = net.connect(6379, 'cache');
     socket.write('RPUSH dogs Rex Bello\\r\\n');

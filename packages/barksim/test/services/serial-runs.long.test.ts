@@ -3,6 +3,8 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needRedis } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
 
@@ -11,7 +13,8 @@ const TIMEOUT_MILLIS = 600_000;
 
 const fuzz = (...args: string[]) => barksim(['fuzz', ...args, '--no-shrink']);
 
-beforeEach(() => {
+beforeEach((context) => {
+  needRedis(context);
   installPackages();
   const folder = path.join(workingDirectory(), 'test/services/serial-runs');
   fs.mkdirSync(folder, { recursive: true });

@@ -3,6 +3,8 @@ import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type C
 import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needRedis } from '../../../servers/test/installed-servers.ts';
 import * as bank from './serial-runs/bank.sim.ts';
 import * as club from './serial-runs/club.sim.ts';
 
@@ -90,7 +92,8 @@ describe('serialRuns', () => {
     expect((await run(bank.checked, 'trial-0')).violations).toMatchObject([{ property: 'no deposit comes between' }]);
   });
 
-  it('finds a race of two instances in SQLite, Redis and mails, and gives its lines', SLOW, async () => {
+  it('finds a race of two instances in SQLite, Redis and mails, and gives its lines', SLOW, async (context) => {
+    needRedis(context);
     const report = await run(club.double, 'trial-0');
     const { violation, story } = await callFromEventLoop(() => withStory(club.double, failureOf(club.double, report)!));
     expect(violation.title).toContain('mutation join twice at once (club.members, mail.mails, redis.joins:*)');

@@ -7,9 +7,11 @@ import { RunModel, storyModelOf, storyOf as tellModel, withStory } from '@barksi
 import { redisServer } from '@barksim/servers';
 import { callFromEventLoop, failureOf, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { Timeline, WorldSource } from '@barksim/sim-core/internal';
-import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
-import { defineScenario, nodeProcess, type ProcessOptions } from '../../src/index.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needRedis } from '../../../servers/test/installed-servers.ts';
+import { defineScenario, nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/index.ts';
 
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
 afterAll(() => fs.rmSync(directory, { recursive: true }));
@@ -26,22 +28,21 @@ fs.mkdirSync(path.join(directory, 'node_modules/client'), { recursive: true });
 fs.writeFileSync(path.join(directory, 'node_modules/client/index.mjs'), CLIENT);
 const USE_CLIENT = `import { poll, send } from 'client/index.mjs';`;
 
-/** Runs each program on a node of its own, after the node `redis`. Places have only the name of their file. */
+const redis = redisServer();
+
+/** Runs each program or server on a node of its own. Places have only the name of their file. */
 async function storyOf(
-  programs: Readonly<Record<string, string>>,
+  programs: Readonly<Record<string, string | NodeProcess>>,
   faults: readonly Fault[] = [],
   options: ProcessOptions = {},
 ): Promise<string[]> {
   const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
   const nodes = Object.entries(programs).map(([name, text]) => {
+    if (typeof text !== 'string') return [name, text];
     fs.writeFileSync(path.join(folder, `${name}.mjs`), text);
     return [name, nodeProcess(path.join(folder, `${name}.mjs`), options)];
   });
-  const plain = defineScenario({
-    name: 'story',
-    nodes: { redis: redisServer(), ...Object.fromEntries(nodes) },
-    faults: [],
-  });
+  const plain = defineScenario({ name: 'story', nodes: Object.fromEntries(nodes), faults: [] });
   const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
   const { story } = await callFromEventLoop(() => {
     const failure = failureOf(scenario, runSeed(scenario, '1'))!;
@@ -81,7 +82,7 @@ describe('an exit', () => {
 
   it('is not blamed on the program if a deploy has asked for it', async () => {
     const app = `setInterval(() => {}, 1000); process.on('SIGTERM', () => process.exit(0));`;
-    const story = await storyOf({ app, judge: failsAfter(3_000) }, [{ kind: 'deploy', nodes: [1], at: SECOND }]);
+    const story = await storyOf({ app, judge: failsAfter(3_000) }, [{ kind: 'deploy', nodes: [0], at: SECOND }]);
     expect(story.join()).toContain('Fault deploy');
     expect(story.join()).not.toContain('process.exit');
   });
@@ -127,12 +128,14 @@ describe('an unhandled rejection', () => {
 });
 
 describe('a lost connection', () => {
+  beforeEach(needRedis);
+
   const subscriber = (onClose: string): string => `import net from 'node:net';
     const subscribe = () => net.connect(6379, 'redis').on('error', () => {}).on('close', ${onClose}).resume().write('SUBSCRIBE jobs\\r\\n');
     subscribe(); setInterval(() => {}, 60_000);`;
   const kill: Fault = { kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND };
   const lossIn = async (app: string, fault: Fault | Fault[], others = {}) =>
-    (await storyOf({ app, ...others, judge: failsAfter(8_000) }, [fault].flat())).find((line) =>
+    (await storyOf({ redis, app, ...others, judge: failsAfter(8_000) }, [fault].flat())).find((line) =>
       line.includes('lost connection'),
     );
 
@@ -188,6 +191,8 @@ describe('a lost connection', () => {
 });
 
 describe('a stuck command', () => {
+  beforeEach(needRedis);
+
   const app = `import net from 'node:net'; const socket = net.connect(6379, 'redis').on('error', () => {}).resume();
     const ping = () => socket.write('*1\\r\\n$4\\r\\nPING\\r\\n');
     ping(); setTimeout(ping, 3000); setTimeout(ping, 40_000);`;
@@ -197,7 +202,7 @@ describe('a stuck command', () => {
     { kind: 'dead-connection', nodes: [1], peers: [0], at: SECOND, until: 4 * SECOND },
     { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND, at: 2 * SECOND },
   ])('is told with its line, and with the $kind among other faults', async (fault) => {
-    const story = (await storyOf({ app, other: STAY }, [fault, ...pauses])).join('\n');
+    const story = (await storyOf({ redis, app, other: STAY }, [fault, ...pauses])).join('\n');
     expect(story).toContain(`Fault ${fault.kind}`);
     expect(story).toContain('PING (app.mjs:2) -> no reply');
     expect(story).toMatch(/app then has a connection to redis \(app.mjs:1\) .*, last used by app.mjs:2/);
@@ -227,9 +232,12 @@ describe('a file', () => {
 });
 
 describe('a story', () => {
-  it('names the lines of the packages that are own code', async () => {
+  it('names the lines of the packages that are own code', async (context) => {
+    needRedis(context);
     const app = `${USE_CLIENT} await send('GET job7'); ${failsAfter(1)}`;
-    expect((await storyOf({ app }, [], { ownPackages: ['client'] }))[0]).toMatch(/GET job7 \(client\/index.mjs:5\)/);
+    expect((await storyOf({ redis, app }, [], { ownPackages: ['client'] }))[0]).toMatch(
+      /GET job7 \(client\/index.mjs:5\)/,
+    );
   });
 
   it('refuses own packages that are not installed', async () => {
@@ -238,13 +246,14 @@ describe('a story', () => {
     );
   });
 
-  it('is the same for a model that goes on after the violation', async () => {
+  it('is the same for a model that goes on after the violation', async (context) => {
+    needRedis(context);
     const file = path.join(directory, 'late.mjs');
     fs.writeFileSync(
       file,
       `import net from 'node:net'; ${STAY} net.connect(6379, 'redis').on('error', () => {}).resume().write('SUBSCRIBE jobs\\r\\n');`,
     );
-    const plain = defineScenario({ name: 'late', nodes: { redis: redisServer(), app: nodeProcess(file) }, faults: [] });
+    const plain = defineScenario({ name: 'late', nodes: { redis, app: nodeProcess(file) }, faults: [] });
     const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND }];
     const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
     const [long, short] = await callFromEventLoop(() =>
@@ -259,7 +268,8 @@ describe('a story', () => {
     expect(long).toEqual(short);
   });
 
-  it('executes the run twice, and takes the stack traces of a large program only near its lines', async () => {
+  it('executes the run twice, and takes the stack traces of a large program only near its lines', async (context) => {
+    needRedis(context);
     const app = `${USE_CLIENT}
       const sleep = () => new Promise((resolve) => setTimeout(resolve, 1));
       setTimeout(async () => {
@@ -270,7 +280,7 @@ describe('a story', () => {
       }, 1);`;
     const [worlds, stacks] = [vi.spyOn(WorldSource.prototype, 'create'), vi.spyOn(Error, 'captureStackTrace')];
     onTestFinished(() => void vi.restoreAllMocks());
-    expect((await storyOf({ app })).join('\n')).toMatch(/GET job7.* \(app.mjs:6\)/);
+    expect((await storyOf({ redis, app })).join('\n')).toMatch(/GET job7.* \(app.mjs:6\)/);
     expect(worlds).toHaveBeenCalledTimes(2);
     expect(stacks.mock.calls.length).toBeLessThan(2_000);
   });
@@ -285,6 +295,8 @@ describe('a story', () => {
 });
 
 describe('a command of Redis', () => {
+  beforeEach(needRedis);
+
   const sending = (...words: readonly string[]): string => {
     const bytes = `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
     return `import net from 'node:net';
@@ -294,14 +306,17 @@ describe('a command of Redis', () => {
   it('with a script has its hash, its first key and the argument with the identifier', async () => {
     const script = `${'-- a comment\n'.repeat(3_000)}return 1`;
     const keys = Array.from({ length: 30 }, (_, n) => `queue:of:awards:key-${n}`);
-    const story = await storyOf({ app: sending('EVAL', script, '30', ...keys, 'job7', 'other') + failsAfter(100) });
+    const story = await storyOf({
+      redis,
+      app: sending('EVAL', script, '30', ...keys, 'job7', 'other') + failsAfter(100),
+    });
     const hash = createHash('sha1').update(script).digest('hex').slice(0, 7);
     expect(story[0]).toContain(`app calls redis: EVAL (script ${hash}) 30 queue:of:awards:key-0 … job7 … -> 1`);
   });
 
   it('that waits for data is no hang', async () => {
     const programs = { worker: sending('BZPOPMIN', 'marker', '5'), other: sending('BRPOP', 'job7', '0') };
-    const story = await storyOf({ ...programs, judge: failsAfter(3_000) });
+    const story = await storyOf({ redis, ...programs, judge: failsAfter(3_000) });
     expect(story.filter((line) => /redis/.test(line))).toEqual(['other calls redis: BRPOP job7 0 -> waits for data']);
   });
 
@@ -309,7 +324,7 @@ describe('a command of Redis', () => {
     ['has lost it', '0', { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }],
     ['misses its timeout', '2', { kind: 'pause', nodes: [0], at: SECOND, until: 9 * SECOND }],
   ])('that blocks is a hang if the server %s', async (_, timeout, fault) => {
-    const story = await storyOf({ app: sending('BRPOP', 'job7', timeout) + failsAfter(5_000) }, [fault]);
+    const story = await storyOf({ redis, app: sending('BRPOP', 'job7', timeout) + failsAfter(5_000) }, [fault]);
     expect(story.join()).toContain('no reply: still waits after');
     expect(story.join()).not.toContain('redis then has');
   });

@@ -15,8 +15,8 @@ export interface ServiceBug {
   readonly source: string;
   /** Whether the run without faults shows it, because timing and the sizes of packets vary there too. */
   readonly needsNoFault?: boolean;
-  /** Whether its scenario runs the real PostgreSQL, which must be installed. */
-  readonly needsPostgres?: boolean;
+  /** The real server of its scenario, which must be installed. */
+  readonly server?: 'postgres' | 'redis';
 }
 
 export function readBugs(): ServiceBug[] {

@@ -15,7 +15,7 @@ const silence = setTimeout(() => {
   always(false, 'the consumer recovers', 'no message for 60 seconds');
 }, 60_000);
 
-const consumer = kafka.consumer({ groupId: 'shop', maxBytesPerPartition: 5000, heartbeatInterval: 25_000 });
+const consumer = kafka.consumer({ groupId: 'shop', heartbeatInterval: 25_000 });
 consumer.on('consumer.crash', ({ payload }) =>
   console.log(`kafkajs gives up${payload.restart ? ', and restarts the consumer' : ''}`),
 );

@@ -1,5 +1,4 @@
-import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
-import { kafkaServer } from 'barksim/servers';
+import { defineScenario, nodeProcess, stub, type ProcessOptions, type Scenario } from 'barksim';
 
 // An idle kafkajs checks its empty queue every millisecond. Both scenarios do without that, which saves most events.
 const IDLE = {
@@ -27,7 +26,7 @@ const scenario = (name: string, patch?: ProcessOptions['patch']): Scenario =>
         onError: 'restart',
         patch: { ...IDLE, ...patch },
       }),
-      kafka: kafkaServer(),
+      kafka: stub(nodeProcess(new URL('broker.mjs', import.meta.url))),
     },
     faults: ['connection-reset'],
     duration: '100s',

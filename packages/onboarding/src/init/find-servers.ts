@@ -8,7 +8,6 @@ import {
   isDatabase,
   kindOfVariable,
   POSTGRES,
-  REAL_REDIS_CLIENTS,
   SERVER_KINDS,
   type DatabaseKind,
   type ServerKind,
@@ -40,10 +39,15 @@ export const LACKING: readonly { name: string; clients: readonly string[]; port?
   { name: 'SQL Server', clients: ['mssql', 'tedious'], port: 1433, remedy: OTHER_DIALECT },
   { name: 'Oracle', clients: ['oracledb'], port: 1521, remedy: OTHER_DIALECT },
   { name: 'RabbitMQ', clients: ['amqplib', '@golevelup/nestjs-rabbitmq'], port: 5672, remedy: SUBSTITUTE },
+  {
+    name: 'Kafka',
+    clients: ['kafkajs', 'node-rdkafka', '@confluentinc/kafka-javascript'],
+    port: 9092,
+    remedy: SUBSTITUTE,
+  },
   { name: 'Cassandra', clients: ['cassandra-driver'], port: 9042, remedy: SUBSTITUTE },
   { name: 'Memcached', clients: ['memcached', 'memjs'], port: 11_211, remedy: SUBSTITUTE },
   { name: 'the native client pg-native', clients: ['pg-native'], remedy: 'Use the default client of pg' },
-  { name: 'librdkafka', clients: ['node-rdkafka', '@confluentinc/kafka-javascript'], remedy: 'Use kafkajs' },
   {
     name: 'the native engine of Prisma',
     clients: ['@prisma/client'],
@@ -98,16 +102,11 @@ export function importsNodeSqlite({ directory }: Package): boolean {
   );
 }
 
-export function needsRealRedis(service: Package): boolean {
-  return dependenciesOf(service).some((name) => REAL_REDIS_CLIENTS.includes(name));
-}
-
 export function systemPackagesOf(
   service: Package,
   kinds: readonly ServerKind[] = serverKindsOf(service),
 ): SystemPackage[] {
-  const packages = [...new Set(kinds)].flatMap((kind) => kind.package ?? []);
-  return needsRealRedis(service) ? [...packages, { source: 'debian', name: 'redis-server' }] : packages;
+  return [...new Set(kinds)].flatMap((kind) => kind.package ?? []);
 }
 
 /** Returns a sentence for each dependency that leads to something which barksim lacks. */

@@ -1,11 +1,12 @@
 /** Finds a file name for the first test that the test runner of the project matches. */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
-import { ProjectCopy, TemporaryNetwork, type ConfinedCommand } from '@barksim/servers/internal';
+import { ProjectCopy } from '@barksim/servers/internal';
 import { ScenarioError } from '@barksim/sim-core';
 import { globSync } from 'tinyglobby';
 import { findFiles, isFile, readYaml, relativePath } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
+import { TemporaryNetwork, type ConfinedCommand } from '../temporary-servers/temporary-network.ts';
 import type { Consent } from './consent.ts';
 import { firstTestOf, type FirstTest, type TestedScenario } from './first-test.ts';
 import { commandLine, type UserProject } from './user-project.ts';
@@ -90,7 +91,7 @@ async function outputOf(line: string, copy: ProjectCopy, folder: string): Promis
     if (error instanceof ScenarioError) return undefined;
     throw error;
   } finally {
-    await network.close();
+    network.close();
   }
 }
 

@@ -10,7 +10,7 @@ export interface ServerKind {
   readonly ports: readonly number[];
   /** Matches the schemes of its URLs, and the names of its variables. */
   readonly pattern: RegExp;
-  /** Installs it in CI. Models have none. */
+  /** Installs it in CI. The mail server has none. */
   readonly package?: SystemPackage;
 }
 
@@ -33,9 +33,6 @@ export interface DatabaseKind extends ServerKind {
   /** Its client takes the user from this variable, or else from the operating system. */
   readonly userVariable?: string;
 }
-
-/** These use streams, which the model of Redis lacks. */
-export const REAL_REDIS_CLIENTS = ['bull', 'bullmq', '@nestjs/bullmq'];
 
 export const POSTGRES: DatabaseKind = {
   node: 'db',
@@ -96,7 +93,7 @@ export const MONGO: DatabaseKind = {
 };
 /** In the order of preference, for a service that has several clients and whose settings name no database. */
 const DATABASE_KINDS: readonly DatabaseKind[] = [POSTGRES, MYSQL, MONGO];
-export const REDIS: ServerKind = {
+const REDIS: ServerKind = {
   node: 'redis',
   create: 'redisServer',
   clients: [
@@ -106,10 +103,13 @@ export const REDIS: ServerKind = {
     '@adonisjs/redis',
     '@fastify/redis',
     '@keyv/redis',
-    ...REAL_REDIS_CLIENTS,
+    'bull',
+    'bullmq',
+    '@nestjs/bullmq',
   ],
   ports: [6379],
   pattern: /redis/i,
+  package: { source: 'debian', name: 'redis-server' },
 };
 export const SMTP: ServerKind = {
   node: 'mail',
@@ -130,7 +130,6 @@ export const SERVER_KINDS: readonly ServerKind[] = [
     pattern: /nats/i,
     package: { source: 'debian', name: 'nats-server' },
   },
-  { node: 'kafka', create: 'kafkaServer', clients: ['kafkajs'], ports: [9092], pattern: /kafka/i },
 ];
 
 export function isDatabase(kind: ServerKind): kind is DatabaseKind {

@@ -6,10 +6,10 @@ import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from './templates.ts';
 import { checksumOf } from './consent.ts';
 import type { Draft } from './draft.ts';
-import { isLocal, mainDatabaseOf, needsRealRedis, type Address, type Server } from './find-servers.ts';
+import { isLocal, mainDatabaseOf, type Address, type Server } from './find-servers.ts';
 import type { Files } from './project-files.ts';
 import { RECORDED_REQUESTS, type Recording } from './recording.ts';
-import { REDIS, SMTP } from './server-kinds.ts';
+import { SMTP } from './server-kinds.ts';
 import { findUnbuiltSiblings, importPathOf } from './start-command.ts';
 
 export interface Workload {
@@ -131,7 +131,6 @@ function serverLines(draft: Draft, server: Server, workload: Workload | undefine
     password,
     database,
     replicaSet,
-    real: (kind === REDIS && needsRealRedis(draft.service)) || undefined,
     ...(isMain && rowFilesOf(draft, workload?.recording)),
   });
   const start = `${key(nodeNameOf(draft, server))}: ${kind.create}(`;

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ConfinedCommand } from '@barksim/servers/internal';
+import type { ConfinedCommand } from '../temporary-servers/temporary-network.ts';
 import { EVENTS_VARIABLE } from './events.ts';
 
 /** A terminal sends Ctrl-C to the command too, which gets this time before another signal. */

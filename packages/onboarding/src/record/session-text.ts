@@ -1,6 +1,7 @@
 /** Shows the mails of a recording, and tells what it lacks. */
 import { printable } from '@barksim/debugger';
-import type { Mail, Omission } from '@barksim/servers/internal';
+import type { Mail } from '@barksim/servers/internal';
+import type { Omission } from '../temporary-servers/fixtures.ts';
 import type { RequestStart } from './events.ts';
 import type { Session } from './session.ts';
 

@@ -2,15 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  ProjectCopy,
-  TemporaryNetwork,
-  withWorkspace,
-  type ConfinedCommand,
-  type Fixtures,
-  type Mail,
-  type TemporaryServer,
-} from '@barksim/servers/internal';
+import { ProjectCopy, withWorkspace, type Mail } from '@barksim/servers/internal';
+import type { Fixtures } from '../temporary-servers/fixtures.ts';
+import { startTemporaryServer } from '../temporary-servers/start-server.ts';
+import { TemporaryNetwork, type ConfinedCommand } from '../temporary-servers/temporary-network.ts';
+import type { TemporaryServer } from '../temporary-servers/temporary-server.ts';
 import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
 import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
 import type { SentMail } from './har.ts';
@@ -44,7 +40,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   try {
     let database: TemporaryServer | undefined;
     for (const { setup, ports } of options.servers) {
-      const server = await setup.start({ rowsFiles: options.rowsFiles, onMail });
+      const server = await startTemporaryServer(setup, { rowsFiles: options.rowsFiles, onMail });
       await network.add(server, ports);
       if (server.fixtures !== undefined) database ??= server;
     }
@@ -61,7 +57,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     return { ...traffic, end, mails, fixtures, refusedPorts: network.refusedPorts };
   } finally {
     copy?.remove();
-    await network.close();
+    network.close();
   }
 }
 

@@ -4,12 +4,12 @@ import path from 'node:path';
 import { parseEnv } from 'node:util';
 import { outlineOf } from '@barksim/authoring/internal';
 import { parseNodeOptions, type GuestOptions } from '@barksim/processes';
-import type { TemporarySetup } from '@barksim/servers/internal';
 import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { ProjectError } from '../project-error.ts';
 import { isFile } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
+import type { TemporarySetup } from '../temporary-servers/start-server.ts';
 
 export interface Surroundings {
   /** That of the service's package. */
@@ -18,7 +18,7 @@ export interface Surroundings {
   readonly servers: readonly { readonly setup: TemporarySetup; readonly ports: readonly number[] }[];
 }
 
-type Node = NodeProcess & { readonly temporary?: TemporarySetup; readonly sidecars?: readonly Node[] };
+type Node = NodeProcess & { readonly live?: TemporarySetup; readonly sidecars?: readonly Node[] };
 
 /** The service is the first process that is neither a server nor a stub. Throws ProjectError if there is none. */
 export function surroundingsOf(scenario: Scenario): Surroundings {
@@ -31,8 +31,8 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
     throw new ProjectError(`the scenario ${scenario.name} has no service: expected a nodeProcess() in \`nodes\``);
   const servers = nodes.flatMap(([name, node]) => {
     const ports = Object.entries(localhost).flatMap(([port, target]) => (target === name ? [Number(port)] : []));
-    const own = node.temporary === undefined ? [] : [{ setup: node.temporary, ports: [node.temporary.port, ...ports] }];
-    const beside = (node.sidecars ?? []).flatMap(({ temporary }) => temporary ?? []);
+    const own = node.live === undefined ? [] : [{ setup: node.live, ports: [node.live.port, ...ports] }];
+    const beside = (node.sidecars ?? []).flatMap(({ live }) => live ?? []);
     return [...own, ...beside.map((setup) => ({ setup, ports: [setup.port] }))];
   });
   return {

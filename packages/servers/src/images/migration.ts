@@ -10,17 +10,17 @@ import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import v8 from 'node:v8';
 import { declareEnvFiles } from '@barksim/processes/env-files';
+import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
 import { confineCommand } from '../confinement/confine-command.ts';
 import { ProjectCopy } from '../confinement/project-copy.ts';
+import { LiveServer } from '../live/live-server.ts';
 import { packImage, unpackImage } from '../supervised/image.ts';
 import type { Launch } from '../supervised/launch.ts';
 import { inheritedVariables } from '../supervised/server-directory.ts';
 import { ServerError } from '../supervised/server-error.ts';
-import { StandaloneServer } from '../supervised/standalone-server.ts';
 import { describeOutput, describeWait } from './command-output.ts';
 import type { ExplainFailure, MigrationProtocol } from './migration-protocol.ts';
-import { MigrationRelay } from './migration-relay.ts';
 
 export interface MigrationJob<Data = unknown> {
   readonly launch: Launch;
@@ -56,6 +56,12 @@ export interface MigrationStep {
   readonly isOfUser?: boolean;
   /** It has succeeded once it prints this text, and is then killed. */
   readonly stopAfter?: string | undefined;
+}
+
+/** The server of a migration, and the socket to which the steps connect. */
+interface Target extends Pick<MigrationProtocol, 'follow'> {
+  readonly server: LiveServer;
+  readonly listener: net.Server;
 }
 
 /** `native/confine/migration.c` redirects it to the server. */
@@ -94,33 +100,24 @@ export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promi
 
 /** Returns the packed image. Rejects with a message for the user. */
 async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtocol<Data>): Promise<Buffer> {
-  const server = new StandaloneServer(job.launch, unpackImage(job.emptyImage));
+  const server = new LiveServer({ launch: job.launch, image: unpackImage(job.emptyImage) }, 'virtual');
   // The path of a socket has at most 107 bytes, and that of the directory may be longer.
   const shortPath = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}`;
   const listener = net.createServer();
   try {
-    const relay = new MigrationRelay(server, protocol.follow);
-    protocol.begin?.(relay, job.data);
-    await once(
-      listener.on('connection', (client) => relay.serve(client)).listen(`${shortPath}/${SOCKET}`),
-      'listening',
-    );
-    for (const step of job.steps) await runConfined(step, job, relay, server.directory);
-    protocol.end?.(relay, job.data);
-    return packImage(relay.shutDown(protocol.stopSignal));
+    protocol.begin?.(server, job.data);
+    await once(listener.listen(`${shortPath}/${SOCKET}`), 'listening');
+    for (const step of job.steps) await runConfined(step, job, { server, listener, follow: protocol.follow });
+    protocol.end?.(server, job.data);
+    return packImage(server.shutDown(protocol.stopSignal));
   } finally {
     listener.close();
     server.close();
   }
 }
 
-/** `directory` is that of the server. */
-async function runConfined(
-  step: MigrationStep,
-  job: MigrationJob,
-  relay: MigrationRelay,
-  directory: string,
-): Promise<void> {
+async function runConfined(step: MigrationStep, job: MigrationJob, target: Target): Promise<void> {
+  const { directory } = target.server;
   const original = path.resolve(job.directory, step.cwd ?? '.');
   const isOfUser = step.isOfUser === true;
   const copy = isOfUser ? new ProjectCopy([original, job.directory]) : undefined;
@@ -136,7 +133,7 @@ async function runConfined(
       BARKSIM_CONFINE_PORT: String(job.port),
       BARKSIM_CONFINE_ANCESTOR: String(process.pid),
     };
-    await runStep(step, relay, { cwd, env });
+    await runStep(step, target, { cwd, env });
   } finally {
     copy?.remove();
   }
@@ -155,7 +152,7 @@ function listProgramFolders(directory: string): string[] {
 
 async function runStep(
   { name, args: [program, ...args], input, isOfUser, stopAfter }: MigrationStep,
-  relay: MigrationRelay,
+  { server, listener, follow }: Target,
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
@@ -176,7 +173,7 @@ async function runStep(
   const watch = setInterval(() => {
     silentSeconds += 1;
     seconds += 1;
-    stall ??= stopAfter === undefined ? describeStall(relay, silentSeconds) : describeMissingText(stopAfter, seconds);
+    stall ??= stopAfter === undefined ? describeStall(server, silentSeconds) : describeMissingText(stopAfter, seconds);
     if (stall !== undefined) stop();
     else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) tell(describeWait(stopAfter, output));
   }, 1_000);
@@ -186,18 +183,22 @@ async function runStep(
       [output, silentSeconds] = [output + bytes, 0];
       if (isDone()) stop();
     });
-  const earlierConnections = relay.connectionCount;
-  relay.onReply = (explain) => {
+  const onReply = (explain?: ExplainFailure): void => {
+    server.passTime(MILLISECOND);
     silentSeconds = 0;
     if (explain !== undefined) explainLastFailure = explain;
   };
-  relay.onError = stop;
+  let hasConnected = false;
+  listener.removeAllListeners('connection').on('connection', (client) => {
+    hasConnected = true;
+    server.serve(client, follow(onReply));
+  });
+  server.onError = stop;
   const [status, signal] = await once(child, 'close').finally(() => {
     clearInterval(watch);
     process.off('exit', stop);
   });
-  if (relay.error !== undefined) throw relay.error;
-  const hasConnected = relay.connectionCount > earlierConnections;
+  server.check();
   if ((status === 0 || isDone()) && hasConnected) return;
   const shownOutput = describeOutput(output);
   const details = (explainLastFailure?.(shownOutput) ?? '') + shownOutput;
@@ -220,8 +221,8 @@ function adviseOn(output: string): string {
 }
 
 /** Returns why a command that prints nothing and gets no reply has to be killed, or undefined. */
-function describeStall({ running, isConnected }: MigrationRelay, silentSeconds: number): string | undefined {
-  if (running === undefined && isConnected && silentSeconds >= MAX_IDLE_SECONDS)
+function describeStall({ running, hasClients }: LiveServer, silentSeconds: number): string | undefined {
+  if (running === undefined && hasClients && silentSeconds >= MAX_IDLE_SECONDS)
     return `has not used its connections for ${silentSeconds} s, but does not end. It may have to close its pool. For a service, set \`stopAfter\` to a text that it prints when it has migrated`;
   if (silentSeconds < MAX_SILENT_SECONDS) return undefined;
   if (running === undefined) return `has been silent for ${silentSeconds} s, but does not end`;

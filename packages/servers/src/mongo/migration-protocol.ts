@@ -8,7 +8,8 @@ import {
   type BsonDocument,
   type MongoCommand,
 } from '@barksim/wire/mongo';
-import type { MigratedServer, MigrationProtocol } from '../images/migration-protocol.ts';
+import type { MigrationProtocol } from '../images/migration-protocol.ts';
+import type { LiveServer } from '../live/live-server.ts';
 import { MEMBER_HOST } from './member-name.ts';
 import { Monitor } from './monitor.ts';
 import type { CompleteOptions } from './options.ts';
@@ -55,7 +56,7 @@ export const MONGO_MIGRATION: MigrationProtocol<ImageContent> = {
   stopSignal: 'SIGTERM',
 };
 
-function monitorOf(server: MigratedServer): Monitor {
+function monitorOf(server: LiveServer): Monitor {
   return new Monitor(server.link, { waitUntil: (isDone) => server.waitUntil(isDone) });
 }
 

@@ -2,18 +2,17 @@ import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
 import { findDatabaseFiles, findRowsFile } from '../images/database-options.ts';
+import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
 import { checkInstallationOptions } from '../supervised/installation.ts';
 import { realServer } from '../supervised/real-server.ts';
 import { withDatabaseProperties } from '../sessions/properties.ts';
-import type { TemporarySetup } from '../temporary/temporary-server.ts';
+import { looksLikeMongoQuery } from '../sessions/query-languages.ts';
 import { MONGO } from './launch.ts';
 import { checkQueriesOf } from './mongo-checks.ts';
 import { MongoProtocol, type WatchedMongo } from './mongo-protocol.ts';
 import { NAMES_EXIST } from './names-exist.ts';
 import { checkMongoOptions, withDefaults, type MongoOptions } from './options.ts';
 import { describeMongo } from './setup.ts';
-import { looksLikeShell } from './shell-query.ts';
-import { TemporaryMongo } from './temporary-mongo.ts';
 
 /**
  * The real MongoDB 7 or 8, on virtual time. Port 27017. It is a replica set with one member, so transactions and change
@@ -39,17 +38,25 @@ export function mongoServer(options: MongoOptions = {}): NodeProcess {
     const { always, eventually } = options;
     return withoutGuards(() => ({ always: checkQueriesOf(always), eventually: checkQueriesOf(eventually) }));
   });
-  const { port, failures = {}, database, replicaSet } = withDefaults(options);
+  const { port, failures = {}, database, user, password, replicaSet } = withDefaults(options);
   const watched: WatchedMongo = { ...checks, database, isReplicaSet: replicaSet !== false, locate };
   const server = realServer({
     listening: { port, failures },
     describe: () => describeMongo(options, base),
     createProtocol: (link, host, previous) => new MongoProtocol(watched, link, host, previous),
     protocolOptions: watched,
-    isQuery: looksLikeShell,
+    isQuery: looksLikeMongoQuery,
     isDatabase: true,
   });
-  const temporary: TemporarySetup = { port, start: ({ rowsFiles }) => TemporaryMongo.start(options, base, rowsFiles) };
+  const live: LiveSetup = {
+    kind: 'mongo',
+    port,
+    database,
+    user,
+    password,
+    prepare: (skipped) =>
+      describeMongo({ ...options, documents: withoutSkipped(options.documents, base, skipped) }, base).prepare(),
+  };
   const checked = withDatabaseProperties(server, watched);
-  return Object.assign(checked, { temporary, endRules: [...checked.endRules, NAMES_EXIST] });
+  return Object.assign(checked, { live, endRules: [...checked.endRules, NAMES_EXIST] });
 }

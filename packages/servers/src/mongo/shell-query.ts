@@ -11,11 +11,6 @@ const EXPECTED = 'find, findOne, countDocuments or aggregate, such as db.account
 /** MongoDB applies the options of `find` in this order, whatever the order of the calls is. */
 const OPTION_STAGES = ['$sort', '$skip', '$limit', '$project'];
 
-/** Whether a query that a user has typed is for MongoDB. */
-export function looksLikeShell(text: string): boolean {
-  return /^db\s*[.[]/.test(text);
-}
-
 /** Throws ContractError unless the text is a query that only reads. */
 export function parseQuery(text: string): Aggregation {
   try {

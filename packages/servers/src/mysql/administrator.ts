@@ -1,15 +1,15 @@
 import type { SqlBatch } from '@barksim/wire';
-import type { MigratedServer } from '../images/migration-protocol.ts';
+import type { LiveServer } from '../live/live-server.ts';
 import { ServerError } from '../supervised/server-error.ts';
 import { Monitor } from '../sessions/sql/monitor.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
 
 /** A monitor for a server outside of a run. It may write, and waits for each reply. */
 export class Administrator {
-  readonly #server: MigratedServer;
+  readonly #server: LiveServer;
   readonly #monitor: Monitor;
 
-  constructor(server: MigratedServer) {
+  constructor(server: LiveServer) {
     this.#server = server;
     this.#monitor = new Monitor(MYSQL_DIALECT, server.link, 'mysql');
     this.run('set session transaction read write');

@@ -1,6 +1,6 @@
 /** The program that builds an image of MariaDB or MySQL. */
 import { buildImage } from '../images/migration.ts';
-import type { MigratedServer } from '../images/migration-protocol.ts';
+import type { LiveServer } from '../live/live-server.ts';
 import { followMigration } from '../sessions/sql/follow-migration.ts';
 import { Administrator } from './administrator.ts';
 import { MYSQL_DIALECT, quoteText } from './dialect.ts';
@@ -21,7 +21,7 @@ await buildImage({
 });
 
 /** The server gets each login without its password, so the accounts that the steps have created must have none. */
-function clearPasswords(server: MigratedServer): void {
+function clearPasswords(server: LiveServer): void {
   const administrator = new Administrator(server);
   const accounts = "select user, host from user where host <> 'localhost' and authentication_string <> ''";
   for (const [user, host] of administrator.run<[string, string]>(accounts))

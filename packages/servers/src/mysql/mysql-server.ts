@@ -2,14 +2,13 @@ import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { findDatabaseFiles } from '../images/database-options.ts';
+import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
 import { checkInstallationOptions } from '../supervised/installation.ts';
 import { sqlServer } from '../sessions/sql/sql-server.ts';
-import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
 import { checkSettings, MYSQL } from './launch.ts';
 import { checkMysqlOptions, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
 import { describeMysql } from './setup.ts';
-import { TemporaryMysql } from './temporary-mysql.ts';
 
 /** Ends the sessions of a client that has lost its power. Linux takes two hours. */
 const KEEP_ALIVE_MILLIS = 10_000;
@@ -46,6 +45,12 @@ export function mysqlServer(options: MysqlOptions = {}): NodeProcess {
     describe: () => describeMysql(options, base),
     checks: { database, always, eventually, locate },
   });
-  const temporary: TemporarySetup = { port, start: ({ rowsFiles }) => TemporaryMysql.start(options, base, rowsFiles) };
-  return Object.assign(server, { temporary });
+  const live: LiveSetup = {
+    kind: 'mysql',
+    port,
+    database,
+    prepare: (skipped) =>
+      describeMysql({ ...options, sql: withoutSkipped(options.sql, base, skipped) }, base).prepare(),
+  };
+  return Object.assign(server, { live });
 }

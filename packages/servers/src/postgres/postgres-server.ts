@@ -2,16 +2,15 @@ import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { findDatabaseFiles } from '../images/database-options.ts';
+import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
 import { checkInstallationOptions } from '../supervised/installation.ts';
 import { SqlProtocol } from '../sessions/sql/sql-protocol.ts';
 import { sqlServer } from '../sessions/sql/sql-server.ts';
-import type { TemporarySetup } from '../temporary/temporary-server.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
 import { checkPostgresOptions, type PostgresOptions } from './options.ts';
 import { describeReplicatedPostgres, ReplicatedPostgresProtocol } from './replication.ts';
 import { describePostgres } from './setup.ts';
-import { TemporaryPostgres } from './temporary-postgres.ts';
 
 /**
  * The real PostgreSQL 15 to 18, on virtual time. Port 5432. The user `postgres` connects without a password. It must be
@@ -46,9 +45,12 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     describe: () => describe(options, base),
     checks: { database, always, eventually, locate },
   });
-  const temporary: TemporarySetup = {
+  const live: LiveSetup = {
+    kind: 'postgres',
     port,
-    start: ({ rowsFiles }) => TemporaryPostgres.start(options, base, rowsFiles),
+    database,
+    prepare: (skipped) =>
+      describePostgres({ ...options, sql: withoutSkipped(options.sql, base, skipped) }, base).prepare(),
   };
-  return Object.assign(server, { temporary });
+  return Object.assign(server, { live });
 }

@@ -2,11 +2,13 @@ import { baseDirectoryOf, findMachine, type ProcessState } from '@barksim/proces
 import type { DeviceHost, NodeProcess } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import { checkDatabaseOptions, isRecord, type OptionTypes } from '../images/database-options.ts';
+import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
 import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import { findRelay, realServer } from '../supervised/real-server.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
-import { describeRedis, isCommand, query, REDIS } from './real-redis.ts';
+import { describeRedis, REDIS } from './launch.ts';
+import { query } from './redis-protocol.ts';
 import { withConfigFile, type ReplicatedProtocol } from './replication.ts';
 
 export interface SentinelOptions extends InstallationOptions {
@@ -42,7 +44,7 @@ const DEFAULT_SETTINGS = { 'down-after-milliseconds': 1_500, 'failover-timeout':
  * @example
  * import { redisSentinel, redisServer } from 'barksim/servers';
  *
- * const nodes = { redis: [2, redisServer({ real: true, replication: true })], sentinel: [3, redisSentinel('redis')] };
+ * const nodes = { redis: [2, redisServer({ replication: true })], sentinel: [3, redisSentinel('redis')] };
  */
 export function redisSentinel(target: string, options: SentinelOptions = {}): NodeProcess {
   const [base, locate] = [baseDirectoryOf(redisSentinel), rememberCaller(redisSentinel)];
@@ -53,7 +55,7 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
   });
   const { port = 26_379 } = options;
   const refuse = (): never => {
-    const expected = `a group such as ${watched.group}: [2, redisServer({ real: true, replication: true })]`;
+    const expected = `a group such as ${watched.group}: [2, redisServer({ replication: true })]`;
     throw new ScenarioError(
       `redisSentinel() cannot watch ${target}: expected ${expected}, at port ${watched.port}`,
       locate(),
@@ -72,7 +74,7 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
       isFailingOver: () => leadsFailover(link) || listStates(host, watched).filter(isLivePrimary).length > 1,
       query,
     }),
-    isQuery: isCommand,
+    isQuery: looksLikeRedisCommand,
   });
 }
 

@@ -6,7 +6,6 @@ import PostalMime from 'postal-mime';
 import { SMTPServer, type SMTPServerSession } from 'smtp-server';
 import { offerTables } from '../process/offer-tables.ts';
 import type { Mail } from './mail.ts';
-import type { TemporaryServer } from '../temporary/temporary-server.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './contract.ts';
 
 export function startSmtp(options: SmtpOptions): void {
@@ -16,12 +15,7 @@ export function startSmtp(options: SmtpOptions): void {
   offerTables(() => ({ mails: mails.map((mail) => ({ ...mail })) }));
 }
 
-export function temporarySmtp(options: SmtpOptions, onMail: (mail: Mail) => void): TemporaryServer {
-  const { server } = createServer(options, onMail);
-  return { serve: (client) => server.emit('connection', client) };
-}
-
-function createServer({ port, secure = port === 465 }: SmtpOptions, onMail: (mail: Mail) => void): SMTPServer {
+export function createServer({ port, secure = port === 465 }: SmtpOptions, onMail: (mail: Mail) => void): SMTPServer {
   const server = new SMTPServer({
     secure,
     authOptional: true,

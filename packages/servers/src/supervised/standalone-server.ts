@@ -82,7 +82,7 @@ export class StandaloneServer {
 
   /** Kills the server, and removes its directory. */
   close(): void {
-    this.#server.close();
+    this.#server.closeAndWait();
   }
 
   #exchange(request: ServerRequest): ServerReply {

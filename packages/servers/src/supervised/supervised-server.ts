@@ -109,6 +109,14 @@ export class SupervisedServer {
     for (const descriptor of Object.values(this.#descriptors)) fs.closeSync(descriptor);
   }
 
+  /** Like `close`, but blocks until the supervisor has removed its directory and ended. */
+  closeAndWait(): void {
+    const { requests, replies, log } = this.#descriptors;
+    fs.closeSync(requests);
+    while (fs.readSync(replies, this.#buffer) > 0);
+    for (const descriptor of [replies, log]) fs.closeSync(descriptor);
+  }
+
   /** Throws ServerError. `problem` follows the name of the server. */
   fail(problem: string): never {
     throw failureOf(`${this.#name} ${problem}`, this.#readLog(), this.#refusedCalls);

@@ -52,7 +52,7 @@ describe('Sentinels', () => {
       print(await open().incr('count'));`;
     const { printed, report } = await runOf({
       nodes: {
-        redis: [2, redisServer({ real: true, replication: true })],
+        redis: [2, redisServer({ replication: true })],
         sentinel: redisSentinel('redis'),
         app: client(code, ['redis2:6379', 'sentinel:26379']),
       },
@@ -73,8 +73,8 @@ describe('Sentinels', () => {
 });
 
 it.each([
-  ['`real: true` too', () => redisServer({ replication: true })],
-  ['appendonly cannot be changed', () => redisServer({ real: true, settings: { appendonly: 'no' } })],
+  ['expected true or false', () => redisServer({ replication: 1 as never })],
+  ['appendonly cannot be changed', () => redisServer({ settings: { appendonly: 'no' } })],
   ['the name of a group', () => redisSentinel('redis://redis')],
   ['`replication: true` too', () => postgresServer({ settings: { synchronous_standby_names: '*' } })],
 ])('an invalid option gets an error with "%s"', (message, create) => {

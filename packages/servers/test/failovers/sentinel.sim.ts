@@ -14,7 +14,7 @@ function scenarioOf(name: string, options: RedisOptions, faults?: ScenarioOption
   return defineScenario<any>({
     name,
     nodes: {
-      redis: [2, redisServer({ real: true, replication: true, ...options })],
+      redis: [2, redisServer({ replication: true, ...options })],
       sentinel: [3, redisSentinel('redis')],
     },
     ...(faults && { faults }),

@@ -1,7 +1,10 @@
 /** How the servers fail if a scenario says so. */
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { redisServer } from '../../src/index.ts';
+import { needRedis } from '../installed-servers.ts';
 import { printedBy } from '../run-client.ts';
+
+beforeEach(needRedis);
 
 const CLIENT = `
   import net from 'node:net';

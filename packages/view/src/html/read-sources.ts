@@ -9,7 +9,7 @@ import type { EventPlace, SourceFile } from '../page/page-content.ts';
 
 /** A page never contains other files, such as `.env` or a key. */
 const CODE = /\.[cm]?[jt]sx?$/;
-/** The models of servers run as processes too. A linked barksim is not in `node_modules`. */
+/** The servers of barksim run as processes too. A linked barksim is not in `node_modules`. */
 const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
 /** Larger files are usually generated. */
 const MAX_BYTES = 200_000;

@@ -76,9 +76,9 @@ describe('barksim record', () => {
     expect(stdout).toContain('4 rows');
   });
 
-  it.for([false, true])('saves mails, and starts Redis (real: %s)', async (real, context) => {
+  it('saves mails, and starts Redis', async (context) => {
     needRedis(context);
-    writeScenario(`cache: redisServer({ real: ${real} }), mail: smtpServer({ port: 1025 })`);
+    writeScenario('cache: redisServer(), mail: smtpServer({ port: 1025 })');
     const { stderr } = await record("await post('/invitations'); await post('/visits');");
     expect(stderr).toContain('Mail to ann@example.com: Welcome\n  Hello');
     expect(readEntries()).toMatchObject([

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
-import { needPostgres } from '../../../../servers/test/installed-servers.ts';
+import { needPostgres, needRedis } from '../../../../servers/test/installed-servers.ts';
 import { closeBrowser, openPage, readContent } from '../../support/open-page.ts';
 import { inShell } from '../../support/spawn-barksim.ts';
 
@@ -91,6 +91,7 @@ function writePage(): string {
 
 beforeEach(async (context) => {
   needPostgres(context);
+  needRedis(context);
   progress ??= writePage();
   page ??= await openPage(context, file, { viewport: { width: 1_440, height: 900 } });
   await page.getByRole('searchbox').fill('');

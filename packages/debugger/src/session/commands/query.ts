@@ -16,7 +16,7 @@ export const query: Command = {
   run({ cursor }, [first], line) {
     const databases = cursor.world.nodes.filter(({ nodeKind }) => nodeKind.inspector.query !== undefined);
     if (databases.length === 0)
-      throw new CommandError('no node is a real database: expected postgresServer() or redisServer({ real: true })');
+      throw new CommandError('no node is a real database: expected postgresServer() or redisServer()');
     const named = databases.find(({ name }) => name === first);
     const text = line.replace(named === undefined ? /^\s*\S+/ : /^\s*\S+\s+\S+/, '').trim();
     if (text === '') throw new CommandError('expected a query, such as `query select * from account`');

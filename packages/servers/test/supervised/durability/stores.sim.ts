@@ -108,8 +108,8 @@ export const postgres = scenarioOf('postgres', postgresServer(), connectToPostgr
 export const mysql = scenarioOf('mysql', mysqlServer(), connectToMysql);
 export const mongo = scenarioOf('mongo', mongoServer(), connectToMongo);
 export const etcd = scenarioOf('etcd', etcdServer(), connectToEtcd);
-export const redis = scenarioOf('redis', redisServer({ real: true }), connectToRedis);
-export const lazyRedis = scenarioOf('lazy-redis', redisServer({ real: true, persistence: 'everysec' }), connectToRedis);
+export const redis = scenarioOf('redis', redisServer(), connectToRedis);
+export const lazyRedis = scenarioOf('lazy-redis', redisServer({ persistence: 'everysec' }), connectToRedis);
 export const jetStream = scenarioOf('jetstream', natsServer(), connectToJetStream);
 
 const syncingNats = natsServer({ settings: { jetstream: { sync_interval: 'always' } } });

@@ -1,5 +1,5 @@
 /**
- * Reads the data of all nodes, as code of the test process. A real server has its `DataSource` as its device. A model has it
+ * Reads the data of all nodes, as code of the test process. A real server has its `DataSource` as its device. The mail server has it
  * as `process[Symbol.for('barksim.data')]`.
  */
 import { asHarness, findMachine, type Guest, type Machine, type ProcessState } from '@barksim/processes';

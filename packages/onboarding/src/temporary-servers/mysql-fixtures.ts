@@ -1,0 +1,123 @@
+/**
+ * Turns the rows that tests write into SQL that runs after the migrations. Triggers copy each row to a table of MyISAM,
+ * where it outlasts a rollback, a truncation and the end of its database. A row has the form `a = '1', b = NULL`.
+ */
+import { digestOf } from '@barksim/services/internal';
+import {
+  quoteMysqlName as quoteName,
+  quoteMysqlText as quoteText,
+  type MysqlAdministrator,
+} from '@barksim/servers/internal';
+import { applyUpdates, type Fixtures, type Omission, type RowWrite } from './fixtures.ts';
+
+export interface Table {
+  readonly database: string;
+  readonly name: string;
+  /** Without the generated ones. */
+  readonly columns: { readonly name: string; readonly type: string }[];
+}
+
+export const CREATE_LOG = `create database barksim_log;
+  create table barksim_log.writes (session bigint, at_millis double, name blob, old_row longblob, new_row longblob) engine = MyISAM`;
+
+const OF_CLIENTS = "not in ('mysql', 'sys', 'information_schema', 'performance_schema', 'barksim_log')";
+const LIST_COLUMNS = `select table_schema, table_name, column_name, data_type from information_schema.columns
+  where table_schema ${OF_CLIENTS} and coalesce(generation_expression, '') = '' order by ordinal_position`;
+const LIST_TABLES = `select table_schema, table_name from information_schema.tables
+  where table_schema ${OF_CLIENTS} and table_type <> 'VIEW' and table_type <> 'SEQUENCE'`;
+const LIST_TRIGGERS = `select trigger_schema, trigger_name from information_schema.triggers
+  where trigger_schema ${OF_CLIENTS} and left(trigger_name, 8) = 'barksim_'`;
+const BINARY_TYPE = /binary|blob|geom|point|linestring|polygon|vector/;
+
+const LOAD_SETTINGS = "set time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO';";
+/** By the number of an error. */
+const OMISSIONS: Readonly<Record<string, Omission>> = { 1062: 'conflict', 1146: 'no-table', 1452: 'dangling' };
+
+export function listTables(administrator: MysqlAdministrator): Table[] {
+  const columns = administrator.run<[string, string, string, string]>(LIST_COLUMNS);
+  return administrator.run<[string, string]>(LIST_TABLES).map(([database, name]) => ({
+    database,
+    name,
+    columns: columns.flatMap((row) => (row[0] === database && row[1] === name ? { name: row[2], type: row[3] } : [])),
+  }));
+}
+
+/** Gives each table the triggers for its present columns. MySQL has no triggers for changes of a schema. */
+export function watchTables(administrator: MysqlAdministrator): void {
+  const wanted = new Map(
+    listTables(administrator).flatMap((table) => [triggerOf(table, 'insert'), triggerOf(table, 'update')]),
+  );
+  const existing = administrator.run<[string, string]>(LIST_TRIGGERS).map((names) => names.map(quoteName).join('.'));
+  for (const name of existing) if (!wanted.delete(name)) administrator.attempt(`drop trigger ${name}`);
+  for (const [name, definition] of wanted) administrator.attempt(`create trigger ${name} ${definition}`);
+}
+
+function triggerOf({ database, name, columns }: Table, event: 'insert' | 'update'): [name: string, definition: string] {
+  const rowOf = (version: string): string => {
+    const assignments = columns.map((column) => {
+      const literal = literalOf(`${version}.${quoteName(column.name)}`, column.type);
+      return `concat(${quoteText(`${quoteName(column.name)} = `)}, cast(${literal} as binary))`;
+    });
+    return `concat_ws(', ', ${assignments.join(', ')})`;
+  };
+  // The handler lets a write succeed whose batch has just dropped a column.
+  const definition = `after ${event} on ${quoteName(database)}.${quoteName(name)} for each row begin
+    declare continue handler for sqlexception begin end;
+    insert into barksim_log.writes values (connection_id(), unix_timestamp(sysdate(6)) * 1000,
+      ${quoteText(name)}, ${event === 'insert' ? 'null' : rowOf('old')}, ${rowOf('new')});
+  end`;
+  return [[database, `barksim_${digestOf(definition)}`].map(quoteName).join('.'), definition];
+}
+
+/** Returns an expression whose result is the value in SQL. */
+function literalOf(value: string, type: string): string {
+  if (BINARY_TYPE.test(type)) return `if(${value} is null, 'NULL', concat('x', quote(hex(${value}))))`;
+  if (type === 'bit') return `coalesce(${value} + 0, 'NULL')`;
+  const inUtc = type === 'timestamp' ? `convert_tz(${value}, @@time_zone, '+00:00')` : value;
+  return `quote(convert(${inUtc} using utf8mb4))`;
+}
+
+/** `pids` has the process of each client by the number of its session. */
+export function readWrites(administrator: MysqlAdministrator, pids: ReadonlyMap<number, number>): RowWrite[] {
+  const decode = (hex: string): string =>
+    Buffer.from(hex, 'hex').toString().replaceAll('\r', '\\r').replaceAll('\n', '\\n');
+  return administrator
+    .run<[string, string, string, string | null, string]>(
+      'select session, at_millis, name, hex(old_row), hex(new_row) from barksim_log.writes',
+    )
+    .filter(([session]) => pids.has(Number(session)))
+    .map(([session, atMillis, table, before, after]) => ({
+      pid: pids.get(Number(session))!,
+      atMillis: Number(atMillis),
+      table,
+      before: before && decode(before),
+      after: decode(after),
+    }));
+}
+
+/** The result has only the rows that the migrated database accepts, each after those that it refers to. */
+export function exportFixtures(writes: readonly RowWrite[], migrated: MysqlAdministrator, database: string): Fixtures {
+  const { rows, omitted } = applyUpdates(writes);
+  const inserts: string[] = [];
+  const open = new Map(rows.map((row) => [row, 'dangling' as Omission]));
+  migrated.run(`${LOAD_SETTINGS} use ${quoteName(database)}`);
+  for (let earlierSize = Infinity; open.size < earlierSize;) {
+    earlierSize = open.size;
+    for (const row of rows.filter((each) => open.get(each) === 'dangling')) {
+      const insert = `insert into ${quoteName(row.table)} set ${row.after};`;
+      const { error } = migrated.attempt(insert);
+      if (error !== undefined) {
+        open.set(row, OMISSIONS[error.code] ?? 'invalid');
+        continue;
+      }
+      open.delete(row);
+      inserts.push(insert);
+    }
+  }
+  return {
+    option: 'sql',
+    text: inserts.length === 0 ? '' : [LOAD_SETTINGS, ...inserts, ''].join('\n'),
+    rowCount: inserts.length,
+    omitted: [...Array.from(open, ([{ table }, omission]) => ({ table, omission })), ...omitted],
+  };
+}

@@ -1,0 +1,49 @@
+/** Starts the temporary server for a node of a scenario. */
+import {
+  addNodeLaunch,
+  LiveServer,
+  withDefaultRedisUser,
+  type LiveRedisSetup,
+  type LiveSetup,
+  type LiveSmtpSetup,
+  type Mail,
+} from '@barksim/servers/internal';
+import { TemporaryMongo } from './temporary-mongo.ts';
+import { TemporaryMysql } from './temporary-mysql.ts';
+import { TemporaryPostgres } from './temporary-postgres.ts';
+import type { TemporaryServer } from './temporary-server.ts';
+
+/** The field `live` of a node. */
+export type TemporarySetup = LiveSetup | LiveSmtpSetup;
+
+export interface TemporaryOptions {
+  /** The absolute paths of the rows of an earlier recording. A database starts without them. */
+  readonly rowsFiles: readonly string[];
+  readonly onMail: (mail: Mail) => void;
+}
+
+/** A temporary server is alone. */
+const WITHOUT_REPLICAS = ['--min-replicas-to-write', '0'];
+
+export async function startTemporaryServer(
+  setup: TemporarySetup,
+  { rowsFiles, onMail }: TemporaryOptions,
+): Promise<TemporaryServer> {
+  switch (setup.kind) {
+    case 'postgres':
+      return TemporaryPostgres.start(setup, rowsFiles);
+    case 'mysql':
+      return TemporaryMysql.start(setup, rowsFiles);
+    case 'mongo':
+      return TemporaryMongo.start(setup, rowsFiles);
+    case 'redis':
+      return startRedis(setup);
+    case 'smtp':
+      return { serve: await setup.start(onMail) };
+  }
+}
+
+function startRedis(setup: LiveRedisSetup): TemporaryServer {
+  const server = new LiveServer(addNodeLaunch(setup.prepare(), { args: WITHOUT_REPLICAS }), 'wall');
+  return { serve: (client) => server.serve(client, { adaptInput: withDefaultRedisUser }), stop: () => server.close() };
+}

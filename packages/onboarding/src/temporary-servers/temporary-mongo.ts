@@ -1,0 +1,85 @@
+/** The MongoDB of `barksim record`. It starts from the image of the scenario, and notes the writes of its clients. */
+import type net from 'node:net';
+import { asDocuments, MongoConversation, type BsonDocument, type MongoCommand } from '@barksim/wire/mongo';
+import {
+  MongoMonitor,
+  wallMillis,
+  type LiveDatabaseSetup,
+  type LiveServer,
+  type PreparedServer,
+} from '@barksim/servers/internal';
+import type { Fixtures, IsDirect, WriteOrigin } from './fixtures.ts';
+import { exportFixtures, writesOf } from './mongo-fixtures.ts';
+import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
+
+/** The first command of a connection may name no database. */
+const SYSTEM_DATABASES = ['', 'admin', 'config', 'local'];
+
+export class TemporaryMongo implements TemporaryServer {
+  readonly #prepared: PreparedServer;
+  readonly #server: LiveServer;
+  readonly #setup: LiveDatabaseSetup;
+  readonly #monitor: MongoMonitor;
+  readonly #databases: Set<string>;
+  readonly #writes: (WriteOrigin & { readonly write: BsonDocument })[] = [];
+
+  private constructor(prepared: PreparedServer, server: LiveServer, setup: LiveDatabaseSetup) {
+    this.#prepared = prepared;
+    this.#server = server;
+    this.#setup = setup;
+    this.#monitor = openMonitor(server);
+    const existing = asDocuments(this.#monitor.ask('admin', { listDatabases: 1, nameOnly: true })!['databases']);
+    this.#databases = new Set([...SYSTEM_DATABASES, setup.database, ...existing.map(({ name }) => name as string)]);
+  }
+
+  /** The image leaves out `rowsFiles`. */
+  static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMongo {
+    const prepared = setup.prepare(rowsFiles);
+    return startLive(prepared, (server) => new TemporaryMongo(prepared, server, setup));
+  }
+
+  serve(client: net.Socket, pid: number): void {
+    const note = (command: MongoCommand, reply: BsonDocument = {}): void => {
+      for (const write of writesOf(command, reply)) this.#writes.push({ pid, atMillis: wallMillis(), write });
+    };
+    const conversation = new MongoConversation({
+      onCommand: ({ database }) => this.#provide(database),
+      onReply: note,
+      onUnacknowledged: note,
+    });
+    this.#server.serve(client, conversation);
+  }
+
+  async fixtures(isDirect: IsDirect): Promise<Fixtures> {
+    this.#server.check();
+    // A service that creates a unique index at its start would fail with two equal keys from different test cases.
+    const indexes = this.#writes.filter(({ write }) => 'createIndexes' in write);
+    const writes = [...indexes, ...this.#writes.filter(isDirect)].map(({ write }) => write);
+    return runLive(this.#prepared, (server) => exportFixtures(writes, openMonitor(server), this.#setup.database));
+  }
+
+  stop(): void {
+    this.#server.close();
+  }
+
+  /** Tests often have a database of their own, such as `shop-test`. It starts as a copy of the scenario's. */
+  #provide(copy: string): void {
+    if (this.#databases.has(copy)) return;
+    this.#databases.add(copy);
+    const { database, user, password } = this.#setup;
+    const monitor = this.#monitor;
+    if (user !== undefined) monitor.ask(copy, { createUser: user, pwd: password, roles: [] });
+    for (const { name } of asDocuments(
+      monitor.list(database, { listCollections: 1, filter: { type: 'collection' } }),
+    )) {
+      monitor.ask(copy, { createIndexes: name, indexes: monitor.list(database, { listIndexes: name }) });
+      monitor.list(database, { aggregate: name, pipeline: [{ $merge: { into: { db: copy, coll: name } } }] });
+    }
+  }
+}
+
+function openMonitor(server: LiveServer): MongoMonitor {
+  const monitor = new MongoMonitor(server.link, { waitUntil: (isDone) => server.waitUntil(isDone) });
+  server.waitUntil(() => monitor.isPrimary());
+  return monitor;
+}

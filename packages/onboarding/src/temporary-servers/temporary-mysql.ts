@@ -1,0 +1,103 @@
+/** The MySQL of `barksim record`. It starts from the image of the scenario, and logs the rows that clients write. */
+import type net from 'node:net';
+import { MysqlConversation, PasswordRemover } from '@barksim/wire/mysql';
+import {
+  addNodeLaunch,
+  createMysqlUser,
+  MysqlAdministrator,
+  quoteMysqlName as quoteName,
+  type LiveDatabaseSetup,
+  type LiveServer,
+  type PreparedServer,
+} from '@barksim/servers/internal';
+import type { Fixtures, IsDirect } from './fixtures.ts';
+import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
+import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
+
+/** A wrong match of these only costs time. */
+const MAY_CHANGE_SCHEMA = /\b(?:create|alter|rename)\s/i;
+const MAY_START_WRITING = /\b(?:insert|replace|(?<!on\s)update|load|call|execute|begin|start|lock|autocommit)\b/i;
+
+export class TemporaryMysql implements TemporaryServer {
+  readonly #prepared: PreparedServer;
+  readonly #server: LiveServer;
+  readonly #database: string;
+  readonly #administrator: MysqlAdministrator;
+  /** The process of each client, by the number of its session. */
+  readonly #pids = new Map<number, number>();
+  /** A database that a test drops stays dropped. */
+  readonly #providedDatabases = new Set<string>();
+  #hasNewSchema = false;
+
+  private constructor(prepared: PreparedServer, server: LiveServer, database: string) {
+    this.#prepared = prepared;
+    this.#server = server;
+    this.#database = database;
+    this.#administrator = new MysqlAdministrator(server);
+    this.#administrator.run(`set foreign_key_checks = 0; ${CREATE_LOG}`);
+    watchTables(this.#administrator);
+  }
+
+  /** The image leaves out `rowsFiles`. */
+  static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMysql {
+    const prepared = setup.prepare(rowsFiles);
+    // With the binary log, MySQL refuses a transaction that also writes to MyISAM.
+    const withoutLog = addNodeLaunch(prepared, { args: ['--skip-log-bin'] });
+    return startLive(withoutLog, (server) => new TemporaryMysql(prepared, server, setup.database));
+  }
+
+  serve(client: net.Socket, pid: number): void {
+    const passwords = new PasswordRemover();
+    const conversation: MysqlConversation = new MysqlConversation({
+      onLogin: () => this.#logIn(conversation, pid),
+      onStatement: ({ text }) => {
+        if (!this.#hasNewSchema || !MAY_START_WRITING.test(text)) return;
+        this.#hasNewSchema = false;
+        watchTables(this.#administrator);
+      },
+      onBatch: ({ statements }) => {
+        this.#hasNewSchema ||= statements.some(({ text }) => MAY_CHANGE_SCHEMA.test(text));
+      },
+    });
+    this.#server.serve(client, {
+      fromClient: (bytes) => conversation.fromClient(bytes),
+      adaptInput: (bytes) => passwords.filter(bytes),
+      fromServer: (bytes) => conversation.fromServer(bytes),
+    });
+  }
+
+  async fixtures(isDirect: IsDirect): Promise<Fixtures> {
+    this.#server.check();
+    const writes = readWrites(this.#administrator, this.#pids).filter(isDirect);
+    return runLive(this.#prepared, (server) => exportFixtures(writes, new MysqlAdministrator(server), this.#database));
+  }
+
+  stop(): void {
+    this.#server.close();
+  }
+
+  /** Tests often have a user and a database of their own, such as `shop_test`. */
+  #logIn({ pid: session, user, database }: MysqlConversation, pid: number): void {
+    // A full server refuses a client before its login.
+    if (user === undefined) return;
+    this.#pids.set(session!, pid);
+    this.#administrator.attempt(createMysqlUser(user));
+    if (database === undefined || this.#providedDatabases.has(database)) return;
+    this.#providedDatabases.add(database);
+    const { error } = this.#administrator.attempt(`create database ${quoteName(database)}`);
+    if (error === undefined) this.#copyTablesTo(database);
+  }
+
+  #copyTablesTo(copy: string): void {
+    const administrator = this.#administrator;
+    for (const { database, name, columns } of listTables(administrator)) {
+      if (database !== this.#database) continue;
+      const source = `${quoteName(database)}.${quoteName(name)}`;
+      const [, definition] = administrator.run<[string, string]>(`show create table ${source}`)[0]!;
+      const names = columns.map((column) => quoteName(column.name)).join(', ');
+      administrator.run(`use ${quoteName(copy)}; ${definition};
+        insert into ${quoteName(name)} (${names}) select ${names} from ${source}`);
+    }
+    watchTables(administrator);
+  }
+}

@@ -1,0 +1,108 @@
+/** The PostgreSQL of `barksim record`. It starts from the image of the scenario, and logs the rows that clients write. */
+import type net from 'node:net';
+import path from 'node:path';
+import {
+  addNodeLaunch,
+  quotePostgresName as quoteName,
+  ServerError,
+  type LiveDatabaseSetup,
+  type LiveServer,
+  type PreparedServer,
+} from '@barksim/servers/internal';
+import type { SqlBatch } from '@barksim/wire';
+import { encodeLogin, encodeMessage, PostgresConversation } from '@barksim/wire/postgres';
+import type { Fixtures, IsDirect } from './fixtures.ts';
+import { exportFixtures, LOG_WRITES, readWrites } from './postgres-fixtures.ts';
+import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
+
+/** A copy of the scenario's database, with the log of writes. */
+const TEMPLATE = 'barksim_template';
+/** An empty database for barksim's own statements. Tests may drop or copy any other, which needs it to be unused. */
+const ADMINISTRATION = 'barksim_administration';
+const LOG_SETTINGS = ['--log_line_prefix=', '--log_error_verbosity=terse', '--log_min_messages=log'];
+
+export class TemporaryPostgres implements TemporaryServer {
+  readonly #prepared: PreparedServer;
+  readonly #server: LiveServer;
+  readonly #database: string;
+  /** The process of each client, by the number of its session. */
+  readonly #pids = new Map<number, number>();
+  /** The statements that have created a user or a database. One that a test drops stays dropped. */
+  readonly #created = new Set<string>();
+
+  private constructor(prepared: PreparedServer, server: LiveServer, database: string) {
+    this.#prepared = prepared;
+    this.#server = server;
+    this.#database = database;
+    run(server, database, LOG_WRITES);
+    run(server, database, `create database ${TEMPLATE} template ${quoteName(database)}`);
+    run(server, database, `create database ${ADMINISTRATION}`);
+    run(server, 'template1', LOG_WRITES);
+  }
+
+  /** The image leaves out `rowsFiles`. */
+  static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryPostgres {
+    const prepared = setup.prepare(rowsFiles);
+    const withLog = addNodeLaunch(prepared, { args: LOG_SETTINGS });
+    return startLive(withLog, (server) => new TemporaryPostgres(prepared, server, setup.database));
+  }
+
+  serve(client: net.Socket, pid: number): void {
+    const conversation: PostgresConversation = new PostgresConversation({
+      onLogin: () => this.#provide(conversation),
+      onBatch: () => this.#pids.set(conversation.pid!, pid),
+    });
+    this.#server.serve(client, conversation);
+  }
+
+  async fixtures(isDirect: IsDirect): Promise<Fixtures> {
+    this.#server.check();
+    const writes = await readWrites(path.join(this.#server.directory, 'log'), this.#pids);
+    return runLive(this.#prepared, (server) =>
+      exportFixtures(writes.filter(isDirect), (sql) => run(server, this.#database, sql)!),
+    );
+  }
+
+  stop(): void {
+    this.#server.close();
+  }
+
+  /** Tests often have a user and a database of their own, such as `shop_test`. */
+  #provide({ user, database }: PostgresConversation): void {
+    if (user === undefined || database === undefined) return;
+    this.#create(`create user ${quoteName(user)} superuser`);
+    this.#create(`create database ${quoteName(database)} template ${TEMPLATE}`);
+  }
+
+  /** The statement fails if its object exists. After any other error, the server refuses the login. */
+  #create(statement: string): void {
+    if (this.#created.has(statement)) return;
+    this.#created.add(statement);
+    attempt(this.#server, ADMINISTRATION, statement);
+  }
+}
+
+/** Returns the first value of the last statement. Throws ServerError if a statement fails. */
+function run(server: LiveServer, database: string, sql: string): string | undefined {
+  const { error, results } = attempt(server, database, sql);
+  if (error !== undefined) throw new ServerError(`the temporary PostgreSQL has failed: ${error.message}`);
+  return results.at(-1)?.rows[0]?.[0] ?? undefined;
+}
+
+/** Runs statements in a session of their own. Returns their batch, or that of a login that has failed. */
+function attempt(server: LiveServer, database: string, sql: string): SqlBatch {
+  const conversation = new PostgresConversation({});
+  let isClosed = false;
+  const connection = server.link.connect({
+    onData: (bytes) => conversation.fromServer(bytes),
+    onClose: () => void (isClosed = true),
+  });
+  const login = encodeLogin({ user: 'postgres', database, client_encoding: 'UTF8' });
+  const bytes = login + encodeMessage('Q', `${sql}\0`) + encodeMessage('X', '');
+  conversation.fromClient(bytes);
+  const [ofLogin, ofQuery] = conversation.pending;
+  server.link.send(connection, bytes);
+  server.waitUntil(() => isClosed);
+  server.link.close(connection);
+  return ofLogin!.error === undefined ? ofQuery! : ofLogin!;
+}

@@ -1,0 +1,33 @@
+import type { NodeProcess } from '@barksim/services';
+import { checkArguments, checkOptionNames, ContractError, rememberCaller } from '@barksim/sim-core';
+import { serverProcess } from '../process/server-process.ts';
+import type { LoadBalancerSettings } from './server.ts';
+
+export interface LoadBalancerOptions {
+  /** The port on which the load balancer listens. Default: 80. */
+  readonly port?: number;
+}
+
+/**
+ * A load balancer for HTTP/1.1 and WebSockets, like nginx in front of a service of Kubernetes. `target` is a group and its
+ * port. The instances take turns, except those that a deploy is replacing or that refuse connections. Port 80.
+ *
+ * @example
+ * import { nodeProcess } from 'barksim';
+ * import { loadBalancer } from 'barksim/servers';
+ *
+ * const nodes = { front: loadBalancer('shop:3000'), shop: [2, nodeProcess('src/shop.ts')] };
+ */
+export function loadBalancer(target: string, options: LoadBalancerOptions = {}): NodeProcess {
+  const [, group, groupPort] = /^([^:/]+):(\d+)$/.exec(target) ?? [];
+  checkArguments(rememberCaller(loadBalancer), () => {
+    checkOptionNames(options, { port: true }, 'loadBalancer()');
+    if (group === undefined)
+      throw new ContractError(
+        `invalid target ${JSON.stringify(target)}: expected a group and a port, such as 'shop:3000'`,
+      );
+  });
+  const program = new URL('../../dist/load-balancer/main.js', import.meta.url);
+  const settings: LoadBalancerSettings = { group: group!, groupPort: Number(groupPort), port: 80, ...options };
+  return serverProcess(program, settings);
+}

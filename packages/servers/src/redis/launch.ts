@@ -1,0 +1,51 @@
+/** Where Redis is installed, and the arguments with which it runs. */
+import path from 'node:path';
+import { digestOf } from '@barksim/services/internal';
+import { cached } from '../supervised/cache.ts';
+import { nameOfImage, packImage, type Image } from '../supervised/image.ts';
+import { findInstallation, type InstallationOptions, type Product } from '../supervised/installation.ts';
+import type { ServerSetup } from '../supervised/launch.ts';
+import { runSelfTest } from '../supervised/self-test.ts';
+
+export const REDIS: Product = {
+  name: 'Redis',
+  programs: ['redis-server'],
+  variable: 'BARKSIM_REDIS',
+  packages: { apt: 'redis-server', dnf: 'redis', conda: 'redis-server' },
+  versions: [7, 8],
+  foldersOf: () => [],
+  // Some distributions install Valkey as `redis-server`.
+  readVersion: (output) => /\w+ server v=\d[\w.]*/.exec(output)?.[0].replace('server v=', ''),
+};
+
+/** On arm64, Redis looks for a bug of old kernels in `/proc/self/smaps`, and exits if it cannot. */
+const WITHOUT_KERNEL_TEST = ['--ignore-warnings', 'ARM64-COW-BUG'];
+const EMPTY: Image = new Map();
+const SELF_TEST =
+  'TIME\r\nSADD set a b c d e f g h\r\nSPOP set 4\r\nSET key 1 EX 25\r\nBLPOP none 20\r\nPTTL key\r\nECHO awake\r\n';
+
+/** `base` is the directory of a relative `binary`. */
+export function describeRedis(
+  choice: InstallationOptions,
+  base: string,
+  port: number,
+  args: readonly string[],
+): ServerSetup {
+  const { version, binary } = choice;
+  return {
+    digest: digestOf('redis', port, args, version, binary),
+    prepare() {
+      const installation = findInstallation(REDIS, {
+        ...choice,
+        ...(binary && { binary: path.resolve(base, binary) }),
+      });
+      const basic = ['--port', String(port), '--bind', '0.0.0.0', '--protected-mode', 'no', ...WITHOUT_KERNEL_TEST];
+      // The file says that this program has passed the test.
+      cached(nameOfImage('redis', installation), () => {
+        runSelfTest({ installation, args: basic, port }, EMPTY, SELF_TEST);
+        return packImage(EMPTY);
+      });
+      return { launch: { installation, args: [...basic, ...args], port }, image: EMPTY };
+    },
+  };
+}

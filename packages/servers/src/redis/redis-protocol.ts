@@ -1,0 +1,77 @@
+/** What the relay knows about Redis: its logins, its keys, and the commands of the debugger. */
+import type { Tables } from '@barksim/services/internal';
+import { MILLISECOND } from '@barksim/sim-core';
+import { ValueSplitter, type RedisValue } from '@barksim/wire';
+import type { Protocol } from '../supervised/protocol.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
+import { tablesOfKeys } from './tables.ts';
+
+/** The start of a login. The user `default` accepts any password, but only if it is named. */
+const AUTH = /(?<=^|\r\n)\*(?:2\r\n\$4\r\nauth|3\r\n\$4\r\nauth\r\n\$\d+\r\n.*)\r\n/gi;
+const HELLO_USER = /(?<=(?:^|\r\n)\*[57]\r\n\$5\r\nhello\r\n\$1\r\n\d\r\n\$4\r\nauth\r\n)\$\d+\r\n.*\r\n/gi;
+const DEFAULT_USER = '$7\r\ndefault\r\n';
+
+/** Returns the database, the name, the type and the words of each key that does not expire. */
+const READ_KEYS = `
+  local reads = { string = { 'MGET' }, list = { 'LRANGE', 0, -1 }, set = { 'SMEMBERS' }, hash = { 'HGETALL' },
+    zset = { 'ZRANGE', 0, -1, 'WITHSCORES' }, stream = { 'XRANGE', '-', '+' } }
+  local found = {}
+  for database = 0, 15 do
+    redis.call('SELECT', database)
+    for _, key in ipairs(redis.call('KEYS', '*')) do
+      local kind = redis.call('TYPE', key).ok
+      if redis.call('PTTL', key) == -1 then
+        table.insert(found, { database, key, kind, redis.call(reads[kind][1], key, unpack(reads[kind], 2)) })
+      end
+    end
+  end
+  return found`.replaceAll('\n', ' ');
+const NO_REPLY = 'no reply: the server is busy, or the command would wait';
+
+export function createProtocol(link: ServerLink): Protocol {
+  return {
+    // Redis does nothing else during a sync.
+    maxSyncMicros: MILLISECOND,
+    refusal: '-ERR max number of clients reached\r\n',
+    waitsForClient: true,
+    openSession: () => ({ adaptInput: withDefaultUser }),
+    query,
+    readTables: () => readTables(link),
+  };
+}
+
+/** Makes every login succeed. */
+export function withDefaultUser(bytes: string): string {
+  return bytes.replace(AUTH, () => `*3\r\n$4\r\nAUTH\r\n${DEFAULT_USER}`).replace(HELLO_USER, () => DEFAULT_USER);
+}
+
+function readTables(link: ServerLink): Tables | string {
+  const [reply] = ask(link, `EVAL "${READ_KEYS}" 0\r\nQUIT`);
+  if (reply?.items === undefined) return reply?.text ?? NO_REPLY;
+  const keys = reply.items.map(({ items }) => {
+    const [database, key, type, value] = items as [RedisValue, RedisValue, RedisValue, RedisValue];
+    // An entry of a stream has its id, and then its fields.
+    const words = value.items!.flatMap((item) => item.items?.[1]!.items ?? item).map(({ text }) => text!);
+    return { database: Number(database.text), key: key.text!, type: type.text!, words };
+  });
+  return tablesOfKeys(keys);
+}
+
+export function query(link: ServerLink, text: string): string[] {
+  const replies = ask(link, text);
+  return replies.length === 0 ? [NO_REPLY] : replies.flatMap(formatValue);
+}
+
+function ask(link: ServerLink, text: string): RedisValue[] {
+  let reply = '';
+  const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
+  link.send(connection, Buffer.from(`${text}\r\n`).toString('latin1'));
+  return new ValueSplitter().add(reply);
+}
+
+/** Returns a line for a value, or for each item of a list. */
+function formatValue({ type, text, items }: RedisValue): string[] {
+  if (items !== undefined) return items.length === 0 ? ['(empty)'] : items.flatMap(formatValue);
+  if (text === undefined) return ['(nil)'];
+  return [type === '$' ? JSON.stringify(Buffer.from(text, 'latin1').toString()) : text];
+}

@@ -1,0 +1,87 @@
+import { baseDirectoryOf } from '@barksim/processes';
+import type { NodeProcess } from '@barksim/services';
+import { checkArguments, checkName, rememberCaller } from '@barksim/sim-core';
+import { checkDatabaseOptions, isRecord, type OptionTypes } from '../images/database-options.ts';
+import type { LiveSetup } from '../live/live-setup.ts';
+import type { PortOptions } from '../process/listen.ts';
+import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
+import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
+import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
+import { realServer } from '../supervised/real-server.ts';
+import { describeRedis, REDIS } from './launch.ts';
+import { createProtocol } from './redis-protocol.ts';
+import { followRole, withReplicas } from './replication.ts';
+
+export interface RedisOptions extends Partial<PortOptions>, InstallationOptions {
+  /** When writes are durable: before the reply, at most a second later, or not at all. Default: `always`. */
+  readonly persistence?: 'always' | 'everysec' | 'never';
+  /** Makes the first node of the group a primary, and the others its replicas. Default: false. */
+  readonly replication?: boolean;
+  /** Settings of `redis.conf`, such as `{ 'min-replicas-to-write': 1 }`. */
+  readonly settings?: Readonly<Record<string, string | number | boolean>>;
+}
+
+const OPTION_TYPES: OptionTypes<RedisOptions> = {
+  port: true,
+  failures: true,
+  version: true,
+  binary: true,
+  persistence: true,
+  replication: [(value) => typeof value === 'boolean', 'true or false'],
+  settings: [
+    (value) =>
+      isRecord(value) && Object.values(value).every((each) => ['string', 'number', 'boolean'].includes(typeof each)),
+    "strings, numbers or booleans by name, such as { maxmemory: '10mb' }",
+  ],
+};
+
+const PERSISTENCES = ['always', 'everysec', 'never'];
+const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
+/** The default of `tcp-keepalive`. */
+const KEEP_ALIVE_MILLIS = 300_000;
+
+/**
+ * The real Redis 7 or 8, on virtual time. Port 6379. It accepts any user and password. It must be installed, and runs only
+ * on Linux. By default, a crash loses nothing that the server has confirmed.
+ *
+ * @example
+ * import { redisServer } from 'barksim/servers';
+ *
+ * const nodes = { redis: redisServer({ persistence: 'everysec' }) };
+ */
+export function redisServer(options: RedisOptions = {}): NodeProcess {
+  checkArguments(rememberCaller(redisServer), () => checkOptions(options));
+  const { port = 6379, failures = {}, replication = false } = options;
+  const setup = describeRedis(options, baseDirectoryOf(redisServer), port, argumentsOf(options));
+  const server = realServer({
+    listening: { port, failures, keepAliveMillis: KEEP_ALIVE_MILLIS },
+    describe: () => (replication ? withReplicas(setup, port) : setup),
+    createProtocol: (link, host) =>
+      replication ? followRole(createProtocol(link), link, host, port) : createProtocol(link),
+    isQuery: looksLikeRedisCommand,
+    isDatabase: true,
+  });
+  const live: LiveSetup = { kind: 'redis', port, prepare: () => setup.prepare() };
+  return Object.assign(server, { live });
+}
+
+function checkOptions(options: RedisOptions): void {
+  checkDatabaseOptions(options, OPTION_TYPES, 'redisServer()');
+  checkInstallationOptions(REDIS, options);
+  const { persistence = 'always', settings = {} } = options;
+  checkName(persistence, PERSISTENCES, `persistence '${persistence}'`);
+  refuseFixedSettings(settings, FIXED_SETTINGS);
+}
+
+function argumentsOf({ persistence = 'always', settings }: RedisOptions): string[] {
+  const durability = persistence === 'never' ? { appendonly: 'no' } : { appendonly: 'yes', appendfsync: persistence };
+  return Object.entries({ save: '', ...settings, ...durability }).flatMap(([name, value]) => [
+    `--${name}`,
+    spell(value),
+  ]);
+}
+
+function spell(value: unknown): string {
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  return String(value);
+}

@@ -1,0 +1,41 @@
+import type net from 'node:net';
+import { stub, type NodeProcess } from '@barksim/services/internal';
+import { checkArguments, checkOptionNames, ContractError, rememberCaller } from '@barksim/sim-core';
+import { serverProcess } from '../process/server-process.ts';
+import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './contract.ts';
+import type { Mail } from './mail.ts';
+
+/** The field `live` of a mail server's node. */
+export interface LiveSmtpSetup {
+  readonly kind: 'smtp';
+  readonly port: number;
+  /** Returns a function that takes over the connection of a real client. */
+  start(onMail: (mail: Mail) => void): Promise<(client: net.Socket) => void>;
+}
+
+/**
+ * A mail server that accepts any login and any recipient. Port 587. `http://NODE:8025/mails` has its mails as JSON, oldest
+ * first. It is a stub: faults disturb its connections, but it never loses a mail.
+ *
+ * @example
+ * import { smtpServer } from 'barksim/servers';
+ *
+ * const nodes = { mail: smtpServer({ port: 1025 }) };
+ */
+export function smtpServer(options: SmtpOptions = {}): NodeProcess {
+  checkArguments(rememberCaller(smtpServer), () => {
+    checkOptionNames(options, { port: true, secure: true }, 'smtpServer()');
+    if (options.port === MAILS_PORT)
+      throw new ContractError(`smtpServer() lists its mails at port ${MAILS_PORT}: expected another port for SMTP`);
+  });
+  const live: LiveSmtpSetup = {
+    kind: 'smtp',
+    port: options.port ?? DEFAULT_SMTP_PORT,
+    async start(onMail) {
+      const { server } = (await import('./server.ts')).createServer(options, onMail);
+      return (client) => server.emit('connection', client);
+    },
+  };
+  const server = serverProcess(new URL('../../dist/smtp/main.js', import.meta.url), options);
+  return stub(Object.assign(server, { live }));
+}
