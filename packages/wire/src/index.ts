@@ -1,26 +1,26 @@
 /** Reads the bytes of HTTP, HTTP/2, PostgreSQL, MySQL, MongoDB and Redis as typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
-export { fileKind, graphQlOperation, httpKind } from './call-kinds.ts';
-export type * from './call-records.ts';
-export * from './call.ts';
-export { ConnectionReader, TLS_HELLO_START, type Reading } from './connection-reader.ts';
+export { fileKind, graphQlOperation, httpKind } from './calls/call-kinds.ts';
+export type * from './calls/call-records.ts';
+export * from './calls/call.ts';
+export { ConnectionReader, TLS_HELLO_START, type Reading } from './connections/connection-reader.ts';
 export { isUpgradeResponse, readHeader } from './http/head.ts';
 export { MessageReader } from './http/message-reader.ts';
 export { spellingsOf, type Secret } from './masks/known-values.ts';
 export { Mask, maskPrivateValues, maskText, maskVariable } from './masks/mask.ts';
 export { declareOrigins, privateValues } from './masks/origins.ts';
 export { findTokens, findValues } from './masks/places.ts';
-export { findJsonFrame, PayloadReader, type FindFrame, type Payload } from './payload-reader.ts';
+export { findJsonFrame, PayloadReader, type FindFrame, type Payload } from './connections/payload-reader.ts';
 export type { Protocol } from './protocol.ts';
-export { namePacket, summarizePacket } from './protocols.ts';
+export { namePacket, summarizePacket } from './detector.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';
 export { isSecretColumn, isSecretName } from './secret-names.ts';
-export { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply } from './shown.ts';
-export type * from './sql/conversation.ts';
+export { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply } from './calls/shown.ts';
+export type * from './sql-sessions/conversation.ts';
 export { withNumberedParameters } from './sql/numbered-parameters.ts';
 export { maskRow, secretsOfRow, secretsOfStatement } from './sql/secret-values.ts';
-export * from './sql/session-facts.ts';
-export { describeSqlReply, describeSqlRequest, formatSql } from './sql/shown-calls.ts';
+export * from './sql-sessions/session-facts.ts';
+export { describeSqlReply, describeSqlRequest, formatSql } from './sql-sessions/shown-calls.ts';
 export { looksLikeSql, readsCatalog } from './sql/statement-kind.ts';
 export {
   describeResult,

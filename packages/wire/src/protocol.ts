@@ -1,5 +1,5 @@
-/** The interface of a protocol. Each one is a folder, and a line in `protocols.ts`. */
-import type { CallEvent } from './call.ts';
+/** The interface of a protocol. Each one is a folder, and a line in `detector.ts`. */
+import type { CallEvent } from './calls/call.ts';
 import type { Span } from './secret-names.ts';
 
 export type Side = 'client' | 'server';

@@ -1,6 +1,6 @@
 /** Feeds bytes to a reader, and returns what it finds as lines. */
-import type { CallEvent } from '../src/call.ts';
-import { ConnectionReader, type Reading } from '../src/connection-reader.ts';
+import type { CallEvent } from '../src/calls/call.ts';
+import { ConnectionReader, type Reading } from '../src/connections/connection-reader.ts';
 import type { Protocol } from '../src/protocol.ts';
 
 /** Bytes of the client or of the server, or the end of the connection. */

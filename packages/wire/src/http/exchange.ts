@@ -1,10 +1,10 @@
 /** A request and its response, in any version of HTTP. */
 import { shownBytes } from '../bytes.ts';
-import { graphQlOperation, httpKind } from '../call-kinds.ts';
-import { GIVEN_UP, type Call, type HttpState } from '../call.ts';
-import { showProtobuf } from '../protobuf.ts';
+import { graphQlOperation, httpKind } from '../calls/call-kinds.ts';
+import { GIVEN_UP, type Call, type HttpState } from '../calls/call.ts';
+import { showProtobuf } from './protobuf.ts';
 import type { ReadConnection, ReadOptions } from '../protocol.ts';
-import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../shown.ts';
+import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../calls/shown.ts';
 import { readHeader } from './head.ts';
 
 /** The name of an operation must be within this part of the body. */

@@ -1,5 +1,5 @@
 /** HTTP/1 (RFC 9112). */
-import { CLOSED } from '../call.ts';
+import { CLOSED } from '../calls/call.ts';
 import type { Cut, Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';
 import { Exchange } from './exchange.ts';
 import { readHeader, readStartLine } from './head.ts';

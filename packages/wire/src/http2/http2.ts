@@ -1,5 +1,5 @@
 /** HTTP/2 (RFC 9113), which also carries gRPC. */
-import { GIVEN_UP } from '../call.ts';
+import { GIVEN_UP } from '../calls/call.ts';
 import { Exchange } from '../http/exchange.ts';
 import { readHeader } from '../http/head.ts';
 import type { Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';

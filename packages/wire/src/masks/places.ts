@@ -1,5 +1,5 @@
 /** Finds credentials by their place, such as a header or a URL, and by their form. */
-import { PROTOCOLS } from '../protocols.ts';
+import { PROTOCOLS } from '../detector.ts';
 import { isHeader, isSecretField, isSecretName, isTrivial, SECRET_HINT, spanOf, type Span } from '../secret-names.ts';
 
 /** For values that a program has put into the place of a credential, such as the cookie `theme=light`. */

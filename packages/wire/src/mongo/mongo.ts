@@ -1,7 +1,7 @@
 /** MongoDB. Each command with a reply is a call, such as `update accounts to db`. Heartbeats are not calls. */
-import type { Call } from '../call.ts';
+import type { Call } from '../calls/call.ts';
 import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
-import type { ShownReply, ShownRequest } from '../shown.ts';
+import type { ShownReply, ShownRequest } from '../calls/shown.ts';
 import { asNumber, type BsonDocument } from './bson.ts';
 import { countResult, describeCommand, describeMongoError, describeResult, formatCommand } from './command-text.ts';
 import { commandOf, documentsOf, errorOf, type MongoCommand } from './command.ts';

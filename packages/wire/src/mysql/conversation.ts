@@ -1,6 +1,6 @@
 /** Follows a connection to MySQL or MariaDB. Each command is a batch. Of a compressed connection, it reads only the login. */
 import { decodeUtf8 } from '../bytes.ts';
-import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql/conversation.ts';
+import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql-sessions/conversation.ts';
 import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
 import { kindsOfStatements } from '../sql/statement-kind.ts';
 import { SqlStatement, type SqlError } from '../sql/statement.ts';

@@ -1,7 +1,7 @@
 /** MySQL and MariaDB. Each statement is a call, and so is the login. */
 import { decodeUtf8 } from '../bytes.ts';
 import type { Protocol, Side } from '../protocol.ts';
-import { SqlReader } from '../sql-reader.ts';
+import { SqlReader } from '../sql-sessions/sql-reader.ts';
 import { describeSqlError, describeStatement } from '../sql/statement-text.ts';
 import { MysqlConversation } from './conversation.ts';
 import { findPasswordHashes, isGreeting, isLogin } from './login.ts';

@@ -1,5 +1,5 @@
 /** Follows a connection to PostgreSQL: the statements that its client sends, and their results. */
-import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql/conversation.ts';
+import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql-sessions/conversation.ts';
 import { SqlStatement, type SqlError, type SqlValue } from '../sql/statement.ts';
 import { BodyReader, isLogin, MessageSplitter, type PostgresMessage } from './messages.ts';
 import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';

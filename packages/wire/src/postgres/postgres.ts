@@ -1,6 +1,6 @@
 /** PostgreSQL. Each statement is a call, and so is the login. */
 import type { Protocol } from '../protocol.ts';
-import { SqlReader } from '../sql-reader.ts';
+import { SqlReader } from '../sql-sessions/sql-reader.ts';
 import { describeResult, describeSqlError, describeStatement } from '../sql/statement-text.ts';
 import { PostgresConversation } from './conversation.ts';
 import { BodyReader, encodeLogin, encodeMessage, isPostgresStart } from './messages.ts';

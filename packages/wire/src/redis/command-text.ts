@@ -1,7 +1,7 @@
 /** Names the commands of Redis, and puts them and their replies into one line. */
 import { isText, shownBytes } from '../bytes.ts';
-import { withoutIds } from '../call-kinds.ts';
-import type { ShownRequest } from '../shown.ts';
+import { withoutIds } from '../calls/call-kinds.ts';
+import type { ShownRequest } from '../calls/shown.ts';
 import { sha1 } from './sha1.ts';
 import type { RedisValue } from './values.ts';
 

@@ -1,8 +1,8 @@
 /** WebSockets (RFC 6455). Each frame of the client is a call, and each frame of the server is a push. */
 import { readUnsigned, shownBytes } from '../bytes.ts';
-import { GIVEN_UP } from '../call.ts';
+import { GIVEN_UP } from '../calls/call.ts';
 import type { Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';
-import { MAX_KEPT_BYTES, type ShownRequest } from '../shown.ts';
+import { MAX_KEPT_BYTES, type ShownRequest } from '../calls/shown.ts';
 
 const CONTROL_FRAMES: Readonly<Record<number, string>> = { 8: 'close', 9: 'ping', 10: 'pong' };
 

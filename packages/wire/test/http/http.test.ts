@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { CLOSED, GIVEN_UP, type Call, type CallEvent } from '../../src/call.ts';
+import { CLOSED, GIVEN_UP, type Call, type CallEvent } from '../../src/calls/call.ts';
 import { HTTP } from '../../src/http/http.ts';
 import { MessageReader } from '../../src/http/message-reader.ts';
 import { eventsOf, linesOf, type Step } from '../connection.ts';

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { CLOSED } from '../../src/call.ts';
+import { CLOSED } from '../../src/calls/call.ts';
 import { maskText } from '../../src/masks/mask.ts';
 import { encodeLogin } from '../../src/mysql/login.ts';
 import { encodePacket, encodeQuery, encodeRefusal } from '../../src/mysql/packets.ts';
 import { PasswordRemover } from '../../src/mysql/password-remover.ts';
 import { toStandardForm } from '../../src/mysql/standard-form.ts';
-import { summarizePacket } from '../../src/protocols.ts';
+import { summarizePacket } from '../../src/detector.ts';
 import { secretsOfStatement } from '../../src/sql/secret-values.ts';
 import { kindOfStatement } from '../../src/sql/statement-kind.ts';
 import { eventsOf, linesOf, type Step } from '../connection.ts';
-import { RECORDED } from './recorded.ts';
+import { CAPTURES } from './captures.ts';
 
 const stepsOf = (turns: readonly string[]): Step[] =>
   turns.map((bytes, turn) => [turn % 2 === 0 ? 'client' : 'server', bytes]);
 
-describe.each(Object.entries(RECORDED))('%s', (_name, turns) => {
+describe.each(Object.entries(CAPTURES))('%s', (_name, turns) => {
   const steps = stepsOf(turns);
   const login = turns[2]!;
 
@@ -69,7 +69,7 @@ it('asks the client for a hash if the server wants an encrypted password', () =>
 });
 
 it('takes no write for a commit if autocommit is off', () => {
-  const greeting = Object.values(RECORDED)[0]![1]!;
+  const greeting = Object.values(CAPTURES)[0]![1]!;
   const turns = ['', greeting, encodeLogin('root', ''), encodePacket(2, '\0'.repeat(7)), encodeQuery('delete from t')];
   expect(eventsOf(stepsOf(turns)).at(-1)).toMatchObject({ call: { kind: 'DELETE t to peer', isCommit: false } });
 });

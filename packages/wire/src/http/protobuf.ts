@@ -1,5 +1,5 @@
 /** Shows Protocol Buffers without their schema. Only the strings of a message mean something without it. */
-import { decodeUtf8, isText, readUnsigned } from './bytes.ts';
+import { decodeUtf8, isText, readUnsigned } from '../bytes.ts';
 
 /** Before each message of gRPC: whether it is compressed, and its length. */
 const GRPC_PREFIX_BYTES = 5;

@@ -1,6 +1,6 @@
 /** The work of an SQL server for its clients, as plain data. The server adds it to the trace, and stories read it there. */
-import { describeRows, type FirstRows } from './statement-text.ts';
-import type { TableAccess } from './table-access.ts';
+import { describeRows, type FirstRows } from '../sql/statement-text.ts';
+import type { TableAccess } from '../sql/table-access.ts';
 
 /** The session of a client. */
 export interface SqlSession {

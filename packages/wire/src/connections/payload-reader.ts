@@ -1,12 +1,12 @@
 /** Cuts the bytes of one connection into whole messages, for checks that read their content. */
-import { readUnsigned } from './bytes.ts';
+import { readUnsigned } from '../bytes.ts';
 import { TLS_HELLO_START } from './connection-reader.ts';
-import { readHeader, readStartLine } from './http/head.ts';
-import { MessageReader } from './http/message-reader.ts';
-import { FLAG, FRAME, unpad, type Frame } from './http2/frames.ts';
-import { FrameStream, HTTP2 } from './http2/http2.ts';
-import type { Side } from './protocol.ts';
-import { FrameSplitter, unmask } from './websocket/websocket.ts';
+import { readHeader, readStartLine } from '../http/head.ts';
+import { MessageReader } from '../http/message-reader.ts';
+import { FLAG, FRAME, unpad, type Frame } from '../http2/frames.ts';
+import { FrameStream, HTTP2 } from '../http2/http2.ts';
+import type { Side } from '../protocol.ts';
+import { FrameSplitter, unmask } from '../websocket/websocket.ts';
 
 /** A whole message, without its framing. */
 export interface Payload {

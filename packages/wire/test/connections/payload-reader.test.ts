@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findJsonFrame, PayloadReader } from '../src/payload-reader.ts';
+import { findJsonFrame, PayloadReader } from '../../src/connections/payload-reader.ts';
 
 const newReader = () => new PayloadReader((bytes) => findJsonFrame(bytes) ?? undefined);
 const JSON_TEXT = `{"text":"}\\"${'x'.repeat(109)}"}`;

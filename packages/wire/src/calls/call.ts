@@ -1,6 +1,6 @@
 /** A call on a connection, and what happens to it. All protocols have the same form. */
 import type { ShownReply, ShownRequest } from './shown.ts';
-import type { SqlStatement } from './sql/statement.ts';
+import type { SqlStatement } from '../sql/statement.ts';
 
 /** The outcomes of calls whose connection ends without an error: at the server, and at the client. */
 export const CLOSED = 'connection closed';

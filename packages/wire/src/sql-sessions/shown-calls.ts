@@ -1,8 +1,8 @@
 /** Shows a statement and its results as a call. All SQL databases share this form. */
-import type { ShownReply, ShownRequest } from '../shown.ts';
-import { maskParameters, maskRow } from './secret-values.ts';
-import { describeResult, describeStatement, quoteValue } from './statement-text.ts';
-import type { SqlResult, SqlStatement } from './statement.ts';
+import type { ShownReply, ShownRequest } from '../calls/shown.ts';
+import { maskParameters, maskRow } from '../sql/secret-values.ts';
+import { describeResult, describeStatement, quoteValue } from '../sql/statement-text.ts';
+import type { SqlResult, SqlStatement } from '../sql/statement.ts';
 
 const MAX_ROWS = 100;
 /** A quoted text, or the space before a clause. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { encodeWord } from '../src/bytes.ts';
-import { showProtobuf } from '../src/protobuf.ts';
+import { encodeWord } from '../../src/bytes.ts';
+import { showProtobuf } from '../../src/http/protobuf.ts';
 
 const field = (number: number, bytes: string): string => String.fromCharCode(number * 8 + 2, bytes.length) + bytes;
 const framed = (message: string): string => `\0${encodeWord(message.length)}${message}`;

@@ -1,12 +1,12 @@
 /** A reader runs inside the simulator. An exception there would end a campaign, whatever the program does. */
 import { expect, it } from 'vitest';
-import { IS_LONG_RUN, sampled } from '../../../test-kit.ts';
-import { CLOSED } from '../src/call.ts';
-import { encodeMessage as encodeMongo } from '../src/mongo/messages.ts';
-import { encodeLogin, encodeMessage } from '../src/postgres/messages.ts';
-import { namePacket, summarizePacket } from '../src/protocols.ts';
-import { linesOf, type Step } from './connection.ts';
-import { RECORDED } from './mysql/recorded.ts';
+import { IS_LONG_RUN, sampled } from '../../../../test-kit.ts';
+import { CLOSED } from '../../src/calls/call.ts';
+import { encodeMessage as encodeMongo } from '../../src/mongo/messages.ts';
+import { encodeLogin, encodeMessage } from '../../src/postgres/messages.ts';
+import { namePacket, summarizePacket } from '../../src/detector.ts';
+import { linesOf, type Step } from '../connection.ts';
+import { CAPTURES } from '../mysql/captures.ts';
 
 const frame = (type: number, flags: number, stream: number, payload: string): string =>
   String.fromCharCode(0, 0, payload.length, type, flags, 0, 0, 0, stream) + payload;
@@ -43,7 +43,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly string[]>> = {
     encodeMessage('Q', 'commit\0'),
     encodeMessage('E', 'SERROR\0C40001\0Mno\0\0') + encodeMessage('Z', 'I'),
   ],
-  ...(IS_LONG_RUN ? RECORDED : {}),
+  ...(IS_LONG_RUN ? CAPTURES : {}),
   MongoDB: [
     encodeMongo({ find: 'a', filter: { at: { $date: '2030-01-01' } } }),
     encodeMongo({ cursor: { firstBatch: [{ id: { $uuid: '7'.repeat(32) }, n: { $numberDecimal: '0.5' } }] }, ok: 1 }),

@@ -1,5 +1,5 @@
 /** A connection to an SQL server, as statements and results. Each protocol has a class that reads its bytes. */
-import type { SqlError, SqlResult, SqlStatement } from './statement.ts';
+import type { SqlError, SqlResult, SqlStatement } from '../sql/statement.ts';
 
 /** The statements up to the point at which the server is ready again. */
 export interface SqlBatch {

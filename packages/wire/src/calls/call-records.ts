@@ -1,5 +1,5 @@
 /** The data of the trace lines of the kind `call`. Recorders write them, and the debugger reads them. */
-import type { Protocol } from './protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import type { ShownReply, ShownRequest } from './shown.ts';
 
 /** A line of the type `start`. Plain JSON. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Mask } from '../src/index.ts';
+import { Mask } from '../../src/index.ts';
 
 it('keeps the name of a node with which a password starts', () => {
   const mask = new Mask();
