@@ -33,6 +33,11 @@ export function detectGreeting(bytes: string, protocols: readonly Protocol[]): P
   return protocols.find((protocol) => protocol.isGreeting?.(bytes));
 }
 
+/** Whether the first bytes of a side may still become the start of a protocol. */
+export function isUndecided(bytes: string, from: Side, protocols: readonly Protocol[]): boolean {
+  return protocols.some((protocol) => protocol.isCutStart?.(bytes, from));
+}
+
 export function detectUpgrade(upgrade: string, protocols: readonly Protocol[]): Protocol {
   return protocols.find((protocol) => protocol.upgrade === upgrade.toLowerCase()) ?? TEXT;
 }

@@ -1,5 +1,5 @@
 /** The interface of a protocol. Each one is a folder, and a line in `detector.ts`. */
-import type { CallEvent } from './calls/call.ts';
+import type { CallEvent, Replies } from './calls/call.ts';
 import type { Span } from './secret-names.ts';
 
 export type Side = 'client' | 'server';
@@ -7,11 +7,7 @@ export type Side = 'client' | 'server';
 export interface Protocol {
   /** Shown with its calls, such as `http`, `sql` or `redis`. Versions of a protocol share it. */
   readonly name: string;
-  /**
-   * The promise of the protocol about replies. `status`: each call gets one with a status of HTTP. `each`: each call gets
-   * one. `unknown`: a call may be a one-way message.
-   */
-  readonly replies: 'status' | 'each' | 'unknown';
+  readonly replies: Replies;
   /** Set if its calls are statements of SQL. */
   readonly isSql?: boolean;
   /** Set if a connection carries several calls at once, whose replies are mixed. */
@@ -24,7 +20,11 @@ export interface Protocol {
   isStart?(bytes: string): boolean;
   /** Whether these are the first bytes of a server that does not wait for its client. */
   isGreeting?(bytes: string): boolean;
+  /** Whether the first bytes of a side are too few for `isStart` or `isGreeting`, and more of them may fit. */
+  isCutStart?(bytes: string, from: Side): boolean;
   createReader(connection: ReadConnection): ProtocolReader;
+  /** Set if programs send their own messages in this protocol. */
+  readPayloads?(connection: PayloadConnection): PayloadHandlers;
 
   // For faults.
   /** Returns the reply with which a proxy refuses a call and closes the connection. `status` is such as `429 Too Many Requests`. */
@@ -65,12 +65,37 @@ export interface ReadOptions {
   readonly decompress?: (bytes: string, encoding: string) => Uint8Array | undefined;
 }
 
-/** A connection, as the reader of its protocol needs it. */
-export interface ReadConnection {
-  readonly options: ReadOptions;
-  emit(event: CallEvent): void;
+interface SwitchableConnection {
   /** Hands the connection to the protocol with this `upgrade`. Without one, it is a tunnel, and is detected again. */
   switchProtocol(upgrade?: string): void;
   /** Passes bytes that have followed the switch to the next protocol. */
   passOn(bytesFromServer: string): void;
+}
+
+/** A connection, as the reader of its protocol needs it. */
+export interface ReadConnection extends SwitchableConnection {
+  readonly options: ReadOptions;
+  emit(event: CallEvent): void;
+}
+
+/** A whole message, without its framing. */
+export interface Payload {
+  readonly type: 'http' | 'grpc' | 'websocket' | 'tcp';
+  readonly bytes: string;
+  /** Of HTTP and gRPC. A reply has that of its request. */
+  readonly path?: string;
+  /** Of a reply of HTTP or gRPC. */
+  readonly status?: number;
+  /** Of a reply, unless the call has several requests. */
+  readonly request?: Payload | undefined;
+}
+
+export interface PayloadConnection extends SwitchableConnection {
+  emit(payload: Payload): void;
+}
+
+/** Each side's function gets the bytes that it sends. */
+export interface PayloadHandlers extends Record<Side, (bytes: string) => void> {
+  /** The server has closed the connection. */
+  close?(): void;
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { fileKind, graphQlOperation, httpKind } from '../src/calls/call-kinds.ts';
 import { CLOSED, type Call } from '../src/calls/call.ts';
 import { TLS_HELLO_START } from '../src/connections/connection-reader.ts';
+import { namePacket, PROTOCOLS, summarizePacket } from '../src/detector.ts';
 import { encodeMessage } from '../src/postgres/messages.ts';
 import type { Protocol } from '../src/protocol.ts';
-import { namePacket, PROTOCOLS, summarizePacket } from '../src/detector.ts';
 import { linesOf, type Step } from './connection.ts';
 
 describe('a new protocol', () => {

@@ -1,6 +1,6 @@
 /** Finds the messages of Raft in the datagrams and TCP segments that processes send. */
 import type { NarratedEvent } from '@barksim/sim-core';
-import { findJsonFrame, PayloadReader, type FindFrame, type Payload } from '@barksim/wire';
+import { Framer, JsonSplitter, PayloadReader, type Payload, type Splitter } from '@barksim/wire';
 import { isSameData } from './same-data.ts';
 import { findInvalidField, type ViewReader } from './view-reader.ts';
 import type { RaftKitOptions, RaftMessageView, RaftPacket } from './views.ts';
@@ -31,24 +31,17 @@ type PacketViews = Pick<ViewReader, 'nameOf' | 'frameLength' | 'messages' | 'ref
 /** Processes have no checkpoints, so this state is not saved. */
 export class PacketReader {
   readonly #reader: PacketViews;
-  readonly #findFrame: FindFrame;
+  readonly #createSplitter: () => Splitter;
   readonly #connections = new Map<string, Connection>();
   readonly #requests = new WeakMap<Payload, { packet: RaftPacket; message: RaftMessageView | undefined }>();
   readonly #memory = new Map<unknown, unknown>();
 
   constructor({ frameLength }: RaftKitOptions, reader: PacketViews) {
     this.#reader = reader;
-    this.#findFrame = (bytes) => {
-      if (frameLength !== undefined) {
-        const length = reader.frameLength(toBuffer(bytes));
-        return length === undefined || length > bytes.length ? undefined : [0, length];
-      }
-      const frame = findJsonFrame(bytes);
-      if (frame !== null) return frame;
-      return reader.refuse(
-        'a connection between the nodes has neither HTTP nor JSON: expected the option `frameLength`',
-      );
-    };
+    const refuse = (): never =>
+      reader.refuse('a connection between the nodes has neither HTTP nor JSON: expected the option `frameLength`');
+    this.#createSplitter = () =>
+      frameLength === undefined ? new JsonSplitter(refuse) : new Framer((bytes) => reader.frameLength(toBuffer(bytes)));
   }
 
   /** Returns the messages that end in this packet. */
@@ -76,7 +69,7 @@ export class PacketReader {
     const side = sent.to === 'server' ? 'client' : 'server';
     const key = `${side === 'client' ? from : to} ${sent.connection}`;
     if (!this.#connections.has(key))
-      this.#connections.set(key, { reader: new PayloadReader(this.#findFrame), next: { client: 0, server: 0 } });
+      this.#connections.set(key, { reader: new PayloadReader(this.#createSplitter), next: { client: 0, server: 0 } });
     const { reader, next } = this.#connections.get(key)!;
     // TCP sends lost segments again.
     if (sent.sequence! < next[side]) return [];

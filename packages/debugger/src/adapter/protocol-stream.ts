@@ -1,5 +1,6 @@
 /** Reads and writes the messages of the Debug Adapter Protocol: a header with the length, and JSON. */
 import type { Readable, Writable } from 'node:stream';
+import { Framer } from '@barksim/wire';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 
 const HEADER = /Content-Length: *(\d+)\r\n(?:[^\r\n]+\r\n)*\r\n/i;
@@ -14,19 +15,12 @@ export class ProtocolStream {
 
   /** Calls `receive` with each request. */
   read(input: Readable, receive: (request: DebugProtocol.Request) => void): void {
-    let received = Buffer.alloc(0);
+    const framer = new Framer(findMessageEnd);
     input.on('data', (bytes: Buffer) => {
-      received = Buffer.concat([received, bytes]);
-      for (;;) {
-        // Latin-1 keeps the number of bytes.
-        const header = HEADER.exec(received.toString('latin1'));
-        if (header === null) return;
-        const start = header.index + header[0].length;
-        const end = start + Number(header[1]);
-        if (received.length < end) return;
-        const message = received.toString('utf8', start, end);
-        received = received.subarray(end);
-        receive(JSON.parse(message) as DebugProtocol.Request);
+      for (const message of framer.split(bytes.toString('latin1'))) {
+        const { index, 0: header } = HEADER.exec(message)!;
+        const body = Buffer.from(message.slice(index + header.length), 'latin1');
+        receive(JSON.parse(body.toString()) as DebugProtocol.Request);
       }
     });
   }
@@ -50,6 +44,11 @@ export class ProtocolStream {
     const text = JSON.stringify({ seq: this.#sequence, ...message });
     this.#output.write(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
   }
+}
+
+function findMessageEnd(bytes: string): number | undefined {
+  const header = HEADER.exec(bytes);
+  return header === null ? undefined : header.index + header[0].length + Number(header[1]);
 }
 
 export function messageOf(error: unknown): string {

@@ -55,7 +55,7 @@ export class FrameReceiver {
   constructor(session: Session, sender: FrameSender) {
     this.#session = session;
     this.#sender = sender;
-    this.#reader = new FrameReader(session.isServer);
+    this.#reader = new FrameReader(session.isServer, () => session.localSettings[SETTING.maxFrameSize]);
   }
 
   receive(bytes: Buffer): void {
@@ -64,7 +64,7 @@ export class FrameReceiver {
     if (!this.#reader.add(bytes.toString('latin1'))) return this.#fail('preface', ERROR.protocol);
     try {
       while (session.phase === 'open') {
-        const frame = this.#reader.next(session.localSettings[SETTING.maxFrameSize]);
+        const frame = this.#reader.next();
         if (frame === undefined) return;
         this.#onFrame({ ...frame, payload: Buffer.from(frame.payload, 'latin1') });
       }

@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
+import { Framer } from '@barksim/wire';
 import { captureImage, restoreImage, type Image } from './image.ts';
 import type { Launch } from './launch.ts';
 import { findSupervisor } from './native.ts';
@@ -22,6 +23,7 @@ import { failureOf, summarizeInput, unstartable } from './server-error.ts';
 import {
   addRecord,
   encodeRequest,
+  findRecordEnd,
   NO_CLOCK,
   readRecord,
   type ServerReply,
@@ -45,8 +47,7 @@ export class SupervisedServer {
   #shownBytes = 0;
   readonly #descriptors: Descriptors;
   readonly #buffer = Buffer.alloc(1 << 16);
-  /** Bytes of the reply that are not parsed yet. */
-  #unread = Buffer.alloc(0);
+  readonly #records = new Framer(findRecordEnd);
   /** A server may sleep before it works on an input. */
   #lastInput: string | undefined = undefined;
   readonly #refusedCalls = new Set<string>();
@@ -132,7 +133,7 @@ export class SupervisedServer {
     let record: SupervisorRecord;
     let crashSignal: number | undefined;
     do {
-      record = readRecord(this.#read);
+      record = this.#nextRecord();
       this.#throwIfFatal(record);
       if (record.kind === 'history') this.history = record.value;
       if (record.kind === 'refused') this.#refusedCalls.add(record.bytes);
@@ -153,16 +154,15 @@ export class SupervisedServer {
     if (kind === 'spins') this.fail(describeSpin(record, this.#lastInput));
   }
 
-  readonly #read = (length: number): Buffer => {
-    while (this.#unread.length < length) {
+  #nextRecord(): SupervisorRecord {
+    for (;;) {
+      const record = this.#records.next();
+      if (record !== undefined) return readRecord(record);
       const count = fs.readSync(this.#descriptors.replies, this.#buffer);
       if (count === 0) this.fail('has ended unexpectedly, or was killed from outside');
-      this.#unread = Buffer.concat([this.#unread, this.#buffer.subarray(0, count)]);
+      this.#records.add(this.#buffer.toString('latin1', 0, count));
     }
-    const bytes = this.#unread.subarray(0, length);
-    this.#unread = this.#unread.subarray(length);
-    return bytes;
-  };
+  }
 
   /** An unfinished line waits for its end. */
   #addOutput(reply: ServerReply): void {

@@ -137,14 +137,21 @@ export function encodeRequest(request: ServerRequest): Buffer {
   return buffer;
 }
 
-export function readRecord(read: (length: number) => Buffer): SupervisorRecord {
-  const header = read(RECORD_BYTES);
-  const length = header.readUInt32LE(4);
+export function findRecordEnd(bytes: string): number | undefined {
+  return bytes.length < RECORD_BYTES ? undefined : RECORD_BYTES + headerOf(bytes).readUInt32LE(4);
+}
+
+export function readRecord(record: string): SupervisorRecord {
+  const header = headerOf(record);
   return {
     kind: RECORD_KINDS[header.readInt32LE(0)]!,
     value: Number(header.readBigInt64LE(8)),
-    bytes: length === 0 ? '' : read(length).toString('latin1'),
+    bytes: record.slice(RECORD_BYTES),
   };
+}
+
+function headerOf(record: string): Buffer {
+  return Buffer.from(record.slice(0, RECORD_BYTES), 'latin1');
 }
 
 /** Ignores the records that are no effect of the server. */

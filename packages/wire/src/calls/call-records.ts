@@ -1,5 +1,5 @@
 /** The data of the trace lines of the kind `call`. Recorders write them, and the debugger reads them. */
-import type { Protocol } from '../protocol.ts';
+import type { Replies } from './call.ts';
 import type { ShownReply, ShownRequest } from './shown.ts';
 
 /** A line of the type `start`. Plain JSON. */
@@ -9,7 +9,7 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
   /** A name for people, such as `http` or `file`. Code reads the other fields. */
   readonly protocol: string;
   /** Default: `each`. */
-  readonly replies?: Protocol['replies'];
+  readonly replies?: Replies;
   /** Whether the target is a database of SQL. */
   readonly isSql?: boolean;
   /** Whether a trial has taken the request from its step, to send it later. */

@@ -1,10 +1,16 @@
 /** A call on a connection, and what happens to it. All protocols have the same form. */
-import type { ShownReply, ShownRequest } from './shown.ts';
 import type { SqlStatement } from '../sql/statement.ts';
+import type { ShownReply, ShownRequest } from './shown.ts';
 
 /** The outcomes of calls whose connection ends without an error: at the server, and at the client. */
 export const CLOSED = 'connection closed';
 export const GIVEN_UP = 'given up';
+
+/**
+ * The promise of a protocol about replies. `status`: each call gets one with a status of HTTP. `each`: each call gets
+ * one. `unknown`: a call may be a one-way message.
+ */
+export type Replies = 'status' | 'each' | 'unknown';
 
 /** The fields are what faults and rules need. Texts for people are only computed when somebody asks for them. */
 export interface Call {

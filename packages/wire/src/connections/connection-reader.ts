@@ -1,8 +1,8 @@
 /** Turns the bytes of one connection into calls. It reads the bytes, so it works for every client library. */
 import type { CallEvent } from '../calls/call.ts';
-import type { Protocol, ProtocolReader, ReadConnection, ReadOptions } from '../protocol.ts';
-import { detectGreeting, detectProtocol, detectUpgrade, PROTOCOLS } from '../detector.ts';
 import { MAX_KEPT_BYTES } from '../calls/shown.ts';
+import { detectGreeting, detectProtocol, detectUpgrade, PROTOCOLS } from '../detector.ts';
+import type { Protocol, ProtocolReader, ReadConnection, ReadOptions } from '../protocol.ts';
 
 /**
  * In the model of TLS, each side sends one line, and then plain bytes. The line starts like a real handshake, for servers

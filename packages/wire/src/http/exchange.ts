@@ -2,10 +2,10 @@
 import { shownBytes } from '../bytes.ts';
 import { graphQlOperation, httpKind } from '../calls/call-kinds.ts';
 import { GIVEN_UP, type Call, type HttpState } from '../calls/call.ts';
-import { showProtobuf } from './protobuf.ts';
-import type { ReadConnection, ReadOptions } from '../protocol.ts';
 import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../calls/shown.ts';
+import type { ReadConnection, ReadOptions } from '../protocol.ts';
 import { readHeader } from './head.ts';
+import { showProtobuf } from './protobuf.ts';
 
 /** The name of an operation must be within this part of the body. */
 const MAX_OPERATION_BYTES = 2_000;

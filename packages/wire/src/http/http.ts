@@ -4,12 +4,18 @@ import type { Cut, Protocol, ProtocolReader, ReadConnection } from '../protocol.
 import { Exchange } from './exchange.ts';
 import { readHeader, readStartLine } from './head.ts';
 import { MessageReader } from './message-reader.ts';
+import { readPayloads } from './payloads.ts';
+
+/** A request line without its end. */
+const CUT_REQUEST_LINE = /^[A-Z]{1,7}(?: (?:[/*][!-~]*(?: [HTP/\d.]{0,8}\r?)?)?)?$/;
 
 export const HTTP: Protocol = {
   name: 'http',
   replies: 'status',
   isStart: (bytes) => readStartLine(bytes) !== undefined,
+  isCutStart: (bytes, from) => from === 'client' && CUT_REQUEST_LINE.test(bytes),
   createReader: (connection) => new HttpReader(connection),
+  readPayloads,
   refuse: (status, reason) =>
     `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nContent-Length: ${reason.length}\r\nRetry-After: 1\r\nConnection: close\r\n\r\n${reason}`,
   findCut,

@@ -1,8 +1,9 @@
 /** Shows Protocol Buffers without their schema. Only the strings of a message mean something without it. */
 import { decodeUtf8, isText, readUnsigned } from '../bytes.ts';
+import { Framer, type FindEnd } from '../framer.ts';
 
 /** Before each message of gRPC: whether it is compressed, and its length. */
-const GRPC_PREFIX_BYTES = 5;
+export const GRPC_PREFIX_BYTES = 5;
 const MAX_DEPTH = 20;
 const WIRE_TYPE = { varint: 0, fixed64: 1, lengthDelimited: 2, fixed32: 5 };
 
@@ -16,15 +17,13 @@ export function showProtobuf(contentType: string, body: string): string | undefi
   return strings.length === 0 ? `(${body.length} bytes of protobuf)` : `(protobuf: ${strings.join(', ')})`;
 }
 
+export const findGrpcEnd: FindEnd = (bytes) =>
+  bytes.length < GRPC_PREFIX_BYTES ? undefined : GRPC_PREFIX_BYTES + readUnsigned(bytes, 1, 4);
+
 /** Returns the complete messages of gRPC, up to the first one that is compressed. */
 function splitMessages(body: string): string[] {
-  const messages: string[] = [];
-  for (let at = 0; body[at] === '\0';) {
-    const start = at + GRPC_PREFIX_BYTES;
-    at = start + readUnsigned(body, at + 1, 4);
-    if (at <= body.length) messages.push(body.slice(start, at));
-  }
-  return messages;
+  const framer = new Framer((bytes) => (bytes[0] === '\0' ? findGrpcEnd(bytes, 0) : undefined));
+  return framer.split(body).map((message) => message.slice(GRPC_PREFIX_BYTES));
 }
 
 /** Returns the strings of a message and of the messages in it, or undefined if the bytes are no message. */

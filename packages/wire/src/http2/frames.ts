@@ -1,5 +1,6 @@
 /** The frames of HTTP/2 (RFC 9113, sections 4 and 6). */
 import { readUnsigned } from '../bytes.ts';
+import { Framer } from '../framer.ts';
 
 /** The first bytes from a client. */
 export const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
@@ -75,12 +76,14 @@ export function fieldsStartOf({ type, flags }: Frame<unknown>): number {
 
 /** Cuts the bytes of a connection into frames. */
 export class FrameReader {
-  #unread = '';
+  readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
+  readonly #maxPayloadBytes: () => number;
   /** The part of the preface that has not arrived. */
   #preface: string;
   #hasSettings = false;
 
-  constructor(isFromClient: boolean) {
+  constructor(isFromClient: boolean, maxPayloadBytes: () => number) {
+    this.#maxPayloadBytes = maxPayloadBytes;
     this.#preface = isFromClient ? PREFACE : '';
   }
 
@@ -89,21 +92,24 @@ export class FrameReader {
     const start = bytes.slice(0, this.#preface.length);
     if (!this.#preface.startsWith(start)) return false;
     this.#preface = this.#preface.slice(start.length);
-    this.#unread += bytes.slice(start.length);
+    this.#framer.add(bytes.slice(start.length));
     return true;
   }
 
   /** Returns the next complete frame. Throws ProtocolViolation. */
-  next(maxPayloadBytes: number): Frame | undefined {
-    const bytes = this.#unread;
+  next(): Frame | undefined {
+    const bytes = this.#framer.next();
+    if (bytes === undefined) return undefined;
+    const [type, flags] = [bytes.charCodeAt(3), bytes.charCodeAt(4)];
+    return { type, flags, streamId: readUnsigned(bytes, 5, 4) & MAX_INT31, payload: bytes.slice(HEADER_BYTES) };
+  }
+
+  #findEnd(bytes: string): number | undefined {
     if (bytes.length < HEADER_BYTES) return undefined;
     const [length, type, flags] = [readUnsigned(bytes, 0, 3), bytes.charCodeAt(3), bytes.charCodeAt(4)];
     this.#hasSettings ||= type === FRAME.settings && flags !== FLAG.ack;
     if (!this.#hasSettings) throw new ProtocolViolation('the first frame is not SETTINGS');
-    if (length > maxPayloadBytes) throw new ProtocolViolation('the frame is too long', ERROR.frameSize);
-    const end = HEADER_BYTES + length;
-    if (bytes.length < end) return undefined;
-    this.#unread = bytes.slice(end);
-    return { type, flags, streamId: readUnsigned(bytes, 5, 4) & MAX_INT31, payload: bytes.slice(HEADER_BYTES, end) };
+    if (length > this.#maxPayloadBytes()) throw new ProtocolViolation('the frame is too long', ERROR.frameSize);
+    return HEADER_BYTES + length;
   }
 }

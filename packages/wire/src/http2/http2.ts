@@ -4,13 +4,15 @@ import { Exchange } from '../http/exchange.ts';
 import { readHeader } from '../http/head.ts';
 import type { Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';
 import { findBinaryHeaders } from './credentials.ts';
-import { fieldsStartOf, FLAG, FRAME, FrameReader, PREFACE, ProtocolViolation, unpad, type Frame } from './frames.ts';
-import { FieldDecoder } from './hpack.ts';
+import { FrameStream } from './frame-stream.ts';
+import { FLAG, FRAME, PREFACE, unpad, type Frame } from './frames.ts';
 import { findStarts } from './packets.ts';
+import { readPayloads } from './payloads.ts';
 
 /** The first frame of a server, after its length. */
 const SETTINGS_HEADER = '\x04\0\0\0\0\0';
-const MAX_FRAME_BYTES = 2 ** 24;
+// oxlint-disable-next-line no-control-regex -- Frames are binary.
+const CUT_SETTINGS_HEADER = /^\0(?:\0(?:[^](?:\x04\0{0,4})?)?)?$/;
 
 export const HTTP2: Protocol = {
   name: 'http',
@@ -18,55 +20,14 @@ export const HTTP2: Protocol = {
   isMultiplexed: true,
   isStart: (bytes) => bytes.startsWith(PREFACE),
   isGreeting: (bytes) => bytes.startsWith(SETTINGS_HEADER, 3),
+  isCutStart: (bytes, from) =>
+    from === 'client' ? bytes !== PREFACE && PREFACE.startsWith(bytes) : CUT_SETTINGS_HEADER.test(bytes),
   createReader: (connection) => new Http2Reader(connection),
+  readPayloads,
   nameStart: (bytes) => findStarts(bytes)[0],
   summarize: (bytes) => findStarts(bytes).join(', '),
   findCredentials: findBinaryHeaders,
 };
-
-/** Gets a frame. A header block is one frame, with its fields as lines of HTTP/1 after an empty start line. */
-type FrameVisitor = (frame: Frame, head: string) => void;
-
-/** One direction of a connection. */
-export class FrameStream {
-  readonly #frames: FrameReader;
-  readonly #visit: FrameVisitor;
-  readonly #decoder = new FieldDecoder();
-  /** The first frame of the header block that is being read. */
-  #first: Frame | undefined = undefined;
-  #block = '';
-  #isBroken = false;
-
-  constructor(isFromClient: boolean, visit: FrameVisitor) {
-    this.#frames = new FrameReader(isFromClient);
-    this.#visit = visit;
-  }
-
-  read(bytes: string): void {
-    if (this.#isBroken) return;
-    try {
-      this.#frames.add(bytes);
-      for (let frame; (frame = this.#frames.next(MAX_FRAME_BYTES)) !== undefined;) this.#onFrame(frame);
-    } catch (error) {
-      if (!(error instanceof ProtocolViolation)) throw error;
-      this.#isBroken = true;
-    }
-  }
-
-  #onFrame(frame: Frame): void {
-    const { type, flags } = frame;
-    if (type !== FRAME.headers && type !== FRAME.pushPromise && type !== FRAME.continuation)
-      return this.#visit(frame, '');
-    const first = (this.#first ??= frame);
-    this.#block += unpad(frame);
-    if ((flags & FLAG.endHeaders) === 0) return;
-    let head = '';
-    for (const { name, value } of this.#decoder.decode(this.#block.slice(fieldsStartOf(first))))
-      head += `\r\n${name}: ${value}`;
-    [this.#first, this.#block] = [undefined, ''];
-    this.#visit(first, head);
-  }
-}
 
 class Http2Reader implements ProtocolReader {
   readonly #connection: ReadConnection;

@@ -1,7 +1,8 @@
 /** Follows a connection to MongoDB: the commands that its client sends, and their replies. */
+import { Framer } from '../framer.ts';
 import { asNumber, asText, type BsonDocument } from './bson.ts';
 import { commandOf, documentsOf, type MongoCommand } from './command.ts';
-import { MessageSplitter, readMessage } from './messages.ts';
+import { findMessageEnd, readMessage } from './messages.ts';
 import { secretsOf } from './secret-fields.ts';
 
 /** No event is about a heartbeat: a `hello` after the first command. */
@@ -16,8 +17,8 @@ export interface ConversationEvents {
 
 export class MongoConversation {
   readonly #events: ConversationEvents;
-  readonly #fromClient = new MessageSplitter();
-  readonly #fromServer = new MessageSplitter();
+  readonly #fromClient = new Framer(findMessageEnd);
+  readonly #fromServer = new Framer(findMessageEnd);
   /** Oldest first. */
   readonly #unanswered: (MongoCommand | 'heartbeat')[] = [];
   #connectionId = 0;
@@ -33,7 +34,7 @@ export class MongoConversation {
   }
 
   fromClient(bytes: string): void {
-    for (const { id, body, hasMoreToCome } of this.#fromClient.add(bytes).map(readMessage)) {
+    for (const { id, body, hasMoreToCome } of this.#fromClient.split(bytes).map(readMessage)) {
       const command = commandOf(body, `${this.#connectionId}/${id}`);
       const isHeartbeat = this.#hasCommands && command.role === 'hello';
       this.#hasCommands = true;
@@ -48,7 +49,7 @@ export class MongoConversation {
   }
 
   fromServer(bytes: string): void {
-    for (const { body, hasMoreToCome } of this.#fromServer.add(bytes).map(readMessage)) {
+    for (const { body, hasMoreToCome } of this.#fromServer.split(bytes).map(readMessage)) {
       this.#connectionId ||= asNumber(body['connectionId']);
       this.#noteSecrets(documentsOf(body));
       // The last of a stream of replies ends the command.

@@ -6,4 +6,4 @@ export { describeCommand, describeMongoError, describeResult } from './command-t
 export * from './command.ts';
 export { MongoConversation } from './conversation.ts';
 export { countDocuments, firstDocumentsOf, formatValue, LONG } from './document-text.ts';
-export { encodeMessage, MessageSplitter, readMessage, replaceReply } from './messages.ts';
+export { encodeMessage, findMessageEnd, readMessage, replaceReply } from './messages.ts';

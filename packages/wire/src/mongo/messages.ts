@@ -40,6 +40,10 @@ function withLength(rest: string): string {
   return encodeInt32(4 + rest.length) + rest;
 }
 
+export function findMessageEnd(bytes: string): number | undefined {
+  return bytes.length < HEADER_BYTES ? undefined : Math.max(HEADER_BYTES, readInt32(bytes, 0));
+}
+
 export function readMessage(bytes: string): MongoMessage {
   const [id, opcode] = [readInt32(bytes, 4), opcodeOf(bytes)];
   const hasMoreToCome = opcode === OPCODE.message && (readInt32(bytes, HEADER_BYTES) & FLAG.moreToCome) !== 0;
@@ -85,25 +89,4 @@ function readSequence(reader: BsonReader): BsonDocument {
   const documents: BsonDocument[] = [];
   while (section.restBytes > 0) documents.push(section.document());
   return { [name]: documents };
-}
-
-/** Cuts the bytes of one direction into messages. */
-export class MessageSplitter {
-  #unread = '';
-  /** Reading the length for each piece of a long message would take quadratic time. */
-  #neededBytes = HEADER_BYTES;
-
-  /** Returns the messages that end in these bytes. */
-  add(bytes: string): string[] {
-    const messages: string[] = [];
-    this.#unread += bytes;
-    while (this.#unread.length >= this.#neededBytes) {
-      this.#neededBytes = Math.max(HEADER_BYTES, readInt32(this.#unread, 0));
-      if (this.#unread.length < this.#neededBytes) break;
-      messages.push(this.#unread.slice(0, this.#neededBytes));
-      this.#unread = this.#unread.slice(this.#neededBytes);
-      this.#neededBytes = HEADER_BYTES;
-    }
-    return messages;
-  }
 }

@@ -1,13 +1,14 @@
 /** MongoDB. Each command with a reply is a call, such as `update accounts to db`. Heartbeats are not calls. */
 import type { Call } from '../calls/call.ts';
-import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
 import type { ShownReply, ShownRequest } from '../calls/shown.ts';
+import { Framer } from '../framer.ts';
+import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
 import { asNumber, type BsonDocument } from './bson.ts';
 import { countResult, describeCommand, describeMongoError, describeResult, formatCommand } from './command-text.ts';
 import { commandOf, documentsOf, errorOf, type MongoCommand } from './command.ts';
 import { MongoConversation } from './conversation.ts';
 import { formatValue, LONG } from './document-text.ts';
-import { isMongoStart, MessageSplitter, readMessage } from './messages.ts';
+import { findMessageEnd, isMongoStart, readMessage } from './messages.ts';
 
 /** The server holds the `getMore` of a change stream for this long, by default. */
 const AWAIT_MILLIS = 1_000;
@@ -104,7 +105,7 @@ function describeReply(reply: BsonDocument): ShownReply {
 
 function summarize(bytes: string, to: Side): string | undefined {
   if (!isMongoStart(bytes)) return undefined;
-  const bodies = new MessageSplitter().add(bytes).map((message) => readMessage(message).body);
+  const bodies = new Framer(findMessageEnd).split(bytes).map((message) => readMessage(message).body);
   return bodies
     .filter((body) => Object.keys(body).length > 0)
     .map((body) => (to === 'server' ? describeCommand(commandOf(body)) : describeResult(body) || 'ok'))

@@ -1,5 +1,6 @@
 /** The packets of MySQL's protocol (its source documentation, "Client/Server Protocol"). MariaDB has the same ones. */
 import { decodeUtf8, encodeUtf8 } from '../bytes.ts';
+import { Framer } from '../framer.ts';
 import type { SqlError } from '../sql/statement.ts';
 
 export interface Packet {
@@ -59,31 +60,34 @@ export function readError(body: string): SqlError {
   return { code, message: decodeUtf8(fields.rest()).replace(/^#\w{5}/, ''), detail: undefined, position: undefined };
 }
 
+export function findPacketEnd(bytes: string): number | undefined {
+  return bytes.length < HEADER_BYTES ? undefined : HEADER_BYTES + new FieldReader(bytes).integer(3);
+}
+
+export function readPacket(bytes: string): Packet {
+  return { sequence: bytes.charCodeAt(HEADER_BYTES - 1), body: bytes.slice(HEADER_BYTES) };
+}
+
 /** Cuts the bytes of one direction into packets, and joins the parts of a long body. */
 export class PacketSplitter {
-  #rest = '';
+  readonly #framer = new Framer(findPacketEnd);
   #unfinished: Packet | undefined = undefined;
 
   /** Whether the bytes so far end with a packet. */
   get isEmpty(): boolean {
-    return this.#rest === '';
+    return this.#framer.isEmpty;
   }
 
   /** Returns the packets that end in these bytes. */
   add(bytes: string): Packet[] {
     const packets: Packet[] = [];
-    this.#rest += bytes;
-    for (;;) {
-      const fields = new FieldReader(this.#rest);
-      const length = fields.integer(3);
-      if (this.#rest.length < HEADER_BYTES + length) return packets;
-      const sequence = fields.integer(1);
-      const start = this.#unfinished ?? { sequence, body: '' };
-      const packet = { sequence: start.sequence, body: start.body + fields.bytes(length) };
-      this.#rest = fields.rest();
-      this.#unfinished = length === MAX_BODY_BYTES ? packet : undefined;
+    for (const part of this.#framer.split(bytes).map(readPacket)) {
+      const start = this.#unfinished;
+      const packet = start === undefined ? part : { sequence: start.sequence, body: start.body + part.body };
+      this.#unfinished = part.body.length === MAX_BODY_BYTES ? packet : undefined;
       if (this.#unfinished === undefined) packets.push(packet);
     }
+    return packets;
   }
 }
 

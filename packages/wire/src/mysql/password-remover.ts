@@ -2,15 +2,16 @@
  * Removes the password from the logins on one connection, so that an account without a password accepts any. MySQL itself
  * has no such setting for clients on the network.
  */
+import { Framer } from '../framer.ts';
 import { asksForCompression, USER_START } from './login.ts';
-import { COMMAND, encodePacket, FieldReader, HEADER_BYTES } from './packets.ts';
+import { COMMAND, encodePacket, FieldReader, findPacketEnd, HEADER_BYTES, readPacket } from './packets.ts';
 
 const LAST_SEQUENCE = 255;
 const SWITCH_TO_RSA = '\xfesha256_password\0';
 const SWITCH_TO_HASH = '\xfecaching_sha2_password\0';
 
 export class PasswordRemover {
-  #rest = '';
+  readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
   /** Undefined before the login. */
   #lastSequence: number | undefined = undefined;
   #isLoggingIn = true;
@@ -19,19 +20,9 @@ export class PasswordRemover {
   /** Returns the bytes for the server. Holds back an incomplete packet. */
   filter(bytes: string): string {
     let filtered = '';
-    for (this.#rest += bytes; this.#rest.length >= HEADER_BYTES;) {
-      const fields = new FieldReader(this.#rest);
-      const [length, sequence] = [fields.integer(3), fields.integer(1)];
-      if (sequence === 0) this.#isLoggingIn = false;
-      if ((this.#isCompressed && !this.#isLoggingIn) || this.#rest.length < HEADER_BYTES + length) break;
-      filtered += encodePacket(sequence, this.#filterBody(sequence, fields.bytes(length)));
-      this.#lastSequence = sequence;
-      this.#rest = fields.rest();
-    }
-    if (!this.#isCompressed || this.#isLoggingIn) return filtered;
-    // Compressed packets have another header.
-    filtered += this.#rest;
-    this.#rest = '';
+    this.#framer.add(bytes);
+    for (let packet; (packet = this.#framer.next()) !== undefined;)
+      filtered += this.#hasBegunCompression ? packet : this.#filterPacket(packet);
     return filtered;
   }
 
@@ -41,8 +32,26 @@ export class PasswordRemover {
    */
   filterReply(bytes: string): string {
     if (!this.#isLoggingIn || !bytes.startsWith(SWITCH_TO_RSA, HEADER_BYTES)) return bytes;
-    const sequence = bytes.charCodeAt(HEADER_BYTES - 1);
-    return encodePacket(sequence, bytes.slice(HEADER_BYTES).replace(SWITCH_TO_RSA, SWITCH_TO_HASH));
+    const { sequence, body } = readPacket(bytes);
+    return encodePacket(sequence, body.replace(SWITCH_TO_RSA, SWITCH_TO_HASH));
+  }
+
+  get #hasBegunCompression(): boolean {
+    return this.#isCompressed && !this.#isLoggingIn;
+  }
+
+  #findEnd(bytes: string): number | undefined {
+    // The first command ends the login.
+    if (bytes[HEADER_BYTES - 1] === '\0') this.#isLoggingIn = false;
+    // Compressed packets have another header, and pass as they are.
+    return this.#hasBegunCompression ? bytes.length : findPacketEnd(bytes);
+  }
+
+  #filterPacket(bytes: string): string {
+    const { sequence, body } = readPacket(bytes);
+    const filtered = this.#filterBody(sequence, body);
+    this.#lastSequence = sequence;
+    return encodePacket(sequence, filtered);
   }
 
   #filterBody(sequence: number, body: string): string {

@@ -1,8 +1,8 @@
 /** Follows a connection to PostgreSQL: the statements that its client sends, and their results. */
 import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql-sessions/conversation.ts';
+import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
 import { SqlStatement, type SqlError, type SqlValue } from '../sql/statement.ts';
 import { BodyReader, isLogin, MessageSplitter, type PostgresMessage } from './messages.ts';
-import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
 
 const STATUSES: Readonly<Record<string, TransactionStatus>> = { I: 'idle', T: 'open', E: 'failed' };
 

@@ -2,7 +2,8 @@
  * The messages of PostgreSQL's protocol, version 3 (its manual, "Frontend/Backend Protocol"). Like all bytes on simulated
  * connections, they are texts with one character for each byte.
  */
-import { decodeUtf8, encodeUtf8, encodeWord, toHex } from '../bytes.ts';
+import { decodeUtf8, encodeUtf8, encodeWord, readUnsigned, toHex } from '../bytes.ts';
+import { Framer } from '../framer.ts';
 
 export interface PostgresMessage {
   /** One letter. Empty for the first messages of a client, which have none. */
@@ -10,6 +11,8 @@ export interface PostgresMessage {
   readonly body: string;
 }
 
+/** The length of a message counts these bytes, but not its type. */
+const LENGTH_BYTES = 4;
 const VERSION_3 = '\0\x03';
 /** Starts a request to cancel a statement, or to encrypt the connection. */
 const SPECIAL_REQUEST = '\x04\xd2';
@@ -27,7 +30,7 @@ export function isLogin({ type, body }: PostgresMessage): boolean {
 /** `body` is Unicode text. */
 export function encodeMessage(type: string, body: string): string {
   const bytes = encodeUtf8(body);
-  return type + encodeWord(4 + bytes.length) + bytes;
+  return type + encodeWord(LENGTH_BYTES + bytes.length) + bytes;
 }
 
 export function encodeLogin(parameters: Readonly<Record<string, string>>): string {
@@ -36,7 +39,7 @@ export function encodeLogin(parameters: Readonly<Record<string, string>>): strin
 
 /** Cuts the bytes of one direction into messages. */
 export class MessageSplitter {
-  #rest = '';
+  readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
   #typeLength: number;
 
   constructor(sender: 'client' | 'server') {
@@ -46,18 +49,20 @@ export class MessageSplitter {
   /** Returns the messages that end in these bytes. */
   add(bytes: string): PostgresMessage[] {
     const messages: PostgresMessage[] = [];
-    let rest = this.#rest + bytes;
-    for (let start = this.#typeLength; rest.length >= start + 4; start = this.#typeLength) {
-      // The server ends a connection with an impossible length.
-      const end = start + Math.max(4, new BodyReader(rest.slice(start, start + 4)).integer(4));
-      if (rest.length < end) break;
-      const message = { type: rest.slice(0, start), body: rest.slice(start + 4, end) };
+    this.#framer.add(bytes);
+    for (let whole; (whole = this.#framer.next()) !== undefined;) {
+      const message = { type: whole.slice(0, this.#typeLength), body: whole.slice(this.#typeLength + LENGTH_BYTES) };
       if (isLogin(message)) this.#typeLength = 1;
       messages.push(message);
-      rest = rest.slice(end);
     }
-    this.#rest = rest;
     return messages;
+  }
+
+  #findEnd(bytes: string): number | undefined {
+    const start = this.#typeLength;
+    if (bytes.length < start + LENGTH_BYTES) return undefined;
+    // The length is signed. The server ends a connection with an impossible one.
+    return start + Math.max(LENGTH_BYTES, readUnsigned(bytes, start, LENGTH_BYTES) | 0);
   }
 }
 

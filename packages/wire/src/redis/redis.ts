@@ -1,7 +1,7 @@
 /** Redis. Each command is a call, and the server replies in their order. */
 import type { Call } from '../calls/call.ts';
-import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
 import { MAX_OUTCOME_LENGTH, type ShownReply } from '../calls/shown.ts';
+import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
 import { describeCommand, describeReply, nameCommand } from './command-text.ts';
 import { findPasswords } from './credentials.ts';
 import { ValueSplitter, wordsOf, type RedisValue } from './values.ts';

@@ -1,4 +1,5 @@
 /** The values of Redis's protocol (RESP2 and RESP3). */
+import { Framer, type FindEnd } from '../framer.ts';
 
 export interface RedisValue {
   /** Its first character, such as `*` for a list. */
@@ -8,42 +9,36 @@ export interface RedisValue {
   readonly items?: readonly RedisValue[];
 }
 
+const LINE_END = '\r\n';
+const TEXT_TYPES = '$=!';
+const LIST_TYPES = '*%~>';
+/** A longer line is not the header of a text or a list. */
+const MAX_HEADER_BYTES = 24;
+
 /** Cuts the bytes of one direction into values. It reads a long list only once, however many pieces it has. */
 export class ValueSplitter {
-  #unread = '';
-  /** The size of the incomplete text with its header, once that has arrived. */
-  #neededBytes = 0;
+  readonly #framer = new Framer(findPartEnd);
   /** The incomplete lists, outermost first. */
   readonly #lists: { readonly type: string; readonly items: RedisValue[]; readonly count: number }[] = [];
 
   /** Whether the last bytes have ended within a value. */
   get isInValue(): boolean {
-    return this.#unread !== '' || this.#lists.length > 0;
+    return !this.#framer.isEmpty || this.#lists.length > 0;
   }
 
   /** Returns the values that end in these bytes. */
-  add(added: string): RedisValue[] {
-    const bytes = (this.#unread += added);
+  add(bytes: string): RedisValue[] {
     const values: RedisValue[] = [];
-    if (bytes.length < this.#neededBytes) return values;
-    this.#neededBytes = 0;
-    let start = 0;
-    for (let lineEnd; (lineEnd = bytes.indexOf('\r\n', start)) >= 0;) {
-      const [type, line] = [bytes[start]!, bytes.slice(start + 1, lineEnd)];
-      const [isText, isList] = ['$=!'.includes(type), '*%~>'.includes(type)];
-      const count = (isText || isList) && /^\d+$/.test(line) ? Number(line) : -1;
-      const end = lineEnd + 2 + (isText && count >= 0 ? count + 2 : 0);
-      if (bytes.length < end) {
-        this.#neededBytes = end - start;
-        break;
-      }
-      start = end;
-      if (count < 0) this.#complete(isText || isList || type === '_' ? { type } : { type, text: line }, values);
-      else if (isText) this.#complete({ type, text: bytes.slice(lineEnd + 2, end - 2) }, values);
+    for (const part of this.#framer.split(bytes)) {
+      const [type, lineEnd] = [part[0]!, part.indexOf(LINE_END)];
+      const [isText, isList] = [TEXT_TYPES.includes(type), LIST_TYPES.includes(type)];
+      const count = isText || isList ? readCount(part, lineEnd) : undefined;
+      if (!isText && !isList && type !== '_') this.#complete({ type, text: part.slice(1, lineEnd) }, values);
+      else if (count === undefined) this.#complete({ type }, values);
+      else if (isText) this.#complete({ type, text: part.slice(lineEnd + LINE_END.length, -LINE_END.length) }, values);
       else if (count === 0) this.#complete({ type, items: [] }, values);
       else this.#lists.push({ type, items: [], count: type === '%' ? 2 * count : count });
     }
-    this.#unread = bytes.slice(start);
     return values;
   }
 
@@ -54,6 +49,21 @@ export class ValueSplitter {
       if (list.items.push(complete) < list.count) return;
     values.push(complete);
   }
+}
+
+/** A part is one line, or the header of a text with that text. */
+function findPartEnd(bytes: string, offset: number): ReturnType<FindEnd> {
+  const lineEnd = bytes.indexOf(LINE_END);
+  // The last byte may be the first half of the line's end.
+  if (lineEnd < 0) return bytes.length > MAX_HEADER_BYTES + 1 ? { searchedBytes: bytes.length - 1 } : undefined;
+  const length = offset === 0 && TEXT_TYPES.includes(bytes[0]!) ? readCount(bytes, lineEnd) : undefined;
+  return lineEnd + LINE_END.length + (length === undefined ? 0 : length + LINE_END.length);
+}
+
+/** Returns the number in the header of a text or a list, or undefined for `nil`. */
+function readCount(bytes: string, lineEnd: number): number | undefined {
+  const digits = bytes.slice(1, lineEnd);
+  return lineEnd <= MAX_HEADER_BYTES && /^\d+$/.test(digits) ? Number(digits) : undefined;
 }
 
 /** Returns the words of a command: a list of texts, or an inline command. */

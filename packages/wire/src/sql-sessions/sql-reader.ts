@@ -1,11 +1,11 @@
 /** Turns a conversation with an SQL server into calls, named after their statements, such as `UPDATE account to db`. */
 import type { Call } from '../calls/call.ts';
-import type { ProtocolReader, ReadConnection } from '../protocol.ts';
 import type { ShownReply } from '../calls/shown.ts';
-import { describeSqlReply, describeSqlRequest } from './shown-calls.ts';
+import type { ProtocolReader, ReadConnection } from '../protocol.ts';
 import { describeSqlError, quoteValue } from '../sql/statement-text.ts';
 import type { SqlStatement } from '../sql/statement.ts';
 import type { ConversationEvents, SqlBatch, SqlConversation } from './conversation.ts';
+import { describeSqlReply, describeSqlRequest } from './shown-calls.ts';
 
 export class SqlReader implements ProtocolReader {
   readonly #connection: ReadConnection;

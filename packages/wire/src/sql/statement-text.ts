@@ -1,7 +1,7 @@
 /** Puts SQL statements and their results into one line. It does not parse SQL: the texts are only names and stories. */
+import { maskParameters, maskRow } from './secret-values.ts';
 import { COMMENT_OR_LITERAL, kindOfStatement } from './statement-kind.ts';
 import type { SqlError, SqlResult, SqlText, SqlValue } from './statement.ts';
-import { maskParameters, maskRow } from './secret-values.ts';
 
 const INSERT_OF_ONE_ROW = /^(insert into \w+ ?)\(([\w, ]+)\)( values )\(([\w$, ]+)\)(?! ?,)/i;
 /** A literal, or the table before the name of a column. */

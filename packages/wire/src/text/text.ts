@@ -1,7 +1,6 @@
 /** Any protocol that barksim does not know. Each write is a call, and the next bytes from the server are its reply. */
 import { shownBytes } from '../bytes.ts';
 import type { Call } from '../calls/call.ts';
-import type { Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';
 import {
   keptContent,
   MAX_KEPT_BYTES,
@@ -10,6 +9,7 @@ import {
   type ShownReply,
   type ShownRequest,
 } from '../calls/shown.ts';
+import type { Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';
 
 /** The field of a JSON message that says what it is. */
 const JSON_TYPE = /^[^{]{0,8}\{.*?"(?:type|method|op|cmd|command|action)":"([\w./-]{1,40})"/;

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { IS_LONG_RUN, sampled } from '../../../../test-kit.ts';
 import { CLOSED } from '../../src/calls/call.ts';
+import { namePacket, summarizePacket } from '../../src/detector.ts';
 import { encodeMessage as encodeMongo } from '../../src/mongo/messages.ts';
 import { encodeLogin, encodeMessage } from '../../src/postgres/messages.ts';
-import { namePacket, summarizePacket } from '../../src/detector.ts';
 import { linesOf, type Step } from '../connection.ts';
 import { CAPTURES } from '../mysql/captures.ts';
 

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
-import { findJsonFrame, PayloadReader } from '../../src/connections/payload-reader.ts';
+import { JsonSplitter } from '../../src/connections/json-splitter.ts';
+import { PayloadReader } from '../../src/connections/payload-reader.ts';
+import { PROTOCOLS } from '../../src/detector.ts';
+import type { Protocol } from '../../src/protocol.ts';
 
-const newReader = () => new PayloadReader((bytes) => findJsonFrame(bytes) ?? undefined);
+const newReader = () => new PayloadReader(() => new JsonSplitter(() => expect.unreachable()));
 const JSON_TEXT = `{"text":"}\\"${'x'.repeat(109)}"}`;
 
 it.each([
@@ -29,7 +32,9 @@ it('gives a reply of HTTP its request', () => {
 it('joins and unmasks the fragments of a WebSocket', () => {
   const reader = newReader();
   reader.read('client', 'GET / HTTP/1.1\r\nupgrade: websocket\r\n\r\n');
-  expect(reader.read('server', 'HTTP/1.1 101 OK\r\n\r\n\x81\x02hi')).toEqual([{ type: 'websocket', bytes: 'hi' }]);
+  expect(reader.read('server', 'HTTP/1.1 101 OK\r\nupgrade: websocket\r\n\r\n\x81\x02hi')).toEqual([
+    { type: 'websocket', bytes: 'hi' },
+  ]);
   expect(reader.read('client', '\x01\x81\x01\0\0\0`\x89\0\x80\x01b')).toEqual([{ type: 'websocket', bytes: 'ab' }]);
 });
 
@@ -44,4 +49,24 @@ it('waits for the rest of the settings with which a server of HTTP/2 starts', ()
   const reader = new PayloadReader(() => expect.unreachable());
   expect(reader.read('server', '\0\0\0\x04\0\0\0\0')).toEqual([]);
   expect(reader.read('client', 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n')).toEqual([]);
+});
+
+it('leaves the bytes after an upgrade to an unknown protocol to the splitter', () => {
+  const reader = newReader();
+  reader.read('client', 'GET / HTTP/1.1\r\nupgrade: raft\r\n\r\n');
+  const found = reader.read('server', 'HTTP/1.1 101 OK\r\nupgrade: raft\r\n\r\n{}\n');
+  expect(found).toEqual([{ type: 'tcp', bytes: '{}' }]);
+});
+
+it('reads a new protocol once the table has it, even if its start is cut', () => {
+  const shouting: Protocol = {
+    name: 'shouting',
+    replies: 'unknown',
+    isStart: (bytes) => bytes.startsWith('!!'),
+    isCutStart: (bytes) => bytes === '!',
+    createReader: () => expect.unreachable(),
+    readPayloads: ({ emit }) => ({ client: (bytes) => emit({ type: 'tcp', bytes: bytes.slice(2) }), server() {} }),
+  };
+  const reader = new PayloadReader(() => expect.unreachable(), [...PROTOCOLS, shouting]);
+  expect(['!', '!hi'].flatMap((bytes) => reader.read('client', bytes))).toEqual([{ type: 'tcp', bytes: 'hi' }]);
 });

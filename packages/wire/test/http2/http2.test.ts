@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { encodeWord } from '../../src/bytes.ts';
+import { namePacket } from '../../src/detector.ts';
 import { FLAG, FRAME, PREFACE } from '../../src/http2/frames.ts';
 import { encodeFields, FieldDecoder } from '../../src/http2/hpack.ts';
 import { maskText } from '../../src/masks/mask.ts';
-import { namePacket } from '../../src/detector.ts';
 import { eventsOf, linesOf, type Step } from '../connection.ts';
 
 function frameOf(type: number, stream: number, payload = '', flags = 0): string {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { CLOSED } from '../../src/calls/call.ts';
+import { summarizePacket } from '../../src/detector.ts';
 import { encodeDocument, encodeInt32, type BsonDocument } from '../../src/mongo/bson.ts';
 import { accessOf } from '../../src/mongo/collection-access.ts';
 import { commandOf } from '../../src/mongo/command.ts';
 import { encodeMessage } from '../../src/mongo/messages.ts';
-import { summarizePacket } from '../../src/detector.ts';
 import { conflicts } from '../../src/sql/table-access.ts';
 import { eventsOf, linesOf, type Step } from '../connection.ts';
 

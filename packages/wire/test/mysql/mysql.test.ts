@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { CLOSED } from '../../src/calls/call.ts';
+import { summarizePacket } from '../../src/detector.ts';
 import { maskText } from '../../src/masks/mask.ts';
 import { encodeLogin } from '../../src/mysql/login.ts';
 import { encodePacket, encodeQuery, encodeRefusal } from '../../src/mysql/packets.ts';
 import { PasswordRemover } from '../../src/mysql/password-remover.ts';
 import { toStandardForm } from '../../src/mysql/standard-form.ts';
-import { summarizePacket } from '../../src/detector.ts';
 import { secretsOfStatement } from '../../src/sql/secret-values.ts';
 import { kindOfStatement } from '../../src/sql/statement-kind.ts';
 import { eventsOf, linesOf, type Step } from '../connection.ts';

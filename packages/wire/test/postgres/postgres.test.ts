@@ -1,8 +1,8 @@
 /** Follows connections to PostgreSQL from their bytes. The tests of `servers` do so with the real server. */
 import { describe, expect, it } from 'vitest';
 import { PostgresConversation } from '../../src/postgres/conversation.ts';
-import type { SqlBatch } from '../../src/sql-sessions/conversation.ts';
 import { encodeLogin, encodeMessage, isPostgresStart } from '../../src/postgres/messages.ts';
+import type { SqlBatch } from '../../src/sql-sessions/conversation.ts';
 import { eventsOf, linesOf, type Step } from '../connection.ts';
 
 const LOGIN = encodeLogin({ user: 'postgres' });

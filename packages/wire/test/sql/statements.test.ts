@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { secretsOfStatement } from '../../src/sql/secret-values.ts';
 import { formatSql } from '../../src/sql-sessions/shown-calls.ts';
+import { secretsOfStatement } from '../../src/sql/secret-values.ts';
 import { kindOfStatement } from '../../src/sql/statement-kind.ts';
 import { describeStatement } from '../../src/sql/statement-text.ts';
 import { SqlStatement } from '../../src/sql/statement.ts';

@@ -1,0 +1,49 @@
+/** Finds JSON objects and arrays on a connection: on lines, back to back, or after their lengths. */
+import { Framer, type FindEnd, type Splitter } from '../framer.ts';
+
+/** The length of a message in four bytes of either order, or in digits, or only white space. */
+// oxlint-disable-next-line no-control-regex -- Lengths are binary.
+const PREFIX = /^(?:\0[^]{3}|[^]{3}\0|\s*(?:\d+[^\d\0]\n?)??(?![^]{0,3}\0))(?=[{[])/;
+const MAX_PREFIX_BYTES = 16;
+
+export class JsonSplitter implements Splitter {
+  readonly #refuse: () => never;
+  readonly #framer = new Framer((bytes, offset) => this.#findEnd(bytes, offset));
+  #prefixBytes = 0;
+  #depth = 0;
+  #isInString = false;
+  #isEscaped = false;
+
+  /** Calls `refuse` if the bytes are not JSON. */
+  constructor(refuse: () => never) {
+    this.#refuse = refuse;
+  }
+
+  /** Leaves out the lengths and the white space between the messages. */
+  split(bytes: string): string[] {
+    const messages: string[] = [];
+    this.#framer.add(bytes);
+    for (let message; (message = this.#framer.next()) !== undefined;) messages.push(message.slice(this.#prefixBytes));
+    return messages;
+  }
+
+  #findEnd(bytes: string, offset: number): ReturnType<FindEnd> {
+    if (offset > 0) return this.#search(bytes, 0);
+    const start = PREFIX.exec(bytes)?.[0].length;
+    if (start === undefined) return bytes.trim().length > MAX_PREFIX_BYTES ? this.#refuse() : undefined;
+    this.#prefixBytes = start;
+    return this.#search(bytes, start);
+  }
+
+  #search(bytes: string, start: number): ReturnType<FindEnd> {
+    for (let at = start; at < bytes.length; at += 1) {
+      const char = bytes[at];
+      if (this.#isEscaped) this.#isEscaped = false;
+      else if (char === '"') this.#isInString = !this.#isInString;
+      else if (this.#isInString) this.#isEscaped = char === '\\';
+      else if (char === '{' || char === '[') this.#depth += 1;
+      else if ((char === '}' || char === ']') && --this.#depth === 0) return at + 1;
+    }
+    return { searchedBytes: bytes.length };
+  }
+}
