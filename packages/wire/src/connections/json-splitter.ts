@@ -4,6 +4,7 @@ import { Framer, type FindEnd, type Splitter } from '../framer.ts';
 /** The length of a message in four bytes of either order, or in digits, or only white space. */
 // oxlint-disable-next-line no-control-regex -- Lengths are binary.
 const PREFIX = /^(?:\0[^]{3}|[^]{3}\0|\s*(?:\d+[^\d\0]\n?)??(?![^]{0,3}\0))(?=[{[])/;
+const LENGTH_BYTES = 4;
 const MAX_PREFIX_BYTES = 16;
 
 export class JsonSplitter implements Splitter {
@@ -32,7 +33,11 @@ export class JsonSplitter implements Splitter {
     const start = PREFIX.exec(bytes)?.[0].length;
     if (start === undefined) return bytes.trim().length > MAX_PREFIX_BYTES ? this.#refuse() : undefined;
     this.#prefixBytes = start;
-    return this.#search(bytes, start);
+    this.#depth = 0;
+    this.#isInString = this.#isEscaped = false;
+    const end = this.#search(bytes, start);
+    // The bracket may still turn out to be a part of a length.
+    return typeof end === 'number' || bytes.length > start + LENGTH_BYTES ? end : undefined;
   }
 
   #search(bytes: string, start: number): ReturnType<FindEnd> {

@@ -10,6 +10,7 @@ export interface RedisValue {
 }
 
 const LINE_END = '\r\n';
+const ZERO = '0'.charCodeAt(0);
 const TEXT_TYPES = '$=!';
 const LIST_TYPES = '*%~>';
 /** A longer line is not the header of a text or a list. */
@@ -62,8 +63,14 @@ function findPartEnd(bytes: string, offset: number): ReturnType<FindEnd> {
 
 /** Returns the number in the header of a text or a list, or undefined for `nil`. */
 function readCount(bytes: string, lineEnd: number): number | undefined {
-  const digits = bytes.slice(1, lineEnd);
-  return lineEnd <= MAX_HEADER_BYTES && /^\d+$/.test(digits) ? Number(digits) : undefined;
+  if (lineEnd === 1 || lineEnd > MAX_HEADER_BYTES) return undefined;
+  let count = 0;
+  for (let at = 1; at < lineEnd; at += 1) {
+    const digit = bytes.charCodeAt(at) - ZERO;
+    if (digit < 0 || digit > 9) return undefined;
+    count = 10 * count + digit;
+  }
+  return count;
 }
 
 /** Returns the words of a command: a list of texts, or an inline command. */

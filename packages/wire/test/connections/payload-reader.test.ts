@@ -12,6 +12,7 @@ it.each([
   ['nothing between them', JSON_TEXT],
   ['a big-endian length that looks like a brace', `\0\0\0{${JSON_TEXT}`],
   ['a little-endian length', `|\0\0\0${JSON_TEXT}`],
+  ['a little-endian length that looks like a brace', `{\0\0\0${JSON_TEXT}`],
   ['a length in digits', `123#${JSON_TEXT}`],
 ])('finds JSON messages with %s, byte by byte', (_name, frame) => {
   const reader = newReader();

@@ -105,3 +105,10 @@ it.each([
 ])('finds the password in %s', (sql) => {
   expect(secretsOfStatement({ text: toStandardForm(sql).text, values: [] })).toContain('abc');
 });
+
+it('passes the bytes after the login of a compressed connection as they come', () => {
+  const remover = new PasswordRemover();
+  const loginWith = (hash: string): string => encodePacket(1, `\x20${'\0'.repeat(31)}shop\0${hash}`);
+  const pieces = [`${loginWith('\x04hash')}\x05\0`, '\0\0\0', '\x01'];
+  expect(pieces.map((piece) => remover.filter(piece))).toEqual([loginWith('\0'), '\x05\0\0\0\0', '\x01']);
+});
