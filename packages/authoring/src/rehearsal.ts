@@ -6,7 +6,6 @@ import {
   listStateMoments,
   MILLISECOND,
   nodeKindOf,
-  OpenRun,
   STATE_MACHINE,
   withWrappedHost,
   type Call,
@@ -18,7 +17,8 @@ import {
   type RuntimeProbe,
   type Scenario,
   type TimerId,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { OpenRun } from '@barksim/sim-core/internal';
 import type { Cluster } from './groups.ts';
 import type { ActivityProfile, RehearsedCall } from './swarm/profile.ts';
 

@@ -1,5 +1,6 @@
 /** The engine walks through data, and masks it with the mask that `defineScenario` supplies. */
-import { Secrets, STREAM_PIECES } from '@barksim/sim-core/internal';
+import { STREAM_PIECES } from '@barksim/sim-core';
+import { Secrets } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
 import { defineScenario, program } from '../src/index.ts';
 

@@ -1,7 +1,8 @@
 /** Turns the options that a user gives for a program into those of its process. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { checkName, ContractError, withoutGuards, type OptionNames } from '@barksim/sim-core/internal';
+import { checkName, ContractError, type OptionNames } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { builtinName } from './confinement/modules.ts';
 import { declareEnvFiles } from './env-files.ts';
 import type { AddonUse, GuestOptions, NodeSettings } from './guest/guest-options.ts';

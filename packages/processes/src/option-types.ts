@@ -1,6 +1,6 @@
 /** Checks the types of the options of a program, for scenarios that no compiler has checked. */
 import { inspect } from 'node:util';
-import { ContractError } from '@barksim/sim-core/internal';
+import { ContractError } from '@barksim/sim-core';
 import { RESERVED_DESCRIPTORS } from './guest/descriptors.ts';
 
 type Test = (value: unknown) => boolean;

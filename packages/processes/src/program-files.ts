@@ -3,7 +3,8 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ContractError, listCallers, withoutGuards } from '@barksim/sim-core/internal';
+import { ContractError, listCallers } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 
 /** Returns the directory that the paths in the current call of `callee` are relative to: the package of its caller. */
 export function baseDirectoryOf(callee: Function): string {

@@ -3,7 +3,8 @@ import { EventEmitter } from 'node:events';
 import v8 from 'node:v8';
 import vm from 'node:vm';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { callFromEventLoop, runSeed, SECOND, withoutGuards, type Observer } from '@barksim/sim-core/internal';
+import { callFromEventLoop, runSeed, SECOND, type Observer } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { isProgramRunning, outsideOfGuests } from '../src/guest/current-guest.ts';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 

@@ -1,5 +1,6 @@
 import fs from 'node:fs';
-import { placeOfCaller, runSeed, SECOND, type SourcePlace, type TraceLine } from '@barksim/sim-core/internal';
+import { runSeed, SECOND, type SourcePlace, type TraceLine } from '@barksim/sim-core';
+import { placeOfCaller } from '@barksim/sim-core/internal';
 import { expect, it, vi } from 'vitest';
 import { findScenario } from '../src/index.ts';
 

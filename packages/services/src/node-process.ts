@@ -18,19 +18,19 @@ import {
   type ProcessState,
   type ProgramOptions,
 } from '@barksim/processes';
-import { ScenarioError } from '@barksim/sim-core';
 import {
   checkArguments,
   checkName,
   checkOptionNames,
   ContractError,
   rememberCaller,
+  ScenarioError,
   type Narrator,
   type NodeKind,
   type NodeProgram,
   type OptionNames,
   type Rule,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
 import { extendScenario } from './extension.ts';
 import { hostOf, listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';
 import { processNarrator } from './process/narrator.ts';

@@ -1,4 +1,4 @@
-/** The main entry: writing scenarios, running them, and going through their runs. `internal.ts` adds the engine. */
+/** The main entry: writing scenarios, running them, and going through their runs. `internal.ts` has the engine. */
 
 export * from './values/time.ts';
 export type * from './contract/node-contract.ts';
@@ -10,7 +10,6 @@ export type { Realm } from './guards/realm.ts';
 export type * from './engine/world-spec.ts';
 export type { DiskOptions } from './disk/sim-disk.ts';
 export type { DurableView } from './disk/durable-image.ts';
-export type { ShortOvertime } from './engine/overtime.ts';
 export type * from './trace/trace-line.ts';
 export { IDLE_LIMITS } from './faults/kinds/connections.ts';
 export { LATEST_START_MILLIS } from './faults/kinds/clocks.ts';
@@ -36,10 +35,10 @@ export {
 } from './run/build-world.ts';
 export { ContractError, ScenarioError } from './validation/contract-error.ts';
 export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
-export { checkMicros, checkPpm } from './validation/check-options.ts';
+export { checkPpm } from './validation/check-options.ts';
 export { didYouMean, similarNames } from './validation/did-you-mean.ts';
 export { checkName, checkOptionNames, type OptionNames } from './validation/option-names.ts';
-export { DiskError, type DiskErrorCode, type DiskOperation } from './disk/disk-error.ts';
+export { DiskError, type DiskOperation } from './disk/disk-error.ts';
 export * from './network/network-options.ts';
 export type { DelayShape } from './random/delay.ts';
 export { checkLinkOptions } from './network/check-link-options.ts';
@@ -66,16 +65,15 @@ export {
   type Tested,
 } from './properties/tested.ts';
 export type { CodeCoverage } from './guards/realm.ts';
-export type { History, OperationRecord, Outcome } from './history/history.ts';
-export type { LivenessCore, LivenessDemand, LivenessPhase } from './properties/liveness.ts';
-export type { NodeCycle, Starvation, UndeliveredMessages, UnfiredTimer } from './starvation/starvation.ts';
+export type { History, OperationRecord } from './history/history.ts';
+export type { LivenessCore, LivenessDemand } from './properties/liveness.ts';
+export type { NodeCycle, Starvation, UndeliveredMessages } from './starvation/starvation.ts';
 
 // Faults
 export {
   faultKindsOf,
   fieldsOf,
   sortFaultKinds,
-  type WithFaultKinds,
   FAULT_DEFINITIONS,
   FAULT_KINDS,
   faultProblem,
@@ -84,7 +82,7 @@ export {
   type Fault,
   type FaultKind,
 } from './faults/fault.ts';
-export type { FaultDefinition, FaultFamily, FaultFrequency } from './faults/fault-definition.ts';
+export type { FaultDefinition, FaultFrequency } from './faults/fault-definition.ts';
 export {
   NODES_FIELD,
   TARGET_FIELDS,
@@ -96,18 +94,11 @@ export {
 } from './values/fault-data.ts';
 export type { ProgramFaultKind } from './faults/program-faults.ts';
 export { hasFeature, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
-export {
-  canAffect,
-  stopsCaller,
-  type Call,
-  type CallAction,
-  type CallMedium,
-  type Interference,
-} from './values/calls.ts';
+export { canAffect, stopsCaller, type Call, type CallAction, type Interference } from './values/calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';
-export type { DamageLimit, FaultBudget } from './engine/faults/fault-budget.ts';
+export type { FaultBudget } from './engine/faults/fault-budget.ts';
 export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';
-export { CRASH_POINTS, type CrashPoint } from './engine/node/crash-points.ts';
+export { CRASH_POINTS } from './engine/node/crash-points.ts';
 
 // Triggers
 export {
@@ -121,29 +112,23 @@ export { TRIGGER_CHECK, type TriggerOf } from './engine/faults/trigger.ts';
 export type { Trigger, TriggeredFault } from './faults/fault.ts';
 
 // Interventions
-export {
-  interventionProblem,
-  namesIn,
-  type Intervention,
-  type InterventionName,
-} from './interventions/intervention.ts';
+export { interventionProblem, namesIn, type Intervention } from './interventions/intervention.ts';
 
 // Determinism
 export { SeededStreams, type RandomStreams } from './random/seeded-streams.ts';
 export { shuffled } from './random/shuffled.ts';
 export { Stream, type RandomStream } from './random/stream.ts';
 export { digest } from './fingerprint/digest.ts';
-export { deepFreeze } from './fingerprint/deep-freeze.ts';
 export { checkPlainData, containerOf, copyData, copyDataAndBytes } from './plain-data/plain-data.ts';
 export { parseTaggedJson, toTaggedJson, type Tagged } from './plain-data/tagged-json.ts';
 export { setTraps, trapModules } from './guards/traps.ts';
 
 // Credentials
-export { STREAM_PIECES, type CreateMask } from './trace/secrets.ts';
+export { STREAM_PIECES } from './trace/secrets.ts';
 
 // Captures of real clusters
-export * from './capture/capture.ts';
-export * from './capture/capture-program.ts';
+export { CAPTURE_FORMAT, type CapturedBoot, type CaptureHeader } from './capture/capture.ts';
+export { captureProgram } from './capture/capture-program.ts';
 export * from './capture/merge-captures.ts';
 export { FOLLOWS_CAPTURE } from './capture/replay-world.ts';
 
@@ -160,4 +145,4 @@ export * from './timeline/timeline.ts';
 export { DivergenceError } from './timeline/repetition.ts';
 export * from './timeline/event-trail.ts';
 export type { Cause } from './timeline/causes.ts';
-export type { Patch, StateChange } from './engine/handlers/immer-runner.ts';
+export type { StateChange } from './engine/handlers/immer-runner.ts';

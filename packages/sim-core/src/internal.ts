@@ -1,8 +1,7 @@
 /**
- * The main entry plus the simulated cluster itself, for the other packages of this repository.
- * Scenarios do not need it, and it may change in any version.
+ * The simulated cluster itself, for the packages of this repository that search runs, inspect them, or add kinds of
+ * nodes. It has no name of the main entry. Scenarios do not need it, and it may change in any version.
  */
-export * from './index.ts';
 export { World } from './engine/world.ts';
 export { WorldSource } from './run/build-world.ts';
 export { limitRuns } from './engine/heartbeat.ts';
@@ -11,14 +10,24 @@ export { endTerminatedRun } from './engine/handlers/moment.ts';
 export { withGuards, withoutGuards } from './guards/guards.ts';
 export { placeOfCaller } from './guards/running-line.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';
-export { AccessTracker, type Accesses } from './timeline/access-tracker.ts';
+export { AccessTracker } from './timeline/access-tracker.ts';
 export { CauseFinder } from './timeline/causes.ts';
-export * from './timeline/checkpoint.ts';
+export { loadWorld, saveWorld } from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';
-export * from './timeline/inspection.ts';
+export {
+  faultStatuses,
+  interventionStatuses,
+  messagesInFlight,
+  messagesWaiting,
+  nodeClocks,
+  nodeStatuses,
+  pendingTimers,
+  shownState,
+  type FaultStatus,
+} from './timeline/inspection.ts';
 export type { DiskSave } from './disk/disk-save.ts';
 export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
-export * from './timeline/state-path.ts';
+export { lookUp, type StatePath } from './timeline/state-path.ts';
 export { OutsideError } from './validation/contract-error.ts';
 export { StaleTapeError, type Tape } from './contract/tapes.ts';
 export { OpenRun } from './run/open-run.ts';

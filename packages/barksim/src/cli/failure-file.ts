@@ -10,14 +10,8 @@ import {
   withUsableTapes,
   type Stoppable,
 } from '@barksim/fuzzer';
-import {
-  callFromEventLoop,
-  replayOptions,
-  ScenarioError,
-  WorldSource,
-  type Failure,
-  type Scenario,
-} from '@barksim/sim-core/internal';
+import { callFromEventLoop, replayOptions, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
+import { WorldSource } from '@barksim/sim-core/internal';
 import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../errors/usage-error.ts';

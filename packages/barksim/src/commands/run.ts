@@ -10,15 +10,15 @@ import {
   type Divergence,
   type SeedOptions,
 } from '@barksim/fuzzer';
-import type { Gap } from '@barksim/sim-core';
 import {
   callFromEventLoop,
   NO_FAULTS,
   runSeed,
   type Failure,
+  type Gap,
   type RunReport,
   type Verdict,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
 import { bugOf } from '../project/catalog.ts';
 import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
 import { asHarnessError } from '../errors/harness-error.ts';

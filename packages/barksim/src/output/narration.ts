@@ -1,7 +1,7 @@
 /** The output of `--notes`: the notes and turning points of nodes, the output of processes, and the faults. */
 import { describeTraceLine, predicateOf, printable, RunModel, tellTurningPoints, wrapped } from '@barksim/debugger';
-import { formatMicros, nodeKindsOf, Timeline, type RunOptions, type TraceLine } from '@barksim/sim-core';
-import { nodeNamesOf, WorldSource } from '@barksim/sim-core/internal';
+import { formatMicros, nodeKindsOf, nodeNamesOf, Timeline, type RunOptions, type TraceLine } from '@barksim/sim-core';
+import { WorldSource } from '@barksim/sim-core/internal';
 import type { RunToLimit } from '@barksim/fuzzer';
 import { print, type Terminal } from './terminal.ts';
 import type { TraceFile } from './trace-file.ts';

@@ -4,7 +4,7 @@ import { defineScenario } from '@barksim/authoring';
 import { simplifySettings } from '@barksim/authoring/protocols';
 import { adaptFailure } from '@barksim/fuzzer';
 import { postgresServer, redisServer, smtpServer } from '@barksim/servers';
-import { SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core/internal';
+import { SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { replayFailure, shrinkFailure } from '../../src/runs/runs.ts';
 
 function scenarioWith(db: ReturnType<typeof postgresServer>): Scenario {

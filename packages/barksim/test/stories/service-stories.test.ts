@@ -5,8 +5,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { RunModel, storyModelOf, storyOf as tellModel, withStory } from '@barksim/debugger';
 import { redisServer } from '@barksim/servers';
-import { callFromEventLoop, failureOf, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
-import { Timeline, WorldSource } from '@barksim/sim-core/internal';
+import { callFromEventLoop, failureOf, runSeed, SECOND, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
+import { WorldSource } from '@barksim/sim-core/internal';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry

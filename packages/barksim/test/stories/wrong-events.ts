@@ -5,16 +5,14 @@ import { withStory } from '@barksim/debugger';
 import {
   DivergenceError,
   failureOf,
-  loadWorld,
   runSeed,
-  saveWorld,
   Timeline,
-  WorldSource,
   type Failure,
   type Scenario,
   type Story,
   type TraceLine,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import { findScenario } from '@barksim/scenarios';
 import { expect, it } from 'vitest';
 

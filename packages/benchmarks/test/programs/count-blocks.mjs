@@ -11,7 +11,8 @@ session.connect();
 await session.post('Profiler.enable');
 // V8 counts only in code that it compiles after this.
 await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
-const { MINUTE, WorldSource, withGuards } = await import('@barksim/sim-core/internal');
+const { MINUTE } = await import('@barksim/sim-core');
+const { WorldSource, withGuards } = await import('@barksim/sim-core/internal');
 const { findScenario } = await import('@barksim/scenarios');
 
 /** Returns the count since the last call. */

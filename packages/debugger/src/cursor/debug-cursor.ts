@@ -4,7 +4,8 @@
  *
  * The cursor prints nothing, so that other front ends than the terminal can use it.
  */
-import type { Focus, Micros, Timeline, TimelineEvent, TraceLine, World } from '@barksim/sim-core/internal';
+import type { Focus, Micros, Timeline, TimelineEvent, TraceLine } from '@barksim/sim-core';
+import type { World } from '@barksim/sim-core/internal';
 import { searchCalls } from '../model/find-calls.ts';
 import { RunModel } from '../model/run-model.ts';
 import { matches, vocabularyOf, type EventCriterion, type EventVocabulary } from './event-criterion.ts';

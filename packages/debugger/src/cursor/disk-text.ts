@@ -1,5 +1,6 @@
 /** Describes the contents of a node's disk, and what is durable. */
-import type { DiskSave, NamedFile } from '@barksim/sim-core/internal';
+import type { NamedFile } from '@barksim/sim-core';
+import type { DiskSave } from '@barksim/sim-core/internal';
 import type { DebugNode } from './debug-cursor.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import { inOneLine, textInOneLine } from '../rendering/values.ts';

@@ -1,12 +1,6 @@
 /** Search criteria for events. */
-import {
-  EVENT_KINDS,
-  FAULT_KINDS,
-  targetsOf,
-  type Fault,
-  type TraceLine,
-  type World,
-} from '@barksim/sim-core/internal';
+import { EVENT_KINDS, FAULT_KINDS, targetsOf, type Fault, type TraceLine } from '@barksim/sim-core';
+import type { World } from '@barksim/sim-core/internal';
 
 /** An event matches if all given fields match. */
 export interface EventCriterion {

@@ -1,5 +1,6 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
-import { shownState, toPlainJson, type TimelineEvent, type World } from '@barksim/sim-core/internal';
+import { toPlainJson, type TimelineEvent } from '@barksim/sim-core';
+import { shownState, type World } from '@barksim/sim-core/internal';
 import type { EventReasons, RunModel } from '../model/run-model.ts';
 import { isWorthTelling } from '../model/short-texts.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';

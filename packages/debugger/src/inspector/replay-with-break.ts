@@ -5,7 +5,8 @@
  * The inspector opens only when the run has reached the event, so no breakpoint can stop it earlier.
  */
 import inspector, { type Debugger, type Runtime } from 'node:inspector';
-import { formatMicros, Timeline, withoutGuards, type TraceLine, type World } from '@barksim/sim-core/internal';
+import { formatMicros, Timeline, type TraceLine } from '@barksim/sim-core';
+import { withoutGuards, type World } from '@barksim/sim-core/internal';
 import type { DebugTarget } from '../target.ts';
 
 export interface BreakOptions {

@@ -2,7 +2,8 @@
  * Executes a run up to a stop, and pauses it there in V8's inspector. A later stop continues the same execution. An
  * earlier one starts another execution, from a checkpoint if the run has them.
  */
-import type { Timeline, World } from '@barksim/sim-core/internal';
+import type { Timeline } from '@barksim/sim-core';
+import type { World } from '@barksim/sim-core/internal';
 import { LineError } from './line-types.ts';
 import { Pause, Inspector } from './pause.ts';
 import { EVENTS_AT_ONCE } from './stop-logger.ts';

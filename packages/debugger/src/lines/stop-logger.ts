@@ -1,6 +1,7 @@
 /** Executes a run once, and records its stops and the lines that send its messages and set its timers. */
 import { createHook, executionAsyncResource } from 'node:async_hooks';
-import type { TimerId, Timeline, TraceLine, Typed, World } from '@barksim/sim-core/internal';
+import type { Timeline, TimerId, TraceLine, Typed } from '@barksim/sim-core';
+import type { World } from '@barksim/sim-core/internal';
 import { LineError } from './line-types.ts';
 import { StopLog } from './stop-log.ts';
 import type { StopTracker, TrackedCall } from './stop-tracker.ts';

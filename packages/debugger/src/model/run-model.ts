@@ -5,16 +5,15 @@
  * Works in browsers too.
  */
 import {
-  explainEvent,
   Timeline,
   type ActivityListener,
   type Cause,
   type Failure,
   type ReportedViolation,
   type Scenario,
-  type StateWrite,
   type TimelineEvent,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { explainEvent, type StateWrite } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
 import { ActivityCollector } from './activity-collector.ts';

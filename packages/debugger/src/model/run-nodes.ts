@@ -13,7 +13,7 @@ import {
   type Scenario,
   type TraceLine,
   type Typed,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
 
 export class RunNodes {
   /** Indexed by node. */

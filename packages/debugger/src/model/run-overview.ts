@@ -1,8 +1,6 @@
 /** A whole run at once: its events, the phases of its nodes, and its faults. Plain JSON. */
 import {
-  CauseFinder,
   EVENT_KINDS,
-  faultStatuses,
   findFaultDefinition,
   targetsOf,
   type HeldItem,
@@ -11,8 +9,8 @@ import {
   type ReportedViolation,
   type TimelineEvent,
   type TraceLine,
-  type World,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { CauseFinder, faultStatuses, type World } from '@barksim/sim-core/internal';
 import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
 import { orElse } from './narration.ts';

@@ -2,7 +2,8 @@
  * Describes the changes of a state from Immer's patches. A patch has only the new value. The old value comes from the
  * state before the event.
  */
-import { lookUp, type StateChange } from '@barksim/sim-core/internal';
+import type { StateChange } from '@barksim/sim-core';
+import { lookUp } from '@barksim/sim-core/internal';
 import type { Palette } from './palette.ts';
 import { formatPath } from './paths.ts';
 import { inOneLine } from './values.ts';

@@ -1,6 +1,7 @@
 /** Shows on a terminal that the first execution of a run is in progress. */
 import type { Writable } from 'node:stream';
-import { listenToHeartbeat, listenToPreparations } from '@barksim/sim-core/internal';
+import { listenToHeartbeat } from '@barksim/sim-core';
+import { listenToPreparations } from '@barksim/sim-core/internal';
 
 export const CLEAR_LINE = '\r\x1b[2K';
 

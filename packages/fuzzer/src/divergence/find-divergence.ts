@@ -2,12 +2,12 @@
 import {
   nodeNamesOf,
   recordTrail,
-  WorldSource,
   type EventTrail,
   type EventWindow,
   type RunOptions,
   type Scenario,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { WorldSource } from '@barksim/sim-core/internal';
 import {
   compareTrails,
   firstDifference,

@@ -2,14 +2,7 @@
  * A real server has no sandbox, so a failure file must not choose what its clients send. A program may put a setting into
  * a statement. Each text in the settings must therefore be one that the scenario itself can put there.
  */
-import {
-  nodeKindOf,
-  ScenarioError,
-  SeededStreams,
-  type Failure,
-  type Plan,
-  type Scenario,
-} from '@barksim/sim-core/internal';
+import { nodeKindOf, ScenarioError, SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { SEEDS as SEEDS_OF_SHRINKER } from '../shrink/other-seeds.ts';
 
 const MAX_SHOWN_LENGTH = 200;

@@ -7,7 +7,6 @@ import {
   originOf,
   replayOptions,
   runSeed,
-  StaleTapeError,
   titleOf,
   usualEndMicros,
   withoutTapes,
@@ -16,7 +15,8 @@ import {
   type RunOptions,
   type RunReport,
   type Scenario,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { StaleTapeError } from '@barksim/sim-core/internal';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 

@@ -2,11 +2,9 @@
  * Runs a batch of seeds without a trace, and adds up the results. The size of the batches does not change a campaign.
  */
 import { performance } from 'node:perf_hooks';
-import type { Gap } from '@barksim/sim-core';
 import {
   ContractError,
   CountSum,
-  deferFreezing,
   NO_FAULTS,
   NOTHING_TESTED,
   runSeed,
@@ -14,8 +12,8 @@ import {
   titleOf,
   trapModules,
   trialOfSeed,
-  withGuards,
   type CodeCoverage,
+  type Gap,
   type Profile,
   type RunOptions,
   type RunPlan,
@@ -23,7 +21,8 @@ import {
   type Scenario,
   type Tested,
   type TrialResult,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { findRunGaps } from '../rules/run-gaps.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';

@@ -8,14 +8,8 @@
 import { executionAsyncId } from 'node:async_hooks';
 import process from 'node:process';
 import vm from 'node:vm';
-import {
-  endTerminatedRun,
-  limitRuns,
-  runSeed,
-  type RunOptions,
-  type Scenario,
-  type TraceLine,
-} from '@barksim/sim-core/internal';
+import { runSeed, type RunOptions, type Scenario, type TraceLine } from '@barksim/sim-core';
+import { endTerminatedRun, limitRuns } from '@barksim/sim-core/internal';
 import { findSlowdown } from './processor-time.ts';
 import { describeStuckHandler, SeedTimeoutError, TimeLimit, wallMillis } from './time-limit.ts';
 

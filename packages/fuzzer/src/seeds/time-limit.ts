@@ -3,7 +3,8 @@
  * `stoppable.ts` and `seed-watch.ts` add.
  */
 import { performance } from 'node:perf_hooks';
-import { formatMicros, limitRuns, withoutGuards, type Heartbeat } from '@barksim/sim-core/internal';
+import { formatMicros, type Heartbeat } from '@barksim/sim-core';
+import { limitRuns, withoutGuards } from '@barksim/sim-core/internal';
 import { findSlowdown, findSystemThread, processorMillisOf } from './processor-time.ts';
 
 /** The processor time for one run. Runs of the built-in scenarios take less than a second. */

@@ -21,7 +21,7 @@ import {
   type Scenario,
   type Suspicion,
   type TraceLine,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
 import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
 import { SeedTimeoutError } from '../seeds/time-limit.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';

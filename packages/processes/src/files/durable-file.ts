@@ -1,6 +1,6 @@
 /** Lets properties read the files of a process, as `Volume` stores them. */
 import path from 'node:path';
-import type { DurableView } from '@barksim/sim-core/internal';
+import type { DurableView } from '@barksim/sim-core';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
 import type { Table } from './volume.ts';
 

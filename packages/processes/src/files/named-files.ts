@@ -1,5 +1,6 @@
 /** Reads the files of a machine from its disk, as `Volume` stores them. For reports and the debugger. */
-import type { DiskSave, EntryChange, NamedFile } from '@barksim/sim-core/internal';
+import type { EntryChange, NamedFile } from '@barksim/sim-core';
+import type { DiskSave } from '@barksim/sim-core/internal';
 import type { Table } from './volume.ts';
 
 const EMPTY = new Uint8Array();

@@ -1,5 +1,5 @@
 /** The options of Node.js itself, from its command line and from `NODE_OPTIONS`. */
-import { ContractError } from '@barksim/sim-core/internal';
+import { ContractError } from '@barksim/sim-core';
 
 export interface NodeOptions {
   readonly requires: readonly string[];

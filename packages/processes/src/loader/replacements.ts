@@ -1,6 +1,6 @@
 /** Texts that a process sees replaced in its files: planted bugs in its program, and fixes in its packages. */
 import fs from 'node:fs';
-import { ContractError } from '@barksim/sim-core/internal';
+import { ContractError } from '@barksim/sim-core';
 import { findInstalled } from '../program-files.ts';
 
 /** New texts by old text. */

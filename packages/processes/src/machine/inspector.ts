@@ -1,6 +1,6 @@
 /** Describes processes for the debugger. */
 import path from 'node:path';
-import type { NodeInspector, ProcessStatus } from '@barksim/sim-core/internal';
+import type { NodeInspector, ProcessStatus } from '@barksim/sim-core';
 import { maskVariable, shownBytes, summarizePacket } from '@barksim/wire';
 import { filesOf } from '../files/named-files.ts';
 import type { GuestTimers } from '../guest/guest-timers.ts';

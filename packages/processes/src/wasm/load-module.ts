@@ -1,6 +1,6 @@
 /** Compiles the file of a guest, and checks that it fits the host. */
 import fs from 'node:fs';
-import { ContractError } from '@barksim/sim-core/internal';
+import { ContractError } from '@barksim/sim-core';
 import { WASI } from './wasi.ts';
 
 const EXPORTS = [

@@ -5,10 +5,10 @@ import {
   checkOptionNames,
   ContractError,
   rememberCaller,
-  withoutGuards,
   type NodeProgram,
   type OptionNames,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { DEFAULT_START_MILLIS } from '../guest/guest-clock.ts';
 import { baseDirectoryOf, findFile } from '../program-files.ts';
 import { loadModule } from './load-module.ts';

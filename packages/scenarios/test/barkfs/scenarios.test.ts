@@ -1,4 +1,5 @@
-import { SECOND, WorldSource, loadWorld, runSeed, saveWorld } from '@barksim/sim-core/internal';
+import { runSeed, SECOND } from '@barksim/sim-core';
+import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
 import { IS_NIGHTLY, sampled, sized, SLOW } from '../../../../test-kit.ts';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';

@@ -1,6 +1,7 @@
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
-import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
+import { checkArguments, rememberCaller } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { findDatabaseFiles, findRowsFile } from '../images/database-options.ts';
 import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
 import { checkInstallationOptions } from '../supervised/installation.ts';

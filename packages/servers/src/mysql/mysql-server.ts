@@ -1,4 +1,4 @@
-import { checkArguments, rememberCaller } from '@barksim/sim-core/internal';
+import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
 import { findDatabaseFiles } from '../images/database-options.ts';

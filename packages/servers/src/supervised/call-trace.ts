@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
-import { ScenarioError, withoutGuards } from '@barksim/sim-core/internal';
+import { ScenarioError } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import type { ServerRequest } from './supervisor-messages.ts';
 
 /** In the directory of the server, because its user may be unable to write to the folder. */

@@ -4,15 +4,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { baseDirectoryOf, checkOptionTypes, findFile, type Environment, type OptionTypes } from '@barksim/processes';
 import { digestOf, type NodeProcess, type ProcessOptions } from '@barksim/services/internal';
-import { ScenarioError } from '@barksim/sim-core';
 import {
   checkArguments,
   checkOptionNames,
   ContractError,
   rememberCaller,
-  withoutGuards,
+  ScenarioError,
   type OptionNames,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { findAccessProblem, type Installation } from './installation.ts';
 import type { NodeLaunch, ServerPlace, ServerSetup } from './launch.ts';
 import { realServer } from './real-server.ts';

@@ -1,5 +1,6 @@
 /** A real server as a group of a scenario. */
-import { FAULT_DEFINITIONS, withoutGuards, type NodeKind } from '@barksim/sim-core/internal';
+import { FAULT_DEFINITIONS, type NodeKind } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
 import { deviceProcess, type NodeProcess, type ProcessOptions, type ServiceStatus } from '@barksim/services/internal';
 import type { ListenOptions } from '../process/listen.ts';

@@ -1,5 +1,6 @@
 /** Puts the data directory of a real server on the disk of its node. `native/supervisor/files/journal.h` has the model. */
-import type { ExternalFiles, ExternalSyncs, RuntimeProbe } from '@barksim/sim-core/internal';
+import type { RuntimeProbe } from '@barksim/sim-core';
+import type { ExternalFiles, ExternalSyncs } from '@barksim/sim-core/internal';
 import type { Exchange } from './server-link.ts';
 import { NO_CLOCK, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 

@@ -1,6 +1,7 @@
 /** Errors of a real server, and of the machine that it runs on. They are never a verdict. */
 import os from 'node:os';
-import { OutsideError, ScenarioError } from '@barksim/sim-core/internal';
+import { ScenarioError } from '@barksim/sim-core';
+import { OutsideError } from '@barksim/sim-core/internal';
 import { maskText } from '@barksim/wire';
 import type { ServerExit } from './supervisor-messages.ts';
 

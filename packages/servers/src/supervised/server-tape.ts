@@ -4,14 +4,8 @@
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
-import {
-  formatMicros,
-  ScenarioError,
-  shortHash,
-  StaleTapeError,
-  withoutGuards,
-  type Tape,
-} from '@barksim/sim-core/internal';
+import { formatMicros, ScenarioError, shortHash } from '@barksim/sim-core';
+import { StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
 import { CallTrace } from './call-trace.ts';
 import { addNodeLaunch, type PreparedServer, type ServerPlace, type ServerSetup } from './launch.ts';
 import { ServerError, summarizeInput } from './server-error.ts';

@@ -1,7 +1,8 @@
 /** The faults of the real PostgreSQL, as its clients see them. */
 import { beforeEach, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
-import { callFromEventLoop, MILLISECOND, SECOND, WorldSource, type Fault } from '@barksim/sim-core/internal';
+import { callFromEventLoop, MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
+import { WorldSource } from '@barksim/sim-core/internal';
 import { SLOW } from '../../../../test-kit.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { bank, client, printedBy, run, scenarioOf } from './run-sql.ts';

@@ -13,15 +13,8 @@ import {
   type ExtendedScenario,
   type RehearsalSetup,
 } from '@barksim/authoring/internal';
-import {
-  MAX_WAITING_WORK,
-  MINUTE,
-  ScenarioError,
-  SECOND,
-  waitingWorkOf,
-  type Micros,
-  type Plan,
-} from '@barksim/sim-core/internal';
+import { MINUTE, ScenarioError, SECOND, type Micros, type Plan } from '@barksim/sim-core';
+import { MAX_WAITING_WORK, waitingWorkOf } from '@barksim/sim-core/internal';
 import type { RehearsingProbe } from '../watch/service-status.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';

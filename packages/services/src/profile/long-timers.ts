@@ -1,6 +1,7 @@
 /** Learns when the long timers of the programs fire. Most runs end before that, so no fault would meet their work. */
 import type { Timeout } from '@barksim/processes';
-import { HOUR, SECOND, type Micros, type OpenRun } from '@barksim/sim-core/internal';
+import { HOUR, SECOND, type Micros } from '@barksim/sim-core';
+import type { OpenRun } from '@barksim/sim-core/internal';
 
 /** Times count from the end of the setup. */
 export interface LongTimers {

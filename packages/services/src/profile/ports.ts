@@ -2,7 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '@barksim/authoring/internal';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
-import { MILLISECOND, MINUTE, SECOND, type Micros, type OpenRun } from '@barksim/sim-core/internal';
+import { MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
+import type { OpenRun } from '@barksim/sim-core/internal';
 import type { Workload } from '../workload/planned-steps.ts';
 
 type Ports = Workload['ports'];

@@ -1,13 +1,7 @@
 /** Learns which groups connect to which, and which of them read the date. */
 import type { Cluster } from '@barksim/authoring/internal';
-import {
-  IDLE_LIMITS,
-  SECOND,
-  type Micros,
-  type NodeFeature,
-  type NodeId,
-  type OpenRun,
-} from '@barksim/sim-core/internal';
+import { IDLE_LIMITS, SECOND, type Micros, type NodeFeature, type NodeId } from '@barksim/sim-core';
+import type { OpenRun } from '@barksim/sim-core/internal';
 
 /** The names of the group that opens connections, and of the one that accepts them. */
 export type GroupPath = readonly [from: string, to: string];

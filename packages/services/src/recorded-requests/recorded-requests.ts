@@ -4,7 +4,8 @@ import path from 'node:path';
 import type { StepContext } from '@barksim/authoring';
 import type { Step } from '@barksim/authoring/internal';
 import { baseDirectoryOf, noteInput } from '@barksim/processes';
-import { checkArguments, rememberCaller, withoutGuards } from '@barksim/sim-core/internal';
+import { checkArguments, rememberCaller } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import type { LinkedExchange } from './link.ts';
 import { loadRecording, type Recording, type RecordingOptions } from './recording.ts';
 

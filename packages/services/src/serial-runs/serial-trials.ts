@@ -9,7 +9,6 @@ import {
   isRuleOn,
   runSeed,
   SeededStreams,
-  withGuards,
   withoutTapes,
   type Counts,
   type Gap,
@@ -21,7 +20,8 @@ import {
   type Tested,
   type TrialResult,
   type Trials,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
+import { withGuards } from '@barksim/sim-core/internal';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
 import { chooseFaults, choosePairs, choosePowerLosses, inOrder, type Trial } from './choose-trials.ts';
 import { NoResult, orNoResult, type ScriptRun, type Stage } from './run-script.ts';

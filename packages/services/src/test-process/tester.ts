@@ -2,7 +2,7 @@
 import type { TestDefinition } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
-import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core/internal';
+import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core';
 import { processNarrator } from '../process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
 import { rememberRecordings, type RecallSteps } from '../recorded-requests/recorded-requests.ts';

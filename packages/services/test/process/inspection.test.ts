@@ -1,7 +1,7 @@
 /** Processes in the debugger. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { callFromEventLoop, Timeline, type TraceLine } from '@barksim/sim-core';
-import { shownState, type NodeInspector, type World } from '@barksim/sim-core/internal';
+import { callFromEventLoop, Timeline, type NodeInspector, type TraceLine } from '@barksim/sim-core';
+import { shownState, type World } from '@barksim/sim-core/internal';
 import { scenarioOf } from '../support/run-programs.ts';
 
 const SHOP = `

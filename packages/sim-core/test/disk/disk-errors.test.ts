@@ -1,16 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
-import {
-  DiskError,
-  loadWorld,
-  runSeed,
-  saveWorld,
-  WorldSource,
-  type Fault,
-  type Host,
-  type RunOptions,
-  type World,
-} from '../../src/internal.ts';
+import { DiskError, runSeed, type Fault, type Host, type RunOptions } from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource, type World } from '../../src/internal.ts';
 import { fired, hostOf, note, notes, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 10 } } as const;

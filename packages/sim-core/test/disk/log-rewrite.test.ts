@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadWorld, saveWorld, WorldSource, type DiskError, type Fault } from '../../src/internal.ts';
+import type { DiskError, Fault } from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import type { SimDisk } from '../../src/disk/sim-disk.ts';
 import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
 import { hostOf, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { digest, loadWorld, saveWorld, type Fault } from '../../src/internal.ts';
+import { digest, type Fault } from '../../src/index.ts';
+import { loadWorld, saveWorld } from '../../src/internal.ts';
 import { fired, hostOf, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const disk = { syncMinMicros: 1_000, syncMaxMicros: 1_000, readDelay: { kind: 'constant', micros: 200 } } as const;

@@ -3,15 +3,8 @@
  * processes the old requests. After a short slowdown, the server stays overloaded.
  */
 import { describe, expect, it } from 'vitest';
-import {
-  MILLISECOND,
-  SECOND,
-  WorldSource,
-  type AnyProgram,
-  type Fault,
-  type Micros,
-  type Scenario,
-} from '../../src/internal.ts';
+import { MILLISECOND, SECOND, type AnyProgram, type Fault, type Micros, type Scenario } from '../../src/index.ts';
+import { WorldSource } from '../../src/internal.ts';
 import { scenarioOf } from '../support/inbox-worlds.ts';
 
 /** Replies to every request, even if the client has given up. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CallFault, NodeId, World } from '../../src/internal.ts';
+import type { CallFault, NodeId } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { hostOf, received, worldOf } from '../support/inbox-worlds.ts';
 
 const UNTIL = 100_000;

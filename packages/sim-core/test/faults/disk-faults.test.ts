@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DiskError, FAULT_DEFINITIONS, type Disk, type Fault, type World } from '../../src/internal.ts';
+import { DiskError, FAULT_DEFINITIONS, type Disk, type Fault } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { demonstrate, worldWith, type Demonstration } from '../support/demonstrate.ts';
 import { hostOf } from '../support/inbox-worlds.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { FAULT_DEFINITIONS, findFaultDefinition, type NodeId, type World } from '../../src/internal.ts';
+import { FAULT_DEFINITIONS, findFaultDefinition, type NodeId } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { demonstrate, link, worldWith, type Demonstration } from '../support/demonstrate.ts';
 import { hostOf, note, received, worldOf } from '../support/inbox-worlds.ts';
 

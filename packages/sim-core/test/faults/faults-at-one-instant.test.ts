@@ -1,6 +1,7 @@
 /** Two faults of one kind that start at the same time on one node still end independently. */
 import { describe, expect, it } from 'vitest';
-import type { Disk, Fault, World } from '../../src/internal.ts';
+import type { Disk, Fault } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { worldWith } from '../support/demonstrate.ts';
 import { hostOf, note, inbox, worldOf } from '../support/inbox-worlds.ts';
 

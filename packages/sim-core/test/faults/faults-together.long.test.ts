@@ -2,14 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Link } from '../../src/network/link.ts';
-import {
-  FAULT_DEFINITIONS,
-  WorldSource,
-  type Fault,
-  type LivenessDemand,
-  type Scenario,
-  type World,
-} from '../../src/internal.ts';
+import { FAULT_DEFINITIONS, type Fault, type LivenessDemand, type Scenario } from '../../src/index.ts';
+import { WorldSource, type World } from '../../src/internal.ts';
 import { faultOf, vulnerableRing } from '../support/field-values.ts';
 import { linksOf } from '../support/inbox-worlds.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault, World } from '../../src/internal.ts';
+import type { Fault } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { hostOf, note, received, worldOf, type InboxState, type Setup } from '../support/inbox-worlds.ts';
 
 const late: Fault = { kind: 'late-delivery', nodes: [1], ppm: 1_000_000, at: 0, until: 100_000 };

@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  FAULT_DEFINITIONS,
-  runSeed,
-  type Fault,
-  type LinkOptions,
-  type TraceLine,
-  type World,
-} from '../../src/internal.ts';
+import { FAULT_DEFINITIONS, runSeed, type Fault, type LinkOptions, type TraceLine } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { hostOf, linksOf, note, notes, received, inbox, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 import { mean, rate } from '../support/statistics.ts';

@@ -1,15 +1,8 @@
 /** Runs with every process, clock and load fault are deterministic, with Immer and from checkpoints. */
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
-import {
-  loadWorld,
-  runSeed,
-  saveWorld,
-  WorldSource,
-  type Fault,
-  type Scenario,
-  type WorldSpec,
-} from '../../src/internal.ts';
+import { runSeed, type Fault, type Scenario, type WorldSpec } from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { ringProgram, ringScenario } from '../support/ring.ts';
 
 const faults: readonly Fault[] = [

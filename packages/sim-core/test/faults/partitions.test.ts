@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Fault, NodeId, TraceLine, World } from '../../src/internal.ts';
+import type { Fault, NodeId, TraceLine } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { hostOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const LINK = { delay: { kind: 'constant', micros: 100 } } as const;

@@ -1,13 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import {
-  ContractError,
-  runSeed,
-  withGuards,
-  type Host,
-  type Observer,
-  type Scenario,
-  type TraceLine,
-} from '../../src/internal.ts';
+import { ContractError, runSeed, type Host, type Observer, type Scenario, type TraceLine } from '../../src/index.ts';
+import { withGuards } from '../../src/internal.ts';
 import { withoutGuards } from '../../src/guards/guards.ts';
 import { inbox, scenarioOf } from '../support/inbox-worlds.ts';
 

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import { expect, it, vi } from 'vitest';
-import { placeOfCaller, runSeed, type TraceLine } from '../../src/internal.ts';
+import { runSeed, type TraceLine } from '../../src/index.ts';
+import { placeOfCaller } from '../../src/internal.ts';
 import { note, inbox, scenarioOf } from '../support/inbox-worlds.ts';
 
 it('names the line of the node that sends, and no line of the engine or of the code that starts the run', () => {

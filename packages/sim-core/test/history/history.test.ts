@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loadWorld, runSeed, saveWorld, WorldSource, type TraceLine, type World } from '../../src/internal.ts';
+import { runSeed, type TraceLine } from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource, type World } from '../../src/internal.ts';
 import { hostOf, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 /** Operations as `client operation outcome result (invoked-returned)`. */

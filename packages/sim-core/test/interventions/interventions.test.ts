@@ -1,15 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  loadWorld,
-  MILLISECOND,
-  runSeed,
-  saveWorld,
-  SECOND,
-  WorldSource,
-  type Intervention,
-  type Reseed,
-  type TraceLine,
-} from '../../src/internal.ts';
+import { MILLISECOND, runSeed, SECOND, type Intervention, type Reseed, type TraceLine } from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { fired, hostOf, note, notes, received, scenarioOf, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Fault, LinkOptions, TraceLine, Typed, World } from '../../src/internal.ts';
+import type { Fault, LinkOptions, TraceLine, Typed } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { estimateBytes } from '../../src/plain-data/estimate-bytes.ts';
 import { hostOf, note, notes, received, worldOf, type Setup } from '../support/inbox-worlds.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { WorldSource, type Fault, type World } from '../../src/internal.ts';
+import type { Fault } from '../../src/index.ts';
+import { WorldSource, type World } from '../../src/internal.ts';
 import { hostOf, linksOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { LinkOptions, TraceLine, World } from '../../src/internal.ts';
+import type { LinkOptions, TraceLine } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { hostOf, note, notes, received, inbox, worldOf, type Setup } from '../support/inbox-worlds.ts';
 import { rate } from '../support/statistics.ts';
 

@@ -1,6 +1,7 @@
 /** The liveness phase heals the core without the harmful effects that some faults have when they end. */
 import { describe, expect, it } from 'vitest';
-import type { Fault, World } from '../../src/internal.ts';
+import type { Fault } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import { healedAt, liveness } from '../support/demonstrate.ts';
 import { hostOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';
 

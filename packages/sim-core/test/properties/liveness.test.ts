@@ -1,17 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import {
   ContractError,
-  loadWorld,
   runSeed,
-  saveWorld,
-  WorldSource,
   type Fault,
   type LivenessDemand,
   type Plan,
   type Scenario,
-  type World,
   type WorldView,
-} from '../../src/internal.ts';
+} from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource, type World } from '../../src/internal.ts';
 import { hostOf, note, notes, inbox, scenarioOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 

@@ -1,6 +1,7 @@
 /** Tests that a fault kind has its effect from start to end, alone and with overlapping faults of the same kind. */
 import { describe, expect, it } from 'vitest';
-import type { Fault, LivenessDemand, World } from '../../src/internal.ts';
+import type { Fault, LivenessDemand } from '../../src/index.ts';
+import type { World } from '../../src/internal.ts';
 import type { WorldOptions } from '../../src/engine/world.ts';
 import { inbox, worldOf } from './inbox-worlds.ts';
 

@@ -5,7 +5,6 @@
 import {
   QUIET_LINK,
   SECOND,
-  WorldSource,
   type AnyProgram,
   type Fault,
   type Host,
@@ -16,9 +15,9 @@ import {
   type NodeSpec,
   type Scenario,
   type Typed,
-  type World,
   type WorldSpec,
-} from '../../src/internal.ts';
+} from '../../src/index.ts';
+import { WorldSource, type World } from '../../src/internal.ts';
 import type { WorldOptions } from '../../src/engine/world.ts';
 import type { Link } from '../../src/network/link.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { runSeed, Timeline, type Fault, type Plan } from '../../src/internal.ts';
+import { runSeed, Timeline, type Fault, type Plan } from '../../src/index.ts';
 import { ringScenario } from '../support/ring.ts';
 
 const FAULTS: readonly Fault[] = [

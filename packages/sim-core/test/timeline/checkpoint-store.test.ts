@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { WorldSource, type AnyProgram } from '../../src/internal.ts';
+import type { AnyProgram } from '../../src/index.ts';
+import { WorldSource } from '../../src/internal.ts';
 import { CheckpointStore } from '../../src/timeline/checkpoint-store.ts';
 import { ringProgram, ringScenario } from '../support/ring.ts';
 

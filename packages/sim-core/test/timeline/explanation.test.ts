@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  explainEvent,
-  findLastWrite,
-  Timeline,
-  type AnyProgram,
-  type Explanation,
-  type Host,
-  type TraceLine,
-} from '../../src/internal.ts';
+import { Timeline, type AnyProgram, type Host, type TraceLine } from '../../src/index.ts';
+import { explainEvent, findLastWrite, type Explanation } from '../../src/internal.ts';
 import { scenarioOf, type Setup } from '../support/inbox-worlds.ts';
 
 interface State {

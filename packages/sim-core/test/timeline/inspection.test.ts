@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Fault } from '../../src/index.ts';
 import {
   faultStatuses,
   messagesInFlight,
@@ -6,7 +7,6 @@ import {
   nodeClocks,
   nodeStatuses,
   pendingTimers,
-  type Fault,
 } from '../../src/internal.ts';
 import { hostOf, note, worldOf } from '../support/inbox-worlds.ts';
 

@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  loadWorld,
-  runSeed,
-  saveWorld,
-  Timeline,
-  WorldSource,
-  type Fault,
-  type TraceLine,
-} from '../../src/internal.ts';
+import { runSeed, Timeline, type Fault, type TraceLine } from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { linksOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 

@@ -5,17 +5,15 @@ import { ImmerRunner } from '../../src/engine/handlers/immer-runner.ts';
 import { World } from '../../src/engine/world.ts';
 import {
   DivergenceError,
-  loadWorld,
   runSeed,
-  saveWorld,
   Timeline,
-  WorldSource,
   type Fault,
   type Host,
   type Observer,
   type Scenario,
   type TraceLine,
-} from '../../src/internal.ts';
+} from '../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { inbox, scenarioOf } from '../support/inbox-worlds.ts';
 import { ringProgram, ringScenario } from '../support/ring.ts';
 

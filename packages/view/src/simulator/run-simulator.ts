@@ -17,7 +17,7 @@ import {
   type Scenario,
   type Story,
   type TimelineOptions,
-} from '@barksim/sim-core/internal';
+} from '@barksim/sim-core';
 import type {
   DifferentRun,
   FailureFile,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildOverview, RunModel, storyOf } from '@barksim/debugger';
 import { findScenario } from '@barksim/scenarios';
-import { Timeline } from '@barksim/sim-core/internal';
+import { Timeline } from '@barksim/sim-core';
 
 describe('a failure of Raft', () => {
   const timeline = new Timeline(findScenario('raft/figure-8')!, '0', { bug: 'R1' });

@@ -1,8 +1,7 @@
 /** Commands that show the simulation at the current event. */
+import { didYouMean, formatMicros, type Intervention } from '@barksim/sim-core';
 import {
-  didYouMean,
   faultStatuses,
-  formatMicros,
   interventionStatuses,
   lookUp,
   messagesInFlight,
@@ -11,7 +10,6 @@ import {
   nodeStatuses,
   pendingTimers,
   shownState,
-  type Intervention,
   type StatePath,
 } from '@barksim/sim-core/internal';
 import type { DebugNode } from '../../cursor/debug-cursor.ts';

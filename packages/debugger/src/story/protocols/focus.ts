@@ -1,6 +1,6 @@
 /** Chooses the one place to look: an event of the story, and the line at which its handler had its effect. */
-import type { Focus, ReportedViolation, SourcePlace, Timeline } from '@barksim/sim-core';
-import { AccessTracker, NO_EXCEPTION, placeOfCaller, type StatePath } from '@barksim/sim-core/internal';
+import { NO_EXCEPTION, type Focus, type ReportedViolation, type SourcePlace, type Timeline } from '@barksim/sim-core';
+import { AccessTracker, placeOfCaller, type StatePath } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';

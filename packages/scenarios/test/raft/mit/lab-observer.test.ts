@@ -1,4 +1,5 @@
-import { loadWorld, runSeed, saveWorld, WorldSource } from '@barksim/sim-core/internal';
+import { runSeed } from '@barksim/sim-core';
+import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import { expect, it } from 'vitest';
 import { mitScenarios } from './labs/index.ts';
 import { labScenario } from './labs/lab-test.ts';

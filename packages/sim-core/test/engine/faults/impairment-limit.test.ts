@@ -7,8 +7,8 @@ import {
   type Fault,
   type ImpairmentLimit,
   type NodeId,
-  type World,
-} from '../../../src/internal.ts';
+} from '../../../src/index.ts';
+import type { World } from '../../../src/internal.ts';
 import { inbox, worldOf } from '../../support/inbox-worlds.ts';
 
 const END_MICROS = 3 * SECOND;

@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
-  loadWorld,
   runSeed,
-  saveWorld,
-  WorldSource,
   type AnyProgram,
   type Fault,
   type NodeId,
   type ObserverFactory,
   type Scenario,
-} from '../../../src/internal.ts';
+} from '../../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource } from '../../../src/internal.ts';
 import { ImmerRunner } from '../../../src/engine/handlers/immer-runner.ts';
 import { note, inbox, scenarioOf } from '../../support/inbox-worlds.ts';
 

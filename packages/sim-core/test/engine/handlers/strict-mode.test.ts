@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { deepFreeze, runSeed, NO_EXCEPTION, type AnyProgram, type Host, type RunReport } from '../../../src/index.ts';
-import { deferFreezing } from '../../../src/internal.ts';
+import { runSeed, NO_EXCEPTION, type AnyProgram, type Host, type RunReport } from '../../../src/index.ts';
+import { deepFreeze, deferFreezing } from '../../../src/fingerprint/deep-freeze.ts';
 import { inbox, scenarioOf } from '../../support/inbox-worlds.ts';
 
 /** A program with the given handlers. */

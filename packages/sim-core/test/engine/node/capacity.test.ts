@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CapacityOptions, Fault, World } from '../../../src/internal.ts';
+import type { CapacityOptions, Fault } from '../../../src/index.ts';
+import type { World } from '../../../src/internal.ts';
 import { fired, hostOf, note, received, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;

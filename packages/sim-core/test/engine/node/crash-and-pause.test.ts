@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault, World } from '../../../src/internal.ts';
+import type { Fault } from '../../../src/index.ts';
+import type { World } from '../../../src/internal.ts';
 import { fired, hostOf, notes, received, inbox, sendAt, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 1_000 } } as const;

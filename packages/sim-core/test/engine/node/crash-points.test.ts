@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  runSeed,
-  type AnyProgram,
-  type Fault,
-  type Observer,
-  type TraceLine,
-  type World,
-} from '../../../src/internal.ts';
+import { runSeed, type AnyProgram, type Fault, type Observer, type TraceLine } from '../../../src/index.ts';
+import type { World } from '../../../src/internal.ts';
 import { ImmerRunner } from '../../../src/engine/handlers/immer-runner.ts';
 import { hostOf, note, notes, inbox, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
 

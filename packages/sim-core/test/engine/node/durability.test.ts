@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  loadWorld,
-  saveWorld,
-  WorldSource,
-  type Fault,
-  type Host,
-  type Observer,
-  type WorldView,
-} from '../../../src/internal.ts';
+import type { Fault, Host, Observer, WorldView } from '../../../src/index.ts';
+import { loadWorld, saveWorld, WorldSource } from '../../../src/internal.ts';
 import { fired, hostOf, note, notes, received, inbox, scenarioOf, worldOf } from '../../support/inbox-worlds.ts';
 
 const link = { delay: { kind: 'constant', micros: 10 } } as const;

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Fault, Host, TimerId, World } from '../../../src/internal.ts';
+import type { Fault, Host, TimerId } from '../../../src/index.ts';
+import type { World } from '../../../src/internal.ts';
 import { fired, hostOf, note, inbox, worldOf, type Setup } from '../../support/inbox-worlds.ts';
 
 /** Creates a world with one node. `fired` returns the fired timers as `[time, name]`. */
