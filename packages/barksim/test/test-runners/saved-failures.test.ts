@@ -158,7 +158,7 @@ export default defineScenario({
     const again = await barksim(['fuzz', 'dice', '--seeds', '1']);
     expect(again.status).toBe(1);
     expect(again.stdout).toContain(
-      ` replay ${smallFile}\n\nRecorded failures: 1 of 1 not fixed\n  no six  ${smallFile}\n`,
+      ` replay ${smallFile}\n\nSaved failures: 1 of 1 not fixed\n  no six  ${smallFile}\n`,
     );
 
     fs.writeFileSync(file, PLAYER.replace('int(1, 6)', 'int(1, 5)'));
