@@ -287,9 +287,6 @@ importers:
       '@barksim/authoring':
         specifier: workspace:*
         version: link:../authoring
-      '@barksim/checkers':
-        specifier: workspace:*
-        version: link:../checkers
     devDependencies:
       '@barksim/sim-core':
         specifier: workspace:*

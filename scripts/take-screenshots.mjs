@@ -23,14 +23,12 @@ const SCALE = 1.5;
  * @property {string} name the start of its file names
  * @property {string} command writes one page to `OUT`
  * @property {string} [example] the folder of the project in which the command runs. Default: this repository
- * @property {string} [selected] words of the event to select, if the page does not open with it
  */
 
 const OUT = 'barksim-failures/pictures';
 
 /** @type {Picture[]} */
 const PICTURES = [
-  { name: 'barkfs', command: `view barkfs/tour --out ${OUT}/tour.html`, selected: 'two primaries' },
   // The run of `npm run demo`.
   { name: 'figure-8', command: `fuzz raft/swarm --bug R1 --only-harm --bail --workers 1 --out ${OUT}` },
   { name: 'race', command: `fuzz orders --bail --workers 1 --out ${OUT}`, example: 'examples/orders' },
@@ -82,13 +80,12 @@ const projects = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-screenshots-'));
 const browser = await chromium.launch({ executablePath: findBrowser(), args: ['--no-sandbox'] });
 try {
   for (const picture of PICTURES.filter(({ name }) => names.length === 0 || names.includes(name))) {
-    const { name, selected } = picture;
+    const { name } = picture;
     const url = pathToFileURL(writePage(picture, path.join(projects, name))).href;
     for (const colorScheme of ['light', 'dark']) {
       const page = await browser.newPage({ viewport: LAPTOP, deviceScaleFactor: SCALE, colorScheme });
       await page.goto(url);
       await page.getByRole('listbox').waitFor();
-      if (selected !== undefined) await page.getByRole('option', { name: selected }).click();
       await page.mouse.move(0, 0);
       // The lists scroll to the selected event in later frames.
       await page.waitForTimeout(1_000);

@@ -43,14 +43,13 @@ export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
 export { Timeout } from './guest/guest-timers.ts';
 export { createInside } from './guest/inside-module.ts';
 export type { Life } from './guest/life.ts';
-export type { Inside } from './inside.ts';
 export type { Machine } from './machine/machine.ts';
 export { HIDDEN_SETTINGS, WORKING_DIRECTORY } from './guest/project.ts';
 export { addressOfNode, HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 
 // Its packets.
-export type { Segment, Side } from './tcp/segment.ts';
+export type { Segment } from './tcp/segment.ts';
 export { FIRST_EPHEMERAL_PORT } from './tcp/tcp-stack.ts';
 export type { Datagram } from './udp/udp-stack.ts';
 

@@ -8,10 +8,6 @@ export function runLine(terminal: Terminal, scenario: string, seed: string, opti
   return scenarioLine(terminal, 'run', scenario, ['--seed', seed, ...wordsOf(options)]);
 }
 
-export function debugLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
-  return scenarioLine(terminal, 'debug', scenario, ['--seed', seed, ...wordsOf({ ...options, strict: false })]);
-}
-
 /** Returns the command that shows again why a seed cannot run. */
 export function brokenSeedLine(terminal: Terminal, scenario: string, broken: BrokenSeed, options: SeedOptions): string {
   const { seed, isEndless, isTimedOut, needsStrict } = broken;

@@ -48,7 +48,7 @@ export function createProgress(terminal: Terminal, goal: ProgressGoal): Progress
     done: seedsOf(progress, goal),
     found: counted(progress.failures, 'failure'),
   });
-  return display(terminal, stageOf({ seedsRun: 0, failures: 0, events: 0, wallMillis: 0 }), stageOf);
+  return display(terminal, stageOf({ seedsRun: 0, failures: 0, wallMillis: 0 }), stageOf);
 }
 
 /** Calls `work`, which executes a run once or several times. Shows nothing unless that takes long. */

@@ -21,10 +21,8 @@ import { changePlan } from './change-plan.ts';
 
 /** Plain data. `openBranch` gives access to the events. */
 export interface Branch {
-  readonly change: BranchChange;
   readonly plan: Plan;
   readonly untilMicros: Micros;
-  readonly events: number;
   readonly violation: ReportedViolation | undefined;
   /** Index of the first event that differs from the run. Undefined if the change has no effect. */
   readonly firstDifference: number | undefined;
@@ -42,15 +40,12 @@ export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   const { plan, description } = changePlan(timeline, change);
   const untilMicros = endOfBranch(timeline, plan);
   const branch = timeline.withPlan(plan, untilMicros);
-  const { totalEvents: events, violation } = branch;
   const firstDifference = timeline.firstDifference(branch);
   const outcome = describeOutcome(timeline, branch, firstDifference);
   return {
-    change,
     plan,
     untilMicros,
-    events,
-    violation,
+    violation: branch.violation,
     firstDifference,
     description,
     sentence: `${description}: ${outcome}`,

@@ -66,7 +66,7 @@ export function toRunMessage(nodes: RunNodes, line: TraceLine): RunMessage {
 }
 
 /** Says what an event was, and what its node sent. */
-export function describeInGeneral(nodes: RunNodes, { header, lines }: TimelineEvent): EventSentence {
+function describeInGeneral(nodes: RunNodes, { header, lines }: TimelineEvent): EventSentence {
   const { node } = header;
   if (node === undefined) return { text: describeSystemEvent(nodes, header) };
   const sent = nodes.listSent(node, lines);

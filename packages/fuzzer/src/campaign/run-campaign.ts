@@ -81,7 +81,6 @@ export interface CampaignTeller {
 export interface CampaignProgress {
   readonly seedsRun: number;
   readonly failures: number;
-  readonly events: number;
   readonly wallMillis: number;
 }
 
@@ -261,10 +260,10 @@ class Campaign {
   }
 
   #reportProgress(unexamined: readonly ViolatingSeed[] = []): void {
-    const { seedsRun, failures, events } = this.#totals;
+    const { seedsRun, failures } = this.#totals;
     const wallMillis = this.#wallMillis();
     const failed = countFailedSeeds(failures) + new Set(unexamined.map(({ seed }) => seed)).size;
-    this.#options.onProgress?.({ seedsRun, failures: failed, events, wallMillis });
+    this.#options.onProgress?.({ seedsRun, failures: failed, wallMillis });
   }
 
   #addFailure(failing: ViolatingSeed): void {

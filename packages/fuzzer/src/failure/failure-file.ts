@@ -35,7 +35,7 @@ export function writeShrunkFailure(original: string, shrunk: Failure): string {
 }
 
 /** Writes the file atomically. Replaces an existing one. Returns its path. */
-export function writeFailureAs(file: string, failure: Failure): string {
+function writeFailureAs(file: string, failure: Failure): string {
   writeWithDirectory(file, formatFailure(failure));
   return file;
 }

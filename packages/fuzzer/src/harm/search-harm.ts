@@ -29,7 +29,6 @@ export interface HarmSearchOptions {
 export interface HarmProgress {
   readonly runs: number;
   readonly maxRuns: number;
-  readonly events: number;
 }
 
 export interface HarmSearch {
@@ -74,7 +73,7 @@ export async function searchHarm(
       return ended.end === 'done' ? ended.result : ended.message;
     }).catch(describeError);
   const stopAtMillis = readOwnTime() + LIMIT_MILLIS;
-  let [runs, events] = [0, 0];
+  let runs = 0;
   while (runs < MAX_RUNS && signal?.aborted !== true && readOwnTime() < stopAtMillis) {
     // The failing seed comes first, because its settings are known to break the rule.
     const seed = runs === 0 ? (failingSeed?.seed ?? '0') : String(runs);
@@ -82,8 +81,7 @@ export async function searchHarm(
     if (typeof report === 'string')
       return { runs, failure: undefined, problem: `With --only-harm, seed ${seed} cannot run: ${report}` };
     runs += 1;
-    events += report.events;
-    onProgress?.({ runs, maxRuns: MAX_RUNS, events });
+    onProgress?.({ runs, maxRuns: MAX_RUNS });
     if (report.violations[0]?.harm === undefined) continue;
     const traced = await run(seed, { lastEvents: LAST_EVENTS_KEPT });
     return { runs, failure: failureOf(scenario, typeof traced === 'string' ? report : traced, options) };

@@ -2,7 +2,7 @@
 import type { Guest } from './guest.ts';
 
 /** Node.js raises its limit to the hard one at its start. This is the hard limit under systemd. */
-export const DEFAULT_MAX_DESCRIPTORS = 524_288;
+const DEFAULT_MAX_DESCRIPTORS = 524_288;
 /** Real programs have the first descriptors open: input, output and some of Node's own. */
 export const RESERVED_DESCRIPTORS = 20;
 

@@ -47,7 +47,7 @@ export function placesOf(story: Story | undefined): Pick<Story, 'focus' | 'rival
   return { ...(story?.focus && { focus: story.focus }), ...(story?.rival && { rival: story.rival }) };
 }
 
-export class RunSimulator implements Simulator {
+class RunSimulator implements Simulator {
   readonly #scenario: Scenario;
   /** By id. `origin` is the saved run that it repeats, or from which it branched. */
   readonly #open: { readonly cursor: DebugCursor; readonly origin: SavedRun }[] = [];

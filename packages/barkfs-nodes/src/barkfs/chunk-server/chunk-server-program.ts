@@ -29,7 +29,7 @@ import { scrub, startScrub } from './scrubber.ts';
 import { continueVerification, onVerify } from './verification.ts';
 
 /** Written at the first boot, to detect a replaced disk. */
-export const FORMAT_CELL = 'format';
+const FORMAT_CELL = 'format';
 
 /**
  * Returns the program of a chunk server, which stores replicas.

@@ -105,8 +105,6 @@ export function makeKeyValueClient(rules: KeyValueClientRules = correctClientRul
   };
 }
 
-export const keyValueClient: KeyValueClientProgram = makeKeyValueClient();
-
 function start(host: ClientHost, options: KeyValueClientOptions): KeyValueClientState {
   const session = startSession(host);
   const known: null[] = [];

@@ -6,7 +6,7 @@ import type {
   KeyValueClientTimer,
   RaftMessage,
 } from '../../../src/index.ts';
-import { keyValueClient, PLAIN_CLIENT } from '../../../src/index.ts';
+import { makeKeyValueClient, PLAIN_CLIENT } from '../../../src/index.ts';
 
 const OPTIONS: KeyValueClientOptions = {
   serverCount: 5,
@@ -23,7 +23,7 @@ const OPTIONS: KeyValueClientOptions = {
 
 class Client extends ScriptedNode<KeyValueClientState, RaftMessage, KeyValueClientTimer, KeyValueClientOptions> {
   constructor(options: Partial<KeyValueClientOptions> = {}) {
-    super(keyValueClient, { ...OPTIONS, ...options }, 7);
+    super(makeKeyValueClient(), { ...OPTIONS, ...options }, 7);
   }
 }
 

@@ -24,7 +24,7 @@ export type GridCell =
   | { readonly kind: 'entry'; readonly term: number; readonly isCommitted: boolean; readonly isStored: boolean };
 
 /** The width of a column for several indexes, in columns for one. */
-export const FOLDED_WIDTH = 2;
+const FOLDED_WIDTH = 2;
 
 export function hasReplicas({ replicas }: RunOverview): boolean {
   return replicas.some((changes) => changes.some(({ replica }) => replica !== null));
