@@ -27,7 +27,7 @@ describe('the bundled command line', () => {
     const breakOutput = 'data:text/javascript,JSON.stringify=()=>{throw%20new%20Error("broken")}';
     const { status, stderr } = await barksim(['list', '--json'], { env: { NODE_OPTIONS: `--import=${breakOutput}` } });
     expect(status).toBe(3);
-    expect(stderr).toMatch(/at Object\.execute \(.*packages\/barksim\/src\/commands\/list\.ts:\d+:\d+\)/);
+    expect(stderr).toMatch(/at Object\.execute \(.*packages\/barksim\/src\/commands\/list\/list\.ts:\d+:\d+\)/);
   });
 
   it('maps each `throw` of the engine to its line, although the build moves functions', () => {
