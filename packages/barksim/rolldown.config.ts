@@ -231,6 +231,7 @@ const SHARED_CHUNKS = [
   },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
+  { name: 'files', test: /fuzzer.dist.*\b(atomic-file|file-errors|make-directory)\.js$/ },
 ];
 
 /** Cached profiles apply only to the build that has learned them. */

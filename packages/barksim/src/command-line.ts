@@ -1,7 +1,8 @@
 /** The command line: chooses and runs a command, and prints its errors. */
 import yargs, { type Arguments, type Argv } from 'yargs';
-import type { Catalog } from './project/catalog.ts';
+import { withCheckedOutput } from './cli/checked-output.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './cli/command.ts';
+import { explainUsage } from './cli/explain-usage.ts';
 import { EXIT, type ExitStatus } from './errors/exit-status.ts';
 import {
   HarnessError,
@@ -10,10 +11,9 @@ import {
   isTimeoutError,
   isUsageError,
 } from './errors/harness-error.ts';
-import { explainUsage } from './cli/explain-usage.ts';
-import { withCheckedOutput } from './cli/checked-output.ts';
-import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
 import { UncheckedFailureError, UsageError } from './errors/usage-error.ts';
+import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
+import type { Catalog } from './project/catalog.ts';
 
 /** The commands, by their heading in `--help`. */
 const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {

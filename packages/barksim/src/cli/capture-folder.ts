@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { mergeCaptures, CAPTURE_FORMAT, SeededStreams } from '@barksim/sim-core';
 import type { MergedCapture, Micros, Plan, CapturedBoot, CaptureHeader } from '@barksim/sim-core';
-import { findBug, findScenarioOfFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { UsageError } from '../errors/usage-error.ts';
+import { findBug, findScenarioOfFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 
 const FILE_NAME = /\.\d+\.jsonl$/;
 

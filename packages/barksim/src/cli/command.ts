@@ -1,10 +1,10 @@
 /** The interface of a command. Its options are those of yargs, and determine the type of its arguments. */
 import type { InferredOptionTypes, Options } from 'yargs';
-import type { Catalog } from '../project/catalog.ts';
 import type { ExitStatus } from '../errors/exit-status.ts';
+import { UsageError } from '../errors/usage-error.ts';
 import { parseValue } from '../input/option-values.ts';
 import type { Terminal } from '../output/terminal.ts';
-import { UsageError } from '../errors/usage-error.ts';
+import type { Catalog } from '../project/catalog.ts';
 
 export interface CommandContext {
   readonly catalog: Catalog;

@@ -1,7 +1,7 @@
 /** Rewrites an error of the argument parser, so that it says what was expected. */
 import { didYouMean } from '@barksim/sim-core';
-import { nameOfCommand, type ListedCommand } from './command.ts';
 import { unknownName, UsageError } from '../errors/usage-error.ts';
+import { nameOfCommand, type ListedCommand } from './command.ts';
 
 /** Words that users may take for commands. */
 const MODES = new Map([

@@ -7,15 +7,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { FaultKind } from '@barksim/sim-core';
 import type { InferredOptionTypes } from 'yargs';
-import { findScenario, isSourceFile, type FoundScenario } from '../project/catalog.ts';
-import { wordsOfPrograms, type Programs } from '../project/programs.ts';
-import { findProject } from '../project/project.ts';
-import { findScenarioFiles } from '../project/scenario-files.ts';
-import { ALL_FAULTS } from '../project/fault-kinds.ts';
+import { unknownName, UsageError } from '../errors/usage-error.ts';
 import { asMicros } from '../input/option-values.ts';
 import { quoted } from '../output/command-lines.ts';
 import type { Terminal } from '../output/terminal.ts';
-import { unknownName, UsageError } from '../errors/usage-error.ts';
+import { findScenario, isSourceFile, type FoundScenario } from '../project/catalog.ts';
+import { ALL_FAULTS } from '../project/fault-kinds.ts';
+import { wordsOfPrograms, type Programs } from '../project/programs.ts';
+import { findProject } from '../project/project.ts';
+import { findScenarioFiles } from '../project/scenario-files.ts';
 import { refuseOptions, type CommandContext } from './command.ts';
 
 export const SCENARIO_ARGUMENT = {

@@ -2,10 +2,10 @@
 import type { InferredOptionTypes } from 'yargs';
 import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
 import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
-import { findBug, requireHarms } from '../project/catalog.ts';
-import { asInteger, asMicros, asMillis, asPath, expected } from '../input/option-values.ts';
-import { DEFAULT_OUT_DIRECTORY } from '../project/project.ts';
 import { UsageError } from '../errors/usage-error.ts';
+import { asInteger, asMicros, asMillis, asPath, expected } from '../input/option-values.ts';
+import { findBug, requireHarms } from '../project/catalog.ts';
+import { DEFAULT_OUT_DIRECTORY } from '../project/project.ts';
 
 export const FILE_ARGUMENT = { file: { type: 'string', demandOption: true, describe: 'A failure file' } } as const;
 

@@ -17,13 +17,13 @@ import {
 import { withPrintableTexts, wrapped } from '@barksim/debugger';
 import { describeFileError, writeAtomically } from '@barksim/fuzzer';
 import { renderHistoryPage } from '@barksim/view';
+import { defineCommand } from '../cli/command.ts';
+import { JSON_OPTION } from '../cli/shared-options.ts';
 import { EXIT } from '../errors/exit-status.ts';
+import { UsageError } from '../errors/usage-error.ts';
 import { asInteger, asPath } from '../input/option-values.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
-import { UsageError } from '../errors/usage-error.ts';
-import { defineCommand } from '../cli/command.ts';
-import { JSON_OPTION } from '../cli/shared-options.ts';
 
 const STANDARD_INPUT = '-';
 const MAX_STEPS = 1_000_000_000;

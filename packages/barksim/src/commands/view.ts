@@ -15,20 +15,20 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import type { Catalog } from '../project/catalog.ts';
+import { defineCommand, refuseOptions, type CommandContext } from '../cli/command.ts';
+import { isFailureFile, readFailure } from '../cli/failure-file.ts';
+import { runLimited } from '../cli/limited-run.ts';
+import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
+import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
+import { JSON_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
 import { EXIT } from '../errors/exit-status.ts';
 import { asHarnessError } from '../errors/harness-error.ts';
-import { isFailureFile, readFailure } from '../cli/failure-file.ts';
+import { UsageError } from '../errors/usage-error.ts';
 import { asPath, asSeed } from '../input/option-values.ts';
-import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
-import { UsageError } from '../errors/usage-error.ts';
-import { defineCommand, refuseOptions, type CommandContext } from '../cli/command.ts';
-import { runLimited } from '../cli/limited-run.ts';
-import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
-import { JSON_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
+import type { Catalog } from '../project/catalog.ts';
 
 const SMALL_ENDING = '.small.json';
 

@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { trapModules, type Scenario } from '@barksim/sim-core';
-import { findProject } from '../project/project.ts';
 import { quoted } from '../output/command-lines.ts';
+import { findProject } from '../project/project.ts';
 import { checkSeeds } from '../test-runners/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';
 import { checkSavedFailure, savedFailuresOf } from '../test-runners/saved-failure.ts';

@@ -5,8 +5,8 @@ import path from 'node:path';
 import { printable } from '@barksim/debugger';
 import { describeFileError, findWriteProblem, makeDirectory, writeFailureFile } from '@barksim/fuzzer';
 import type { Failure } from '@barksim/sim-core';
-import { withCommit } from '../project/commit.ts';
 import { UsageError } from '../errors/usage-error.ts';
+import { withCommit } from '../project/commit.ts';
 import { printError, type Terminal } from './terminal.ts';
 
 /** A campaign writes many files, and one warning is enough. */

@@ -1,10 +1,10 @@
 /** Finds the scenarios that the command line can run: those of the user's project, and the built-in ones. */
 import path from 'node:path';
 import { didYouMean, type PlantedBug, type Scenario } from '@barksim/sim-core';
-import { DEFAULT_OUT_DIRECTORY, findProject, type Project } from './project.ts';
-import { PROGRAMS_PREFIX, type Programs } from './programs.ts';
-import { loadScenarioFile, loadScenarioFiles } from './scenario-files.ts';
 import { unknownName, UsageError } from '../errors/usage-error.ts';
+import { PROGRAMS_PREFIX, type Programs } from './programs.ts';
+import { DEFAULT_OUT_DIRECTORY, findProject, type Project } from './project.ts';
+import { loadScenarioFile, loadScenarioFiles } from './scenario-files.ts';
 
 export interface Catalog {
   /** The user's project is searched here and in the directories above. */

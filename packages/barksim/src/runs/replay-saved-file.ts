@@ -1,8 +1,8 @@
 /** Replays the file of a saved failure. Its scenario may have changed since. */
 import { adaptFailure, describeError, findOutdatedName, InputFileError, readFailureFile } from '@barksim/fuzzer';
 import type { Failure, Scenario } from '@barksim/sim-core';
-import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 import { UncheckedFailureError, UsageError } from '../errors/usage-error.ts';
+import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 
 /** Rejects with UsageError if the file is broken or outdated, or if its run is undecided and that is not allowed. */
 export async function replaySavedFile(

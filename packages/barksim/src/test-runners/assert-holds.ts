@@ -2,9 +2,9 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Scenario } from '@barksim/sim-core';
+import { quoted } from '../output/command-lines.ts';
 import { findScenario, type Catalog } from '../project/catalog.ts';
 import { findProject } from '../project/project.ts';
-import { quoted } from '../output/command-lines.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { checkArguments, type SimulationOptions } from './options.ts';
 import { checkSavedFailure, savedFailuresOf } from './saved-failure.ts';

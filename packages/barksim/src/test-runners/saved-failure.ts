@@ -2,9 +2,9 @@
 import { describeFailure, PLAIN } from '@barksim/debugger';
 import { callWithin, describeError, findSavedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { replaySavedFile } from '../runs/replay-saved-file.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
 import type { Limiter } from '../runs/replay-and-search.ts';
+import { replaySavedFile } from '../runs/replay-saved-file.ts';
 import { describeTrace } from '../runs/runs.ts';
 import { debugLine, saveFailure, TEXT_WIDTH } from './failing-seed.ts';
 import type { SimulationTest } from './options.ts';

@@ -6,7 +6,8 @@ import { barksim, filesIn, workingDirectory } from '../support/spawn-barksim.ts'
 
 /** Number of files that Node loads for a command. Its coverage report lists them. */
 async function countLoadedFiles(args: readonly string[]): Promise<number> {
-  const { status } = await barksim(args, { env: { NODE_V8_COVERAGE: 'coverage' } });
+  // `npx vitest` sets NODE_PATH, where the bundle would find an optional package.
+  const { status } = await barksim(args, { env: { NODE_V8_COVERAGE: 'coverage', NODE_PATH: '' } });
   expect(status).toBe(0);
   const report = path.join(workingDirectory(), 'coverage', filesIn('coverage')[0]!);
   const { result } = JSON.parse(readFileSync(report, 'utf8')) as { result: readonly { url: string }[] };

@@ -11,9 +11,9 @@ import {
 } from '../../output/campaign-report.ts';
 import { brokenSeedLine, replayLine, runLine } from '../../output/command-lines.ts';
 import { atCommit } from '../../output/commit-text.ts';
-import { harmLine } from './harm-text.ts';
 import { counted, grouped } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
+import { harmLine } from './harm-text.ts';
 
 export interface CampaignFinding {
   readonly kind: 'violation' | 'error' | 'inconclusive';

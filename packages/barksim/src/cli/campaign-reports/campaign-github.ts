@@ -6,11 +6,11 @@ import fs from 'node:fs';
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
 import { describeFileError } from '@barksim/fuzzer';
 import { maskPrivateValues } from '@barksim/wire';
-import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
-import { describeTotals } from './campaign-text.ts';
 import { describeCommit } from '../../output/commit-text.ts';
 import { printError, type Terminal } from '../../output/terminal.ts';
+import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
+import { describeTotals } from './campaign-text.ts';
 
 /** GitHub shows at most ten errors per step. */
 const MAX_ANNOTATIONS = 10;

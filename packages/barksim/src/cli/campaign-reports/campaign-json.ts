@@ -3,9 +3,9 @@ import { storyInLines } from '@barksim/debugger';
 import { keyOfFailure, verdictOf } from '@barksim/fuzzer';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { runLine } from '../../output/command-lines.ts';
-import { harmLine } from './harm-text.ts';
 import type { Terminal } from '../../output/terminal.ts';
 import { unexpectedProperties } from '../../output/unexpected-text.ts';
+import { harmLine } from './harm-text.ts';
 
 export const jsonReporter: CampaignReporter = {
   isDocument: true,

@@ -3,8 +3,8 @@
  * one test case for each finding, and one for the campaign, which fails if the campaign was not complete.
  */
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
-import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import type { CampaignReporter } from '../../output/campaign-report.ts';
+import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import { describeTotals } from './campaign-text.ts';
 
 export const junitReporter: CampaignReporter = {

@@ -12,20 +12,20 @@ import {
 } from '@barksim/fuzzer';
 import type { Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
-import { bugOf } from '../../project/catalog.ts';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { unknownName, UsageError } from '../../errors/usage-error.ts';
-import { githubReporter } from './campaign-github.ts';
-import { jsonReporter } from './campaign-json.ts';
-import { junitReporter } from './campaign-junit.ts';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
-import { textReporter } from './campaign-text.ts';
 import { saveCodeCoverage } from '../../output/code-coverage.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
 import { checkWritable } from '../../output/out-directory.ts';
 import { findUnseen } from '../../output/remarks-text.ts';
 import { print, printError, type Terminal } from '../../output/terminal.ts';
+import { bugOf } from '../../project/catalog.ts';
 import { DETAILS_OPTION, JSON_OPTION } from '../shared-options.ts';
+import { githubReporter } from './campaign-github.ts';
+import { jsonReporter } from './campaign-json.ts';
+import { junitReporter } from './campaign-junit.ts';
+import { textReporter } from './campaign-text.ts';
 
 const REPORTERS: Readonly<Record<string, CampaignReporter>> = {
   text: textReporter,

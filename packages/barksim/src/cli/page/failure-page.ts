@@ -20,13 +20,13 @@ import {
   type ShownRun,
 } from '@barksim/view';
 import { maskText } from '@barksim/wire';
+import { replayLine, runLine } from '../../output/command-lines.ts';
+import { createPageProgress, withProgress } from '../../output/progress.ts';
+import type { Terminal } from '../../output/terminal.ts';
 import type { FoundScenario } from '../../project/catalog.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
 import { findSimulator } from './find-simulator.ts';
 import { readPagePart } from './page-parts.ts';
-import { replayLine, runLine } from '../../output/command-lines.ts';
-import { createPageProgress, withProgress } from '../../output/progress.ts';
-import type { Terminal } from '../../output/terminal.ts';
 
 type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
 

@@ -12,19 +12,19 @@ import {
   type ScreenRun,
 } from '@barksim/debugger';
 import { shrunkFileOf } from '@barksim/fuzzer';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { asHarnessError } from '../../errors/harness-error.ts';
-import { findChangedSources } from '../../project/changed-sources.ts';
-import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
-import { asSeed } from '../../input/option-values.ts';
 import { isCaptureFolder, readCapture } from '../../cli/capture-folder.ts';
-import { lineSourceOf } from './line-source.ts';
-import { UsageError } from '../../errors/usage-error.ts';
 import { completeOption, defineCommand, refuseOptions, type CommandContext } from '../../cli/command.ts';
-import { installExtension } from './install-extension.ts';
+import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
 import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
+import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { asHarnessError } from '../../errors/harness-error.ts';
+import { UsageError } from '../../errors/usage-error.ts';
+import { asSeed } from '../../input/option-values.ts';
+import { findChangedSources } from '../../project/changed-sources.ts';
+import { installExtension } from './install-extension.ts';
+import { lineSourceOf } from './line-source.ts';
 
 /** These choose the run. An editor sends them in its launch request. */
 const TARGET_OPTIONS = {

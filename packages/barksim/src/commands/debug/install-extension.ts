@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { print, type Terminal } from '../../output/terminal.ts';
 import { UsageError } from '../../errors/usage-error.ts';
+import { print, type Terminal } from '../../output/terminal.ts';
 
 /** The commands of VS Code, and of editors that are made from it. */
 const EDITORS = ['code', 'code-insiders', 'codium', 'cursor', 'code-server'];

@@ -23,32 +23,32 @@ import {
   type SeedOptions,
   type SeedSequence,
 } from '@barksim/fuzzer';
-import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
+import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
+import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
+import { defineCommand } from '../../cli/command.ts';
+import { untilInterrupted } from '../../cli/interruption.ts';
+import { runLimited } from '../../cli/limited-run.ts';
+import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from '../../cli/named-scenario.ts';
+import { pageFileOf, renderFailurePage } from '../../cli/page/failure-page.ts';
+import { COVERAGE_OPTION, OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
 import { ignoreTimeout, isTimeoutError } from '../../errors/harness-error.ts';
+import { UsageError } from '../../errors/usage-error.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
-import { replaySavedFile } from '../../runs/replay-saved-file.ts';
 import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
-import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
-import { EarlyReport } from './early-report.ts';
-import { pageFileOf, renderFailurePage } from '../../cli/page/failure-page.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
+import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
 import { currentCommit } from '../../project/commit.ts';
+import { replaySavedFile } from '../../runs/replay-saved-file.ts';
 import { runCampaign } from '../../runs/runs.ts';
-import { UsageError } from '../../errors/usage-error.ts';
-import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
-import { defineCommand } from '../../cli/command.ts';
-import { findHarm } from './harm.ts';
-import { untilInterrupted } from '../../cli/interruption.ts';
-import { runLimited } from '../../cli/limited-run.ts';
-import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from '../../cli/named-scenario.ts';
-import { COVERAGE_OPTION, OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
 import { saveShrunk, shrinkWithProgress } from '../shrink.ts';
+import { EarlyReport } from './early-report.ts';
+import { findHarm } from './harm.ts';
 
 const DEFAULT_SEEDS = 1_000;
 const DEFAULT_SEEDS_OF_PROGRAMS = 100;

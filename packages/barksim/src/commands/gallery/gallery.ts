@@ -3,8 +3,15 @@ import path from 'node:path';
 import { describeFailure, withStory, wrapped } from '@barksim/debugger';
 import { incidents, type Incident } from '@barksim/scenarios';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { findUpwards } from '../../project/project.ts';
+import { defineCommand, refuseOptions } from '../../cli/command.ts';
+import { JSON_OPTION } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { unknownName, UsageError } from '../../errors/usage-error.ts';
+import { quoted, runLine } from '../../output/command-lines.ts';
+import { counted } from '../../output/numbers.ts';
+import { alignedRows } from '../../output/tables.ts';
+import { print, printJson, type Terminal } from '../../output/terminal.ts';
+import { findUpwards } from '../../project/project.ts';
 import {
   copyDefect,
   exhibitOfDefect,
@@ -23,13 +30,6 @@ import {
   type Exhibit,
   type ExhibitResult,
 } from './exhibit.ts';
-import { quoted, runLine } from '../../output/command-lines.ts';
-import { counted } from '../../output/numbers.ts';
-import { alignedRows } from '../../output/tables.ts';
-import { print, printJson, type Terminal } from '../../output/terminal.ts';
-import { unknownName, UsageError } from '../../errors/usage-error.ts';
-import { defineCommand, refuseOptions } from '../../cli/command.ts';
-import { JSON_OPTION } from '../../cli/shared-options.ts';
 
 type Entry = Defect | Incident;
 

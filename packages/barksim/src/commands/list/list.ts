@@ -2,15 +2,15 @@
 import path from 'node:path';
 import { wrapped } from '@barksim/debugger';
 import type { FaultDefinition, FaultField, PlantedBug, Scenario } from '@barksim/sim-core';
-import { findProject } from '../../project/project.ts';
-import { loadScenarioFiles, type ScenarioFile } from '../../project/scenario-files.ts';
-import { EXIT } from '../../errors/exit-status.ts';
-import { ALL_FAULTS } from '../../project/fault-kinds.ts';
-import { faultDefaultText, faultRangeText, faultUnit } from './fault-fields.ts';
-import { span } from '../../output/numbers.ts';
-import { print, printJson, type Terminal } from '../../output/terminal.ts';
 import { defineCommand } from '../../cli/command.ts';
 import { JSON_OPTION } from '../../cli/shared-options.ts';
+import { EXIT } from '../../errors/exit-status.ts';
+import { span } from '../../output/numbers.ts';
+import { print, printJson, type Terminal } from '../../output/terminal.ts';
+import { ALL_FAULTS } from '../../project/fault-kinds.ts';
+import { findProject } from '../../project/project.ts';
+import { loadScenarioFiles, type ScenarioFile } from '../../project/scenario-files.ts';
+import { faultDefaultText, faultRangeText, faultUnit } from './fault-fields.ts';
 
 /** Column width of a bug's id. */
 const ID_WIDTH = 5;

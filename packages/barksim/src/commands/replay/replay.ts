@@ -5,25 +5,11 @@ import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
 import type { ReplayOutcome } from '@barksim/fuzzer';
 import { callFromEventLoop, replayOptions } from '@barksim/sim-core';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { asHarnessError } from '../../errors/harness-error.ts';
-import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
-import { asInteger, parseValue } from '../../input/option-values.ts';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
-import { describeDivergence } from '../../output/divergence-text.ts';
-import { Narration } from '../../output/narration.ts';
-import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
-import { withRunProgress } from '../../output/progress.ts';
-import { describeReplay, outcomeOf, replayAsJson } from '../../output/replay-text.ts';
-import { print, printError, printJson, type Terminal } from '../../output/terminal.ts';
-import { TraceFile } from '../../output/trace-file.ts';
-import { replayAndSearch, type Limiter } from '../../runs/replay-and-search.ts';
-import { currentCommit } from '../../project/commit.ts';
-import { UsageError } from '../../errors/usage-error.ts';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
+import { readFailure, readFailureToReplay, type FailureWithScenario } from '../../cli/failure-file.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
-import { replayCapture } from './replay-capture.ts';
 import {
   EVENTS_OPTION,
   FILE_ARGUMENT,
@@ -33,6 +19,20 @@ import {
   SEED_TIME_OPTION,
   TRACE_OPTION,
 } from '../../cli/shared-options.ts';
+import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { asHarnessError } from '../../errors/harness-error.ts';
+import { UsageError } from '../../errors/usage-error.ts';
+import { asInteger, parseValue } from '../../input/option-values.ts';
+import { describeDivergence } from '../../output/divergence-text.ts';
+import { Narration } from '../../output/narration.ts';
+import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
+import { withRunProgress } from '../../output/progress.ts';
+import { describeReplay, outcomeOf, replayAsJson } from '../../output/replay-text.ts';
+import { print, printError, printJson, type Terminal } from '../../output/terminal.ts';
+import { TraceFile } from '../../output/trace-file.ts';
+import { currentCommit } from '../../project/commit.ts';
+import { replayAndSearch, type Limiter } from '../../runs/replay-and-search.ts';
+import { replayCapture } from './replay-capture.ts';
 
 const OPTIONS = {
   'inspect-brk': {
