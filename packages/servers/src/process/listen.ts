@@ -1,7 +1,6 @@
 /** Accepts connections, and plants the failures that all servers have in common. */
 import net from 'node:net';
 import { occurs, type ServerFailures } from './failures.ts';
-import { InputBuffer } from './input-buffer.ts';
 
 const REFUSAL_MILLIS = 1_000;
 const MAX_DELAY_MILLIS = 2_000;
@@ -19,8 +18,7 @@ export interface ListenOptions extends PortOptions {
 
 /** Handles the bytes of one connection. */
 export interface Session {
-  /** Called when bytes have arrived. Removes complete requests from the input. */
-  onInput(input: InputBuffer): void;
+  onInput(bytes: Buffer): void;
   onClose?(): void;
 }
 
@@ -91,11 +89,7 @@ export function listen(
 
 /** Passes the bytes and the end of a connection to its session. */
 export function feedSession(socket: net.Socket, session: Session): void {
-  const input = new InputBuffer();
-  socket.on('data', (bytes) => {
-    input.append(bytes);
-    session.onInput(input);
-  });
+  socket.on('data', (bytes: Buffer) => session.onInput(bytes));
   // A client that resets its connection is gone like one that closes it.
   socket.on('error', () => {});
   socket.on('close', () => session.onClose?.());

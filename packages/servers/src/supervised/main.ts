@@ -53,7 +53,7 @@ function connect(socket: number, { address, port }: Endpoint): void {
 function follow(socket: number, connection: Connection): Session {
   connections.set(socket, connection);
   return {
-    onInput: (input) => pass({ type: 'data', socket, bytes: input.readAll().toString('latin1') }),
+    onInput: (bytes) => pass({ type: 'data', socket, bytes: bytes.toString('latin1') }),
     onClose() {
       connections.delete(socket);
       pass({ type: 'close', socket });
