@@ -3,7 +3,7 @@
  * `npm run try-as-user`: packs the packages, installs barksim from its tarball, and does what a new user does: in an empty
  * folder, and in a project with jest. `-- --nodes 20,24` does this on other versions of Node.js.
  *
- * `-- --tools all` tries all combinations of tools instead, and prints their versions (docs/reference/tests.md).
+ * `-- --tools all` tries all combinations of tools instead, and prints their versions (docs/reference/config.md).
  * `-- --tools 2,5` tries only these rows.
  */
 import fs from 'node:fs';

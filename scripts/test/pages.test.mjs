@@ -66,10 +66,10 @@ it.each(pages)('%s links to pages and headings that exist', (file) => {
   expect(broken).toEqual([]);
 });
 
-it('docs/README.md lists every page once, and the gallery and the API list their own', () => {
-  const listedBelow = ['docs/gallery/README.md', 'docs/reference/api.md']
-    .flatMap((page) => linksOf(page).map(({ target }) => target))
-    .filter((file) => /^docs\/(gallery|reference\/api)\/(?!README).*\.md$/.test(file));
+it('docs/README.md lists every page once, and the gallery lists its own', () => {
+  const listedBelow = linksOf('docs/gallery/README.md')
+    .map(({ target }) => target)
+    .filter((file) => /^docs\/gallery\/(?!README).*\.md$/.test(file));
   const listed = [...linksOf('docs/README.md').map(({ target }) => target), ...new Set(listedBelow)];
   const expected = pages.filter((file) => file.startsWith('docs/') && file !== 'docs/README.md');
   expect(listed.toSorted()).toEqual(expected.toSorted());

@@ -31,7 +31,7 @@ interface RecoveringRun {
   readonly nodeKinds: readonly NodeKind[];
 }
 
-/** Returns the option `recoversWithin`, or its default (docs/reference/workloads.md, "The time to recover"). */
+/** Returns the option `recoversWithin`, or its default (docs/reference/workloads.md). */
 export function patienceOf(
   { recoversWithin }: Options,
   { faults, faultsEndMicros, nodeKinds }: RecoveringRun,

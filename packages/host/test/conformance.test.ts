@@ -245,6 +245,7 @@ function onScriptedDisk(steps: readonly Exclude<Step, 'rot'>[]): unknown[] {
 }
 
 const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync', 'restart'));
+/** `BARKSIM_DISK_RUNS=1000` makes it a campaign. */
 const RUNS = { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? sized(30, 300)) };
 
 test('the real, the simulated and the scripted disk agree on any operations, syncs and restarts', SLOW, async () => {

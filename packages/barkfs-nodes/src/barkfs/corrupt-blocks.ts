@@ -1,4 +1,4 @@
-/** Corruption is tracked by block, so that the other blocks stay usable (docs/reference/barkfs.md, Corrupt blocks). */
+/** Corruption is tracked by block, so that the other blocks stay usable (docs/internals/barkfs.md, Corrupt blocks). */
 import type { BarkfsOptions } from './options.ts';
 
 export interface WithCorruptBlocks {

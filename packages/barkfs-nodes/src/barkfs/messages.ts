@@ -1,6 +1,6 @@
 /**
  * All messages of BarkFS, grouped by sender and receiver. Messages between the master and a chunk server carry a
- * session (docs/reference/barkfs.md, Sessions).
+ * session (docs/internals/barkfs.md, Sessions).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { OnceHeader, Payload } from '@barksim/authoring/protocols';
@@ -35,7 +35,7 @@ export type ReportSubject = 'damaged-files' | 'deleted-files' | 'backup';
 
 /** Client to master. `request` is the number of the call, in all requests and replies. */
 export type MasterRequest =
-  /** Opens a session. Changes need one (docs/reference/barkfs.md, Retries). */
+  /** Opens a session. Changes need one (docs/internals/barkfs.md, Retries). */
   | { readonly type: 'open-session'; readonly request: number }
   | (OnceHeader & { readonly type: 'change-namespace'; readonly change: NamespaceRequest })
   | (OnceHeader & { readonly type: 'drain'; readonly server: NodeId; readonly isDraining: boolean })
@@ -147,7 +147,7 @@ export interface OtherMaster {
   readonly leader: NodeId;
 }
 
-/** Names data that a client has pushed to the replicas (docs/reference/barkfs.md, Data flow). */
+/** Names data that a client has pushed to the replicas (docs/internals/barkfs.md, Data flow). */
 export interface PushId {
   readonly client: NodeId;
   readonly request: number;
@@ -324,7 +324,7 @@ export type OrderBody =
   | { readonly type: 'unknown-session'; readonly acceptedAt: Micros }
   | {
       readonly type: 'heartbeat-reply';
-      /** `sentAt` of the heartbeat. Lease extensions count from here (docs/reference/barkfs.md, Clocks). */
+      /** `sentAt` of the heartbeat. Lease extensions count from here (docs/internals/barkfs.md, Clocks). */
       readonly sentAt: Micros;
       readonly extended: readonly ChunkVersion[];
     }
@@ -338,7 +338,7 @@ export type OrderBody =
       readonly origin?: ChunkOrigin & { readonly version: number };
     }
   /**
-   * Makes the server the primary. The lease counts from when the server adopted the version (docs/reference/barkfs.md,
+   * Makes the server the primary. The lease counts from when the server adopted the version (docs/internals/barkfs.md,
    * Clocks).
    */
   | {

@@ -8,7 +8,7 @@ export interface BarkfsOptions {
   readonly chunkServers: readonly NodeId[];
   /** The rack of each chunk server, in the same order. Servers without an entry are in rack 0. */
   readonly racks: readonly number[];
-  /** `paper`: reads can be stale, as in GFS. `strict`: reads are linearizable (docs/reference/barkfs.md, Strict reads). */
+  /** `paper`: reads can be stale, as in GFS. `strict`: reads are linearizable (docs/internals/barkfs.md, Strict reads). */
   readonly consistency: 'paper' | 'strict';
   /** Exceptions for the files below a directory (GFS §4.4). The first matching policy applies. */
   readonly policies: readonly DirectoryPolicy[];
@@ -27,7 +27,7 @@ export interface BarkfsOptions {
   readonly minReplicas: number;
   /** Duration of a lease, before the clock margin is added or subtracted. */
   readonly leaseMicros: Micros;
-  /** Maximum clock drift. Leases are unsafe if a clock drifts more (docs/reference/barkfs.md, Clocks). */
+  /** Maximum clock drift. Leases are unsafe if a clock drifts more (docs/internals/barkfs.md, Clocks). */
   readonly maxDriftPpm: number;
   readonly heartbeatMicros: Micros;
   /** The master removes a chunk server that it has not heard from for this long. */
@@ -60,7 +60,7 @@ export interface BarkfsOptions {
   readonly maxClones: number;
   /** Maximum number of clones in progress that have the same server as source or target. */
   readonly maxClonesPerServer: number;
-  /** How often the master looks for replicas to move (docs/reference/barkfs.md, Moves). */
+  /** How often the master looks for replicas to move (docs/internals/barkfs.md, Moves). */
   readonly rebalanceMicros: Micros;
   /** A replica moves to a server that has at least this many fewer replicas. At least 2. */
   readonly rebalanceDifference: number;

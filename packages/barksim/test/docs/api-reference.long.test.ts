@@ -89,7 +89,7 @@ function describeEntry(entry: string, exports: readonly Export[]): string {
   };
   const paragraphs = [
     `# ${entry}`,
-    'A test generates this page from the doc comments. See also [the other entries](../api.md).',
+    'A test generates this page from the doc comments. See also [the other entries](../../README.md#api).',
     ...Object.entries(sections).flatMap(([title, texts]) => (texts.length === 0 ? [] : [`## ${title}`, ...texts])),
   ];
   return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
@@ -115,6 +115,8 @@ it('the examples have no type errors', () => {
 
 it.each(ENTRIES)('the page of $entry is up to date', async ({ entry, exports }) => {
   const page = `${path.basename(entry)}.md`;
-  expect(fs.readFileSync(`${PAGES}.md`, 'utf8')).toContain(`[\`${entry}\`](api/${page})`);
+  expect(fs.readFileSync(path.join(PAGES, '../../README.md'), 'utf8')).toContain(
+    `[\`${entry}\`](reference/api/${page})`,
+  );
   await expect(describeEntry(entry, exports)).toMatchFileSnapshot(path.join(PAGES, page));
 });

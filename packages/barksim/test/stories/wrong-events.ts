@@ -16,7 +16,7 @@ import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import { findScenario } from '@barksim/scenarios';
 import { expect, it } from 'vitest';
 
-const REFERENCE = new URL('../../../../docs/reference/reports.md', import.meta.url);
+const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 const KNOWN_SEEDS = new URL('../../../scenarios/test/golden/known-bugs.json', import.meta.url);
 
 export interface PlantedRun {
@@ -45,7 +45,7 @@ export function runsOfZoo(family: 'raft' | 'barkfs'): [string, () => PlantedRun]
     });
 }
 
-/** Defines a test for each run, and one that compares their sum with a row of the table in the reference. */
+/** Defines a test for each run, and one that compares their sum with a row of the table in the docs. */
 export function testStories(row: string, runs: readonly [string, () => PlantedRun][]): void {
   const verdicts: Verdict[] = [];
   it.for(runs)('%s has a story, and a place to look at in it', ([name, load]) => {
@@ -64,7 +64,7 @@ export function testStories(row: string, runs: readonly [string, () => PlantedRu
     expect([1, 2, 3, 5, 8].filter((index) => isWrong(control, timeline, index))).toEqual([]);
   });
 
-  it('the reference says how many of these stories show the mistake', async () => {
+  it('the docs say how many of these stories show the mistake', async () => {
     const missed = verdicts.filter(({ isTold }) => !isTold).map(({ name }) => `${name}\n`);
     const median = verdicts.map(({ lines }) => lines).sort((a, b) => a - b)[verdicts.length >> 1];
     expect(median).toBeLessThanOrEqual(25);
@@ -78,7 +78,7 @@ export function testStories(row: string, runs: readonly [string, () => PlantedRu
     await expect(missed.join('')).toMatchFileSnapshot(`golden/stories-without-cause/${row.toLowerCase()}.txt`);
     expect(
       fs
-        .readFileSync(REFERENCE, 'utf8')
+        .readFileSync(PAGE, 'utf8')
         .split('\n')
         .find((line) => line.startsWith(`| ${row} |`)),
     ).toBe(`| ${cells.join(' | ')} |`);

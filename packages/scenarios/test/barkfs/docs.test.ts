@@ -5,6 +5,7 @@ import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import * as propertyNames from '../../src/barkfs/properties/property-names.ts';
 
 const PAGE = readFileSync(new URL('../../../../docs/reference/barkfs.md', import.meta.url), 'utf8');
+const INTERNALS = readFileSync(new URL('../../../../docs/internals/barkfs.md', import.meta.url), 'utf8');
 const SOURCES = ['../../src/barkfs/', '../../../barkfs-nodes/src/barkfs/', '../../../authoring/src/rpc/'];
 
 /** The compiler checks that this has every operation, outcome and error. */
@@ -45,21 +46,21 @@ const SUBJECTS: Record<ClientOperation['f'] | Exclude<FileOutcome['outcome'], 'o
   ESTALE: 0,
 };
 
-/** Returns the headings that comments cite, as in "docs/reference/barkfs.md, Leases, Clocks". */
+/** Returns the headings that comments cite, as in "docs/internals/barkfs.md, Leases, Clocks". */
 function citedHeadings(source: string): string[] {
   const text = source.replaceAll(/\n *(\*|\/\/) /g, ' ');
-  return [...text.matchAll(/docs\/reference\/barkfs\.md((?:, [A-Z][\w-]+(?: [a-z]+)*)+)/g)].flatMap(([, list]) =>
+  return [...text.matchAll(/docs\/internals\/barkfs\.md((?:, [A-Z][\w-]+(?: [a-z]+)*)+)/g)].flatMap(([, list]) =>
     list!.slice(2).split(', '),
   );
 }
 
-describe('docs/reference/barkfs.md', () => {
-  it('has a row for every property', () => {
+describe('the docs of BarkFS', () => {
+  it('have a row for every property', () => {
     const rows = Array.from(PAGE.matchAll(/^\| `(barkfs\/[\w-]+)` \|/gm), ([, property]) => property);
     expect(rows.toSorted()).toEqual(Object.values(propertyNames).toSorted());
   });
 
-  it('names a property for each promise, operation and error', () => {
+  it('name a property for each promise, operation and error', () => {
     const section = PAGE.slice(PAGE.indexOf('## Guarantees'), PAGE.indexOf('The option `consistency`'));
     const rows = Array.from(section.matchAll(/^\| (`.*?) \|.*\| (.*) \|$/gm));
     const named = rows.flatMap(([, , checks]) => checks!.replaceAll('`', '').split(', '));
@@ -68,8 +69,8 @@ describe('docs/reference/barkfs.md', () => {
     expect(subjects).toEqual(new Set(Object.keys(SUBJECTS)));
   });
 
-  it('shows every scenario beside a rule or property, with a file that exists', () => {
-    const rows = [...PAGE.matchAll(/\| `([\w./-]+\.ts)` \| `([\w-]+)` \|$/gm)];
+  it('show every scenario beside a rule or property, with a file that exists', () => {
+    const rows = [...(PAGE + INTERNALS).matchAll(/\| `([\w./-]+\.ts)` \| `([\w-]+)` \|$/gm)];
     const folders = [`${SOURCES[0]}properties/`, SOURCES[1], '../../../'];
     const exists = (file: string): boolean =>
       folders.some((folder) => existsSync(new URL(folder + file, import.meta.url)));
@@ -77,8 +78,8 @@ describe('docs/reference/barkfs.md', () => {
     expect(new Set(rows.map((row) => `barkfs/${row[2]}`))).toEqual(new Set(barkfsScenarios.map(({ name }) => name)));
   });
 
-  it('has every heading that comments cite', () => {
-    const headings = Array.from(PAGE.matchAll(/^#+ (.+)$/gm), ([, heading]) => heading);
+  it('have every heading that comments cite', () => {
+    const headings = Array.from(INTERNALS.matchAll(/^#+ (.+)$/gm), ([, heading]) => heading);
     const cited = SOURCES.flatMap((folder) => {
       const url = new URL(folder, import.meta.url);
       const files = readdirSync(url, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));

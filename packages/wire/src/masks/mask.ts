@@ -3,7 +3,7 @@
  *
  * The origin of a value decides first: a private value is always masked, and a public one never. Any other credential is
  * found by its place, such as a header, a URL or a column, and is then masked wherever else it occurs.
- * docs/reference/reports.md lists what is masked.
+ * docs/reference/security.md lists what is masked.
  */
 import { isSecretField, isTrivial, spanOf, type Span } from '../secret-names.ts';
 import {

@@ -1,5 +1,5 @@
 /**
- * Shortens the log of a chunk server, and reads it at boot (docs/reference/barkfs.md, Replicas on disk). A checkpoint has
+ * Shortens the log of a chunk server, and reads it at boot (docs/internals/barkfs.md, Replicas on disk). A checkpoint has
  * three steps. Each one waits until the previous one is durable:
  *
  * 1. The log is durable up to some index.

@@ -16,7 +16,7 @@ import type { ChunkServerState, HeldLease, MutationInFlight, Replica } from './c
 export interface ChunkServerRules {
   /** Whether the server registers again. It does so until the master replies. */
   mustRegister(state: ChunkServerState): boolean;
-  /** Returns when a lease that counts from `since` expires (docs/reference/barkfs.md, Clocks). */
+  /** Returns when a lease that counts from `since` expires (docs/internals/barkfs.md, Clocks). */
   leaseExpiry(since: Micros, options: BarkfsOptions): Micros;
   /**
    * Whether the server may order mutations at this version. Checked immediately before each mutation, so that no pause
@@ -31,7 +31,7 @@ export interface ChunkServerRules {
   mayCreate(state: ChunkServerState, handle: ChunkHandle): boolean;
   /**
    * Whether a secondary applies a mutation: same version, and a higher serial number than the last
-   * (docs/reference/barkfs.md, Writes).
+   * (docs/internals/barkfs.md, Writes).
    */
   acceptsMutation(replica: Replica, mutation: OrderedMutation): boolean;
   /** Returns the offset at which a secondary applies a mutation: the one that the primary chose (GFS §3.3). */

@@ -27,7 +27,7 @@ export interface ChunkServerState {
   /** The master that gets the reports, and when it last replied or was chosen. */
   master: FollowedLeader;
   masterHeardAt: Micros;
-  /** The current session, or `NO_SESSION` (docs/reference/barkfs.md, Sessions). */
+  /** The current session, or `NO_SESSION` (docs/internals/barkfs.md, Sessions). */
   session: Micros;
   /** When the master accepted the session, on its own clock. */
   acceptedAt: Micros;
@@ -101,7 +101,7 @@ export interface Replica {
   corruptBlocks: readonly number[];
   /** When the first corrupt block was found, or 0. */
   corruptSince: Micros;
-  /** When the replica adopted this version. Its lease counts from here (docs/reference/barkfs.md, Clocks). */
+  /** When the replica adopted this version. Its lease counts from here (docs/internals/barkfs.md, Clocks). */
   adoptedAt: Micros;
   lease: HeldLease | null;
 }

@@ -138,7 +138,7 @@ export function onPullChunk(
   host.disk.file(replica.file).prefetch(request.offset, copyBytes, loaded);
 }
 
-/** The requested version is fenced, so no piece can change any more (docs/reference/barkfs.md, Re-replication). */
+/** The requested version is fenced, so no piece can change any more (docs/internals/barkfs.md, Re-replication). */
 export function sendPiece(
   rules: ChunkServerRules,
   state: ChunkServerState,

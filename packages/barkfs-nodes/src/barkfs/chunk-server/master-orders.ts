@@ -162,7 +162,7 @@ export function onOrder(
   }
 }
 
-/** An extension counts from when the heartbeat was sent (docs/reference/barkfs.md, Clocks). */
+/** An extension counts from when the heartbeat was sent (docs/internals/barkfs.md, Clocks). */
 function extendLeases(rules: ChunkServerRules, state: ChunkServerState, message: OrderOf<'heartbeat-reply'>): void {
   for (const { handle, version } of message.extended) {
     const replica = state.replicas.get(handle);
@@ -201,7 +201,7 @@ function adoptVersion(
 
 /**
  * Becomes primary. The lease counts from when this server adopted the version, which is earlier than the grant
- * (docs/reference/barkfs.md, Clocks).
+ * (docs/internals/barkfs.md, Clocks).
  */
 function acceptLease(
   rules: ChunkServerRules,

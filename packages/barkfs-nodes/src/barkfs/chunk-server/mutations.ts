@@ -1,5 +1,5 @@
 /**
- * Writes and record appends (docs/reference/barkfs.md, Writes).
+ * Writes and record appends (docs/internals/barkfs.md, Writes).
  *
  * The primary orders the next mutation before the previous one is complete. If a secondary misses a mutation, it still
  * applies later ones. The client of the missed mutation gets an error, and its retry repairs the replica.

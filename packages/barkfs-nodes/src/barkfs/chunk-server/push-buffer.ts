@@ -1,4 +1,4 @@
-/** Data that clients push along a chain of replicas, ahead of its mutation (docs/reference/barkfs.md, Data flow). */
+/** Data that clients push along a chain of replicas, ahead of its mutation (docs/internals/barkfs.md, Data flow). */
 import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 import type { ChunkRequest, MutationData, PushId } from '../messages.ts';
 import type { ChunkServerHost, ChunkServerState, PushedData } from './chunk-server-state.ts';

@@ -57,7 +57,7 @@ export function serveRead(
   releaseReads(state, handle, replica.lease, host);
 }
 
-/** Replies to the strict reads whose data all replicas have (docs/reference/barkfs.md, Strict reads). */
+/** Replies to the strict reads whose data all replicas have (docs/internals/barkfs.md, Strict reads). */
 export function releaseReads(
   state: ChunkServerState,
   handle: ChunkHandle,

@@ -1,5 +1,5 @@
 /**
- * How a chunk server stores its replicas (docs/reference/barkfs.md, Replicas on disk):
+ * How a chunk server stores its replicas (docs/internals/barkfs.md, Replicas on disk):
  *
  * - a log of all changes, with their data
  * - a file with the data of each replica, changed only after the log is durable

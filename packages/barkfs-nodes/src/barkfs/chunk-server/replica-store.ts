@@ -1,6 +1,6 @@
 /**
  * Changes replicas, and reads their data. Every change is a log record first. The file follows once the record is
- * durable, so that a crash cannot leave a part of a change in the file (docs/reference/barkfs.md, Replicas on disk).
+ * durable, so that a crash cannot leave a part of a change in the file (docs/internals/barkfs.md, Replicas on disk).
  */
 import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
@@ -323,7 +323,7 @@ export function writeData(
 ): boolean {
   const { handle, file } = replica;
   const length = Math.max(replica.length, offset + data.length);
-  // The master needs the digest if the replica becomes stale (docs/reference/barkfs.md, Corrupt blocks).
+  // The master needs the digest if the replica becomes stale (docs/internals/barkfs.md, Corrupt blocks).
   state.unreported.set(handle, host.clock.monotonic());
   return change(state, { type: 'mutated', handle, serial, file, offset, data, length, ...checksums }, host);
 }

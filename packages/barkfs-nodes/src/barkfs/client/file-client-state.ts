@@ -9,7 +9,7 @@ import type { ClientOperation, EndedOperation, MutationPiece, ReadPiece } from '
 export interface FileClientState {
   options: BarkfsOptions;
   caller: Caller<BarkfsMessage>;
-  /** The session with the masters, or 0 (docs/reference/barkfs.md, Retries). */
+  /** The session with the masters, or 0 (docs/internals/barkfs.md, Retries). */
   session: number;
   /** Locations by path and chunk index, oldest first. */
   cache: Map<string, CachedChunk>;

@@ -1,4 +1,4 @@
-/** Registration, heartbeats and removal of chunk servers (docs/reference/barkfs.md, Sessions, Garbage collection). */
+/** Registration, heartbeats and removal of chunk servers (docs/internals/barkfs.md, Sessions, Garbage collection). */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
 import type { ReplicaReport, ServerReport } from '../messages.ts';

@@ -101,7 +101,7 @@ export function onChangeApplied(
   }
 }
 
-/** Fences the chunks, and holds writers back until the client repeats its change (docs/reference/barkfs.md, Snapshots). */
+/** Fences the chunks, and holds writers back until the client repeats its change (docs/internals/barkfs.md, Snapshots). */
 function revokeLeases(
   rules: MasterRules,
   master: MasterNode,

@@ -1,4 +1,4 @@
-/** Tells what is left of a chunk that has no good replica (docs/reference/barkfs.md, Corrupt blocks). */
+/** Tells what is left of a chunk that has no good replica (docs/internals/barkfs.md, Corrupt blocks). */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { allBlocks, corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
 import type { ChunkMetadata, MasterMetadata } from '../metadata/master-metadata.ts';

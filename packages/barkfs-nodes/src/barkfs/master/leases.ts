@@ -1,4 +1,4 @@
-/** Grants and extends leases (docs/reference/barkfs.md, Leases). A fence revokes them (`version-rounds.ts`). */
+/** Grants and extends leases (docs/internals/barkfs.md, Leases). A fence revokes them (`version-rounds.ts`). */
 import type { NodeId } from '@barksim/authoring';
 import { NO_SERVER, type ChunkVersion, type HeldLeaseReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
@@ -64,7 +64,7 @@ export function acceptHeldLease(
 
 /**
  * Extends the leases that are still valid. The master counts from now, the primary from when it asked
- * (docs/reference/barkfs.md, Clocks).
+ * (docs/internals/barkfs.md, Clocks).
  */
 export function extendLeases(
   rules: MasterRules,

@@ -1,6 +1,6 @@
 /**
  * The master of BarkFS: a service on Raft. `metadata/` is the state machine. The leader proposes operations, and acts on
- * them once they are committed. See docs/reference/barkfs.md for what GFS has and BarkFS does not.
+ * them once they are committed. See docs/internals/barkfs.md for what GFS has and BarkFS does not.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { NodeProgram } from '@barksim/authoring/protocols';

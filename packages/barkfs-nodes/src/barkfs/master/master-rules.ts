@@ -20,11 +20,11 @@ import type {
 export interface MasterRules {
   /**
    * Whether a message is handled only once a majority has confirmed that the master still leads
-   * (docs/reference/barkfs.md, Leadership). Changes are not, because a majority has to accept them anyway.
+   * (docs/internals/barkfs.md, Leadership). Changes are not, because a majority has to accept them anyway.
    */
   needsConfirmation(message: BarkfsMessage): boolean;
   /**
-   * Returns when the leases of earlier leaders expire, for a leader that is elected now (docs/reference/barkfs.md,
+   * Returns when the leases of earlier leaders expire, for a leader that is elected now (docs/internals/barkfs.md,
    * Leases).
    */
   earlierLeaseExpiry(now: Micros, options: BarkfsOptions): Micros;
@@ -32,7 +32,7 @@ export interface MasterRules {
   serverIsSilent(server: LiveServer, now: Micros, options: BarkfsOptions): boolean;
   /** Whether a replica has all acknowledged writes (GFS §4.5). */
   replicaIsCurrent(replica: KnownReplica, chunk: ChunkMetadata): boolean;
-  /** Returns a version that was never proposed before (docs/reference/barkfs.md, Versions). */
+  /** Returns a version that was never proposed before (docs/internals/barkfs.md, Versions). */
   nextVersion(chunk: ChunkMetadata): number;
   /** Whether the proposed version can become current: all replicas of the round have persisted it. */
   roundIsComplete(round: VersionRound): boolean;
@@ -42,7 +42,7 @@ export interface MasterRules {
   hasEnoughReplicas(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
   /** Whether a fence with this many replicas makes all others useless. One lost disk must not lose the chunk. */
   fenceSettles(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
-  /** Returns when a lease that is granted or extended now expires at the master (docs/reference/barkfs.md, Clocks). */
+  /** Returns when a lease that is granted or extended now expires at the master (docs/internals/barkfs.md, Clocks). */
   leaseExpiry(now: Micros, options: BarkfsOptions): Micros;
   /** Whether the old primary can no longer write: its lease has expired, or it has adopted a higher version. */
   leaseIsOver(lease: GrantedLease | null, adopted: readonly NodeId[], now: Micros): boolean;
@@ -60,11 +60,11 @@ export interface MasterRules {
   suitableServers(candidates: readonly ServerLoad[], holders: readonly ServerLoad[]): readonly ServerLoad[];
   /** Whether to move a replica for balance. The difference must shrink, or the replica would move back (GFS §4.3). */
   isWorthMoving(from: ServerLoad, to: ServerLoad, options: BarkfsOptions): boolean;
-  /** Whether the replicas of a round must have the same data (docs/reference/barkfs.md, Strict reads). */
+  /** Whether the replicas of a round must have the same data (docs/internals/barkfs.md, Strict reads). */
   needsEqualReplicas(options: BarkfsOptions): boolean;
   /**
    * Whether a primary may be writing at the current version. It must then be fenced before cloning
-   * (docs/reference/barkfs.md, Re-replication).
+   * (docs/internals/barkfs.md, Re-replication).
    */
   mustFenceBeforeClone(chunk: ChunkMetadata): boolean;
   /** Chunks that miss more replicas are cloned first (GFS §4.3). */

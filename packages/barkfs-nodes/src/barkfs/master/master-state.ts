@@ -73,7 +73,7 @@ export interface LiveServer {
   readonly rack: number;
   /** Number of new chunks that were placed here since the last heartbeat. They are about to be written. */
   recentCreations: number;
-  /** See docs/reference/barkfs.md, Sessions. */
+  /** See docs/internals/barkfs.md, Sessions. */
   session: Micros;
   /** When the master accepted the registration, on its monotonic clock. */
   readonly acceptedAt: Micros;
@@ -135,7 +135,7 @@ export interface GrantedLease {
 
 export interface VersionRound {
   readonly version: number;
-  /** See docs/reference/barkfs.md, Versions. */
+  /** See docs/internals/barkfs.md, Versions. */
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
   /** Whether the fence settles without good replicas, because the chunk has a lost block and cannot get any. */

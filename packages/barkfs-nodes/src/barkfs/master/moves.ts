@@ -1,6 +1,6 @@
 /**
  * Finds replicas to move: away from draining servers, into a second rack, and from full servers to empty ones
- * (docs/reference/barkfs.md, Moves). A move is a clone. The chunk then has one replica too many, and loses the worst.
+ * (docs/internals/barkfs.md, Moves). A move is a clone. The chunk then has one replica too many, and loses the worst.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { ChunkHandle } from '../metadata/operations.ts';

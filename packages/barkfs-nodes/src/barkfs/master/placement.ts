@@ -1,4 +1,4 @@
-/** Chooses the servers for replicas (docs/reference/barkfs.md, Placement). */
+/** Chooses the servers for replicas (docs/internals/barkfs.md, Placement). */
 import type { NodeId, RandomStream } from '@barksim/authoring';
 import { spaceClass, type MasterRules, type ServerLoad } from './master-rules.ts';
 import type { MasterNode } from './master-state.ts';

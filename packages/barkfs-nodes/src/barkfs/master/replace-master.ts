@@ -1,4 +1,4 @@
-/** Replaces a master by a membership change of Raft (docs/reference/barkfs.md, Replacing a master). */
+/** Replaces a master by a membership change of Raft (docs/internals/barkfs.md, Replacing a master). */
 import type { NodeId } from '@barksim/authoring';
 import type { ChangeStep } from '../../raft/membership/change.ts';
 import { isJoint } from '../../raft/membership/configuration.ts';

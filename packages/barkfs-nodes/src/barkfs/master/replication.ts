@@ -1,4 +1,4 @@
-/** Clones chunks that miss a replica, or that have one to move (docs/reference/barkfs.md, Re-replication). */
+/** Clones chunks that miss a replica, or that have one to move (docs/internals/barkfs.md, Re-replication). */
 import type { NodeId } from '@barksim/authoring';
 import type { ServerReport } from '../messages.ts';
 import { recordReplica } from './chunk-directory.ts';

@@ -1,4 +1,4 @@
-/** Gives new masters the metadata of a backup (docs/reference/barkfs.md, Backups). */
+/** Gives new masters the metadata of a backup (docs/internals/barkfs.md, Backups). */
 import type { NodeId } from '@barksim/authoring';
 import type { Disk } from '@barksim/authoring/protocols';
 import { formatRestoredDisk } from '../../raft/recovery/restored-disk.ts';

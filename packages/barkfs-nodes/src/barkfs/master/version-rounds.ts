@@ -1,5 +1,5 @@
 /**
- * Raises the version of a chunk (docs/reference/barkfs.md, Versions). The first round of a chunk creates its replicas.
+ * Raises the version of a chunk (docs/internals/barkfs.md, Versions). The first round of a chunk creates its replicas.
  *
  * Invariant: a replica at the current version was part of the round that made the version current, or was cloned while
  * nobody could write at that version.

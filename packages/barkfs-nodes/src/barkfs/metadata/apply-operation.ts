@@ -52,7 +52,7 @@ export function applyMasterOperation(metadata: MasterMetadata, operation: Master
   }
 }
 
-/** Applies a change once, even if the client retries it (docs/reference/barkfs.md, Retries). */
+/** Applies a change once, even if the client retries it (docs/internals/barkfs.md, Retries). */
 function applyNamespaceChange(metadata: MasterMetadata, operation: OperationOf<'namespace'>): OperationResult {
   const { once, change, terms } = operation;
   const session = useSession(metadata.replies, once);

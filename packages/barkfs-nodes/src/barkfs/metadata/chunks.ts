@@ -1,4 +1,4 @@
-/** Creates, shares and releases chunks. Only this file counts references (docs/reference/barkfs.md, Snapshots). */
+/** Creates, shares and releases chunks. Only this file counts references (docs/internals/barkfs.md, Snapshots). */
 import type { ChunkMetadata, ChunkOrigin, FileMetadata, MasterMetadata } from './master-metadata.ts';
 import type { ChunkHandle, FileId } from './operations.ts';
 

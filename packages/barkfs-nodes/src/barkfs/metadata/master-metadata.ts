@@ -30,18 +30,18 @@ export interface ChunkMetadata {
    * The current version. Replicas with a lower one are stale. 0 until the first lease, while the chunk has no replicas.
    */
   version: number;
-  /** The highest version that was proposed to replicas (docs/reference/barkfs.md, Versions). */
+  /** The highest version that was proposed to replicas (docs/internals/barkfs.md, Versions). */
   proposedVersion: number;
   /**
    * The last version that at least `minReplicas` servers have adopted. Every replica with this or a higher version has all
-   * acknowledged writes (docs/reference/barkfs.md, Versions).
+   * acknowledged writes (docs/internals/barkfs.md, Versions).
    */
   settledVersion: number;
   /** Whether a primary may write at the current version. False after a fence. */
   isLeased: boolean;
   /** Number of files that have the chunk, and of chunks that have it as their origin. */
   references: number;
-  /** A chunk that was ever shared never changes again (docs/reference/barkfs.md, Snapshots). */
+  /** A chunk that was ever shared never changes again (docs/internals/barkfs.md, Snapshots). */
   isShared: boolean;
   /** The first data of a copy. Null once it has replicas. */
   origin: ChunkOrigin | null;
@@ -69,9 +69,9 @@ export interface MasterMetadata {
   chunks: Map<ChunkHandle, ChunkMetadata>;
   /** Chunk servers whose replicas move to others. */
   draining: Set<NodeId>;
-  /** Whether the replicas of unknown chunks stay. True after a restore (docs/reference/barkfs.md, Backups). */
+  /** Whether the replicas of unknown chunks stay. True after a restore (docs/internals/barkfs.md, Backups). */
   keepsOrphans: boolean;
-  /** Results of recent namespace changes (docs/reference/barkfs.md, Retries). */
+  /** Results of recent namespace changes (docs/internals/barkfs.md, Retries). */
   replies: ReplyTable<NamespaceResult>;
   nextFileId: FileId;
   nextHandle: ChunkHandle;

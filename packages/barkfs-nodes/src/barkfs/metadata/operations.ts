@@ -1,6 +1,6 @@
 /**
  * The commands in the log of the masters. A command contains the result of every decision that needs a clock, a
- * random number or the locations of replicas (docs/reference/barkfs.md, Operation log).
+ * random number or the locations of replicas (docs/internals/barkfs.md, Operation log).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { OnceHeader } from '@barksim/authoring/protocols';
@@ -120,7 +120,7 @@ export interface ChangeTerms {
 }
 
 export type MasterOperation =
-  /** Opens a session for a client (docs/reference/barkfs.md, Retries). */
+  /** Opens a session for a client (docs/internals/barkfs.md, Retries). */
   | {
       readonly kind: 'open-session';
       readonly client: NodeId;

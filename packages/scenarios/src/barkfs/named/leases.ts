@@ -1,4 +1,4 @@
-/** Scenarios in which the holder or the grantor of a lease fails (docs/reference/barkfs.md, Leases, Clocks). */
+/** Scenarios in which the holder or the grantor of a lease fails (docs/internals/barkfs.md, Leases, Clocks). */
 import { SECOND, type Fault } from '@barksim/authoring';
 import { between, underLoad } from './under-load.ts';
 

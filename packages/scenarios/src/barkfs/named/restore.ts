@@ -1,5 +1,5 @@
 /**
- * A scenario in which all masters are lost, and new ones start from a backup (docs/reference/barkfs.md, Backups). It has
+ * A scenario in which all masters are lost, and new ones start from a backup (docs/internals/barkfs.md, Backups). It has
  * its own checks, because a restore undoes acknowledged changes, which the properties of the other scenarios forbid.
  */
 import {

@@ -1,4 +1,4 @@
-/** Scenarios in which chunk servers leave or join (docs/reference/barkfs.md, Placement, Moves). */
+/** Scenarios in which chunk servers leave or join (docs/internals/barkfs.md, Placement, Moves). */
 import { rackOf, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { at, MILLISECOND, SECOND } from '@barksim/authoring';
 import { findUnavailableChunk } from '../deadlines.ts';

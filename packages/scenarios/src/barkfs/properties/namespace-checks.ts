@@ -120,7 +120,7 @@ function isAnswered({ returnedOrder }: Operation): boolean {
 
 /**
  * Whether a change without a reply may still take effect. `operations` are those since the last check. No operation was in
- * progress then, so an earlier change is ruled out once the same client has made another one (docs/reference/barkfs.md,
+ * progress then, so an earlier change is ruled out once the same client has made another one (docs/internals/barkfs.md,
  * Retries).
  */
 function mayStillTakeEffect(operation: NamespaceOperation, operations: readonly Operation[]): boolean {

@@ -1,7 +1,7 @@
 /**
  * Draws the faults of `barkfs/swarm`. These are excluded or limited, because BarkFS does not tolerate them by design:
  *
- * - Monotonic clocks only drift, and stay within the bound of leases (docs/reference/barkfs.md, Clocks).
+ * - Monotonic clocks only drift, and stay within the bound of leases (docs/internals/barkfs.md, Clocks).
  * - `rollback-disk`, `sync-lies`, `misdirected-write` and `misdirected-read` are excluded. They can restore an old
  *   replica with correct checksums and the current version.
  * - Only chunk servers lose durable data. A master without its disk stays out of the cluster. Every chunk keeps a good
@@ -158,7 +158,7 @@ function drawLeaderIsolation(random: RandomStream, { masters }: BarkfsOptions): 
 
 /**
  * Restarts a client several times while the network replays its messages. Masters then receive changes of its earlier
- * sessions (docs/reference/barkfs.md, Retries).
+ * sessions (docs/internals/barkfs.md, Retries).
  */
 function drawClientRestarts(
   random: RandomStream,

@@ -54,7 +54,7 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [REPLICAS_EQUAL, DURABILITY, REDUNDANCY, APPEND, REPLICATION_RESTORED],
     needs: ['crash or partition'],
     masterRules: {
-      // Clones a version under which the primary may still write (against docs/reference/barkfs.md, Re-replication).
+      // Clones a version under which the primary may still write (against docs/internals/barkfs.md, Re-replication).
       mustFenceBeforeClone: () => false,
     },
   }),
