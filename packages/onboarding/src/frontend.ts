@@ -1,4 +1,4 @@
-/** What `init` and `record` need from the command line, and what they give back. */
+/** The interface between the command line and `init` and `record`. */
 import type { Scenario } from '@barksim/sim-core';
 
 export interface Frontend {

@@ -22,7 +22,7 @@ interface Files {
   readonly documents: string;
 }
 
-/** What a recorded command gets from its scenario, and the files of the recording. */
+/** The settings and servers of a scenario, and the files of its recording. */
 export interface RecordingTarget {
   readonly surroundings: Surroundings;
   readonly files: Files;
@@ -30,7 +30,7 @@ export interface RecordingTarget {
 
 export interface RecordOptions extends RecordingTarget {
   readonly command: readonly string[];
-  /** Ends the command. What it has done until then is saved. */
+  /** Ends the command. The requests until then are saved. */
   readonly interruption: AbortSignal;
 }
 

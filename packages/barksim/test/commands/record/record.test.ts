@@ -6,6 +6,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { writeEarlierRecording } from '../../../../onboarding/test/support/earlier-recording.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../../servers/test/installed-servers.ts';
 import { createProject, read, readEntries, record, write } from './project.ts';
 import { filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
