@@ -10,7 +10,7 @@ function bank(name: string, env: Record<string, string>, options: object = {}) {
     name,
     nodes: {
       bank: nodeProcess('./test/services/serial-runs/bank.mjs', { env }),
-      ledger: stub('./test/serial-runs/ledger.mjs'),
+      ledger: stub('./test/services/serial-runs/ledger.mjs'),
     },
     faults: [],
     test: { steps: 2 },
