@@ -11,6 +11,7 @@ import {
   NO_RUNAWAY,
   QUIET_LINK,
   RULES,
+  similarNames,
   type DiskOptions,
   type Extension,
   type Fault,
@@ -24,13 +25,13 @@ import type { ExploreOptions } from './explore-scope.ts';
 import { WITHOUT_SERVICES, type DrawnRun, type FaultOptions, type FaultPlan } from './faults.ts';
 import type { Cluster, Groups, Programs } from './groups.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
-import { refuseMovedOptions } from './moved-options.ts';
+import { refuseMovedOptions, type MovedOptions } from './moved-options.ts';
 import { forRun } from './per-run.ts';
-import type { RuleOptions, ScenarioOptions } from './scenario-options.ts';
+import type { AddedOptions, RuleOptions, ScenarioOptions } from './scenario-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
-const SCENARIO: OptionNames<Options> = {
+const SCENARIO: OptionNames<Omit<Options, keyof AddedOptions<unknown>>> = {
   name: true,
   description: true,
   settings: true,
@@ -40,11 +41,6 @@ const SCENARIO: OptionNames<Options> = {
   disk: true,
   startDate: true,
   faults: true,
-  setup: true,
-  workload: true,
-  finalCheck: true,
-  test: true,
-  serialRuns: true,
   duration: true,
   recoversWithin: true,
   checks: true,
@@ -103,19 +99,33 @@ const DISK: OptionNames<DiskOptions> = {
   restartMicros: true,
 };
 
-/** Throws ContractError if an option is unknown or missing. */
+/** Returns the names of the options that only an extension can know. */
+export function listAddedOptions(options: Options): string[] {
+  return Object.keys(options).filter((name) => !Object.hasOwn(SCENARIO, name));
+}
+
+/** Throws ContractError if an option is unknown. `added` and `moved` are the options of the extension, if there is one. */
+export function checkOptionNamesWith(options: Options, added?: object, moved: MovedOptions = {}): void {
+  refuseMovedOptions(options, moved);
+  const remark = added === undefined ? WITHOUT_SERVICES : '';
+  checkOptionNames(options, { ...SCENARIO, ...added }, 'defineScenario()', remark);
+}
+
+/** Throws ContractError if an option is misspelled, invalid or missing. The extension checks further ones. */
 export function checkOptions(options: Options): void {
   refuseMovedOptions(options);
-  checkOptionNames(options, SCENARIO, 'defineScenario()');
+  // The nodes bring the extension, and a mistake in another option may keep them from being created.
+  if (options?.nodes === undefined) checkOptionNamesWith(options);
+  const known = Object.keys(SCENARIO);
+  const misspelled = listAddedOptions(options).find((name) => similarNames(name, known).length > 0);
+  if (misspelled !== undefined) checkName(misspelled, known, `option '${misspelled}' of defineScenario()`);
   const { name, nodes, explore = {}, rules = {} } = options;
   if (typeof name !== 'string' || name === '') throw new ContractError('the scenario has no name: expected `name`');
   if (nodes === undefined || Array.isArray(nodes))
     throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
   checkOptionNames(explore, EXPLORE, '`explore`');
-  for (const option of ['settings', 'setup', 'finalCheck'] as const) {
-    if (options[option] !== undefined && typeof options[option] !== 'function')
-      throw new ContractError(`invalid \`${option}\`: expected a function`);
-  }
+  if (options.settings !== undefined && typeof options.settings !== 'function')
+    throw new ContractError('invalid `settings`: expected a function');
   checkRules(rules);
   checkLocalhost(options.localhost);
 }
@@ -131,13 +141,6 @@ function checkRules(rules: RuleOptions): void {
   if (Object.prototype.toString.call(accept) !== '[object Object]' || !Object.values(accept).every(isReason))
     throw new ContractError(
       "invalid `rules.accept`: expected a reason for each title, such as { 'process/stops-gracefully: shop drops requests in a deploy': 'clients retry' }",
-    );
-  const broad = Object.keys(accept).find((title) =>
-    /^(?:setup|workload|the workload ends|finalCheck|step .*)$/.test(title),
-  );
-  if (broad !== undefined)
-    throw new ContractError(
-      `\`rules.accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,
     );
   const fatal = [NO_EXCEPTION, NO_RUNAWAY].find((title) => Object.hasOwn(accept, title));
   if (fatal !== undefined)

@@ -1,5 +1,5 @@
 /**
- * The one hook by which programs add to a scenario: the test process, built-in rules, kinds of faults, and ways to aim
+ * The one hook by which programs add to a scenario: options, a driver, built-in rules, kinds of faults, and ways to aim
  * faults. The programs of `services` have it. State machines need none of this, and so run in browsers.
  */
 import {
@@ -11,27 +11,39 @@ import {
   type Rule,
   type WorldSpec,
 } from '@barksim/sim-core';
+import { checkOptionNamesWith } from './check-options.ts';
+import type { CheckList } from './checks/check.ts';
 import type { RuleFacts } from './checks/end-rules.ts';
-import type { FaultExtension, FaultPlan } from './faults.ts';
-import { programsIn, type Cluster, type ClusterFor, type Groups, type PlacedProgram, type Tester } from './groups.ts';
+import type { FaultExtension, FaultOptions, FaultPlan } from './faults.ts';
+import {
+  programsIn,
+  type Cluster,
+  type ClusterFor,
+  type DriverNode,
+  type Groups,
+  type PlacedProgram,
+} from './groups.ts';
 import type { RehearsalSetup } from './rehearsal.ts';
+import type { ScenarioOptions } from './scenario-options.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
-import type { TestDefinition } from './test-options.ts';
 
 export interface ExtendingProgram extends PlacedProgram {
-  /** Runs once for each scenario, and only for its first program with this method. */
+  /**
+   * Runs once for each scenario, and only for its first program with this method. It checks the names of the options, with
+   * `checkOptionNamesWith`. If there are added ones, `defineScenario` is still on the stack.
+   */
   extend(scenario: ExtendedScenario): ScenarioExtension;
 }
 
 /** A scenario, as its extension sees it. The methods may be called once `extend` has returned. */
 export interface ExtendedScenario {
-  /** Undefined without `setup`, `workload` and `finalCheck`. */
-  readonly test: TestDefinition | undefined;
+  readonly options: ScenarioOptions<Groups, any>;
+  /** Returns the file and line of the definition. */
+  readonly locate: () => string | undefined;
+  readonly faultOptions: FaultOptions;
   readonly faults: FaultPlan;
   /** Undefined without the option `startDate`. */
   readonly startDateMillis: number | undefined;
-  /** The names of nodes by port. */
-  readonly localhost: Readonly<Record<number, string>>;
   readonly clusterFor: ClusterFor;
   /** Returns the result of the extension's `learn`. Only the first call takes time. */
   profile(): ActivityProfile;
@@ -39,8 +51,9 @@ export interface ExtendedScenario {
 
 /** The extension of the engine, with the functions that help to draw and build runs. */
 export interface ScenarioExtension extends Extension, FaultExtension {
-  /** Set if the scenario has a test. */
-  readonly test: ScenarioTest | undefined;
+  readonly driver: Driver | undefined;
+  /** Throws ContractError if the nodes or the checks of a run contradict its options. */
+  check(cluster: Cluster, checks: CheckList): void;
   /** Runs the rehearsal, or takes its result from a cache. */
   learn(setup: RehearsalSetup): ActivityProfile;
   /** Runs the rehearsal again, once the scenario has its profile. */
@@ -49,28 +62,26 @@ export interface ScenarioExtension extends Extension, FaultExtension {
   usualBehavior(): Partial<Plan>;
 }
 
-/** Carries out `setup`, `workload` and `finalCheck`, and so decides the times of a run. */
-export interface ScenarioTest extends Tester {
-  /** The time of the first step. Drawn faults start then too. */
+/** A node that carries out a part of the plan, and so decides the times of a run. */
+export interface Driver extends DriverNode {
+  /** The time at which its work starts. Drawn faults start then too. */
   readonly startMicros: Micros;
-  /** Draws the steps, and sets the end of the faults. */
-  addWorkload(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
-  /** Draws steps that need no profile. */
-  addRehearsedWorkload(plan: Plan, streams: RandomStreams): Plan;
+  /** Draws its work, and sets the end of the faults. */
+  addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
+  /** Draws work that needs no profile. */
+  addRehearsedWork(plan: Plan, streams: RandomStreams): Plan;
   plannedEndOf(plan: Plan): Micros;
   /** Whether a built-in rule leaves out this group. */
   isExempt(rule: Rule, group: string | undefined): boolean;
-  /** Gives the test process its part of the plan, and lets the run wait for it. */
+  /** Gives the node its part of the plan, and lets the run wait for it. */
   addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec;
 }
 
-/** Returns the extension that the groups bring, if any. Throws ContractError if the scenario needs one for its test. */
+/** Returns the extension that the groups bring, if any. Throws ContractError if an option is unknown. */
 export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExtension | undefined {
-  const extension = findExtending(groups)?.extend(scenario);
-  if (extension !== undefined || scenario.test === undefined) return extension;
-  throw new ContractError(
-    '`setup`, `workload` and `finalCheck` need a nodeProcess() to talk to: for state machines, expected clients and eventually()',
-  );
+  const program = findExtending(groups);
+  if (program === undefined) checkOptionNamesWith(scenario.options);
+  return program?.extend(scenario);
 }
 
 /** Call this for each run. One sample decides the extension, and without it services would run without their rules. */

@@ -143,6 +143,8 @@ function isFunction(value: unknown): boolean {
 export interface FaultSteering {
   /** The default faults have these kinds only in runs with a focus. */
   readonly focusedKinds: readonly FaultKind[];
+  /** See `AimOptions.proxyCodes`. */
+  readonly proxyCodes: readonly number[];
   /** Returns what else faults need to know about the cluster. The other methods get it back as part of the targets. */
   findTargets(cluster: Cluster): Partial<FaultTargets>;
   /** Returns the only faults of a run, or none if it gets a swarm instead. `place` counts such runs, from 0. */
@@ -367,6 +369,7 @@ export class FaultPlan {
       ...targets,
       profile: { ...profile, timeouts: this.timeoutsOf(profile) },
       stops,
+      proxyCodes: this.#extension()?.steering.proxyCodes ?? [],
       stopsKnownNodes: this.#limits.impaired !== undefined,
     };
   }

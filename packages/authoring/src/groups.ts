@@ -40,19 +40,11 @@ export interface PlacedProgram {
   readonly endRules?: readonly EndRule[];
   /** Whether it is a part of the test. Faults then affect only its connections. */
   readonly isStub?: boolean;
-  /** Says when it has started, for `setup` and `workload`. */
-  readonly ready?: Ready | undefined;
   readonly narrator?: Narrator;
   /** Whether it stands for a server that the user does not deploy, such as Redis. */
   readonly isReadyMade?: boolean;
   /** See `Scenario.prepare`. Only the first call takes time. */
   prepare?(): void;
-}
-
-/** A port that accepts connections, and the path at which it answers with a status below 400. */
-export interface Ready {
-  readonly port: number;
-  readonly path?: string;
 }
 
 /** A table of handlers (`program`), a program on the node contract of the engine, or one that depends on the cluster. */
@@ -143,8 +135,8 @@ export type NodeCounts = Readonly<Record<string, number>>;
 /** Returns the cluster of a run. */
 export type ClusterFor = (plan: Pick<Plan, 'settings' | 'nodeCounts'>) => Cluster;
 
-/** The process that runs `setup`, `workload` and `finalCheck`. */
-export interface Tester {
+/** A node that the extension of a scenario adds. It drives the others. */
+export interface DriverNode {
   readonly group: string;
   readonly program: PlacedProgram;
 }
@@ -156,8 +148,8 @@ interface ClusterChanges {
   readonly isDrawn?: boolean;
   /** Gives its group an epoch, a narrator and moments. */
   readonly kit?: Kit | undefined;
-  /** Adds the test process as the last node. */
-  readonly test?: Tester | undefined;
+  /** Becomes the last node. */
+  readonly driver?: DriverNode | undefined;
 }
 
 /** Failure files contain counts, and anybody can edit them. */
@@ -173,13 +165,13 @@ interface PlacedGroup extends DetailedGroup, Pick<NodeSpec, 'moments'> {
 export class Cluster {
   readonly roster: Roster;
   readonly #groups: readonly PlacedGroup[];
-  readonly #hasTest: boolean;
+  readonly #hasDriver: boolean;
 
   /** Throws ContractError if a group is invalid. */
-  constructor(groups: Groups, { counts = {}, isDrawn = false, kit, test }: ClusterChanges = {}) {
+  constructor(groups: Groups, { counts = {}, isDrawn = false, kit, driver }: ClusterChanges = {}) {
     const names: string[] = [];
-    this.#hasTest = test !== undefined;
-    this.#groups = Object.entries(test === undefined ? groups : withTester(groups, test)).map(([name, given]) => {
+    this.#hasDriver = driver !== undefined;
+    this.#groups = Object.entries(driver === undefined ? groups : withDriver(groups, driver)).map(([name, given]) => {
       const { program, details } = detailed(given);
       checkProgram(program, name);
       checkOptionNames(details, DETAIL_NAMES, `group() of ${name}`);
@@ -188,10 +180,6 @@ export class Cluster {
       if (details.options !== undefined && !isOnContract(program))
         throw new ContractError(
           `group ${name} has \`options\`, which only programs on the node contract get: expected \`env\` for a process, or a function that returns the program`,
-        );
-      if (test === undefined && isPlaced(program) && program.ready !== undefined && program.isReadyMade !== true)
-        throw new ContractError(
-          `${name} has \`ready\`, for which only \`setup\` and \`workload\` wait: expected \`waitFor\` in the programs that call it`,
         );
       const isSingle = !Array.isArray(given) && !isDetailed(given);
       const count = counts[name] ?? details.names?.length ?? (Array.isArray(given) ? given[0] : (details.count ?? 1));
@@ -291,10 +279,6 @@ export class Cluster {
     return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.endRules ?? []) : [])))];
   }
 
-  readyOf(group: string): Ready | undefined {
-    return (this.programs[group] as Partial<PlacedProgram>).ready;
-  }
-
   /** The nodes whose programs record operations. */
   get clients(): NodeId[] {
     return this.#groups.filter(({ program }) => isClient(program)).flatMap(({ ids }) => ids);
@@ -339,13 +323,13 @@ export class Cluster {
       .map(({ ids, details }) => ({ nodes: ids, versions: Object.keys(details.versions ?? {}) }));
   }
 
-  /** The names of the groups that `faults.on` may have: all but the test process. */
+  /** The names of the groups that `faults.on` may have: all but the driver. */
   get faultableGroups(): string[] {
     return this.#ownGroups.map(({ name }) => name);
   }
 
   get #ownGroups(): readonly PlacedGroup[] {
-    return this.#hasTest ? this.#groups.slice(0, -1) : this.#groups;
+    return this.#hasDriver ? this.#groups.slice(0, -1) : this.#groups;
   }
 
   /** The names of the groups that are neither clients nor stubs, or undefined if there are none. */
@@ -366,7 +350,7 @@ export class Cluster {
     return {
       nodeCount: this.roster.names.length,
       servers: this.serversByGroup(on).flat(),
-      sparesClients: on !== undefined || this.#hasTest || this.#groups.some(({ program }) => isStub(program)),
+      sparesClients: on !== undefined || this.#hasDriver || this.#groups.some(({ program }) => isStub(program)),
       versions: (first ?? []).filter((version) => others.every((versions) => versions.includes(version))),
       nodeKinds: this.nodeKinds,
       hasCapacity: groups.some(({ details }) => details.capacity !== undefined),
@@ -424,10 +408,10 @@ class LiveNodeView implements NodeView {
   }
 }
 
-/** Throws ContractError if a group has the name of the test process. */
-function withTester(groups: Groups, { group: name, program }: Tester): Groups {
+/** Throws ContractError if a group has the name of the driver. */
+function withDriver(groups: Groups, { group: name, program }: DriverNode): Groups {
   if (!Object.hasOwn(groups, name)) return { ...groups, [name]: program };
-  throw new ContractError(`a group is named ${name}, like the process that runs the workload: expected another name`);
+  throw new ContractError(`a group is named ${name}, like the node that barksim adds: expected another name`);
 }
 
 /** Returns the program of each group, before the groups are checked. */

@@ -3,7 +3,6 @@
 // Scenarios
 export { defineScenario } from './define-scenario.ts';
 export type { ScenarioOptions } from './scenario-options.ts';
-export type { StepContext } from './test-options.ts';
 export { group } from './groups.ts';
 export type { NodeView } from './node-view.ts';
 export type { Fault, FaultKind, Scenario } from '@barksim/sim-core';

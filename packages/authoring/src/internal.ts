@@ -1,11 +1,14 @@
 /** For the packages that add kinds of nodes. Not public. */
+export { checkOptionNamesWith } from './check-options.ts';
+export type { CheckList } from './checks/check.ts';
 export type { EndRule, RuleFacts } from './checks/end-rules.ts';
 export { checkOf } from './checks/property-checks.ts';
 export type { RunRules } from './checks/property.ts';
 export { outlineOf } from './define-scenario.ts';
-export type { Cluster, Ready } from './groups.ts';
-export type { Attempt, Step, TestContext, TestDefinition, TestFunctions } from './test-options.ts';
-export type { ExtendedScenario, ExtendingProgram, ScenarioExtension, ScenarioTest } from './extension.ts';
+export type { Cluster } from './groups.ts';
+export { toMicros } from './duration.ts';
+export type { MovedOptions } from './moved-options.ts';
+export type { Driver, ExtendedScenario, ExtendingProgram, ScenarioExtension } from './extension.ts';
 export type { FaultPlan, FaultSteering } from './faults.ts';
 export { LONG_PATIENCE_MICROS } from './recovery.ts';
 export { forward, Rehearsal, type RehearsalSetup } from './rehearsal.ts';

@@ -1,7 +1,9 @@
 /** Options that `defineScenario` once had, or that a user is likely to put at the top, and where they belong. */
 import { ContractError } from '@barksim/sim-core';
 
-const MOVED: Readonly<Record<string, readonly [place: string, example: string]>> = {
+export type MovedOptions = Readonly<Record<string, readonly [place: string, example: string]>>;
+
+const MOVED: MovedOptions = {
   always: ['a check in `checks`', "checks: [always('no debt', (nodes) => …)]"],
   atTheEnd: ['eventually() in `checks`', "checks: [eventually('all paid', (nodes) => …)]"],
   eventually: ['a check in `checks`', "checks: [eventually('all paid', (nodes) => …)]"],
@@ -20,10 +22,6 @@ const MOVED: Readonly<Record<string, readonly [place: string, example: string]>>
   except: ['`faults.except`', "faults: { except: ['pause'] }"],
   atMost: ['`faults.atMost`', 'faults: { atMost: { impaired: 1 } }'],
   timeouts: ['`faults.timeouts`', "faults: { timeouts: ['150ms'] }"],
-  clients: ['`test.clients`, or a group in `nodes`', 'test: { clients: 2 }'],
-  steps: ['`test.steps`, or the steps themselves in `workload`', 'test: { steps: 50 }'],
-  load: ['`test`', 'test: { clients: 2, steps: 50 }'],
-  env: ['`test.env`, or `env` in nodeProcess() for a program', "test: { env: { REGION: 'eu' } }"],
   disable: ['`rules.disable`', "rules: { disable: ['process/answers'] }"],
   accept: ['`rules.accept`', "rules: { accept: { 'title from the report': 'your reason' } }"],
   failOnWarnings: ['`rules.failOnWarnings`', 'rules: { failOnWarnings: true }'],
@@ -33,9 +31,9 @@ const MOVED: Readonly<Record<string, readonly [place: string, example: string]>>
 };
 
 /** Throws ContractError if one of the options belongs elsewhere. */
-export function refuseMovedOptions(options: unknown): void {
-  const name = Object.keys(options ?? {}).find((each) => Object.hasOwn(MOVED, each));
+export function refuseMovedOptions(options: unknown, moved: MovedOptions = MOVED): void {
+  const name = Object.keys(options ?? {}).find((each) => Object.hasOwn(moved, each));
   if (name === undefined) return;
-  const [place, example] = MOVED[name]!;
+  const [place, example] = moved[name]!;
   throw new ContractError(`defineScenario() has no option \`${name}\`: expected ${place}, such as ${example}`);
 }

@@ -72,15 +72,15 @@ function longestTimerOf(view: WorldView, nodeKinds: readonly NodeKind[]): Micros
 export function waitsForChecks(
   { duration, recoversWithin }: Options,
   { until }: FaultOptions,
-  { hasChecks, hasTest }: { readonly hasChecks: boolean; readonly hasTest: boolean },
+  { hasChecks, hasDriver }: { readonly hasChecks: boolean; readonly hasDriver: boolean },
   { endRules }: Cluster,
 ): boolean {
   const hasEnd = until !== null && typeof until !== 'function';
-  const waits = hasTest || (hasChecks && hasEnd && duration === undefined);
+  const waits = hasDriver || (hasChecks && hasEnd && duration === undefined);
   if (recoversWithin === undefined) return waits;
   toMicros(recoversWithin, '`recoversWithin`');
   if (waits || (endRules.length > 0 && !hasChecks)) return waits;
   throw new ContractError(
-    '`recoversWithin` has no effect: expected `finalCheck` or eventually(), faults that end at a fixed time, and no `duration`',
+    '`recoversWithin` has no effect: expected a check at the end such as eventually(), faults that end at a fixed time, and no `duration`',
   );
 }

@@ -7,10 +7,19 @@ import type { FaultChoice } from './faults.ts';
 import type { Groups, ViewsOf } from './groups.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import type { PerRun } from './per-run.ts';
-import type { TestFunctions, TestOptions } from './test-options.ts';
+
+declare global {
+  namespace Barksim {
+    /** The options that an extension adds. Its package merges them into this interface. */
+    // oxlint-disable-next-line no-unused-vars -- the merged options use it
+    interface ScenarioOptions<Settings> {}
+  }
+}
+
+export type AddedOptions<Settings> = Barksim.ScenarioOptions<Settings>;
 
 /** The description of a cluster, for `defineScenario`. */
-export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctions<NoInfer<Settings>> {
+export interface ScenarioOptions<G extends Groups, Settings> extends AddedOptions<NoInfer<Settings>> {
   /** The name on the command line and in failure files. */
   readonly name: string;
   /** Says what the scenario tests. Lists show the first line. Default: the groups and their sizes. */
@@ -29,18 +38,11 @@ export interface ScenarioOptions<G extends Groups, Settings> extends TestFunctio
   readonly localhost?: Readonly<Record<number, string>>;
   /** Default: a sync takes 0.1 to 0.5 ms. */
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
-  /** The size of the `workload`, and the environment of the process `test`, which runs it. */
-  readonly test?: TestOptions;
-  /**
-   * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave the
-   * data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`. Default: false.
-   */
-  readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
-  /** Duration of a run. Default: as long as the workload needs, or else 10 s; and longer if the checks at the end need it. */
+  /** Duration of a run. Default: 10 s, unless the scenario ends by itself; and longer if the checks at the end need it. */
   readonly duration?: Duration;
   /**
-   * The time that the system gets to recover, once faults and workload are over. By then, `finalCheck` and `eventually` must
-   * hold, and steps, requests and calls must have ended. Default: 1 minute, or 6 with processes, of which the checks of a
+   * The time that the system gets to recover, once the faults are over. By then, the checks at the end must
+   * hold, and all requests and calls must have ended. Default: 1 minute, or 6 with processes, of which the checks of a
    * busy system may get only 2.
    */
   readonly recoversWithin?: Duration;

@@ -11,6 +11,7 @@ export {
   type NodeProcess,
   type ProcessOptions,
   type RecordingOptions,
+  type StepContext,
 } from '@barksim/services';
 
 // Tests and projects

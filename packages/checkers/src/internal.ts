@@ -14,3 +14,4 @@ export { checkKeyValueHistory, checkRegisters, type KeyValueOperation } from './
 export { checkListAppend } from './transactions/check-anomalies.ts';
 export { CONSISTENCY_MODELS } from './transactions/consistency-models.ts';
 export type { Transaction } from './transactions/transaction.ts';
+export { groupBy } from './history/group-by.ts';

@@ -1,5 +1,5 @@
 /** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
-import type { ExtendedScenario, RehearsalSetup, ScenarioExtension, TestDefinition } from '@barksim/authoring/internal';
+import type { ExtendedScenario, RehearsalSetup, ScenarioExtension } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './faults/aiming/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
@@ -13,19 +13,21 @@ import { findUncompared, SerialTrials } from './serial-runs/serial-trials.ts';
 import { WorkloadTest } from './test-process/workload-test.ts';
 import { STEPS } from './workload/fewer-steps.ts';
 import { checkPlannedWorkload } from './workload/planned-steps.ts';
+import { checkNeedsNoTest, checkSuitsTest, readTestDefinition, type TestDefinition } from './workload/test-options.ts';
 
 /** `createTester` returns the program that runs `setup`, `workload` and `finalCheck`. */
 export function extendScenario(
-  scenario: ExtendedScenario,
+  extended: ExtendedScenario,
   createTester: (definition: TestDefinition) => PlacedProgram,
 ): ScenarioExtension {
+  const scenario = { ...extended, test: readTestDefinition(extended) };
   const steering = new ServiceFaults(scenario);
   const complete = (setup: RehearsalSetup): ServiceSetup => ({
     ...setup,
-    localhost: scenario.localhost,
+    localhost: scenario.options.localhost ?? {},
     findsIdlePaths: scenario.faults.isDrawn && scenario.faults.allows('idle-drop'),
   });
-  const test =
+  const driver =
     scenario.test &&
     new WorkloadTest(scenario, createTester(scenario.test), (plan, streams) => steering.needsOf(plan, streams));
   return {
@@ -35,9 +37,10 @@ export function extendScenario(
     faultKinds: SERVICE_FAULTS,
     steering,
     planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },
-    test,
-    work: test && STEPS,
-    trials: scenario.test?.serialRuns && new SerialTrials(scenario),
+    driver,
+    check: (cluster, checks) => (driver === undefined ? checkNeedsNoTest(cluster) : checkSuitsTest(scenario, checks)),
+    work: driver && STEPS,
+    namedSeeds: scenario.test?.serialRuns && new SerialTrials(scenario),
     rehearse: (setup) => relearnProfile(complete(setup), profileOf(scenario)),
     learn: (setup) => findProfile(complete(setup)),
     usualBehavior: () => profileOf(scenario).usual,

@@ -2,6 +2,7 @@ export { nodeProcess, stub, type NodeProcess, type ProcessOptions } from './node
 export { recordedRequests } from './recorded-requests/recorded-requests.ts';
 export type { RecordingOptions } from './recorded-requests/recording.ts';
 export type { ErrorPolicy } from './watch/watched-process.ts';
+export type { StepContext } from './workload/test-options.ts';
 
 // These modules add to the types of the engine.
 import './faults/kinds/databases.ts';
@@ -10,3 +11,4 @@ import './profile/usual-behavior.ts';
 import './rules/rule-names.ts';
 import './workload/planned-steps.ts';
 import './serial-runs/script.ts';
+import './workload/test-options.ts';

@@ -13,9 +13,9 @@ export {
   standInForSignature,
   standInForValue,
 } from './recorded-requests/stand-ins.ts';
-export { isWrite, isWriteRoute } from './recorded-requests/routes.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/kinds/databases.ts';
+export { seedOfTrial } from './serial-runs/serial-trials.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';
 export type { DataSource, IdVariant, Row, Snapshot, Tables } from './serial-runs/snapshots/snapshot.ts';
 export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/snapshots/read-snapshot.ts';

@@ -1,6 +1,5 @@
 /** Ordinary Node.js programs as nodes of a scenario. */
 import type { EndRule, ExtendingProgram, RunRules } from '@barksim/authoring/internal';
-import type { PlacedProgram } from '@barksim/authoring/protocols';
 import {
   baseDirectoryOf,
   checkInstalled,
@@ -39,6 +38,7 @@ import { END_RULES } from './rules/end-rules.ts';
 import { createTester } from './test-process/tester.ts';
 import { patternOfRoute } from './watch/incoming-requests.ts';
 import type { ErrorPolicy } from './watch/watched-process.ts';
+import type { Ready } from './workload/test-options.ts';
 
 export interface ProcessOptions extends ProgramOptions {
   /**
@@ -82,7 +82,7 @@ export interface NodeProcess {
   /** Set by `stub`. */
   readonly isStub?: boolean;
   /** The option `ready`. */
-  readonly ready?: PlacedProgram['ready'];
+  readonly ready?: Ready | undefined;
   /** The rules that judge the end of each run. */
   readonly endRules: readonly EndRule[];
   /** Adds the workload, the rules and the faults of services to a scenario. Scenarios call this. */

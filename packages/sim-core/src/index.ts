@@ -25,14 +25,7 @@ export { NO_EXCEPTION, runSeed } from './run/run-seed.ts';
 export { NO_RUNAWAY } from './engine/runaway.ts';
 export { callFromEventLoop } from './guards/event-loop.ts';
 export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
-export {
-  allowsOvertime,
-  learnAndDraw,
-  NO_FAULTS,
-  seedOfTrial,
-  trialOfSeed,
-  usualEndMicros,
-} from './run/build-world.ts';
+export { allowsOvertime, learnAndDraw, NO_FAULTS, usualEndMicros } from './run/build-world.ts';
 export { ContractError, ScenarioError } from './validation/contract-error.ts';
 export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
 export { checkPpm } from './validation/check-options.ts';

@@ -1,7 +1,8 @@
 /** Reads the bytes of HTTP, HTTP/2, PostgreSQL, MySQL, MongoDB and Redis as typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
-export { fileKind, graphQlOperation, httpKind } from './calls/call-kinds.ts';
+export { fileKind, graphQlOperation, httpKind, isWrite, isWriteRoute, servedRouteOf } from './calls/call-kinds.ts';
 export type * from './calls/call-records.ts';
+export * from './calls/call-subjects.ts';
 export * from './calls/call.ts';
 export { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply } from './calls/shown.ts';
 export { ConnectionReader, TLS_HELLO_START, type Reading } from './connections/connection-reader.ts';

@@ -47,7 +47,7 @@ export interface KitCluster {
   readonly endMicros: Micros;
   /** Whether the servers are processes. */
   readonly hasProcesses: boolean;
-  /** Whether servers may stay down forever. Other checks than the kit, and a workload, may need all of them. */
+  /** Whether servers may stay down forever. Other checks than the kit, and a driver, may need all of them. */
   readonly mayLoseServers: boolean;
   /** The timeouts of the nodes. */
   readonly timeouts: readonly Micros[];

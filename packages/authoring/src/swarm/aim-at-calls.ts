@@ -45,7 +45,7 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['lose-reply'], isEarly: true },
   { actions: ['fail'], failsNext: true },
   { actions: ['cut-reply', 'cut-write'] },
-  { actions: ['answer-503', 'answer-429'] },
+  { actions: ['answer'] },
   { actions: ['abort'] },
   { actions: ['delay'] },
   { actions: ['delay'], isLong: true },
@@ -68,6 +68,8 @@ export interface AimOptions {
   readonly servers: readonly NodeId[];
   /** The ways in which the scenario lets faults stop a node. */
   readonly stops: readonly CallAction[];
+  /** The codes with which a proxy answers. Not empty if a call is `proxied`. */
+  readonly proxyCodes: readonly number[];
   /** Whether a limit on impaired nodes needs to know in advance which node a fault stops. */
   readonly stopsKnownNodes: boolean;
   /** All faults end by this time. */
@@ -117,7 +119,7 @@ export class CallAimer {
       const first = this.#draw(random, aim, whole);
       if (aim.failsNext)
         return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
-      if (round % 2n === 0n) return [first.action.startsWith('answer') ? repeated(random, first) : first];
+      if (round % 2n === 0n) return [first.action === 'answer' ? repeated(random, first) : first];
       return [repeated(random, first), ...this.#drawSecond(random, aim.call, first)];
     });
   }
@@ -140,11 +142,15 @@ export class CallAimer {
     if (stopsCaller(action)) return isServer && stops.includes(action);
     // An abort tests the receiver. To the caller, it is a lost reply.
     if (action === 'abort') return !isServer;
-    return isServer || !(call.medium === 'file' || action.startsWith('answer'));
+    return isServer || !(call.medium === 'file' || action === 'answer');
   }
 
   #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: Aim, window: Window): CallFault {
-    const action = random.pick(actions);
+    const effects = actions.flatMap((action): Pick<CallFault, 'action' | 'code'>[] =>
+      action === 'answer' ? this.#options.proxyCodes.map((code) => ({ action, code })) : [{ action }],
+    );
+    const effect = random.pick(effects);
+    const { action } = effect;
     const others = this.#options.profile.calls.filter((other) => other !== call && other.medium === call.medium);
     const nodes = this.#drawCallers(random, call, action);
     const callCount = Math.ceil((countIn(window, call) * nodes.length) / this.#callersOf(call).length);
@@ -154,7 +160,7 @@ export class CallAimer {
       kind: 'call-fault',
       nodes,
       call: call.kind,
-      action,
+      ...effect,
       ...(awaitsOther && others.length > 0 && { awaits: random.pick(others).kind }),
       occurrence,
       ...(isLong ? this.#drawLongDuration(random) : this.#drawDuration(random, call, action)),
@@ -212,7 +218,7 @@ export class CallAimer {
 }
 
 /**
- * May let the fault affect several calls in a row, so that retries give up. That holds up the workload, which then may not
+ * May let the fault affect several calls in a row, so that retries give up. That holds up the clients, which then may not
  * reach the other aims of the run before the faults end.
  */
 function repeated(random: RandomStream, fault: CallFault): CallFault {

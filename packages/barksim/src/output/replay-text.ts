@@ -91,7 +91,7 @@ function verdictOf({ saved, replay, other }: ReplayReport): string {
     case 'gone':
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but does not fail this scenario.`;
-      if (saved.plan.trialSeed !== undefined) return describeGone(saved, ', compared with new serial runs');
+      if (saved.plan.sharedSeed !== undefined) return describeGone(saved, ', compared with new serial runs');
       return describeGone(
         saved,
         isSameRun ? ', in the same run' : `, also not with the same faults and ${OTHER_SEEDS} other seeds`,

@@ -44,11 +44,12 @@ export function describeRun(
 
 /** Returns no line for an ordinary seed. */
 function describeTrial({ plan }: FinishedRun['report']): string[] {
-  const { mode, examples = [], order = [] } = plan.script?.sending ?? {};
+  if (plan.script === undefined) return [];
+  const { mode = 'serial', examples = [], order = [] } = plan.script.sending ?? {};
   const routes = order.map((at) => printable(examples[at]!.route));
   if (mode === 'serial') return ['  the trial has compared nothing; `fuzz` says why'];
   if (mode === 'fault') return [`  the trial sends ${routes[0]} with a fault`];
-  return mode === 'race' ? [`  the trial sends ${routes.join(' and ')} at once`] : [];
+  return [`  the trial sends ${routes.join(' and ')} at once`];
 }
 
 /** Lists the violations of a run that its report does not show in full. Returns no paragraph if there are none. */

@@ -1,10 +1,10 @@
 /** Reads the facts of trace lines and violations. No code of the debugger reads the words that come with them. */
 import type { EngineFact, Micros, ReportedViolation, TraceFact } from '@barksim/sim-core';
-import type { QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
+import type { CallSubject, QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
 /** The facts that the debugger knows. It ignores others. */
-export type KnownFact = EngineFact | SessionFact | SessionSubject | QuerySubject;
+export type KnownFact = EngineFact | CallSubject | SessionFact | SessionSubject | QuerySubject;
 
 interface WithFact {
   readonly fact?: TraceFact | undefined;

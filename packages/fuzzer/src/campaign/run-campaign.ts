@@ -262,18 +262,19 @@ class Campaign {
   #reportProgress(unexamined: readonly ViolatingSeed[] = []): void {
     const { seedsRun, failures } = this.#totals;
     const wallMillis = this.#wallMillis();
-    const failed = countFailedSeeds(failures) + new Set(unexamined.map(({ seed }) => seed)).size;
+    const failed = countFailedSeeds([...failures, ...unexamined]);
     this.#options.onProgress?.({ seedsRun, failures: failed, wallMillis });
   }
 
   #addFailure(failing: ViolatingSeed): void {
-    const { seed, property, title, eventIndex } = failing;
+    const { seed, follows, property, title, eventIndex } = failing;
+    const found = { seed, ...(follows !== undefined && { follows }), property, title, eventIndex };
     this.#options.onViolation?.(failing);
     const examined = this.#examined.get(title) ?? 0;
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
     // After an interruption, there is little time left.
     if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
-      this.#report({ seed, property, title, eventIndex, failure: undefined });
+      this.#report({ ...found, failure: undefined });
       return;
     }
     this.#examined.set(title, examined + 1);
@@ -282,7 +283,7 @@ class Campaign {
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);
     if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });
     const told = examined === 0 ? failure && this.#teller?.withStory(scenario, failure) : undefined;
-    this.#report({ seed, property, title, eventIndex, failure: told ?? failure });
+    this.#report({ ...found, failure: told ?? failure });
   }
 
   #addNondeterministic(seed: string, isInChildProcess = false): void {

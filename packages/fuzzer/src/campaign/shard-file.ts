@@ -93,7 +93,9 @@ const shardFile = fields({
       scenario: text,
       endedBy: oneOf(CAMPAIGN_ENDS),
       seedsRun: count,
-      failures: listOf(fields({ seed: text, property: text, title: text, eventIndex: count, file: textOrNull })),
+      failures: listOf(
+        fields({ seed: text, property: text, title: text, eventIndex: count, file: textOrNull }, { follows: text }),
+      ),
       remarks: listOf(
         fields({ kind: oneOf(['warning', 'accepted']), title: text, seen: text, seed: text, seeds: count }),
       ),

@@ -73,20 +73,20 @@ export function replayFailure(
 /**
  * Returns the failure without its tapes if the run leaves them. The installed servers may be of another version, and could
  * then not go on from there. Runs the failure if it has tapes. Leaves other errors to the next run.
- * Renews the plan of a trial whose run has changed.
+ * Renews a plan with a shared seed if its run has changed.
  */
 export function withUsableTapes(scenario: Scenario, failure: Failure): Failure {
   return makeUsable(scenario, failure).usable;
 }
 
-/** The plan of a trial has the results of other runs. They are outdated if its own run has changed. */
+/** A plan with a shared seed has the results of other runs. They are outdated if its own run has changed. */
 function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryTapes> {
   const tried = tryTapes(scenario, failure);
-  const trials = scenario.extension?.trials;
-  if (trials === undefined || failure.plan.trialSeed === undefined) return tried;
+  const { namedSeeds } = scenario.extension ?? {};
+  if (namedSeeds === undefined || failure.plan.sharedSeed === undefined) return tried;
   const { fingerprint, violations } = tried.earlier ?? runSeed(scenario, failure.seed, replayOptions(tried.usable));
   if (fingerprint === failure.fingerprint && violations[0]?.seen === failure.violation.seen) return tried;
-  const plan = trials.renew(scenario, withoutTapes(failure.plan));
+  const plan = namedSeeds.renew(scenario, withoutTapes(failure.plan));
   return { usable: { ...failure, plan, options: { ...failure.options, untilMicros: usualEndMicros(scenario, plan) } } };
 }
 
@@ -114,7 +114,7 @@ function outcomeOf(scenario: Scenario, failure: Failure, report: RunReport): Rep
 }
 
 function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport): boolean {
-  if (failure.plan.trialSeed !== undefined && scenario.extension?.trials === undefined) return false;
+  if (failure.plan.sharedSeed !== undefined && scenario.extension?.namedSeeds === undefined) return false;
   const { property, nodes } = failure.violation;
   const [group] =
     Object.entries(report.tested.nodes).find(([, members]) => nodes.some((node) => node in members)) ?? [];
@@ -153,8 +153,8 @@ export const OTHER_SEEDS = 20;
  * - other seeds with the same plan, because messages may arrive at other times now
  */
 export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun[] {
-  // Its replay has renewed the plan of a trial, and other seeds give the same run.
-  if (failure.plan.trialSeed !== undefined) return [];
+  // Its replay has renewed such a plan, and other seeds give the same run.
+  if (failure.plan.sharedSeed !== undefined) return [];
   const saved = replayOptions(failure);
   const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
   const options = { ...saved, plan: withoutTapes(failure.plan), untilMicros };

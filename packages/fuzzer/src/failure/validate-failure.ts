@@ -53,7 +53,7 @@ const planFields = {
   nodeCounts: anything,
   faultsEndMicros: count,
   focus: text,
-  trialSeed: text,
+  sharedSeed: text,
   drawsNoFaults: trueOrFalse,
   isExplored: trueOrFalse,
   liveness,

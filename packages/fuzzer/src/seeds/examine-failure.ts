@@ -21,7 +21,7 @@ import { hasCostlyRuns } from './seed-sequence.ts';
  */
 const MAX_REPEATED_OVERTIME = 10_000;
 
-/** The facts about the first run that an examination needs. Plain data. Only a trial has `plan`, which takes many runs to find. */
+/** The facts about the first run that an examination needs. Plain data. It has `plan` only if that took other runs to find. */
 export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
   readonly fingerprint: string;
   /** Only if the events after the violation do not run again. */
@@ -43,7 +43,7 @@ export function firstRunOf(
 ): FirstRun {
   const { fingerprint, events, plan } = report;
   const isLong = events - violation.eventIndex > (hasCostlyRuns(scenario) ? 0 : MAX_REPEATED_OVERTIME);
-  const first = { fingerprint, ...focusOn(violation), ...(plan.trialSeed !== undefined && { plan }) };
+  const first = { fingerprint, ...focusOn(violation), ...(plan.sharedSeed !== undefined && { plan }) };
   const fingerprintAtViolation = report.fingerprintsAt?.[violation.eventIndex];
   if (!isLong || fingerprintAtViolation === undefined) return first;
   const failure = failureOf(scenario, { ...report, violations: [violation] }, options)!;

@@ -11,16 +11,14 @@ import {
   ScenarioError,
   titleOf,
   trapModules,
-  trialOfSeed,
   type CodeCoverage,
   type Gap,
+  type Plan,
   type Profile,
   type RunOptions,
-  type RunPlan,
   type RunReport,
   type Scenario,
   type Tested,
-  type TrialResult,
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { findRunGaps } from '../rules/run-gaps.ts';
@@ -66,6 +64,8 @@ export interface BatchTask {
 /** One violation of a seed. */
 export interface ViolatingSeed extends FirstRun {
   readonly seed: string;
+  /** See `CampaignFailure.follows`. */
+  readonly follows?: string;
   readonly property: string;
   readonly title: string;
   readonly seen: string;
@@ -102,7 +102,7 @@ export function rejectBrokenSeed({ name }: Scenario, broken: BrokenSeed | undefi
 }
 
 export interface BatchResult {
-  /** Number of seeds run, including failing ones, but not `broken`. */
+  /** Number of seeds of the task that have run, including failing ones, but not `broken`. */
   readonly seedsRun: number;
   readonly events: number;
   readonly simulatedMicros: number;
@@ -143,127 +143,185 @@ interface ThreadOptions {
   readonly sharesProfile?: boolean;
 }
 
+type Task = Omit<BatchTask, 'scenario'>;
+
 export function runBatch(
   scenario: Scenario,
-  task: Omit<BatchTask, 'scenario'>,
+  task: Task,
   run: RunInBatch = runSeed,
-  { limit = (_position, work) => work(), sharesProfile = false }: ThreadOptions = {},
+  thread: ThreadOptions = {},
 ): BatchResult {
-  const { seeds, options, bail, sample, throughImmer } = task;
   // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
-  if (sample !== undefined) trapModules();
+  if (task.sample !== undefined) trapModules();
   const { learning } = scenario;
   if (learning !== undefined) learning.profile ??= task.profile;
-  const startedAt = performance.now();
-  const coverage = new CountSum<BatchResult['coverage']>();
-  const faults = new FaultCounter();
-  const fingerprint = new FingerprintSum();
-  const failing: ViolatingSeed[] = [];
-  const undecided: UndecidedSeed[] = [];
-  const nondeterministic: string[] = [];
-  /** Only if the batch is verified. */
-  const fingerprints = new Map<string, string>();
-  let broken: BrokenSeed | undefined;
-  let coldRun: BatchResult['coldRun'];
-  let warmRun: BatchResult['warmRun'];
-  const tested = new CountSum<Tested>().add(NOTHING_TESTED);
-  const codeCoverage = task.codeCoverage === true ? new CountSum<CodeCoverage>() : undefined;
-  let gaps: readonly Gap[] = [];
-  let remarks: readonly CountedRemark[] = [];
-  let seedsRun = 0;
-  let events = 0;
-  let simulatedMicros = 0;
-  const addFindings = (report: RunReport, judged = report): void => {
-    remarks = addRemarks(remarks, remarksOf(report));
-    failing.push(...violationsOf(scenario, judged, options));
-    if (judged.violations.length === 0 && report.inconclusive.length > 0)
-      undecided.push({ seed: report.seed, reasons: report.inconclusive });
-  };
-  for (const [position, seed] of seeds.entries()) {
-    let runs: RunsOfSeed;
-    try {
-      const runWith = (chosen: RunOptions): RunReport => run(scenario, seed, chosen, position);
-      const chosen = codeCoverage ? { ...options, codeCoverage: true } : options;
-      const strictEvents = strictEventsOf(scenario, seed, task);
-      runs = runChecked(scenario, runWith, chosen, strictEvents);
-      if (seed === NO_FAULTS) coldRun = coldRunOf(scenario, runs.report);
-      const isChecked = (strictEvents > 0 || throughImmer !== undefined) && runs.judged.verdict !== 'violation';
-      if (isChecked && sample?.coldRun !== undefined && warmRun === undefined) {
-        const { coldRun: cold } = sample;
-        const runWithoutFaults = (): RunReport => run(scenario, NO_FAULTS, options, position);
-        const mismatch = limit(position, () => findColdMismatch(scenario, cold, runWithoutFaults));
-        warmRun = { mismatch };
-        if (mismatch !== undefined) nondeterministic.push(NO_FAULTS);
-      }
-      if (seed === NO_FAULTS && runs.judged.verdict !== 'violation' && !runs.isMismatch)
-        gaps = findRunGaps(scenario, runs.report, (more) => runWith({ ...options, ...more }));
-      // Without a workload, this seed has not needed the profile, and each worker would learn it on its own.
-      const goesOn = seed === NO_FAULTS && runs.judged.verdict !== 'violation' && gaps.length === 0;
-      if (goesOn && sharesProfile && hasCostlyRuns(scenario))
-        limit(position, () => withGuards(() => learning?.learn()));
-    } catch (error) {
-      broken = brokenSeed(seed, error);
-      break;
-    }
-    const { report, judged, isMismatch } = runs;
-    if (isMismatch) nondeterministic.push(seed);
-    if (throughImmer !== undefined) fingerprints.set(seed, report.fingerprint);
-    seedsRun += 1;
-    events += report.events;
-    simulatedMicros += report.simulatedMicros;
-    fingerprint.addRun(report);
-    coverage.add(report.coverage);
-    faults.addRun(report);
-    tested.add(report.tested);
-    codeCoverage?.add(report.codeCoverage ?? {});
-    addFindings(report, judged);
-    if (bails(bail, { failing, nondeterministic })) break;
-    try {
-      const trial = runTrial(scenario, seed, task, (variant, plan) => run(variant, seed, { plan }, position));
-      if (trial === undefined) continue;
-      tested.add({ ...NOTHING_TESTED, ...trial.counts });
-      if (trial.report !== undefined) addFindings({ ...trial.report, seed: trialOfSeed(seed) });
-    } catch (error) {
-      broken = brokenSeed(trialOfSeed(seed), error);
-    }
-    if (broken !== undefined || bails(bail, { failing, nondeterministic })) break;
-  }
-  const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
-    run(scenario, seed, { ...options, handlers }, seeds.indexOf(seed));
-  if (throughImmer !== undefined) nondeterministic.push(...findMismatches(fingerprints, throughImmer, runAgain));
-  return {
-    seedsRun,
-    events,
-    simulatedMicros,
-    coverage: coverage.result(),
-    codeCoverage: codeCoverage?.result(),
-    faults: faults.result(),
-    tested: tested.result(),
-    gaps,
-    fingerprint: fingerprint.result(),
-    failing,
-    remarks,
-    undecided,
-    nondeterministic,
-    profile: task.profile === undefined ? learning?.profile : undefined,
-    coldRun,
-    warmRun,
-    verified: [...fingerprints].filter(([seed]) => throughImmer?.includes(seed)),
-    broken,
-    wallMillis: performance.now() - startedAt,
-  };
+  return new Batch(scenario, task, run, thread).run();
 }
 
-/** Trials have plans of their own, so options that change a run leave them out. */
-function runTrial(
-  scenario: Scenario,
-  seed: string,
-  { options, firstSeed = '0' }: Pick<BatchTask, 'options' | 'firstSeed'>,
-  run: RunPlan,
-): TrialResult | undefined {
-  const { plan, bug, untilMicros, strict } = options;
-  if (seed === NO_FAULTS || (plan ?? bug ?? untilMicros) !== undefined || strict === true) return undefined;
-  return scenario.extension?.trials?.run(scenario, BigInt(seed), Number(BigInt(seed) - BigInt(firstSeed)), run);
+/** A seed of the task, or the named seed that follows it. */
+interface BatchSeed {
+  readonly seed: string;
+  /** The position of the seed of the task. */
+  readonly position: number;
+  /** Only for a named seed. */
+  readonly plan?: Plan;
+}
+
+class Batch {
+  readonly #scenario: Scenario;
+  readonly #task: Task;
+  readonly #runInBatch: RunInBatch;
+  readonly #thread: Required<ThreadOptions>;
+  readonly #coverage = new CountSum<BatchResult['coverage']>();
+  readonly #codeCoverage: CountSum<CodeCoverage> | undefined;
+  readonly #tested = new CountSum<Tested>().add(NOTHING_TESTED);
+  readonly #faults = new FaultCounter();
+  readonly #fingerprint = new FingerprintSum();
+  readonly #failing: ViolatingSeed[] = [];
+  readonly #undecided: UndecidedSeed[] = [];
+  readonly #nondeterministic: string[] = [];
+  /** Only if the batch is verified. */
+  readonly #finished = new Map<string, BatchSeed & { readonly fingerprint: string }>();
+  #broken: BrokenSeed | undefined;
+  #coldRun: BatchResult['coldRun'];
+  #warmRun: BatchResult['warmRun'];
+  #gaps: readonly Gap[] = [];
+  #remarks: readonly CountedRemark[] = [];
+  #seedsRun = 0;
+  #events = 0;
+  #simulatedMicros = 0;
+
+  constructor(scenario: Scenario, task: Task, run: RunInBatch, thread: ThreadOptions) {
+    const { limit = (_position, work) => work(), sharesProfile = false } = thread;
+    this.#scenario = scenario;
+    this.#task = task;
+    this.#runInBatch = run;
+    this.#thread = { limit, sharesProfile };
+    this.#codeCoverage = task.codeCoverage === true ? new CountSum() : undefined;
+  }
+
+  run(): BatchResult {
+    const startedAt = performance.now();
+    const { seeds, profile } = this.#task;
+    for (const [position, seed] of seeds.entries()) {
+      if (!this.#goesOnAfter(seed, () => this.#add({ seed, position }))) break;
+      const named = this.#nameAfter(seed);
+      if (named !== undefined && !this.#goesOnAfter(named, () => this.#addNamed(named, position))) break;
+    }
+    const verified = this.#verify();
+    return {
+      seedsRun: this.#seedsRun,
+      events: this.#events,
+      simulatedMicros: this.#simulatedMicros,
+      coverage: this.#coverage.result(),
+      codeCoverage: this.#codeCoverage?.result(),
+      faults: this.#faults.result(),
+      tested: this.#tested.result(),
+      gaps: this.#gaps,
+      fingerprint: this.#fingerprint.result(),
+      failing: this.#failing,
+      remarks: this.#remarks,
+      undecided: this.#undecided,
+      nondeterministic: this.#nondeterministic,
+      profile: profile === undefined ? this.#scenario.learning?.profile : undefined,
+      coldRun: this.#coldRun,
+      warmRun: this.#warmRun,
+      verified,
+      broken: this.#broken,
+      wallMillis: performance.now() - startedAt,
+    };
+  }
+
+  /** Does the work of a seed. Returns false if that ends the batch. */
+  #goesOnAfter(seed: string, work: () => void): boolean {
+    try {
+      work();
+    } catch (error) {
+      this.#broken = brokenSeed(seed, error);
+      return false;
+    }
+    return !bails(this.#task.bail, { failing: this.#failing, nondeterministic: this.#nondeterministic });
+  }
+
+  /** Named seeds have plans of their own, so options that change a run leave them out. */
+  #nameAfter(seed: string): string | undefined {
+    const { plan, bug, untilMicros } = this.#task.options;
+    if (seed === NO_FAULTS || (plan ?? bug ?? untilMicros) !== undefined) return undefined;
+    return this.#scenario.extension?.namedSeeds?.nameAfter(seed);
+  }
+
+  #addNamed(seed: string, position: number): void {
+    const { seeds, firstSeed = '0' } = this.#task;
+    const plan = this.#scenario.extension!.namedSeeds!.findPlan(this.#scenario, seed, {
+      position: Number(BigInt(seeds[position]!) - BigInt(firstSeed)),
+      run: (scenario, searched) => this.#runInBatch(scenario, seed, { plan: searched }, position),
+    });
+    if (plan !== undefined) this.#add({ seed, position, plan });
+  }
+
+  #run({ seed, position, plan }: BatchSeed, options: RunOptions): RunReport {
+    return this.#runInBatch(this.#scenario, seed, plan === undefined ? options : { ...options, plan }, position);
+  }
+
+  #add(each: BatchSeed): void {
+    const { seed, position } = each;
+    const { seeds, options, throughImmer } = this.#task;
+    const ofTask = seeds[position]!;
+    const strictEvents = strictEventsOf(this.#scenario, ofTask, this.#task);
+    const chosen = this.#codeCoverage ? { ...options, codeCoverage: true } : options;
+    const runs = runChecked(this.#scenario, (given) => this.#run(each, given), chosen, strictEvents);
+    const { report, judged, isMismatch } = runs;
+    if (seed === NO_FAULTS) this.#coldRun = coldRunOf(this.#scenario, report);
+    if (judged.verdict !== 'violation') {
+      if (strictEvents > 0 || throughImmer !== undefined) this.#repeatColdRun(position);
+      if (seed === NO_FAULTS) this.#examineFirstRun(each, runs);
+    }
+    if (isMismatch) this.#nondeterministic.push(seed);
+    if (throughImmer !== undefined) this.#finished.set(seed, { ...each, fingerprint: report.fingerprint });
+    if (seed === ofTask) {
+      this.#seedsRun += 1;
+      // The faults of a named seed are not drawn, and must not hide that the drawn ones have no effect.
+      this.#faults.addRun(report);
+    }
+    this.#events += report.events;
+    this.#simulatedMicros += report.simulatedMicros;
+    this.#fingerprint.addRun(report);
+    this.#coverage.add(report.coverage);
+    this.#tested.add(report.tested);
+    this.#codeCoverage?.add(report.codeCoverage ?? {});
+    this.#remarks = addRemarks(this.#remarks, remarksOf(report));
+    for (const violation of violationsOf(this.#scenario, judged, options))
+      this.#failing.push(seed === ofTask ? violation : { ...violation, follows: ofTask });
+    if (judged.violations.length === 0 && report.inconclusive.length > 0)
+      this.#undecided.push({ seed, reasons: report.inconclusive });
+  }
+
+  #repeatColdRun(position: number): void {
+    const { sample: { coldRun } = {}, options } = this.#task;
+    if (coldRun === undefined || this.#warmRun !== undefined) return;
+    const runAgain = (): RunReport => this.#run({ seed: NO_FAULTS, position }, options);
+    const mismatch = this.#thread.limit(position, () => findColdMismatch(this.#scenario, coldRun, runAgain));
+    this.#warmRun = { mismatch };
+    if (mismatch !== undefined) this.#nondeterministic.push(NO_FAULTS);
+  }
+
+  #examineFirstRun(first: BatchSeed, { report, isMismatch }: RunsOfSeed): void {
+    const [scenario, { options }] = [this.#scenario, this.#task];
+    if (!isMismatch) this.#gaps = findRunGaps(scenario, report, (more) => this.#run(first, { ...options, ...more }));
+    // This seed may not have needed the profile, and each worker would then learn it on its own.
+    if (this.#gaps.length === 0 && this.#thread.sharesProfile && hasCostlyRuns(scenario))
+      this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));
+  }
+
+  #verify(): BatchResult['verified'] {
+    const { options, throughImmer } = this.#task;
+    if (throughImmer === undefined) return [];
+    const fingerprints = new Map([...this.#finished].map(([seed, { fingerprint }]) => [seed, fingerprint]));
+    const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
+      this.#run(this.#finished.get(seed)!, { ...options, handlers });
+    this.#nondeterministic.push(...findMismatches(fingerprints, throughImmer, runAgain));
+    return [...fingerprints].filter(([seed]) => throughImmer.includes(seed));
+  }
 }
 
 function violationsOf(scenario: Scenario, report: RunReport, options: SeedOptions): ViolatingSeed[] {
@@ -288,7 +346,7 @@ interface RunsOfSeed {
 }
 
 /** Returns how many events of the seed run twice in strict mode. */
-function strictEventsOf(scenario: Scenario, seed: string, task: Omit<BatchTask, 'scenario'>): number {
+function strictEventsOf(scenario: Scenario, seed: string, task: Task): number {
   const { options, sample, throughImmer } = task;
   if (throughImmer !== undefined) return 0;
   if (options.strict === true) return Infinity;

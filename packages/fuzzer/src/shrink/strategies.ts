@@ -1,4 +1,4 @@
-/** The two ways to shrink: by events for state machines, and by faults and work for services. */
+/** The two ways to shrink: by events for state machines, and by faults and work for processes. */
 import {
   countFaults,
   MINUTE,
@@ -51,9 +51,8 @@ export interface Strategy {
   isBetter(run: FailingRun, best: FailingRun): boolean;
 }
 
-export function chooseStrategy(scenario: Scenario, { inputs, schedule, trialSeed }: Plan): Strategy {
-  // The runs with which a trial is compared would not fit a changed plan.
-  if (trialSeed !== undefined) return { ...fewestFaults(undefined), rounds: [] };
+export function chooseStrategy(scenario: Scenario, { inputs, schedule, sharedSeed }: Plan): Strategy {
+  if (sharedSeed !== undefined) return { ...fewestFaults(undefined), rounds: [] };
   const kinds = nodeKindsOf(scenario);
   const isCaptured = (inputs ?? schedule) !== undefined;
   if (!isCaptured && kinds.some(({ features }) => features.includes('connections')))
@@ -112,13 +111,13 @@ const FEWEST_EVENTS: Strategy = {
   isBetter: (run, best) => sizeOf(run) <= sizeOf(best),
 };
 
-// Services.
+// Processes.
 
 /** To start a process, without its modules, takes about as long as this many of its events. */
 const EVENTS_PER_BOOT = 10;
 const EVENTS_PER_BROKEN_RUN = 200;
 
-/** The story of a service tells its faults and work. A lost packet only adds a line, because TCP sends it again. */
+/** The story of a process tells its faults and work. A lost packet only adds a line, because TCP sends it again. */
 const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {

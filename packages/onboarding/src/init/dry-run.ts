@@ -1,6 +1,5 @@
 /** Runs the text of a scenario once without faults, and returns what its service has done. */
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
-import { isWriteRoute } from '@barksim/services/internal';
 import {
   callFromEventLoop,
   NO_FAULTS,

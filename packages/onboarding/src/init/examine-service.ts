@@ -1,12 +1,13 @@
 /** Works out the scenario of a service, and says how far it gets. */
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
-import { isWriteRoute } from '@barksim/services/internal';
+import { isWriteRoute } from '@barksim/wire';
 import type { ScenarioLoader } from '../frontend.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
 import type { Consent } from './consent.ts';
 import { firstDraft, lackingFor } from './draft.ts';
+import { findMissingTable, lacksModule, tryFile, type DryRun } from './dry-run.ts';
 import { findSchemas } from './find-schema.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
 import { signed, type Files } from './project-files.ts';
@@ -14,7 +15,6 @@ import { findRecording } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
-import { findMissingTable, lacksModule, tryFile, type DryRun } from './dry-run.ts';
 import { complete, describeSchema, tryService, usedDatabaseOf, type Attempt } from './try-service.ts';
 
 export interface Finding {

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
-import { allowingMissingRecordings, confirmsWrite, isWrite } from '@barksim/services/internal';
+import { allowingMissingRecordings, confirmsWrite } from '@barksim/services/internal';
 import { didYouMean, type Scenario } from '@barksim/sim-core';
-import { graphQlOperation } from '@barksim/wire';
+import { graphQlOperation, isWrite } from '@barksim/wire';
 import type { Frontend, Outcome, ScenarioLoader, Terminal } from '../frontend.ts';
 import { ProjectError } from '../project-error.ts';
 import { CredentialMask } from './credentials.ts';

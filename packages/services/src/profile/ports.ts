@@ -5,6 +5,7 @@ import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
 import type { Workload } from '../workload/planned-steps.ts';
+import { readyOf } from '../workload/test-options.ts';
 
 type Ports = Workload['ports'];
 
@@ -64,7 +65,7 @@ export class PortWatch {
     const cluster = this.#cluster;
     const own = cluster.serverGroups?.filter((group) => !cluster.readyMadeGroups.includes(group)) ?? [];
     const isReady = (group: string): boolean => {
-      const ready = cluster.readyOf(group);
+      const ready = readyOf(cluster, group);
       return ready === undefined || ports[group]?.includes(ready.port) === true;
     };
     const listens = own.length === 0 || own.some((group) => group in ports);

@@ -8,6 +8,7 @@ import { threadId } from 'node:worker_threads';
 import { digestInputs, recordInputs, type RealInput } from '@barksim/processes';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from '../cache-directory.ts';
+import { readyOf } from '../workload/test-options.ts';
 import { learnProfile, type ServiceProfile, type ServiceSetup } from './learn-profile.ts';
 
 /** A digest of barksim's own code, which the bundler inserts. Without it, nothing is cached. */
@@ -51,7 +52,7 @@ function fileOf({ scenario, cluster, ...options }: ServiceSetup): string | undef
   if (programs.includes(undefined)) return undefined;
   // The test process finds its functions by the name.
   const { name, disabledRules, accept, failOnWarnings } = scenario;
-  const groups = [cluster.serverGroups, Object.keys(cluster.roster.groups).map((group) => cluster.readyOf(group))];
+  const groups = [cluster.serverGroups, Object.keys(cluster.roster.groups).map((group) => readyOf(cluster, group))];
   const specs = nodes.map(({ program: _program, ...spec }) => spec);
   const all = [name, options, specs, programs, groups, network, disk, disabledRules, accept, failOnWarnings];
   return withoutGuards(() => {

@@ -1,8 +1,9 @@
 /** Finds the values that each request has taken from an earlier reply, mail or write. */
+import { isWriteRoute } from '@barksim/wire';
 import { isSuccess, type Exchange } from './exchange.ts';
 import { uniquenessOf } from './fresh-values.ts';
 import { offersOfMail, offersOfReply, type Offer } from './offers.ts';
-import { isWriteRoute, routeOf } from './routes.ts';
+import { routeOf } from './routes.ts';
 import { slotsOf, type Slot } from './slots.ts';
 
 export interface Link {

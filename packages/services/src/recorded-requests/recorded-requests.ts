@@ -1,11 +1,10 @@
 /** Turns a recording into steps. They hand their requests to the test process, which sends them. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { StepContext } from '@barksim/authoring';
-import type { Step } from '@barksim/authoring/internal';
 import { baseDirectoryOf, noteInput } from '@barksim/processes';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import type { Step, StepContext } from '../workload/test-options.ts';
 import type { LinkedExchange } from './link.ts';
 import { loadRecording, type Recording, type RecordingOptions } from './recording.ts';
 

@@ -1,5 +1,6 @@
 /** The rule `process/answers`: each request gets a response, and each response ends. */
-import { aboutRequest, formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { aboutRequest } from '@barksim/wire';
 import type { IncomingRequest } from '../watch/incoming-requests.ts';
 import { at } from '../watch/places.ts';
 import { IDLE } from '../watch/resources.ts';

@@ -2,8 +2,8 @@
  * The rule `process/no-cut-response`: a process does not pass on an incomplete body as a complete, successful response. It
  * compares the ends of bodies, which may be equal by chance, and so only warns.
  */
-import { aboutRequest } from '@barksim/sim-core';
 import { currentStack, locateCaller } from '@barksim/processes';
+import { aboutRequest } from '@barksim/wire';
 import type { BodyOutline } from '../watch/body-outline.ts';
 import type { IncomingRequest } from '../watch/incoming-requests.ts';
 import type { OpenCall } from '../watch/outgoing-calls.ts';

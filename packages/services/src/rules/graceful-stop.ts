@@ -1,5 +1,6 @@
 /** The rule `process/stops-gracefully`: a process that a deploy asks to stop first finishes the requests that it has accepted. */
-import { aboutRequest, formatMicros, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
+import { formatMicros, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
+import { aboutRequest } from '@barksim/wire';
 import type { IncomingRequest } from '../watch/incoming-requests.ts';
 import { at } from '../watch/places.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';

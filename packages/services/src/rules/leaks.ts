@@ -3,7 +3,8 @@
  * function here looks for evidence that the program has forgotten one. Evidence from the pattern of use only warns. A
  * resource that is held for a client which has left is a violation.
  */
-import { aboutRequest, formatMicros, type Micros } from '@barksim/sim-core';
+import { formatMicros, type Micros } from '@barksim/sim-core';
+import { aboutRequest } from '@barksim/wire';
 import { at, inFile } from '../watch/places.ts';
 import { IDLE, type Resource, type Site } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';

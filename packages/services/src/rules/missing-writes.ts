@@ -1,6 +1,6 @@
 /** The rule `writes/succeed`: a service that can write is not tested until a write has succeeded. */
 import { addCounts, type Counts, type NodeGap, type RunReport } from '@barksim/sim-core';
-import { isWriteRoute, servedRouteOf } from '../recorded-requests/routes.ts';
+import { isWriteRoute, servedRouteOf } from '@barksim/wire';
 import type { ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE, type RecordedWrites, type StepActivity } from '../workload/planned-steps.ts';
 

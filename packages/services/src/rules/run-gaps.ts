@@ -18,7 +18,7 @@ import {
   type RunReport,
   type Tested,
 } from '@barksim/sim-core';
-import { servedRouteOf } from '../recorded-requests/routes.ts';
+import { servedRouteOf } from '@barksim/wire';
 import type { ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
 import { findMissingWrites, recordedNamesIn } from './missing-writes.ts';

@@ -1,5 +1,6 @@
 /** The rule `process/calls-end`: no call waits forever for a reply. */
-import { formatMicros, type Micros, type WaitingCallFact } from '@barksim/sim-core';
+import { formatMicros, type Micros } from '@barksim/sim-core';
+import type { WaitingCallFact } from '@barksim/wire';
 import type { OpenCall } from '../watch/outgoing-calls.ts';
 import { at } from '../watch/places.ts';
 import { IDLE, type Resource } from '../watch/resources.ts';

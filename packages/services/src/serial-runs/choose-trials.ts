@@ -1,8 +1,8 @@
 /** Chooses the pairs of requests and the faults to try, and ranks them. */
+import { groupBy } from '@barksim/checkers/internal';
 import { stopsCaller } from '@barksim/sim-core';
 import { aimAt, DOWN_MICROS, mayWrite, type Aim, type AimedCall, type CallAim } from './run-script.ts';
 import type { Example } from './script.ts';
-import { groupBy } from './snapshots/fields.ts';
 import type { Candidate, Survey } from './survey.ts';
 
 /** Later calls of the same kind are mostly a loop. */

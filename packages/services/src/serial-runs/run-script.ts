@@ -92,7 +92,7 @@ export function planOf({ base, startDateMillis }: Stage, script: Script, earlier
     faults,
     workload: { ...base.workload!, steps: [] },
     faultsEndMicros: earlier === undefined ? 0 : earlier.startMicros + 2 * script.sending!.waitMicros,
-    trialSeed: String(script.variant),
+    sharedSeed: String(script.variant),
     script,
   };
 }

@@ -1,8 +1,9 @@
 /** Carries out a script, as code of the test process. */
 import type { Guest } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
+import { isWriteRoute } from '@barksim/wire';
 import { isSuccess } from '../recorded-requests/exchange.ts';
-import { isWriteRoute, routeOf } from '../recorded-requests/routes.ts';
+import { routeOf } from '../recorded-requests/routes.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';

@@ -34,6 +34,8 @@ export interface Script {
   readonly sending?: Sending;
   /** Without it, the run does not judge its outcome. */
   readonly expected?: Expectation;
+  /** What the search for this script has seen. The run adds it to its own counts. */
+  readonly counts?: SerialRunCounts;
 }
 
 export interface Sending {
@@ -134,13 +136,14 @@ declare global {
       readonly script?: Script;
     }
     interface Counts {
-      /** Only in a campaign with the option `serialRuns`. */
+      /** Only for a trial. */
       readonly serialRuns?: SerialRunCounts;
     }
   }
 }
 
 const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
+const counts = recordOf(count);
 const examples = listOf(fields({ step: checkPlannedStep, method: text, index: count, route: text }));
 const snapshot = fields({ nodes: recordOf(recordOf(listOf(recordOf(anything)))), unreadable: recordOf(text) });
 const outcome = fields(
@@ -157,5 +160,9 @@ export const checkScript = fields(
       { leadMicros: count, reads: examples },
     ),
     expected: fields({ serial: listOf(outcome), generated: listOf(text), how: text }, { routes: listOf(text) }),
+    counts: fields(
+      {},
+      { planned: recordOf(counts), compared: counts, generated: counts, unusedIgnores: counts, problems: counts },
+    ),
   },
 );

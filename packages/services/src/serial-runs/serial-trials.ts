@@ -3,7 +3,7 @@
  *
  *     survey → ranked trials → for each: schedules and serial runs → one plan that judges its own outcome
  */
-import type { Cluster, ExtendedScenario } from '@barksim/authoring/internal';
+import type { Cluster } from '@barksim/authoring/internal';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import {
   isRuleOn,
@@ -12,59 +12,68 @@ import {
   withoutTapes,
   type Counts,
   type Gap,
+  type NamedSeeds,
   type NodeId,
   type Plan,
   type RunPlan,
   type RunReport,
   type Scenario,
+  type SearchInCampaign,
   type Tested,
-  type TrialResult,
-  type Trials,
 } from '@barksim/sim-core';
 import { withGuards } from '@barksim/sim-core/internal';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
+import type { ServiceScenario } from '../workload/test-options.ts';
 import { chooseFaults, choosePairs, choosePowerLosses, inOrder, type Trial } from './choose-trials.ts';
 import { NoResult, orNoResult, type ScriptRun, type Stage } from './run-script.ts';
 import { BODIES, type SerialRunCounts } from './script.ts';
 import { Survey } from './survey.ts';
 import { TrialSearch } from './trial-search.ts';
 
-const runPlan: RunPlan = (scenario, plan) => runSeed(scenario, plan.trialSeed!, { plan });
+const runPlan: RunPlan = (scenario, plan) => runSeed(scenario, plan.sharedSeed!, { plan });
+
+const BY_ITSELF: SearchInCampaign = { position: 0, run: runPlan };
 
 interface Agenda {
   readonly survey: Survey;
   readonly trials: readonly Trial[];
 }
 
-export class SerialTrials implements Trials {
-  readonly #extended: ExtendedScenario;
+/** Returns `7` for `trial-7`, and any other seed as it is. */
+export function seedOfTrial(seed: string): string {
+  return seed.replace(/^trial-(?=\d+$)/, '');
+}
+
+/** The seed `trial-7` runs the plan that its trial has found. Consecutive numbers take turns through all trials. */
+export class SerialTrials implements NamedSeeds {
+  readonly #extended: ServiceScenario;
   readonly #serialRuns = new Map<string, ScriptRun>();
   #base: Plan | undefined;
   #agenda: Agenda | NoResult | undefined;
 
   /** The scenario must have the option. */
-  constructor(extended: ExtendedScenario) {
+  constructor(extended: ServiceScenario) {
     this.#extended = extended;
   }
 
-  run(scenario: Scenario, seed: bigint, position = 0, run = runPlan): TrialResult {
+  nameAfter(seed: string): string {
+    return `trial-${seed}`;
+  }
+
+  findPlan(scenario: Scenario, seed: string, { position, run }: SearchInCampaign = BY_ITSELF): Plan | undefined {
+    if (seedOfTrial(seed) === seed) return undefined;
     const stage = this.#stageOf(scenario, run);
     const agenda = (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
-    if (agenda instanceof NoResult) {
-      // All seeds share the survey, so only the first one reports its violation.
-      const { report, message } = agenda;
-      return {
-        ...(position === 0 && report.violations.length > 0 && { report }),
-        counts: { serialRuns: { problems: { [message]: 1 } } },
-      };
-    }
+    // All trials share the survey, so the first one stands for all.
+    if (agenda instanceof NoResult)
+      return position === 0 ? planWith(agenda.report, { problems: { [agenda.message]: 1 } }) : undefined;
     const { survey, trials } = agenda;
+    if (position >= trials.length) return undefined;
     const faults = trials.filter(({ fault }) => fault !== undefined).length;
     const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
-    if (position >= trials.length) return { counts: { serialRuns: { planned } } };
-    const trial = trials[Number(seed % BigInt(trials.length))]!;
+    const trial = trials[Number(BigInt(seedOfTrial(seed)) % BigInt(trials.length))]!;
     const { report, ...counts } = this.#try(stage, survey, trial);
-    return { report, counts: { serialRuns: { planned, ...counts } } };
+    return planWith(report, { planned, ...counts });
   }
 
   renew(scenario: Scenario, plan: Plan): Plan {
@@ -138,6 +147,10 @@ export class SerialTrials implements Trials {
       .map((group) => roster.groups[group]!);
     return { scenario, base, services, startDateMillis, ignore: test!.serialRuns!.ignore, run };
   }
+}
+
+function planWith({ plan }: RunReport, counts: SerialRunCounts): Plan {
+  return { ...plan, script: { ...plan.script!, counts } };
 }
 
 /** Returns the nodes that are no servers. */

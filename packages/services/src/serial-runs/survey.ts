@@ -1,7 +1,8 @@
 /** Runs the steps of a workload one after another, to learn their requests and the generated fields. */
+import { isWriteRoute } from '@barksim/wire';
 import { isFromMail, type LinkedExchange } from '../recorded-requests/link.ts';
 import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
-import { isWriteRoute, routeOf } from '../recorded-requests/routes.ts';
+import { routeOf } from '../recorded-requests/routes.ts';
 import { slotsOf } from '../recorded-requests/slots.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import {

@@ -1,6 +1,6 @@
 /** Runs the steps of `recordedRequests` in the test process, and reports the requests that do not replay. */
-import type { StepContext } from '@barksim/authoring';
 import { findMachine, type Guest, type ProcessState } from '@barksim/processes';
+import { isWriteRoute, servedRouteOf } from '@barksim/wire';
 import { confirmsWrite, isSameOutcome, isSuccess, type HttpReply } from '../recorded-requests/exchange.ts';
 import { explain, hasLogin, isDenied } from '../recorded-requests/explain.ts';
 import type { LinkedExchange } from '../recorded-requests/link.ts';
@@ -8,9 +8,9 @@ import { findUnexercised, readOpenApi, type ApiRoutes } from '../recorded-reques
 import { Player, type Client } from '../recorded-requests/player.ts';
 import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
 import type { Recording } from '../recorded-requests/recording.ts';
-import { isWriteRoute, servedRouteOf } from '../recorded-requests/routes.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
+import type { StepContext } from '../workload/test-options.ts';
 
 /** Ends a step whose request has not succeeded. */
 export const REFUSED = new Error('the recorded request has not succeeded');

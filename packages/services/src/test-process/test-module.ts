@@ -7,11 +7,11 @@
  */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { TestDefinition, TestFunctions } from '@barksim/authoring/internal';
 import * as checkers from '@barksim/checkers';
 import { filesAmong } from '@barksim/processes';
 import { ContractError, DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND } from '@barksim/sim-core';
 import type { RecallSteps } from '../recorded-requests/recorded-requests.ts';
+import type { TestDefinition, TestFunctions } from '../workload/test-options.ts';
 import { createInert } from './inert.ts';
 
 /** The entries of barksim, and the packages behind them. `barksim/inside` works as usual. */

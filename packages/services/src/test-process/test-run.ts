@@ -6,7 +6,6 @@
  * - A violation: it throws anything else, or never ends.
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
-import type { TestContext, TestFunctions } from '@barksim/authoring/internal';
 import { adviseErrorListener, createInside, partsOfError, Timeout, type Guest } from '@barksim/processes';
 import {
   copyData,
@@ -32,6 +31,7 @@ import { isServerError } from '../watch/incoming-requests.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
+import type { TestContext, TestFunctions } from '../workload/test-options.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';

@@ -1,12 +1,13 @@
 /** The test process: the node that runs `setup`, `workload` and `finalCheck` of a scenario. */
-import type { TestDefinition } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
-import { ScenarioError, type AnyProgram, type Host } from '@barksim/sim-core';
+import { ScenarioError, type AnyProgram, type Host, type RuntimeProbe } from '@barksim/sim-core';
 import { processNarrator } from '../process/narrator.ts';
 import { createServiceProgram, SERVICE, type ServiceOptions } from '../process/service-program.ts';
 import { rememberRecordings, type RecallSteps } from '../recorded-requests/recorded-requests.ts';
+import type { ScriptedTesterOptions } from '../serial-runs/script-player.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
+import type { TestDefinition } from '../workload/test-options.ts';
 import { findTestModule, RUNS_AGAIN, TestModule } from './test-module.ts';
 import { TestRun } from './test-run.ts';
 import { isNetworkError, UnknownOutcomes } from './unknown-outcomes.ts';
@@ -37,8 +38,11 @@ function createProgram(
 ): AnyProgram {
   return {
     ...createServiceProgram(group, options),
-    start: (host: Host, plan: TesterOptions) =>
-      createServiceProgram(group, optionsOfLife(options, definition, recall, plan)).start(host as never, null),
+    start(host: Host, plan: ScriptedTesterOptions) {
+      const { counts } = plan.script ?? {};
+      if (counts !== undefined) (host.probe as RuntimeProbe).count({ serialRuns: counts });
+      return createServiceProgram(group, optionsOfLife(options, definition, recall, plan)).start(host as never, null);
+    },
   };
 }
 

@@ -4,14 +4,7 @@
  *
  *     servers listen → setup → steps and faults → final check, again until it passes → end
  */
-import {
-  moveFaults,
-  type Cluster,
-  type ExtendedScenario,
-  type Ready,
-  type RuleFacts,
-  type ScenarioTest,
-} from '@barksim/authoring/internal';
+import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
   findFaultDefinition,
@@ -32,6 +25,7 @@ import {
 } from '@barksim/sim-core';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
+import { afterRecordings, namesToDraw } from '../recorded-requests/plan-steps.ts';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
 import { routesToRecover } from '../rules/lasting-errors.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
@@ -40,8 +34,8 @@ import type { Script } from '../serial-runs/script.ts';
 import { stubsOf } from '../serial-runs/serial-trials.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
-import { afterRecordings, namesToDraw } from '../workload/recorded-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
+import { readyOf, type Ready, type ServiceScenario } from '../workload/test-options.ts';
 
 /** Faults go on for this long after the last step, while the system still works on it. */
 const TAIL_MICROS: Micros = 2 * SECOND;
@@ -70,16 +64,16 @@ type FindNeeds = (plan: Plan, streams: RandomStreams) => FaultNeeds;
 /** The other built-in rules are about the system. */
 const RULES_OF_TESTER: readonly Rule[] = ['process/no-crash', 'process/no-busy-loop', 'process/assertions'];
 
-export class WorkloadTest implements ScenarioTest {
+export class WorkloadTest implements Driver {
   readonly group = TEST_NODE;
   readonly program: PlacedProgram;
-  readonly #scenario: ExtendedScenario;
+  readonly #scenario: ServiceScenario;
   readonly #hasFinalCheck: boolean;
   readonly #shape: Omit<WorkloadShape, keyof Timing>;
   readonly #needsOf: FindNeeds;
 
   /** The scenario must have a test. `program` runs it. */
-  constructor(scenario: ExtendedScenario, program: PlacedProgram, needsOf: FindNeeds) {
+  constructor(scenario: ServiceScenario, program: PlacedProgram, needsOf: FindNeeds) {
     const { functions, maxClients, maxSteps, maxPauseMicros } = scenario.test!;
     this.program = program;
     this.#scenario = scenario;
@@ -103,11 +97,11 @@ export class WorkloadTest implements ScenarioTest {
     };
   }
 
-  addWorkload(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan {
+  addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan {
     return this.#withSteps(plan, this.#timing, streams, hasFaults ? this.#needsOf(plan, streams) : undefined);
   }
 
-  addRehearsedWorkload(idle: Plan, streams: RandomStreams): Plan {
+  addRehearsedWork(idle: Plan, streams: RandomStreams): Plan {
     const plan = this.#withSteps(idle, UNKNOWN_TIMING, streams);
     return { ...plan, workload: { ...plan.workload!, isSelfPaced: true } };
   }
@@ -155,7 +149,7 @@ export class WorkloadTest implements ScenarioTest {
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
     const { names, groups } = cluster.roster;
     const starts = Object.entries(groups).flatMap(([group, ids]) => {
-      const ready = cluster.readyOf(group);
+      const ready = readyOf(cluster, group);
       return ids.flatMap((id) => {
         const learned = new Set([...(ports[group] ?? []), ...(ports[names[id]!] ?? [])]);
         const conditions = ready === undefined ? [...learned].map((port) => ({ port })) : [ready];

@@ -1,6 +1,6 @@
 /** Notes what the rule `writes/succeed` needs to know about a server. */
 import type { IncomingMessage } from 'node:http';
-import { isWriteRoute } from '../recorded-requests/routes.ts';
+import { isWriteRoute } from '@barksim/wire';
 
 interface ExpressRouter {
   readonly stack?: readonly { readonly route?: { readonly methods?: object }; readonly handle?: ExpressRouter }[];

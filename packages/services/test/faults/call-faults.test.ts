@@ -36,8 +36,6 @@ describe('a fault that aims at a request', () => {
 
   it.each([
     ['fail', ['ECONNRESET 100'], []],
-    ['answer-503', ['503 no healthy upstream 100'], []],
-    ['answer-429', ['429 rate limit exceeded 100'], []],
     ['lose-reply', ['ECONNRESET 100'], served],
     ['cut-reply', ['200 cut 100'], served],
     ['delay', ['TimeoutError 1100'], ['/pay/7?fast=1 2100']],
@@ -46,6 +44,18 @@ describe('a fault that aims at a request', () => {
     const staying = `${client}; setTimeout(() => {}, 9000);`;
     const output = await run({ client: staying, server }, { call, action, durationMicros: 2 * SECOND });
     expect(output).toEqual({ client: ofClient, server: ofServer });
+  });
+
+  it.each([
+    [503, 'no healthy upstream'],
+    [429, 'rate limit exceeded'],
+  ])('answers %d in place of the server', async (code, body) => {
+    const output = await run({ client, server }, { call, action: 'answer', code });
+    expect(output).toEqual({ client: [`${code} ${body} 100`], server: [] });
+  });
+
+  it('refuses an answer without a code', async () => {
+    await expect(run({ client, server }, { call, action: 'answer' })).rejects.toThrow('code is missing');
   });
 
   it('aborts a request while the server handles it', async () => {

@@ -123,7 +123,7 @@ export function activityOfGroups({ nodes }: Tested): [group: string, activity: N
   return Object.entries(nodes).map(([group, members]) => [group, totalActivity(Object.values(members))]);
 }
 
-/** Returns text such as `2xx: 1,200, no response: 3`, with the most frequent outcome first. */
+/** Returns text such as `ok: 1,200, no response: 3`, with the most frequent outcome first. */
 export function describeOutcomes(outcomes: Counts): string {
   return Object.entries(outcomes)
     .sort(([leftName, left], [rightName, right]) => right - left || (leftName < rightName ? -1 : 1))

@@ -11,20 +11,10 @@ import type { RunOptions } from './run.ts';
 import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import { checkMicros } from '../validation/check-options.ts';
-import { ContractError, ScenarioError } from '../validation/contract-error.ts';
+import { ContractError } from '../validation/contract-error.ts';
 
 /** The seed that draws no faults. Campaigns run it first. */
 export const NO_FAULTS = 'no-faults';
-
-/** Returns the name under which the trial of a seed runs and is reported. */
-export function trialOfSeed(seed: string): string {
-  return `trial-${seed}`;
-}
-
-/** Returns `7` for `trial-7`, and any other seed as it is. */
-export function seedOfTrial(seed: string): string {
-  return seed.replace(/^trial-(?=\d+$)/, '');
-}
 
 /** The plan of a run. Creates any number of worlds from it. */
 export class WorldSource {
@@ -68,7 +58,7 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, triggers, liveness, reseed, tapes, focus, trialSeed: seed = this.seed } = this.plan;
+    const { faults, triggers, liveness, reseed, tapes, focus, sharedSeed: seed = this.seed } = this.plan;
     const { accept, failOnWarnings } = this.scenario;
     const interventions = this.#interventions;
     const fromPlan = {
@@ -98,13 +88,10 @@ export function learnAndDraw(
   { liveness = false, onlyHarm = false }: Pick<RunOptions, 'liveness' | 'onlyHarm'> = {},
 ): Plan {
   scenario.learning?.learn(seed !== NO_FAULTS);
-  const trials = seedOfTrial(seed) === seed ? undefined : scenario.extension?.trials;
-  if (trials !== undefined) {
-    // As in a campaign, only the runs of a trial have guards, and not the search between them.
-    const { report } = withoutGuards(() => trials.run(scenario, BigInt(seedOfTrial(seed))));
-    if (report !== undefined) return report.plan;
-    throw new ScenarioError(`${scenario.name} has no ${seed}: expected a trial that \`fuzz\` has reported`, undefined);
-  }
+  const { namedSeeds } = scenario.extension ?? {};
+  // As in a campaign, only the runs of the search have guards, and not the work between them.
+  const found = namedSeeds && withoutGuards(() => namedSeeds.findPlan(scenario, seed));
+  if (found !== undefined) return found;
   const streams = new SeededStreams(seed);
   if (seed === NO_FAULTS)
     return scenario.drawWithoutFaults?.(streams) ?? { settings: scenario.draw(streams).settings, faults: [] };

@@ -257,10 +257,10 @@ function reportTapes(world: World, plan: Plan): Pick<RunReport, 'tapes' | 'tapes
   return { ...(tapes && { tapes }), ...(tapesWithCredentials.length > 0 && { tapesWithCredentials }) };
 }
 
-/** The plan of a trial keeps data of other runs, as a tape does. It counts for the node that has found the violation. */
+/** A plan with a shared seed keeps data of other runs, as a tape does. It counts for the node that has found the violation. */
 function findCredentials({ tapes, secrets, findings, nodes }: World, plan: Plan): string[] {
   const found = tapes.findCredentials(secrets.mask);
-  if (found.length > 0 || plan.trialSeed === undefined) return found;
+  if (found.length > 0 || plan.sharedSeed === undefined) return found;
   const text = JSON.stringify(withoutTapes(plan));
   return secrets.mask(text) === text ? [] : findings.violations[0]!.nodes.map((id) => nodes[id]!.name);
 }

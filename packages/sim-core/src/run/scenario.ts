@@ -1,5 +1,5 @@
 /**
- * Scenarios. A scenario describes a cluster, its workload, its faults and its properties.
+ * Scenarios. A scenario describes a cluster, its clients, its faults and its properties.
  *
  * 1. `draw` makes all random choices before the run, and returns them as plain data: the plan.
  * 2. `build` turns a plan into the specification of a world.
@@ -7,7 +7,7 @@
  * A failure file contains the plan. To change a run, edit the plan and replay it.
  */
 import type { Reseed, WorldSpec } from '../engine/world-spec.ts';
-import type { AddedCounts, AddedPlanFields } from '../values/extension-types.ts';
+import type { AddedPlanFields } from '../values/extension-types.ts';
 import type { Fault, Trigger } from '../faults/fault.ts';
 import type { ProgramFaultKind } from '../faults/program-faults.ts';
 import type { NodeId } from '../values/ids.ts';
@@ -48,8 +48,11 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly focus?: string;
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
-  /** Set for a trial. It replaces the seed of the run, so that trials can be compared. Such a plan is not shrunk. */
-  readonly trialSeed?: string;
+  /**
+   * Replaces the seed of the run. Set if the plan is compared with other runs of this seed, and has their results. These
+   * would not fit a changed plan, so it is not shrunk.
+   */
+  readonly sharedSeed?: string;
   /** Set for `barksim explore`, whose checks see states in no order. */
   readonly isExplored?: boolean;
   /** Liveness phase at the end of the run. Most runs have none. */
@@ -241,27 +244,27 @@ export interface Extension {
   /** Returns what none of the seeds of a campaign has tested. */
   findCampaignGaps(tested: Tested): readonly Gap[];
   readonly work?: PlannedWork | undefined;
-  readonly trials?: Trials | undefined;
+  readonly namedSeeds?: NamedSeeds | undefined;
 }
 
-/** Numbered experiments, each of which compares several runs. A campaign runs one after each of its first seeds. */
-export interface Trials {
-  /**
-   * Runs the trial of a seed. Consecutive seeds take turns through all trials. Runs none if the seed has such a late
-   * `position` in its campaign that an earlier seed has had this trial.
-   */
-  run(scenario: Scenario, seed: bigint, position?: number, run?: RunPlan): TrialResult;
-  /** A plan keeps the results of other runs. Returns it with those of the current code. */
+/** Seeds with names instead of numbers. Their plans are not drawn: a search through other runs finds them. */
+export interface NamedSeeds {
+  /** Returns the name of the seed that a campaign runs after a numbered one, if it has a plan. */
+  nameAfter(seed: string): string;
+  /** Returns undefined for any other seed, and for one that would only repeat an earlier seed of the campaign. */
+  findPlan(scenario: Scenario, seed: string, campaign?: SearchInCampaign): Plan | undefined;
+  /** Returns a plan that has a `sharedSeed`, with the results that the other runs have in the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
 }
 
-export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
-
-export interface TrialResult {
-  /** The run that shows the result by itself. Absent if no trial has run. */
-  readonly report?: RunReport;
-  readonly counts: AddedCounts;
+export interface SearchInCampaign {
+  /** The position of the numbered seed in the whole campaign, from 0. */
+  readonly position: number;
+  /** Executes one run of the search, within the limits of the campaign. */
+  readonly run: RunPlan;
 }
+
+export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
 /** Returns the gaps of a run that had neither faults nor a violation. `runAgain` repeats it with further options. */
 export type RunGapRule = (report: RunReport, runAgain: (options: RunOptions) => RunReport) => readonly NodeGap[];

@@ -11,17 +11,13 @@ export interface TraceFact {
   readonly type: string;
 }
 
-/** A violation is about the first two requests that the workload sends from this time on. */
-export interface RaceSubject {
-  readonly type: 'race';
-  readonly startMicros: Micros;
-}
-
 /** The fact of a `note`: a `call-fault` affects a call of the node. */
 export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'> {
   readonly type: 'call-fault';
   readonly action: CallAction;
   readonly durationMicros: Micros;
+  /** For `answer`. */
+  readonly code?: number;
   /** The kind of call that ends a hold. */
   readonly awaits: string;
 }
@@ -67,18 +63,6 @@ export interface LostWritesFact {
   readonly writes: readonly LostWrite[];
 }
 
-/** A fact of a violation: it is about a request that its node has got. */
-export interface RequestFact {
-  readonly type: 'request';
-  /** As in the trace line that starts the call. */
-  readonly title: string;
-}
-
-/** A fact of a violation: its node waits for the reply to a call of this kind. */
-export interface WaitingCallFact extends Pick<Call, 'kind'> {
-  readonly type: 'waiting-call';
-}
-
 /** A fact of a violation: it is about an entry of a replicated log. */
 export interface EntryFact {
   readonly type: 'entry';
@@ -87,19 +71,7 @@ export interface EntryFact {
   readonly node?: string;
 }
 
-export type EngineFact =
-  | CallFaultFact
-  | LostWritesFact
-  | PlacedNote
-  | ProgramEndFact
-  | RequestFact
-  | WaitingCallFact
-  | RaceSubject;
-
-/** Returns the `about` of a finding that names this request. */
-export function aboutRequest(title: string): RequestFact[] {
-  return [{ type: 'request', title }];
-}
+export type EngineFact = CallFaultFact | LostWritesFact | PlacedNote | ProgramEndFact;
 
 /** Returns such as `saved (src/shop.ts:12)`, or only the text if no place is known. */
 export function textAt(text: string, place: SourcePlace | undefined): string {

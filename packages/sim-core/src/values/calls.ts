@@ -11,8 +11,7 @@ export const CALL_ACTIONS = [
   'lose-reply',
   'cut-reply',
   'cut-write',
-  'answer-503',
-  'answer-429',
+  'answer',
   'delay',
   'delay-reply',
   'hold',
@@ -24,7 +23,7 @@ export const CALL_ACTIONS = [
 /** The effect of a `call-fault` on a call. `pause`, `kill` and `crash` affect the caller, right after the call. */
 export type CallAction = (typeof CALL_ACTIONS)[number];
 
-/** `proxied` is a request that a proxy can refuse with a reply of its own. `stream` is any other one on a connection. */
+/** `proxied` is a request that a proxy can answer by itself. `stream` is any other one on a connection. */
 export type CallMedium = 'proxied' | 'stream' | 'file' | 'message';
 
 export interface Call {
@@ -55,7 +54,7 @@ const ON_CONNECTIONS = CALL_ACTIONS.filter((action) => action !== 'cut-write');
 /** The actions that can affect some calls of a medium. */
 export const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {
   proxied: ON_CONNECTIONS,
-  stream: ON_CONNECTIONS.filter((action) => !action.startsWith('answer')),
+  stream: ON_CONNECTIONS.filter((action) => action !== 'answer'),
   file: ['fail', 'cut-write', 'kill', 'crash'],
   message: ['fail', 'delay', 'hold', 'pause', 'kill', 'crash'],
 };
@@ -74,6 +73,8 @@ export interface Interference {
   readonly action: CallAction;
   /** The length of a delay, or the maximum length of a hold. */
   readonly durationMicros: Micros;
+  /** For `answer`: the code of the proxy's reply. */
+  readonly code: number | undefined;
   /** Says what happens to the caller, such as `is killed right after write orders.json`. */
   describe(): string;
   /** For `hold`: `release` runs when the competing call starts, and gets the time that the call should still wait. */

@@ -22,6 +22,22 @@ export function graphQlOperation(body: string): string | undefined {
   return field && `${type} ${field}`;
 }
 
+/** The route may have a host, as the kind of a call does. */
+export function isWriteRoute(route: string): boolean {
+  const [method = '', , operation] = route.split(' ');
+  return isWrite(method, operation);
+}
+
+/** `operation` is that of GraphQL, such as `query me`. */
+export function isWrite(method: string, operation = 'mutation'): boolean {
+  return !['GET', 'HEAD', 'OPTIONS'].includes(method) && operation.startsWith('mutation');
+}
+
+/** Returns the route of a call as its server knows it: without the host and the operation. */
+export function servedRouteOf(kind: string): string {
+  return kind.replace(/ [^/]*(\S*).*/, ' $1');
+}
+
 /** Returns such as `rename data/*.tmp`. */
 export function fileKind(syscall: string, path: string): string {
   return `${syscall} ${withoutIds(path)}`;

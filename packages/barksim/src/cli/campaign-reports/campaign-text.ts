@@ -2,7 +2,6 @@
 import { describeFailure, describeFocus, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, type CampaignResult } from '@barksim/fuzzer';
 import { countFaults, IGNORED, titleOf, type Failure } from '@barksim/sim-core';
-import { findingsOf } from './campaign-findings.ts';
 import {
   failuresByTitle,
   gapsLine,
@@ -15,14 +14,15 @@ import { describeCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkFurtherLines } from '../../output/command-lines.ts';
 import { describeCommit } from '../../output/commit-text.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
-import { faultTable, withoutFaults } from './fault-table.ts';
-import { describeHarm } from './harm-text.ts';
 import { counted, grouped, span } from '../../output/numbers.ts';
 import { describeRemarks } from '../../output/remarks-text.ts';
 import { alignedRows, coverageTable } from '../../output/tables.ts';
 import { splitAtQuotes, type Terminal } from '../../output/terminal.ts';
 import { describeFirstRun, describeGaps, describeSerialRuns, describeTested } from '../../output/tested-text.ts';
 import { describeUnexpected } from '../../output/unexpected-text.ts';
+import { findingsOf } from './campaign-findings.ts';
+import { faultTable, withoutFaults } from './fault-table.ts';
+import { describeHarm } from './harm-text.ts';
 
 export const SHOWN_PER_TITLE = 3;
 /** A run with as many faults is worth a second story only with less than this share of the events. */
@@ -207,7 +207,7 @@ function describeGroup(
   const { violation, story, plan } = first.failure ?? {};
   const lines = [...(violation?.seen.split('\n') ?? []), ...(story?.overlap ?? [])];
   // The later lines of an assertion are a long diff. Those of a trial have the rows that differ.
-  const seen = plan?.trialSeed === undefined ? lines.slice(0, 1) : lines;
+  const seen = plan?.sharedSeed === undefined ? lines.slice(0, 1) : lines;
   return [
     `${style.bad(printable(first.title))}${first.title === first.property ? ':' : ','} ${counted(failures.length, 'seed')}`,
     ...(isReported ? [] : seen.map((line) => wrapped(printable(line), width, '  ', '  '))),

@@ -119,9 +119,9 @@ describe('a request', () => {
 it.each([
   ['lose-reply', /^ECONNRESET$/, true],
   ['cut-reply', /^201 Created, cut after \d+ bytes: /, true],
-  ['answer-503', /^503 Service Unavailable$/, false],
+  ['answer', /^503 Service Unavailable$/, false],
 ])('the fault %s shows as the caller sees it', async (action, outcome, arrives) => {
-  const fault = { kind: 'call-fault', nodes: [1], action, at: 0, until: SECOND } as Fault;
+  const fault = { kind: 'call-fault', nodes: [1], action, code: 503, at: 0, until: SECOND } as Fault;
   const [call] = (await record(PROGRAMS, { faults: [fault] })).calls;
   expect(call).toMatchObject({ fault: expect.stringContaining('POST shop/orders'), end: { isFailed: true } });
   expect(call!.end!.outcome).toMatch(outcome);

@@ -1,7 +1,7 @@
 /** The scenarios of each export differ only in their style. */
 import assert from 'node:assert/strict';
-import { defineScenario, type ScenarioOptions, type StepContext } from '@barksim/authoring';
-import { nodeProcess } from '@barksim/services';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
+import { nodeProcess, type StepContext } from '@barksim/services';
 
 type Options = Omit<ScenarioOptions<any, any>, 'name'>;
 

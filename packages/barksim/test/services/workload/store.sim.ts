@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import http from 'node:http';
 import { json } from 'node:stream/consumers';
-import { defineScenario, type ScenarioOptions, type StepContext } from '@barksim/authoring';
-import { nodeProcess } from '@barksim/services';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { attempt } from '@barksim/processes/inside';
+import { nodeProcess, type StepContext } from '@barksim/services';
 
 const request = (route: string, body = ''): Promise<http.IncomingMessage> =>
   new Promise((resolve, reject) =>

@@ -32,7 +32,7 @@ export interface Difference {
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
   const { interventions: _interventions, ...plan } = timeline.plan;
   // A trial is compared with its serial runs. Without its fault, its requests may still overlap.
-  if (plan.trialSeed !== undefined) return undefined;
+  if (plan.sharedSeed !== undefined) return undefined;
   let originCount = 0;
   const collector = new ActivityCollector(undefined, () => (originCount += 1) <= FREE_ORIGINS);
   try {

@@ -17,6 +17,7 @@ import {
 } from '@barksim/sim-core';
 import { profileOf } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
+import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
 import { drawFocusedRun, focusAt } from './focused-runs.ts';
 import { planOutages } from './lasting-outage.ts';
@@ -28,6 +29,7 @@ const ONE_GROUP_PPM = 500_000;
 
 export class ServiceFaults implements FaultSteering {
   readonly focusedKinds = ['refused-connections', 'dead-connection'] as const;
+  readonly proxyCodes: readonly number[] = [...PROXY_ANSWERS.keys()];
   readonly #scenario: ExtendedScenario;
   readonly #faults: FaultPlan;
   #targetFinder: TargetFinder | undefined;

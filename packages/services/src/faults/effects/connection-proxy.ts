@@ -2,6 +2,7 @@
  * Stands between a process and a connection that it has opened. Reports each call to the engine, and carries out what a
  * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
+import { STATUS_CODES } from 'node:http';
 import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
 import { MILLISECOND, type Call, type Interference, type Micros } from '@barksim/sim-core';
 import { CLOSED, GIVEN_UP } from '@barksim/wire';
@@ -13,10 +14,11 @@ const REFUSAL_MICROS: Micros = MILLISECOND;
 /** A reply is cut somewhere in the bytes that arrive within this time. */
 const GATHERING_MICROS: Micros = 5 * MILLISECOND;
 
-const REFUSALS = {
-  'answer-503': ['503 Service Unavailable', 'no healthy upstream'],
-  'answer-429': ['429 Too Many Requests', 'rate limit exceeded'],
-} as const;
+/** The statuses of HTTP that drawn faults answer with, and the body of each. */
+export const PROXY_ANSWERS: ReadonlyMap<number, string> = new Map([
+  [503, 'no healthy upstream'],
+  [429, 'rate limit exceeded'],
+]);
 
 export class ConnectionProxy implements ConnectionEvents, Interceptor {
   readonly #guest: Guest;
@@ -63,10 +65,12 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
       case 'fail':
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break('', 'reset'));
-      case 'answer-503':
-      case 'answer-429': {
-        const [status, reason] = REFUSALS[action];
-        const refusal = this.#client.protocol!.refuse!(status, reason);
+      case 'answer': {
+        const code = interference.code!;
+        const refusal = this.#client.protocol!.refuse!(
+          `${code} ${STATUS_CODES[code] ?? ''}`,
+          PROXY_ANSWERS.get(code) ?? '',
+        );
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break(refusal, 'close'));
       }

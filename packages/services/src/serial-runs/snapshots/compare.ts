@@ -1,8 +1,8 @@
 /** Compares snapshots as multisets of rows, up to a renaming of generated values. */
 import { createHash } from 'node:crypto';
+import { groupBy } from '@barksim/checkers/internal';
 import {
   unorderedText,
-  groupBy,
   isRecord,
   listFields,
   listRows,

@@ -65,13 +65,3 @@ export function unorderedText(cell: Cell | undefined): string {
   const members = Object.entries(cell).map(([key, each]) => `${JSON.stringify(key)}:${unorderedText(each)}`);
   return `{${members.sort().join()}}`;
 }
-
-export function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (groups.has(key)) groups.get(key)!.push(item);
-    else groups.set(key, [item]);
-  }
-  return groups;
-}

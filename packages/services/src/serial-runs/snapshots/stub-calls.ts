@@ -1,8 +1,7 @@
 /** The HTTP requests that a stub has got, as a table for each route. */
 import type { IncomingMessage } from 'node:http';
 import type { Guest } from '@barksim/processes';
-import { graphQlOperation } from '@barksim/wire';
-import { isWrite } from '../../recorded-requests/routes.ts';
+import { graphQlOperation, isWrite } from '@barksim/wire';
 import type { IncomingRequest } from '../../watch/incoming-requests.ts';
 import { unorderedText } from './fields.ts';
 import { cellOfText, type Cell, type DataSource, type Row, type Tables } from './snapshot.ts';

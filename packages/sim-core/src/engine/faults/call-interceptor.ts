@@ -82,10 +82,11 @@ export class CallInterceptor {
   interceptCall(node: SimNode, call: Call): Interference | undefined {
     const position = this.#count(node, call);
     if (position === undefined) return undefined;
-    const { action, awaits = call.kind } = this.#faultAt(position);
+    const { action, code, awaits = call.kind } = this.#faultAt(position);
     if (!stopsCaller(action)) this.#tell(position, node, call);
     return {
       action,
+      code,
       durationMicros: this.#durationOf(position),
       describe: () => describeCallFault(this.#factOf(position, call)),
       onCompetitor: (release) => this.#addEffect({ position, node: node.id, awaits, release }),
@@ -216,7 +217,7 @@ export class CallInterceptor {
   }
 
   #factOf(position: number, { kind, medium, receiver }: Call): CallFaultFact {
-    const { action, awaits = kind } = this.#faultAt(position);
+    const { action, code, awaits = kind } = this.#faultAt(position);
     return {
       type: 'call-fault',
       action,
@@ -225,6 +226,7 @@ export class CallInterceptor {
       durationMicros: this.#durationOf(position),
       awaits,
       ...(receiver && { receiver }),
+      ...(code !== undefined && { code }),
     };
   }
 
@@ -264,9 +266,8 @@ export function describeCallFault(fact: CallFaultFact): string {
       return `sends ${kind}, and gets only a part of the reply`;
     case 'cut-write':
       return `runs out of disk space in the middle of ${kind}`;
-    case 'answer-503':
-    case 'answer-429':
-      return `gets ${action.slice('answer-'.length)} for ${kind}, which does not reach the server`;
+    case 'answer':
+      return `gets ${fact.code} for ${kind}, which does not reach the server`;
     case 'delay':
       return `sends ${kind}, which arrives ${duration} late`;
     case 'delay-reply':
@@ -298,6 +299,8 @@ export interface CallFault extends FaultWindow {
   readonly count?: number;
   /** Default: 0. */
   readonly durationMicros?: Micros;
+  /** Required for `answer`: the code of the proxy's reply, in the protocol of the call. */
+  readonly code?: number;
   /** Default: the kind of the held call. */
   readonly awaits?: string;
   /** Default: all calls count. */

@@ -29,6 +29,13 @@ export const callFault: FaultDefinition<CallFault> = {
       details: 'maximum length of a hold; time until an abort',
     },
     {
+      name: 'code',
+      type: 'count',
+      default: null,
+      description: 'code with which a proxy answers',
+      details: 'for `answer`',
+    },
+    {
       name: 'awaits',
       type: 'text',
       default: null,
@@ -49,6 +56,8 @@ export const callFault: FaultDefinition<CallFault> = {
     const action = random.pick(ACTIONS_BY_MEDIUM.message);
     return [{ kind: 'call-fault', nodes: [drawServer(drawing)], action, durationMicros: until - at, at, until }];
   },
+  problem: ({ action, code }) =>
+    action === 'answer' && code === undefined ? 'code is missing; expected one with the action answer' : undefined,
   impairs: ({ nodes, action }) => (stopsCaller(action) ? nodes : []),
   begin: (fault, _nodes, { faults }) => faults.calls.begin(faults.faults.indexOf(fault)),
   step: (_fault, effect, _nodes, { faults }) => faults.calls.endEffect(effect),

@@ -1,8 +1,8 @@
 /** Plans the steps that come from recordings. */
 import { SECOND, type Micros } from '@barksim/sim-core';
-import { isSuccess } from '../recorded-requests/exchange.ts';
-import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
-import type { PlannedStep, Workload } from './planned-steps.ts';
+import type { PlannedStep, Workload } from '../workload/planned-steps.ts';
+import { isSuccess } from './exchange.ts';
+import type { RecordedStep } from './recorded-requests.ts';
 
 type RecordedSteps = ReadonlyMap<string, RecordedStep>;
 

@@ -1,14 +1,36 @@
-/** The options `setup`, `workload`, `finalCheck` and `test`. The extension of the scenario carries them out. */
+/** The options that services add to `defineScenario`: `setup`, `workload`, `finalCheck`, `test` and `serialRuns`. */
+import type { Duration } from '@barksim/authoring';
+import {
+  checkOptionNamesWith,
+  toMicros,
+  type CheckList,
+  type Cluster,
+  type ExtendedScenario,
+  type MovedOptions,
+} from '@barksim/authoring/internal';
 import {
   checkOptionNames,
   ContractError,
   listCallers,
   type CheckResult,
   type Micros,
+  type OptionNames,
   type RandomStream,
 } from '@barksim/sim-core';
-import type { CheckList } from './checks/check.ts';
-import { toMicros, type Duration } from './duration.ts';
+
+declare global {
+  namespace Barksim {
+    interface ScenarioOptions<Settings> extends TestFunctions<Settings> {
+      /** The size of the `workload`, and the environment of the process `test`, which runs it. */
+      readonly test?: TestOptions;
+      /**
+       * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave the
+       * data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`. Default: false.
+       */
+      readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
+    }
+  }
+}
 
 /**
  * The functions of a test. They run in the simulated process `test`, which evaluates the `*.sim.*` module of the scenario
@@ -86,15 +108,41 @@ export interface TestDefinition {
   readonly locate: () => string | undefined;
 }
 
-interface Options extends TestFunctions {
-  readonly name: string;
-  readonly test?: TestOptions;
-  readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
+/** A scenario with processes. */
+export interface ServiceScenario extends ExtendedScenario {
+  /** Undefined without `setup`, `workload` and `finalCheck`. */
+  readonly test: TestDefinition | undefined;
 }
 
+/** A port that accepts connections, and the path at which it answers with a status below 400. */
+export interface Ready {
+  readonly port: number;
+  readonly path?: string;
+}
+
+type Options = ExtendedScenario['options'];
+
+const OPTION_NAMES: OptionNames<Barksim.ScenarioOptions<unknown>> = {
+  setup: true,
+  workload: true,
+  finalCheck: true,
+  test: true,
+  serialRuns: true,
+};
+
+const MOVED: MovedOptions = {
+  clients: ['`test.clients`, or a group in `nodes`', 'test: { clients: 2 }'],
+  steps: ['`test.steps`, or the steps themselves in `workload`', 'test: { steps: 50 }'],
+  load: ['`test`', 'test: { clients: 2, steps: 50 }'],
+  env: ['`test.env`, or `env` in nodeProcess() for a program', "test: { env: { REGION: 'eu' } }"],
+};
+
 /** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
-export function readTestDefinition(options: Options, locate: () => string | undefined): TestDefinition | undefined {
+export function readTestDefinition({ options, locate }: ExtendedScenario): TestDefinition | undefined {
+  checkOptionNamesWith(options, OPTION_NAMES, MOVED);
+  checkAccepted(options);
   checkWorkload(options);
+  checkFunctions(options);
   const serialRuns = readSerialRuns(options);
   const { name, setup, workload, finalCheck, test: { clients = 3, steps = 30, pause, env } = {} } = options;
   if ((setup ?? workload ?? finalCheck) === undefined) {
@@ -103,7 +151,6 @@ export function readTestDefinition(options: Options, locate: () => string | unde
       '`test.env` is for `setup`, `workload` and `finalCheck`: expected `env` in nodeProcess() for a program',
     );
   }
-  checkGenerators(options);
   return {
     scenario: name,
     functions: options,
@@ -152,15 +199,44 @@ function readSerialRuns({ serialRuns = false, workload }: Options): TestDefiniti
   return { ignore };
 }
 
-function checkGenerators(options: Options): void {
+function checkAccepted({ rules: { accept = {} } = {} }: Options): void {
+  const broad = Object.keys(accept).find((title) =>
+    /^(?:setup|workload|the workload ends|finalCheck|step .*)$/.test(title),
+  );
+  if (broad !== undefined)
+    throw new ContractError(
+      `\`rules.accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,
+    );
+}
+
+function checkFunctions(options: Options): void {
+  for (const option of ['setup', 'finalCheck'] as const) {
+    if (options[option] !== undefined && typeof options[option] !== 'function')
+      throw new ContractError(`invalid \`${option}\`: expected a function`);
+  }
   const functions = [options.setup, options.finalCheck, ...Object.values(options.workload ?? {})];
   if (functions.some((each) => Object.prototype.toString.call(each).includes('Generator')))
     throw new ContractError('the body of a generator would never run: expected a function without `*`');
 }
 
+/** Returns what the test waits for before its `setup`, if the program of the group says so. */
+export function readyOf({ programs }: Cluster, group: string): Ready | undefined {
+  return (programs[group] as { readonly ready?: Ready }).ready;
+}
+
+/** Throws ContractError if a program has an option for the test, which the scenario lacks. */
+export function checkNeedsNoTest(cluster: Cluster): void {
+  const own = Object.keys(cluster.programs).filter((group) => !cluster.readyMadeGroups.includes(group));
+  const group = own.find((each) => readyOf(cluster, each) !== undefined);
+  if (group !== undefined)
+    throw new ContractError(
+      `${group} has \`ready\`, for which only \`setup\` and \`workload\` wait: expected \`waitFor\` in the programs that call it`,
+    );
+}
+
 /** Throws ContractError if an option contradicts `setup`, `workload` or `finalCheck`. */
-export function checkSuitsTest(duration: unknown, faultsUntil: unknown, { phase, checkers }: CheckList): void {
-  const times = { '`duration`': duration, '`faults.until`': faultsUntil, 'liveness()': phase };
+export function checkSuitsTest({ options, faultOptions }: ExtendedScenario, { phase, checkers }: CheckList): void {
+  const times = { '`duration`': options.duration, '`faults.until`': faultOptions.until, 'liveness()': phase };
   const [fixed] = Object.entries(times).find(([, value]) => value !== undefined) ?? [];
   if (fixed !== undefined)
     throw new ContractError(

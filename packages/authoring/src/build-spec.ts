@@ -1,0 +1,150 @@
+/** Turns a plan into the specification of its world: nodes, network, observer and deadlines. */
+import {
+  callOptions,
+  ContractError,
+  isRuleOn,
+  type DiskOptions,
+  type NodeId,
+  type NodeSpec,
+  type Observer,
+  type Plan,
+  type Reporter,
+  type WorldSpec,
+  type WorldView,
+} from '@barksim/sim-core';
+import type { CheckedRun, Checker } from './checks/check.ts';
+import { combineEndRules } from './checks/end-rules.ts';
+import { ExposedValues } from './checks/exposed-values.ts';
+import { demandOf } from './checks/liveness.ts';
+import { checkingReporter, combineObservers } from './checks/observers.ts';
+import type { RunRules } from './checks/property.ts';
+import { withClientOptions } from './clients/client-mix.ts';
+import type { Definition } from './definition.ts';
+import { Cluster, type Programs } from './groups.ts';
+import { forRun } from './per-run.ts';
+import { patienceOf } from './recovery.ts';
+
+const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
+
+export class SpecBuilder {
+  readonly #definition: Definition;
+  #lastNodes: { cluster: Cluster; bug: string | undefined; nodes: readonly NodeSpec[] } | undefined;
+
+  constructor(definition: Definition) {
+    this.#definition = definition;
+  }
+
+  build(plan: Plan, bug?: string): WorldSpec {
+    const definition = this.#definition;
+    const { name, disk = DEFAULT_DISK, localhost, rules: { disable = [] } = {} } = definition.options;
+    const { settings } = plan;
+    const cluster = definition.clusterFor(plan);
+    const replaced = bug === undefined ? {} : definition.bugs.programsOf(bug, name, Object.keys(cluster.programs));
+    const isOn: RunRules['isOn'] = (rule, subject) =>
+      isRuleOn(disable, rule, subject) && definition.driver?.isExempt(rule, subject) !== true;
+    // Faults that every run has may end a process too.
+    const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
+    const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
+    const checks = definition.checksFor(settings);
+    const startDateMillis = drawnDate?.dateMillis ?? definition.startDateMillis;
+    const rules = { isOn, hasDrawnFaults, localhost, startDateMillis, kitGroup: checks.kit?.group };
+    const quietFromMicros = definition.faultsEndOf(plan);
+    const patience = patienceOf(definition.options, {
+      faults: plan.faults,
+      faultsEndMicros: quietFromMicros!,
+      nodeKinds: cluster.nodeKinds,
+    });
+    const run = {
+      ...rules,
+      programs: { ...cluster.programs, ...replaced },
+      faultsEndMicros: quietFromMicros ?? definition.durationMicros,
+      durationMicros: definition.durationOf(plan),
+      patience: definition.sample().waits ? patience : undefined,
+    };
+    const hasExposed = checks.checkers.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
+    const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, definition.locate) : undefined;
+    const checkers: Checker[] = [
+      ...[...checks.checkers, ...definition.builtInChecksOf(cluster).checkers].filter(
+        ({ harms = {} }) => plan.onlyHarm !== true || Object.keys(harms).length > 0,
+      ),
+      ...(exposed ? [exposed] : []),
+    ];
+    const checked: CheckedRun = {
+      plan,
+      cluster,
+      facts: run,
+      patience,
+      // Some faults stay during a liveness phase.
+      faultsEnd: quietFromMicros !== null && plan.liveness === undefined,
+      watch: (property) => exposed?.watch(property) ?? property,
+    };
+    const ruleFacts = {
+      ...run,
+      ...cluster.roster,
+      plan,
+      faultsEnd: checked.faultsEnd,
+      limitMicros: patience.limitMicros,
+      isLimitSet: patience.isBound,
+    };
+    const endRules = combineEndRules(cluster.endRules, ruleFacts);
+    const servers = cluster.serversByGroup(definition.faults.on);
+    // In a map that outlives the run, each world would survive minor collections (docs/internals/performance.md).
+    const observed = new WeakMap<WorldView, readonly (Observer | undefined)[]>();
+    const spec: WorldSpec = {
+      nodes: withClientOptions(
+        this.#nodesOf(cluster, bug, replaced, rules),
+        cluster.readyMadeClients,
+        plan,
+        quietFromMicros,
+      ),
+      network: definition.networkFor(plan),
+      disk: forRun(disk, settings),
+      budget: forRun(definition.faultOptions.budget, settings) ?? definition.faults.budget(servers.flat()),
+      roles: cluster.roles(definition.rolesFor(plan), settings),
+      ...(checkers.some(({ observe }) => observe !== undefined) && {
+        observer: (view, report) => {
+          const observers = this.#observe(checkers, view, report, checked);
+          observed.set(view, observers);
+          return combineObservers(observers.filter((each) => each !== undefined));
+        },
+      }),
+      deadlines: checkers.flatMap(({ deadline }, at) => deadline?.(checked, (view) => observed.get(view)?.[at]) ?? []),
+      ...(endRules && { endRules }),
+      ...(checks.phase && { liveness: demandOf(checks.phase, servers, definition.locate) }),
+      harms: definition.harmsOf(checks, cluster),
+      quietFromMicros,
+    };
+    const driver = definition.driver === undefined ? [] : cluster.roster.groups[definition.driver.group]!;
+    const checkedSpec = plan.onlyHarm === true ? withoutRules(spec, [...cluster.clients, ...driver]) : spec;
+    return definition.driver?.addTo(checkedSpec, cluster, ruleFacts) ?? checkedSpec;
+  }
+
+  #observe(checkers: readonly Checker[], view: WorldView, report: Reporter, run: CheckedRun) {
+    const checking = checkingReporter(report, view, this.#definition.locate);
+    return callOptions(this.#definition.locate, () => checkers.map(({ observe }) => observe?.(view, checking, run)));
+  }
+
+  /** Runs with drawn faults and the usual date share the compiled programs of their cluster. */
+  #nodesOf(cluster: Cluster, bug: string | undefined, replaced: Programs, rules: RunRules): readonly NodeSpec[] {
+    const isUsual = rules.hasDrawnFaults && rules.startDateMillis === this.#definition.startDateMillis;
+    if (!isUsual) return cluster.specify(replaced, rules);
+    if (this.#lastNodes?.cluster !== cluster || this.#lastNodes.bug !== bug)
+      this.#lastNodes = { cluster, bug, nodes: cluster.specify(replaced, rules) };
+    return this.#lastNodes.nodes;
+  }
+}
+
+/** A liveness phase stays, because it changes the faults. Throws ContractError if nothing would be checked. */
+function withoutRules({ endRules: _endRules, ...spec }: WorldSpec, clients: readonly NodeId[]): WorldSpec {
+  const { harms = {}, deadlines = [], liveness } = spec;
+  if (Object.keys(harms).length === 0)
+    throw new ContractError(
+      'the run has `onlyHarm`, but no check is marked as harm: expected one such as linearizable()',
+    );
+  return {
+    ...spec,
+    onlyHarm: { clients },
+    deadlines: deadlines.filter(({ property }) => Object.hasOwn(harms, property)),
+    ...(liveness && { liveness: { ...liveness, isDrawn: false, check: null } }),
+  };
+}

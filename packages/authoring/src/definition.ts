@@ -1,0 +1,213 @@
+/** The checked options of a scenario, and all that follows from them and the settings of a run. */
+import {
+  callOptions,
+  ContractError,
+  QUIET_LINK,
+  SECOND,
+  SeededStreams,
+  type DrawPurpose,
+  type Harms,
+  type Micros,
+  type NetworkOptions,
+  type Plan,
+  type Profile,
+  type RandomStreams,
+} from '@barksim/sim-core';
+import {
+  checkFaultTimes,
+  checkGroupNames,
+  checkOptions,
+  checkRuleNames,
+  checkRunOptions,
+  listAddedOptions,
+  readDrawnRun,
+  readStartDate,
+} from './check-options.ts';
+import { CheckList } from './checks/check.ts';
+import { toMicros } from './duration.ts';
+import { checkSuitsExtension, extend, type Driver, type ScenarioExtension } from './extension.ts';
+import { FaultPlan, readFaultOptions, type DrawnRun, type FaultOptions } from './faults.ts';
+import { Cluster, type ClusterFor, type Groups } from './groups.ts';
+import { BugList } from './known-bugs.ts';
+import { forRun } from './per-run.ts';
+import { waitsForChecks } from './recovery.ts';
+import type { ScenarioOptions } from './scenario-options.ts';
+import type { ActivityProfile } from './swarm/profile.ts';
+
+type Options = ScenarioOptions<Groups, any>;
+
+export interface Sample {
+  readonly plan: Plan;
+  readonly cluster: Cluster;
+  readonly checks: CheckList;
+  readonly extension: ScenarioExtension | undefined;
+  /** False if runs have a fixed duration. */
+  readonly waits: boolean;
+}
+
+export const ALL_CHECKS: DrawPurpose = { onlyHarm: false };
+const DEFAULT_DURATION: Micros = 10 * SECOND;
+
+function sampleStreams(): RandomStreams {
+  return new SeededStreams('');
+}
+
+export class Definition {
+  readonly options: Options;
+  /** Returns the file and line of the definition. */
+  readonly locate: () => string | undefined;
+  readonly startDateMillis: number | undefined;
+  readonly durationMicros: Micros;
+  readonly faultOptions: FaultOptions;
+  readonly faults: FaultPlan;
+  readonly bugs: BugList;
+  /** Undefined if the nodes or the checks depend on the settings. */
+  readonly fixedCluster: Cluster | undefined;
+  /** The most recent cluster. A run needs it several times, and runs with equal settings share it. */
+  #lastCluster: (Pick<Plan, 'settings'> & { nodeCounts: Plan['nodeCounts']; cluster: Cluster }) | undefined;
+  /** The checks of the most recent settings. A run needs them several times. */
+  #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
+  /** Undefined until the scenario has learned it. */
+  learned: Profile | undefined = undefined;
+  #found: { readonly extension: ScenarioExtension | undefined } | undefined;
+  #checkedSample: Sample | undefined;
+
+  constructor(options: Options, locate: () => string | undefined) {
+    checkOptions(options);
+    this.options = options;
+    this.locate = locate;
+    this.startDateMillis = readStartDate(options.startDate);
+    this.durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
+    this.faultOptions = readFaultOptions(options.faults);
+    // Drawing faults takes time, and a file may define many scenarios. Those with `draw` are checked at their first use.
+    const isLazy = this.faultOptions.draw !== undefined && listAddedOptions(options).length === 0;
+    const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
+    const { kit } =
+      isLazy && !isFixed ? {} : callOptions(locate, () => this.checksFor(this.#drawSettings(sampleStreams())));
+    this.faults = new FaultPlan(this.faultOptions, kit?.defaultFaults, () => this.extension);
+    this.bugs = new BugList(options.bugs ?? {});
+    this.fixedCluster = isFixed ? this.#createCluster({ settings: this.#lastChecks!.settings }) : undefined;
+    if (this.fixedCluster !== undefined) checkGroupNames(options, kit, this.faults.on, this.fixedCluster);
+    if (!isLazy) this.sample();
+  }
+
+  /** Undefined if no program of the sample brings one. */
+  get extension(): ScenarioExtension | undefined {
+    return (this.#found ??= { extension: this.#extend() }).extension;
+  }
+
+  #extend(): ScenarioExtension | undefined {
+    const { nodes } = this.options;
+    return extend(typeof nodes === 'function' ? nodes(this.drawRun(sampleStreams()).settings) : nodes, {
+      options: this.options,
+      locate: this.locate,
+      faultOptions: this.faultOptions,
+      faults: this.faults,
+      startDateMillis: this.startDateMillis,
+      clusterFor: this.clusterFor,
+      profile: () => this.profile,
+    });
+  }
+
+  get driver(): Driver | undefined {
+    return this.extension?.driver;
+  }
+
+  /** Returns the plan, cluster and checks of one seed, which stand for all. The first call checks the options with them. */
+  sample(): Sample {
+    return (this.#checkedSample ??= callOptions(this.locate, () => {
+      const [options, faults, hasDriver] = [this.options, this.faultOptions, this.driver !== undefined];
+      const plan = this.drawRun(sampleStreams());
+      const checks = this.checksFor(plan.settings);
+      checkRunOptions(options, faults, plan);
+      checkRuleNames(options, this.extension);
+      this.faults.checkKinds();
+      if (!hasDriver) checkFaultTimes(this.faults, this.durationMicros, this.faultsEndOf(plan));
+      const cluster = this.clusterFor(plan);
+      if (typeof options.nodes !== 'function') checkGroupNames(options, checks.kit, faults.on, cluster);
+      this.faults.checkSupport(cluster, this.faults.fixed);
+      const hasChecks = checks.waits || this.builtInChecksOf(cluster).waits;
+      const waits = waitsForChecks(options, faults, { hasChecks, hasDriver }, cluster);
+      return { plan, cluster, checks, extension: this.extension, waits };
+    }));
+  }
+
+  #drawSettings(streams: RandomStreams): unknown {
+    return this.options.settings?.(streams.stream('settings')) ?? null;
+  }
+
+  drawRun(streams: RandomStreams, purpose = ALL_CHECKS): DrawnRun<any> {
+    const settings = this.#drawSettings(streams);
+    const { draw } = this.faultOptions;
+    return draw === undefined ? { settings, faults: [] } : readDrawnRun(draw(streams, settings, purpose), settings);
+  }
+
+  checksFor(settings: unknown): CheckList {
+    const { checks = [] } = this.options;
+    const last = this.#lastChecks;
+    if (last !== undefined && (typeof checks !== 'function' || last.settings === settings)) return last.list;
+    const list = new CheckList(forRun(checks, settings), this.locate);
+    last?.list.checkIsLike(list);
+    this.#lastChecks = { settings, list };
+    return list;
+  }
+
+  builtInChecksOf({ builtInChecks }: Cluster): CheckList {
+    const list = new CheckList(builtInChecks, this.locate);
+    if ((list.kit ?? list.phase) === undefined) return list;
+    throw new ContractError('a program brings a kit or liveness(): expected them in `checks` of the scenario');
+  }
+
+  harmsOf(checks: CheckList, cluster: Cluster): Harms {
+    return { ...checks.harms, ...this.builtInChecksOf(cluster).harms };
+  }
+
+  get profile(): ActivityProfile {
+    if (this.learned !== undefined) return this.learned as ActivityProfile;
+    throw new ContractError('the scenario has no profile yet: expected a call of `learning.learn()` before `draw`');
+  }
+
+  rolesFor({ settings }: Plan): NonNullable<FaultOptions['roles']> {
+    return { ...this.checksFor(settings).kit?.roles, ...this.faultOptions.roles };
+  }
+
+  readonly clusterFor: ClusterFor = ({ settings, nodeCounts }) => {
+    if (nodeCounts === undefined && this.fixedCluster !== undefined) return this.fixedCluster;
+    const last = this.#lastCluster;
+    if (last !== undefined && last.settings === settings && last.nodeCounts === nodeCounts) return last.cluster;
+    const cluster = this.#createCluster({ settings, ...(nodeCounts && { nodeCounts }) });
+    this.#lastCluster = { settings, nodeCounts, cluster };
+    return cluster;
+  };
+
+  #createCluster({ settings, nodeCounts }: Parameters<ClusterFor>[0]): Cluster {
+    const { nodes } = this.options;
+    const groups = forRun(nodes, settings);
+    const checks = this.checksFor(settings);
+    const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit: checks.kit, driver: this.driver };
+    const cluster = new Cluster(groups, changes);
+    checkSuitsExtension(groups, this.extension);
+    this.extension?.check(cluster, checks);
+    return cluster;
+  }
+
+  networkFor({ settings }: Plan): NetworkOptions {
+    const network = forRun(this.options.network ?? {}, settings);
+    return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
+  }
+
+  /** Null if faults never end. */
+  faultsEndOf({ settings, faultsEndMicros }: Pick<Plan, 'settings' | 'faultsEndMicros'>): Micros | null {
+    const { until = Math.floor(this.durationMicros * 0.6) } = this.faultOptions;
+    const end = faultsEndMicros ?? forRun(until, settings);
+    return typeof end === 'string' ? toMicros(end, '`faults.until`') : end;
+  }
+
+  /** If the shrinker ends the faults earlier, the run gets shorter by as much. */
+  durationOf(plan: Plan): Micros {
+    if (this.driver !== undefined) return this.driver.plannedEndOf(plan);
+    const { settings, faultsEndMicros } = plan;
+    if (faultsEndMicros === undefined) return this.durationMicros;
+    return this.durationMicros + faultsEndMicros - (this.faultsEndOf({ settings }) ?? faultsEndMicros);
+  }
+}

@@ -1,0 +1,173 @@
+/** Draws the plan of a seed: its settings, the work of a driver, faults and triggers. */
+import {
+  ContractError,
+  SECOND,
+  type DrawPurpose,
+  type FaultKind,
+  type Micros,
+  type Plan,
+  type RandomStream,
+  type RandomStreams,
+  type Trigger,
+} from '@barksim/sim-core';
+import { areProcesses, serversOf, type Kit, type KitCluster } from './checks/kit.ts';
+import { drawsPhase, withPhase } from './checks/liveness.ts';
+import { drawClientMix } from './clients/client-mix.ts';
+import type { Definition } from './definition.ts';
+import { moveFaults } from './simplifications.ts';
+import { isOfNetwork } from './swarm/draw-swarm-faults.ts';
+import { drawsTriggers, drawTriggers, findMoments, guessTimeout } from './swarm/draw-triggers.ts';
+import { supportsFault } from './swarm/fault-support.ts';
+import type { FaultTargets } from './swarm/fault-targets.ts';
+
+interface GuidedCluster extends KitCluster {
+  readonly kit: Kit;
+}
+
+const LATE_CALLS: Micros = 4 * SECOND;
+
+export function drawPlan(definition: Definition, streams: RandomStreams, purpose: DrawPurpose): Plan {
+  definition.sample();
+  const { requiresFaults: _requiresFaults, ...drawn } = definition.drawRun(streams, purpose);
+  if (drawn.faults.length > 0) definition.faults.checkSupport(definition.clusterFor(drawn), drawn.faults);
+  const faults = [...definition.faults.fixed, ...drawn.faults];
+  const run = withWork(definition, { ...drawn, faults }, streams, true);
+  const { faults: ofKinds, triggers } = drawKinds(definition, run, streams, purpose);
+  const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
+  const plan = {
+    ...withDrawn(definition, run, ofKinds),
+    ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
+    ...(definition.clusterFor(run).readyMadeClients.length > 0 &&
+      drawClientMix(streams.stream('clients'), hasTriggers)),
+    ...usualBehavior(definition),
+  };
+  const { phase } = definition.checksFor(plan.settings);
+  return phase !== undefined && drawsPhase(phase, streams) ? withLiveness(definition, plan, streams) : plan;
+}
+
+export function drawWithoutFaults(definition: Definition, streams: RandomStreams): Plan {
+  definition.sample();
+  const { requiresFaults = false, faults, triggers, ...run } = definition.drawRun(streams);
+  const plan = { ...run, faults: [...definition.faults.fixed, ...(requiresFaults ? faults : [])], drawsNoFaults: true };
+  return withWork(definition, { ...plan, ...(requiresFaults && triggers && { triggers }) }, streams);
+}
+
+export function withLiveness(definition: Definition, plan: Plan, streams: RandomStreams): Plan {
+  const { phase } = definition.checksFor(plan.settings);
+  return withPhase(plan, phase!, definition.faultsEndOf(plan) ?? definition.durationMicros, streams);
+}
+
+/** Faults hold up the work. In a run that ends by itself, those that aim at calls wait for the calls that come late. */
+function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): Plan {
+  const { waits, checks } = definition.sample();
+  const mayWait = waits && definition.faultOptions.until === undefined && checks.phase === undefined;
+  if (!mayWait || !drawn.some(({ kind }) => kind === 'call-fault'))
+    return { ...plan, faults: [...plan.faults, ...drawn] };
+  const until = definition.faultsEndOf(plan)! + LATE_CALLS;
+  const waiting = drawn.map((fault) => (fault.kind === 'call-fault' ? { ...fault, until } : fault));
+  return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
+}
+
+/** The rehearsal stands for all runs only if they have the same settings. */
+function usualBehavior(definition: Definition): Partial<Plan> {
+  if (!definition.faults.isDrawn || (definition.options.settings ?? definition.faultOptions.draw) !== undefined)
+    return {};
+  return definition.extension?.usualBehavior() ?? {};
+}
+
+/** Draws the kinds of faults that the option `faults` names. */
+function drawKinds(
+  definition: Definition,
+  plan: Plan,
+  streams: RandomStreams,
+  purpose: DrawPurpose,
+): Required<Pick<Plan, 'faults' | 'triggers'>> {
+  const { faults } = definition;
+  if (!faults.isDrawn) return { faults: [], triggers: [] };
+  // Faults are drawn as if the run started with the work of its driver.
+  const startMicros = definition.driver?.startMicros ?? 0;
+  const targets = {
+    ...faults.targetsIn(definition.clusterFor(plan)),
+    groups: definition.clusterFor(plan).roster.groups,
+    roles: Object.keys(definition.rolesFor(plan)),
+    endMicros: (definition.faultsEndOf(plan) ?? definition.durationMicros) - startMicros,
+    durationMicros: definition.durationOf(plan) - startMicros,
+  };
+  if (targets.servers.length === 0)
+    throw new ContractError('the groups in `faults.on` have no nodes for some settings: expected at least one');
+  const profile = definition.profile;
+  const ofKit = kitClusterOf(definition, plan, targets.endMicros, faults.decisiveMicros(targets, profile));
+  const random = streams.stream('faults/triggers');
+  const triggers = drawsTriggers(random, purpose) ? drawRunTriggers(definition, plan, random, targets, ofKit) : [];
+  // Other faults often spoil what triggers set up. Some bugs need both.
+  const isAlone = triggers.length > 0 && random.chance(500_000);
+  // Aimed faults go through all calls from seed to seed, so no turn may be left out.
+  const hasUsual = !isAlone || faults.hasAims(streams.seed, targets);
+  const timed = [
+    ...(hasUsual ? faults.draw(streams, targets, profile) : []),
+    ...(isAlone ? [] : drawSituations(definition, streams, ofKit)),
+  ];
+  return {
+    faults: moveFaults(timed, startMicros),
+    triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
+  };
+}
+
+/** Uses the moments of the kit, or else those that follow from the messages and states of state machines. */
+function drawRunTriggers(
+  definition: Definition,
+  plan: Plan,
+  random: RandomStream,
+  targets: FaultTargets,
+  ofKit: GuidedCluster | undefined,
+): Trigger[] {
+  const { faults } = definition;
+  if (ofKit !== undefined) {
+    const nodes = ofKit.servers;
+    const isSpared = nodes.some((node) => !targets.servers.includes(node));
+    const allows = (kind: FaultKind): boolean =>
+      faults.allowsInKit(kind) &&
+      (!isSpared || isOfNetwork(kind)) &&
+      nodes.every((node) => supportsFault(targets, node, kind));
+    return ofKit.kit.drawTriggers(random, { nodes, allows }, ofKit);
+  }
+  if (definition.extension !== undefined) return [];
+  const timeoutMicros = guessTimeout(faults.timersOf(definition.profile), targets.endMicros);
+  return drawTriggers(random, {
+    nodes: targets.servers,
+    ...findMoments(definition.clusterFor(plan), targets.servers, definition.profile),
+    timeoutMicros,
+    allows: (kind) => faults.draws(kind),
+  });
+}
+
+function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {
+  return definition.driver?.addWork(plan, streams, hasFaults) ?? plan;
+}
+
+/** Returns undefined if the scenario has no kit. */
+function kitClusterOf(
+  definition: Definition,
+  plan: Plan,
+  endMicros: Micros,
+  timeouts: readonly Micros[],
+): GuidedCluster | undefined {
+  const { kit, checkers } = definition.checksFor(plan.settings);
+  if (kit === undefined) return undefined;
+  const { roster, clients, nodeKinds } = definition.clusterFor(plan);
+  const servers = serversOf(kit, roster);
+  const hasProcesses = areProcesses(servers, nodeKinds);
+  const mayLoseServers =
+    checkers.length === 1 && definition.driver === undefined && definition.faults.allowsInKit('crash');
+  return { kit, servers, hasProcesses, mayLoseServers, clients, endMicros, timeouts };
+}
+
+/** Draws the faults of the kit. */
+function drawSituations(
+  definition: Definition,
+  streams: RandomStreams,
+  cluster: GuidedCluster | undefined,
+): Plan['faults'] {
+  const situations = cluster?.kit.drawSituations(streams, cluster) ?? [];
+  return situations.filter((faults) => faults.every(({ kind }) => definition.faults.allowsInKit(kind))).flat();
+}
