@@ -70,9 +70,9 @@ async function test(args, variables) {
 async function lint() {
   const formatted = await tool('oxfmt --check');
   const linted = await tool('oxlint --type-aware --deny-warnings');
-  const acyclic = await tool('node scripts/check-cycles.mjs');
+  const structured = await tool('node scripts/check-structure.mjs');
   if (formatted !== 0) console.error('Run `npm run format` to format these files.');
-  return formatted || linted || acyclic;
+  return formatted || linted || structured;
 }
 
 async function typecheck() {

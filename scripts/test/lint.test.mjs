@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
 const OXLINT = path.join(WORKSPACE_ROOT, 'node_modules', 'oxlint', 'bin', 'oxlint');
-const CHECK_CYCLES = path.join(WORKSPACE_ROOT, 'scripts', 'check-cycles.mjs');
+const CHECK_STRUCTURE = path.join(WORKSPACE_ROOT, 'scripts', 'check-structure.mjs');
 
 /** @type {string} */
 let root;
@@ -48,6 +48,7 @@ const IMPORTS = [
   ['fuzzer/src', '@barksim/barkfs-nodes/raft', '@barksim/sim-core/internal'],
   ['servers/src', '@barksim/onboarding', '@barksim/services'],
   ['onboarding/src', 'barksim', '@barksim/servers'],
+  ['authoring/src', '@barksim/services', '@barksim/checkers'],
   ['view/src', '@barksim/fuzzer', '@barksim/debugger'],
   ['scenarios/src', '@barksim/sim-core', '@barksim/authoring/protocols'],
   ['course/src', '@barksim/authoring/internal', '@barksim/authoring'],
@@ -57,6 +58,7 @@ const IMPORTS = [
 ];
 const FINE = 'packages/sim-core/src/fine.ts';
 const FLOATING = 'packages/barksim/src/floating.ts';
+const CYCLE = 'packages/wire/src/a.ts';
 const CLOCK = 'packages/barksim/src/clock.ts';
 
 /** @type {Map<string, string[]>} the violated rules by file */
@@ -80,6 +82,8 @@ beforeAll(() => {
   }
   write(FINE, 'export const x = Math.floor(7 / 2) + Math.imul(3, 5) + Math.sqrt(4);');
   write(FLOATING, 'async function work(): Promise<void> {}\nexport function start(): void {\n  work();\n}\n');
+  write(CYCLE, "import { b } from './b.ts';\nexport const a = () => b;\n");
+  write('packages/wire/src/b.ts', "import { a } from './a.ts';\nexport const b = () => a;\n");
   write(CLOCK, 'export const started = Date.now();');
   const { stdout } = spawnSync(process.execPath, [OXLINT, '--type-aware', '--format=json', 'packages'], {
     cwd: root,
@@ -126,6 +130,34 @@ it('the linter allows real time in the command line', () => {
   expect(violations.get(CLOCK)).toBeUndefined();
 });
 
+it('the linter forbids a cycle of values between files', () => {
+  expect(violations.get(CYCLE)).toEqual(['import(no-cycle)']);
+});
+
+/** @param {string} folder of a package */
+function checkStructure(folder) {
+  return spawnSync(process.execPath, [CHECK_STRUCTURE, folder], { cwd: root, encoding: 'utf8' });
+}
+
+describe('the check of the border', () => {
+  const FOREIGN = ['/^trial-/.test(seed);', 'plan.trialSeed;', 'runTrial();', "'answer-503';", '// See `finalCheck`.'];
+
+  it.each([
+    ['fuzzer', FOREIGN.length],
+    ['services', 0],
+  ])('finds the concepts of services in %s %d times', (name, count) => {
+    write(`border/${name}/src/a.ts`, [...FOREIGN, '// An industrial workload of 500 clients.'].join('\n'));
+    const { status, stderr } = checkStructure(`border/${name}`);
+    expect(stderr.match(/a\.ts:\d has ".+", which belongs to services/g) ?? []).toHaveLength(count);
+    expect(status).toBe(Number(count > 0));
+  });
+});
+
+it('the linter refuses a folder with more than 25 files', () => {
+  for (let i = 0; i < 26; i += 1) write(`crowded/test/inner/${i}.ts`, '');
+  expect(checkStructure('crowded').stderr).toContain('inner has 26 files');
+});
+
 describe('the check for cycles', () => {
   /**
    * Checks a package in which `upper/` imports `lower/`.
@@ -138,7 +170,7 @@ describe('the check for cycles', () => {
     write(`cycles/${name}/src/lower/b.ts`, `${code}\n`);
     write(`cycles/${name}/src/lower/c.ts`, "import { b } from './b.ts';\n");
     write(`cycles/${name}/src/index.ts`, "export * from './upper/a.ts';\n");
-    return spawnSync(process.execPath, [CHECK_CYCLES, `cycles/${name}`], { cwd: root, encoding: 'utf8' });
+    return checkStructure(`cycles/${name}`);
   }
 
   it.each([

@@ -18,7 +18,7 @@ declare global {
 
 export type AddedOptions<Settings> = Barksim.ScenarioOptions<Settings>;
 
-/** The description of a cluster, for `defineScenario`. */
+/** The description of a cluster, for `defineScenario`. A scenario with a `nodeProcess` also has the `WorkloadOptions`. */
 export interface ScenarioOptions<G extends Groups, Settings> extends AddedOptions<NoInfer<Settings>> {
   /** The name on the command line and in failure files. */
   readonly name: string;

@@ -12,6 +12,7 @@ export {
   type ProcessOptions,
   type RecordingOptions,
   type StepContext,
+  type WorkloadOptions,
 } from '@barksim/services';
 
 // Tests and projects

@@ -2,7 +2,7 @@ export { nodeProcess, stub, type NodeProcess, type ProcessOptions } from './node
 export { recordedRequests } from './recorded-requests/recorded-requests.ts';
 export type { RecordingOptions } from './recorded-requests/recording.ts';
 export type { ErrorPolicy } from './watch/watched-process.ts';
-export type { StepContext } from './workload/test-options.ts';
+export type { StepContext, WorkloadOptions } from './workload/test-options.ts';
 
 // These modules add to the types of the engine.
 import './faults/kinds/databases.ts';

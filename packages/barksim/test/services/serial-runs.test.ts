@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { withStory } from '@barksim/debugger';
 import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
@@ -22,7 +23,7 @@ describe('a lost update without a check', () => {
   }, 120_000);
 
   it('fails a trial, which names the overlap and the wrong value', () => {
-    expect(result.failures).toMatchObject([{ seed: 'trial-0', title: bank.RACE }]);
+    expect(result.failures).toMatchObject([{ seed: 'trial-0', follows: '0', title: bank.RACE }]);
     expect(failure.violation.seen).toContain('the first waits before POST ledger/entries');
     expect(failure.violation.seen).toContain('5 instead of 10');
   });
@@ -121,6 +122,21 @@ describe('serialRuns', () => {
     const seeds = { first: 1001n, count: 3 };
     const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });
     expect(tested.serialRuns?.compared).toEqual({ pairs: 2 });
+  });
+
+  it('adds its trials to the fingerprint of a campaign, also in strict mode', SLOW, async () => {
+    for (const options of [{}, { strict: true }]) {
+      const campaign = { scenario: bank.fixed, seeds: firstSeeds(1), run: options, checksSample: false };
+      const { events, fingerprint, tested } = await runCampaign(campaign);
+      const alone = await callFromEventLoop(() => ['0', 'trial-0'].map((seed) => runSeed(bank.fixed, seed, options)));
+      const sum = alone.reduce(
+        (all, each) => all + BigInt(`0x${hash('sha256', `${each.fingerprint} ${each.seed}`).slice(0, 16)}`),
+        0n,
+      );
+      expect(BigInt(`0x${fingerprint}`)).toBe(BigInt.asUintN(64, sum));
+      expect(events).toBe(alone[0]!.events + alone[1]!.events);
+      expect(tested.serialRuns).toEqual(alone[1]!.tested.serialRuns);
+    }
   });
 
   it('is not tested if no request writes', async () => {

@@ -258,7 +258,7 @@ describe('defineScenario', () => {
       'eventually() in `checks` runs outside of the simulation',
     ],
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
-    [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'need a nodeProcess()'],
+    [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'a scenario with a nodeProcess() has more'],
   ])('refuses mistake %#', (options, message) => {
     expect(() => scenarios.store('mistake', options as never)).toThrow(message);
   });

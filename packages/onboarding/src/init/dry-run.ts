@@ -9,6 +9,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
+import { isWriteRoute } from '@barksim/wire';
 import type { ScenarioLoader } from '../frontend.ts';
 import type { Address } from './find-servers.ts';
 

@@ -20,16 +20,19 @@ import {
 
 declare global {
   namespace Barksim {
-    interface ScenarioOptions<Settings> extends TestFunctions<Settings> {
-      /** The size of the `workload`, and the environment of the process `test`, which runs it. */
-      readonly test?: TestOptions;
-      /**
-       * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave the
-       * data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`. Default: false.
-       */
-      readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
-    }
+    interface ScenarioOptions<Settings> extends WorkloadOptions<Settings> {}
   }
+}
+
+/** The further options of `defineScenario` for a scenario with a `nodeProcess`. */
+export interface WorkloadOptions<Settings = any> extends TestFunctions<Settings> {
+  /** The size of the `workload`, and the environment of the process `test`, which runs it. */
+  readonly test?: TestOptions;
+  /**
+   * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave the
+   * data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`. Default: false.
+   */
+  readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
 }
 
 /**
@@ -122,7 +125,7 @@ export interface Ready {
 
 type Options = ExtendedScenario['options'];
 
-const OPTION_NAMES: OptionNames<Barksim.ScenarioOptions<unknown>> = {
+const OPTION_NAMES: OptionNames<WorkloadOptions> = {
   setup: true,
   workload: true,
   finalCheck: true,
