@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { simplifySettings } from '@barksim/authoring/protocols';
 import { adaptFailure } from '@barksim/fuzzer';
-import { postgresServer, redisServer, smtpServer } from '@barksim/servers';
+import { loadBalancer, postgresServer, redisServer } from '@barksim/servers';
 import { SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { replayFailure, shrinkFailure } from '../../src/runs/runs.ts';
 
@@ -63,10 +63,10 @@ describe('a failure with a real server', () => {
     expect(() => adaptFailure(scenario, failure)).toThrow(`the scenario does not draw ${text},`);
   });
 
-  it('is refused for Redis too, but not for the mail server, which is simulated', () => {
+  it('is refused for Redis too, but not for the load balancer, which is simulated', () => {
     const failure = failureWith({ level: 'CONFIG SET dir /' });
     expect(() => adaptFailure(scenarioWith(redisServer()), failure)).toThrow('does not draw');
-    expect(() => adaptFailure(scenarioWith(smtpServer()), failure)).not.toThrow();
+    expect(() => adaptFailure(scenarioWith(loadBalancer('db:80')), failure)).not.toThrow();
   });
 
   it.each([replayFailure, shrinkFailure])('is refused by the function $name', async (run) => {
