@@ -3,7 +3,7 @@
  * its own processes listens. filter.c refuses all connections that bypass this library.
  *
  * The processes share a folder. It has a socket for each port of a temporary server, and an empty file for each
- * listening socket and each refused port. src/temporary/temporary-network.ts is the other side.
+ * listening socket and each refused port. `TemporaryNetwork` of `onboarding` is the other side.
  */
 #include "confine.h"
 

@@ -1,4 +1,4 @@
-/** What the relay knows about Redis: its logins, its keys, and the commands of the debugger. */
+/** The protocol of Redis for the relay: its logins, its keys, and the commands of the debugger. */
 import type { Tables } from '@barksim/services/internal';
 import { MILLISECOND } from '@barksim/sim-core';
 import { ValueSplitter, type RedisValue } from '@barksim/wire';
