@@ -29,7 +29,7 @@ export class ServerDisk {
   }
 }
 
-export function filesBehind(exchange: Exchange): ExternalFiles {
+function filesBehind(exchange: Exchange): ExternalFiles {
   return {
     listUnsynced: () => exchange({ operation: 'list-unsynced', ...NO_CLOCK }).unsynced ?? [],
     losePower(outcomes, seed) {

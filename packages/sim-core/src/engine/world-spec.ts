@@ -1,6 +1,6 @@
 /** The specification of a world: its nodes, network, disks and properties. `Scenario.build` returns one. */
 import type { DiskOptions } from '../disk/sim-disk.ts';
-import type { NodeId, Typed } from '../values/ids.ts';
+import type { NodeId } from '../values/ids.ts';
 import type { LivenessDemand } from '../properties/liveness.ts';
 import type { Narrator } from '../contract/narrator.ts';
 import type { DelayShape } from '../random/delay.ts';
@@ -71,8 +71,6 @@ export interface NodeSpec {
 export interface WorldSpec {
   readonly nodes: readonly NodeSpec[];
   readonly network: NetworkOptions;
-  /** Returns the size of a message in bytes. Default: an estimate of a compact encoding (`network/message-size.ts`). */
-  readonly messageBytes?: (message: Typed) => number;
   /** Default disk options. */
   readonly disk: DiskOptions;
   /**

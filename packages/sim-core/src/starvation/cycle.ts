@@ -9,10 +9,11 @@ export interface Cycle {
 
 /** Fewer repetitions can be a coincidence. */
 const MIN_REPEATS = 3;
+const MAX_LENGTH = 200;
 
 /** Returns the shortest pattern that occurs at least three times at the end of the sequence. */
-export function findCycle(steps: readonly string[], longest = 200): Cycle | undefined {
-  for (let length = 1; length <= longest && length * MIN_REPEATS <= steps.length; length += 1) {
+export function findCycle(steps: readonly string[]): Cycle | undefined {
+  for (let length = 1; length <= MAX_LENGTH && length * MIN_REPEATS <= steps.length; length += 1) {
     const matched = matchedFromEnd(steps, length);
     const repeats = Math.floor(matched / length) + 1;
     if (repeats >= MIN_REPEATS) return { length, repeats };

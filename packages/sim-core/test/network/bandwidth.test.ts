@@ -7,19 +7,18 @@ import { hostOf, note, notes, received, worldOf, type Setup } from '../support/i
 
 /** Every message has 1,000 bytes. It takes 1 millisecond to transmit, and then 100 microseconds to arrive. */
 const LINK: Partial<LinkOptions> = { delay: { kind: 'constant', micros: 100 }, bytesPerSecond: 1_000_000 };
-const inKilobytes = { messageBytes: () => 1_000 };
+
+function padded(message: Typed, bytes = 1_000): Typed & { readonly padding: string } {
+  return { ...message, padding: ' '.repeat(bytes - estimateBytes({ ...message, padding: '' })) };
+}
 
 function worldWith(link: Partial<LinkOptions>, setup: Setup = {}, trace?: (line: TraceLine) => void): World {
-  return worldOf(
-    { link: { ...LINK, ...link }, spec: inKilobytes, ...setup },
-    '1',
-    trace === undefined ? {} : { trace },
-  );
+  return worldOf({ link: { ...LINK, ...link }, ...setup }, '1', trace === undefined ? {} : { trace });
 }
 
 /** Sends notes 0 to `count - 1` at once. */
 function sendAtOnce(world: World, count: number): void {
-  for (let i = 0; i < count; i += 1) hostOf(world, 0).send(1, note(String(i)));
+  for (let i = 0; i < count; i += 1) hostOf(world, 0).send(1, padded(note(String(i))));
 }
 
 describe('limited bandwidth', () => {
@@ -35,11 +34,11 @@ describe('limited bandwidth', () => {
   it('delays heartbeats behind queued data, on the same link only', () => {
     const world = worldWith({});
     sendAtOnce(world, 200);
-    hostOf(world, 0).send(1, { type: 'Ping' });
-    hostOf(world, 0).send(2, { type: 'Ping' });
+    hostOf(world, 0).send(1, padded({ type: 'Ping' }));
+    hostOf(world, 0).send(2, padded({ type: 'Ping' }));
     world.runUntil(1_000_000);
-    expect(received(world, 1).at(-1)).toEqual({ atMicros: 201_100, from: 0, message: { type: 'Ping' } });
-    expect(received(world, 2)).toEqual([{ atMicros: 1_100, from: 0, message: { type: 'Ping' } }]);
+    expect(received(world, 1).at(-1)).toEqual({ atMicros: 201_100, from: 0, message: padded({ type: 'Ping' }) });
+    expect(received(world, 2)).toEqual([{ atMicros: 1_100, from: 0, message: padded({ type: 'Ping' }) }]);
   });
 
   it('takes longer for larger messages', () => {
@@ -53,7 +52,7 @@ describe('limited bandwidth', () => {
 
   it('sends queued messages in order when the fault ends', () => {
     const fault: Fault = { kind: 'bandwidth', at: 0, until: 2_500, bytesPerSecond: 1_000_000 };
-    const world = worldOf({ link: { delay: { kind: 'constant', micros: 100 } }, spec: inKilobytes, faults: [fault] });
+    const world = worldOf({ link: { delay: { kind: 'constant', micros: 100 } }, faults: [fault] });
     world.runUntil(0);
     sendAtOnce(world, 5);
     world.runUntil(1_000_000);
@@ -65,7 +64,6 @@ describe('limited bandwidth', () => {
   it('is the lower one of two overlapping faults', () => {
     const world = worldOf({
       link: { delay: { kind: 'constant', micros: 0 } },
-      spec: inKilobytes,
       faults: [
         { kind: 'bandwidth', at: 0, bytesPerSecond: 1_000_000 },
         { kind: 'bandwidth', at: 0, until: 3_500, bytesPerSecond: 500_000 },
@@ -94,7 +92,7 @@ describe('a full send queue', () => {
   /** Sends ten notes at once. One is transmitted, and three fit in the queue. */
   function survivors(drop: 'newest' | 'oldest' | 'random', limit: object, seed = '1'): string[] {
     const lines: TraceLine[] = [];
-    const setup: Setup = { link: { ...LINK, queueLimit: { ...limit, drop } }, spec: inKilobytes };
+    const setup: Setup = { link: { ...LINK, queueLimit: { ...limit, drop } } };
     const world = worldOf(setup, seed, { trace: (line) => lines.push(line) });
     sendAtOnce(world, 10);
     world.runUntil(1_000_000);
@@ -135,7 +133,7 @@ describe('a full send queue', () => {
       bytesPerSecond: 1_000_000,
       ...limit,
     }));
-    const world = worldOf({ link: { delay: { kind: 'constant', micros: 0 } }, spec: inKilobytes, faults });
+    const world = worldOf({ link: { delay: { kind: 'constant', micros: 0 } }, faults });
     world.runUntil(0);
     sendAtOnce(world, 10);
     world.runUntil(1_000_000);
@@ -146,19 +144,16 @@ describe('a full send queue', () => {
 describe('a link with a delay per kilobyte', () => {
   it('delays messages by their size', () => {
     const fault: Fault = { kind: 'slow-link', at: 0, extraMicros: 10, microsPerKilobyte: 2_000 };
-    const sizes: Record<string, number> = { Note: 3_500, Ping: 0 };
-    const messageBytes = ({ type }: Typed): number => sizes[type] as number;
     const world = worldOf({
       link: { delay: { kind: 'constant', micros: 100 } },
-      spec: { messageBytes },
       faults: [fault],
     });
     world.runUntil(0);
-    hostOf(world, 0).send(1, note('large'));
-    hostOf(world, 0).send(1, { type: 'Ping' });
+    hostOf(world, 0).send(1, padded(note('large'), 3_500));
+    hostOf(world, 0).send(1, padded({ type: 'Ping' }, 50));
     world.runUntil(100_000);
     expect(received(world, 1).map(({ atMicros, message }) => [message.type, atMicros])).toEqual([
-      ['Ping', 110],
+      ['Ping', 210],
       ['Note', 7_110],
     ]);
   });
@@ -183,26 +178,20 @@ describe('the size of a message', () => {
   });
 
   it('is measured once per broadcast, and only if a link needs it', () => {
-    let asked = 0;
-    const messageBytes = (): number => {
-      asked += 1;
-      return 1_000;
-    };
-    const broadcast = (link: Partial<LinkOptions>): number => {
-      asked = 0;
-      const world = worldOf({ link, spec: { messageBytes } });
-      const message = note('to all');
+    const countReads = (link: Partial<LinkOptions>): number => {
+      let reads = 0;
+      const message = {
+        type: 'Note',
+        get text() {
+          reads += 1;
+          return 'to all';
+        },
+      };
+      const world = worldOf({ link });
       for (const to of [1, 2]) hostOf(world, 0).send(to, message);
       world.runUntil(10_000);
-      return asked;
+      return reads;
     };
-    expect([broadcast(LINK), broadcast({ lossPpm: 10 })]).toEqual([1, 0]);
-  });
-
-  it('must be a valid integer', () => {
-    const world = worldWith({}, { spec: { messageBytes: () => 1.5 } });
-    expect(() => sendAtOnce(world, 1)).toThrow(
-      'the size of a Note is 1.5: expected messageBytes to return an integer >= 0',
-    );
+    expect(countReads(LINK)).toBe(countReads({ lossPpm: 10 }) + 1);
   });
 });

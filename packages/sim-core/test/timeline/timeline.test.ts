@@ -145,13 +145,12 @@ describe('a timeline', () => {
     expect(timeline.eventAt(2222).change).toBeDefined();
   });
 
-  it('has patches between the states, in both directions', () => {
+  it('has patches that lead from each state to the next', () => {
     enablePatches();
     for (let index = 1_000; index < 1_200; index += 1) {
       const { change } = timeline.eventAt(index);
       if (change === undefined) continue;
       expect(applyPatches(change.before as object, [...change.patches])).toEqual(change.after);
-      expect(applyPatches(change.after as object, [...change.inversePatches])).toEqual(change.before);
     }
   });
 

@@ -1,4 +1,4 @@
-/** The data of the trace lines of the kind `call`. Recorders write them, and the debugger reads them. */
+/** The data of the trace lines of the kind `call`. Tracers write them, and the debugger reads them. */
 import type { Replies } from './call.ts';
 import type { ShownReply, ShownRequest } from './shown.ts';
 

@@ -27,8 +27,6 @@ export interface StateChange {
   readonly after: unknown;
   /** Immer patches from `before` to `after`: `{ op, path, value }`. None if the node has no checkpoints. */
   readonly patches: readonly Patch[];
-  /** Immer patches from `after` to `before`. */
-  readonly inversePatches: readonly Patch[];
 }
 
 /** Calls the handlers of a world. */
@@ -62,10 +60,10 @@ export class ImmerRunner implements HandlerRunner {
         this.#runRecipe(recipe, draft);
       });
     }
-    const [after, patches, inversePatches] = immer.produceWithPatches(state, (draft: Draft<unknown>) => {
+    const [after, patches] = immer.produceWithPatches(state, (draft: Draft<unknown>) => {
       this.#runRecipe(recipe, draft);
     });
-    this.lastChange = { before: state, after, patches, inversePatches };
+    this.lastChange = { before: state, after, patches };
     return after;
   }
 
@@ -75,7 +73,7 @@ export class ImmerRunner implements HandlerRunner {
     try {
       handler(state);
     } finally {
-      this.lastChange = { before, after: this.#copyOf(state), patches: [], inversePatches: [] };
+      this.lastChange = { before, after: this.#copyOf(state), patches: [] };
     }
   }
 
