@@ -20,7 +20,7 @@ import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
 import { withClientOptions } from './clients/client-mix.ts';
 import type { Definition } from './definition.ts';
-import { Cluster, type Programs } from './groups.ts';
+import type { Cluster, Programs } from './groups.ts';
 import { forRun } from './per-run.ts';
 import { patienceOf } from './recovery.ts';
 

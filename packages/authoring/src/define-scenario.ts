@@ -20,7 +20,7 @@ import type { RunRules } from './checks/property.ts';
 import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
 import { drawPlan, drawWithoutFaults, withLiveness } from './draw-plan.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
-import { Cluster, type Groups } from './groups.ts';
+import type { Cluster, Groups } from './groups.ts';
 import { REHEARSAL_SEED, rehearse, type RehearsalSetup } from './rehearsal.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';

@@ -15,6 +15,7 @@ function drawRuns(work: number, count: number): CallFault[][] {
     groups: { app: [0] },
     servers: [0],
     stops: [],
+    proxyCodes: [503, 429],
     stopsKnownNodes: false,
     endMicros: 5 * SECOND,
   });
