@@ -25,7 +25,7 @@ import type { ExploreOptions } from './explore-scope.ts';
 import { WITHOUT_SERVICES, type DrawnRun, type FaultOptions, type FaultPlan } from './faults.ts';
 import type { Cluster, Groups, Programs } from './groups.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
-import { refuseMovedOptions, type MovedOptions } from './moved-options.ts';
+import { MOVED_WITHOUT_EXTENSION, refuseMovedOptions } from './moved-options.ts';
 import { forRun } from './per-run.ts';
 import type { AddedOptions, RuleOptions, ScenarioOptions } from './scenario-options.ts';
 
@@ -105,9 +105,9 @@ export function listAddedOptions(options: Options): string[] {
 }
 
 /** Throws ContractError if an option is unknown. `added` and `moved` are the options of the extension, if there is one. */
-export function checkOptionNamesWith(options: Options, added?: object, moved: MovedOptions = {}): void {
+export function checkOptionNamesWith(options: Options, added?: object, moved = MOVED_WITHOUT_EXTENSION): void {
   refuseMovedOptions(options, moved);
-  const remark = added === undefined ? WITHOUT_SERVICES : '';
+  const remark = added === undefined ? `${WITHOUT_SERVICES}. Test state machines with clients and eventually()` : '';
   checkOptionNames(options, { ...SCENARIO, ...added }, 'defineScenario()', remark);
 }
 

@@ -30,6 +30,11 @@ const MOVED: MovedOptions = {
   narrated: ['the flag --notes', 'barksim run NAME --notes'],
 };
 
+/** An extension has its own place for these. */
+export const MOVED_WITHOUT_EXTENSION: MovedOptions = {
+  clients: ['a group in `nodes`', 'nodes: { server, client: [2, client] }'],
+};
+
 /** Throws ContractError if one of the options belongs elsewhere. */
 export function refuseMovedOptions(options: unknown, moved: MovedOptions = MOVED): void {
   const name = Object.keys(options ?? {}).find((each) => Object.hasOwn(moved, each));

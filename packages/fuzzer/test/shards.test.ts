@@ -70,6 +70,13 @@ describe('merged shards', () => {
     expect(merge('.').result.seedsRun).toBe(20);
   });
 
+  it('keep the gap of a rule that an extension adds', async () => {
+    const gap = { rule: 'writes/succeed' as never, text: 'No write has succeeded.' };
+    const extension = { rules: [], faultKinds: [], planFields: {}, runGapRules: [], findCampaignGaps: () => [gap] };
+    await runShard({ number: 1, count: 1, seeds: firstSeeds(1), options: {}, scenario: { ...tokenRing, extension } });
+    expect(merge('.').result.gaps).toEqual([gap]);
+  });
+
   it('keep a failure whose file is missing', async () => {
     await runShard({ number: 1, count: 1 });
     const before = merge('.').result.failures;

@@ -23,19 +23,22 @@ export const PROTOCOLS: readonly Protocol[] = [
   REDIS,
 ];
 
-/** Returns the protocol of a connection on which the client sends these bytes first. */
-export function detectProtocol(bytes: string, protocols: readonly Protocol[]): Protocol {
+/**
+ * Returns the protocol of a connection from the first write of a side. Undefined if only the client can tell it. The first
+ * write of the client always decides, because a fault may aim at it.
+ */
+export function detectInWrite(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
+  if (from === 'server') return protocols.find((protocol) => protocol.isGreeting?.(bytes));
   return protocols.find((protocol) => protocol.isStart?.(bytes)) ?? TEXT;
 }
 
-/** Returns undefined if only the bytes of the client can tell the protocol. */
-export function detectGreeting(bytes: string, protocols: readonly Protocol[]): Protocol | undefined {
-  return protocols.find((protocol) => protocol.isGreeting?.(bytes));
-}
-
-/** Whether the first bytes of a side may still become the start of a protocol. */
-export function isUndecided(bytes: string, from: Side, protocols: readonly Protocol[]): boolean {
-  return protocols.some((protocol) => protocol.isCutStart?.(bytes, from));
+/**
+ * The same from the first packets of a side. Undefined if they need more bytes, because a reset may cut a write anywhere.
+ * Reading may begin in the middle of a connection, so either side may seem to start it.
+ */
+export function detectInPackets(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
+  if (protocols.some((protocol) => protocol.isCutStart?.(bytes, from))) return undefined;
+  return detectInWrite(bytes, 'server', protocols) ?? detectInWrite(bytes, 'client', protocols);
 }
 
 export function detectUpgrade(upgrade: string, protocols: readonly Protocol[]): Protocol {

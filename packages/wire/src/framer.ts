@@ -1,4 +1,4 @@
-/** Cuts one direction of a connection into messages. */
+/** Cuts one direction of a connection into messages. Only HTTP/1 has a reader of its own, because its bodies are streams. */
 
 /**
  * Returns the position at which the next message ends, which may be beyond the bytes, or undefined if its header is

@@ -258,7 +258,10 @@ describe('defineScenario', () => {
       'eventually() in `checks` runs outside of the simulation',
     ],
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
-    [{ workload, nodes: { idle: program({ start: () => ({}) }) } }, 'a scenario with a nodeProcess() has more'],
+    [
+      { workload, nodes: { idle: program({ start: () => ({}) }) } },
+      'a scenario with a nodeProcess() has more. Test state machines with clients',
+    ],
   ])('refuses mistake %#', (options, message) => {
     expect(() => scenarios.store('mistake', options as never)).toThrow(message);
   });

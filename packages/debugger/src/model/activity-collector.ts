@@ -2,14 +2,13 @@
 import type {
   ActivityListener,
   CallPlaces,
-  ConnectionStep,
   OutputRecord,
   OwnExit,
   ReportedViolation,
   TraceLine,
 } from '@barksim/sim-core';
-import type { CallBodies, CallEnd, CallStart, CallUpdate } from '@barksim/wire';
 import { ACTIVITY_KINDS, type World } from '@barksim/sim-core/internal';
+import type { CallBodies, CallEnd, CallStart, CallUpdate, ConnectionStep } from '@barksim/wire';
 import type {
   CrashedFile,
   EventMoment,

@@ -1,15 +1,7 @@
 /** Reads and writes the result of a shard. The failure files of the shard are in the same directory. */
 import fs from 'node:fs';
 import path from 'node:path';
-import {
-  formatVersionedFile,
-  RULES,
-  runSeed,
-  safeFileName,
-  shortHash,
-  toPlainJson,
-  type Scenario,
-} from '@barksim/sim-core';
+import { formatVersionedFile, runSeed, safeFileName, shortHash, toPlainJson, type Scenario } from '@barksim/sim-core';
 import { json, type JsonCheck } from '@barksim/sim-core/internal';
 import { readFailureFile } from '../failure/failure-file.ts';
 import {
@@ -109,7 +101,7 @@ const shardFile = fields({
       coverage: recordOf(count),
       faults: recordOf(tally),
       tested,
-      gaps: listOf(fields({ rule: oneOf(RULES), text }, { subject: text, output: recordOf(listOf(text)) })),
+      gaps: listOf(fields({ rule: text, text }, { subject: text, output: recordOf(listOf(text)) })),
       fingerprint,
       wallMillis: count,
     },

@@ -126,7 +126,7 @@ export interface BatchResult {
   readonly coldRun?: ColdRun | undefined;
   /** Set if the batch has repeated the cold run of its task. */
   readonly warmRun?: { readonly mismatch: string | undefined } | undefined;
-  /** The seeds of `throughImmer` that have run, with their fingerprints. */
+  /** The seeds of `throughImmer` that have run, and the named seeds after them, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
   /** The seed that ended the batch, and so the campaign. */
   readonly broken: BrokenSeed | undefined;
@@ -280,13 +280,13 @@ class Batch {
     if (throughImmer !== undefined) this.#finished.set(seed, { ...each, fingerprint: report.fingerprint });
     if (seed === ofTask) {
       this.#seedsRun += 1;
-      // The faults of a named seed are not drawn, and must not hide that the drawn ones have no effect.
+      // The faults of a named seed are not drawn, and must not hide what the drawn ones fail to reach.
       this.#faults.addRun(report);
+      this.#coverage.add(report.coverage);
     }
     this.#events += report.events;
     this.#simulatedMicros += report.simulatedMicros;
     this.#fingerprint.addRun(report);
-    this.#coverage.add(report.coverage);
     this.#tested.add(report.tested);
     this.#codeCoverage?.add(report.codeCoverage ?? {});
     this.#remarks = addRemarks(this.#remarks, remarksOf(report));
@@ -314,8 +314,11 @@ class Batch {
   }
 
   #verify(): BatchResult['verified'] {
-    const { options, throughImmer } = this.#task;
-    if (throughImmer === undefined) return [];
+    const { seeds, options, throughImmer: chosen } = this.#task;
+    if (chosen === undefined) return [];
+    const throughImmer = [...this.#finished.values()].flatMap(({ seed, position }) =>
+      chosen.includes(seeds[position]!) ? seed : [],
+    );
     const fingerprints = new Map([...this.#finished].map(([seed, { fingerprint }]) => [seed, fingerprint]));
     const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
       this.#run(this.#finished.get(seed)!, { ...options, handlers });

@@ -89,6 +89,13 @@ export function seedsAt(sequence: SeedSequence, start: number, length: number): 
   return Array.from({ length }, (_, offset) => String(first + BigInt(step) * BigInt(start + offset)));
 }
 
-export function bySeed(left: { readonly seed: string }, right: { readonly seed: string }): number {
-  return left.seed.localeCompare(right.seed, 'en', { numeric: true });
+/** A named seed comes right after the one that it `follows`, if it says so. */
+export function bySeed(left: OfSeed, right: OfSeed): number {
+  const keyOf = ({ seed, follows }: OfSeed): string => (follows === undefined ? seed : `${follows} ${seed}`);
+  return keyOf(left).localeCompare(keyOf(right), 'en', { numeric: true });
+}
+
+interface OfSeed {
+  readonly seed: string;
+  readonly follows?: string;
 }

@@ -56,7 +56,7 @@ function aimedFaultsFor(plan: Plan, plans: readonly Plan[]): AimedFault[] {
     if (clusterOf(drawn) !== clusterOf(plan)) continue;
     for (const fault of drawn.faults) {
       if (fault.kind !== 'call-fault' || fault.call === undefined || fault.follows !== undefined) continue;
-      const key = JSON.stringify([fault.nodes, fault.call, fault.action]);
+      const key = JSON.stringify([fault.nodes, fault.call, fault.action, fault.code]);
       if (fault.at < (earliest.get(key)?.fault.at ?? Infinity)) earliest.set(key, { fault, drawn });
     }
   }

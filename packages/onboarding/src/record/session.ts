@@ -50,6 +50,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     const eventsFile = path.join(network.directory, 'events');
     fs.writeFileSync(eventsFile, '');
     const end = await runCommand(describeCommand(options, network, copy, eventsFile), interruption);
+    network.checkServers();
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const { exchanges } = traffic;
     const fixtures =

@@ -45,5 +45,9 @@ export async function startTemporaryServer(
 
 function startRedis(setup: LiveRedisSetup): TemporaryServer {
   const server = new LiveServer(addNodeLaunch(setup.prepare(), { args: WITHOUT_REPLICAS }), 'wall');
-  return { serve: (client) => server.serve(client, { adaptInput: withDefaultRedisUser }), stop: () => server.close() };
+  return {
+    serve: (client) => server.serve(client, { adaptInput: withDefaultRedisUser }),
+    check: () => server.check(),
+    stop: () => server.close(),
+  };
 }

@@ -58,6 +58,10 @@ export class TemporaryMongo implements TemporaryServer {
     return runLive(this.#prepared, (server) => exportFixtures(writes, openMonitor(server), this.#setup.database));
   }
 
+  check(): void {
+    this.#server.check();
+  }
+
   stop(): void {
     this.#server.close();
   }

@@ -72,6 +72,10 @@ export class TemporaryMysql implements TemporaryServer {
     return runLive(this.#prepared, (server) => exportFixtures(writes, new MysqlAdministrator(server), this.#database));
   }
 
+  check(): void {
+    this.#server.check();
+  }
+
   stop(): void {
     this.#server.close();
   }

@@ -79,6 +79,11 @@ export class TemporaryNetwork {
     return [...portsOf('refused')].filter((port) => !own.has(port) && port !== DNS_PORT);
   }
 
+  /** Throws the error of a server that has failed. Its clients have only seen their connections end. */
+  checkServers(): void {
+    for (const server of this.#servers) server.check?.();
+  }
+
   close(): void {
     for (const listener of this.#listeners.values()) listener.close();
     for (const client of this.#clients) client.destroy();

@@ -63,6 +63,10 @@ export class TemporaryPostgres implements TemporaryServer {
     );
   }
 
+  check(): void {
+    this.#server.check();
+  }
+
   stop(): void {
     this.#server.close();
   }

@@ -54,8 +54,12 @@ describe('a fault that aims at a request', () => {
     expect(output).toEqual({ client: [`${code} ${body} 100`], server: [] });
   });
 
-  it('refuses an answer without a code', async () => {
-    await expect(run({ client, server }, { call, action: 'answer' })).rejects.toThrow('code is missing');
+  it.each([
+    [{ action: 'answer' }, 'code is missing'],
+    [{ action: 'fail', code: 503 }, 'code is 503'],
+    [{ action: 'answer', code: 200 }, 'expected 503 or 429'],
+  ] as const)('refuses %o', async (fields, message) => {
+    await expect(run({ client, server }, { call, ...fields })).rejects.toThrow(message);
   });
 
   it('aborts a request while the server handles it', async () => {

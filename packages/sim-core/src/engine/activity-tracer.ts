@@ -1,7 +1,7 @@
 /** Adds the lines `call`, `connection`, `output`, `own-exit` and `crash` to a trace. Only a world with `activity` has them. */
 import type { NodeId } from '../values/ids.ts';
 import type { NamedFile } from '../contract/node-kind.ts';
-import type { ActivityTrace, ConnectionStep, OutputRecord, OwnExit } from '../trace/call-records.ts';
+import type { ActivityTrace, OutputRecord, OwnExit } from '../trace/call-records.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import type { CrashLoss } from './node/node-life.ts';
 import type { SimNode } from './node/sim-node.ts';
@@ -41,7 +41,7 @@ export class ActivityTracer implements ActivityTrace {
     this.#tracer.within('call', { node: this.nameOf(node), type, data });
   }
 
-  addConnection(node: NodeId, step: ConnectionStep): void {
+  addConnection(node: NodeId, step: object): void {
     if (!this.#isRunOver) this.#tracer.within('connection', { node: this.nameOf(node), data: step });
   }
 

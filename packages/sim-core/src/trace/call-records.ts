@@ -21,28 +21,12 @@ export interface CallPlaces {
 export interface Holding {
   /** Such as `a connection to db (src/pool.ts:4), idle for 70s`. */
   readonly text: string;
-  readonly kind: 'timer' | 'file' | 'connection' | 'lost connection' | 'step';
+  readonly kind: 'timer' | 'file' | 'connection' | 'lost connection' | 'task';
   /** The line that `text` names. */
   readonly place?: SourcePlace | undefined;
   /** The ids of the connections, if the node has opened them. */
   readonly connections?: readonly number[];
 }
-
-/** The data of a line of the kind `connection`: something happens to a connection that the node has begun. */
-export type ConnectionStep = { readonly id: number } & (
-  | { readonly type: 'start'; readonly target: string }
-  | { readonly type: 'open' }
-  /** `call` is the id of a call that starts on it. */
-  | { readonly type: 'call'; readonly call: string }
-  /** The same for a request of HTTP/1. */
-  | { readonly type: 'request'; readonly call: string }
-  /** The network stops passing its segments. `isBusy`: at a read or write, and not at the start of a fault. */
-  | { readonly type: 'drop'; readonly isBusy: boolean }
-  /** The process at this side ends, for whatever reason. Only for a connection with calls. */
-  | { readonly type: 'process-end'; readonly side: 'client' | 'server' }
-  /** `cause` is such as `ETIMEDOUT` or `EOF`. It is missing if the node itself has closed the connection. */
-  | { readonly type: 'end'; readonly cause?: string }
-);
 
 /** The data of a line of the kind `output`. */
 export interface OutputRecord {
@@ -74,7 +58,7 @@ export interface ActivityTrace {
     type: 'start' | 'update' | 'arrival' | 'end',
     data: Data,
   ): void;
-  addConnection(node: number, step: ConnectionStep): void;
+  addConnection<Step extends { readonly id: number }>(node: number, step: Step): void;
   addOutput(node: number, output: OutputRecord): void;
   addExit(node: number, exit: OwnExit): void;
 }

@@ -59,3 +59,19 @@ export interface CallUpdate extends Partial<CallStart> {
   /** Set if a body has grown. Decoding takes time, so a reader calls only the last of these functions, after the run. */
   readonly readBodies?: () => CallBodies;
 }
+
+/** The data of a line of the kind `connection`: something happens to a connection that the node has begun. */
+export type ConnectionStep = { readonly id: number } & (
+  | { readonly type: 'start'; readonly target: string }
+  | { readonly type: 'open' }
+  /** `call` is the id of a call that starts on it. */
+  | { readonly type: 'call'; readonly call: string }
+  /** The same for a request of HTTP/1. */
+  | { readonly type: 'request'; readonly call: string }
+  /** The network stops passing its segments. `isBusy`: at a read or write, and not at the start of a fault. */
+  | { readonly type: 'drop'; readonly isBusy: boolean }
+  /** The process at this side ends, for whatever reason. Only for a connection with calls. */
+  | { readonly type: 'process-end'; readonly side: 'client' | 'server' }
+  /** `cause` is such as `ETIMEDOUT` or `EOF`. It is missing if the node itself has closed the connection. */
+  | { readonly type: 'end'; readonly cause?: string }
+);

@@ -1,7 +1,7 @@
 /** Turns the bytes of one connection into calls. It reads the bytes, so it works for every client library. */
 import type { CallEvent } from '../calls/call.ts';
 import { MAX_KEPT_BYTES } from '../calls/shown.ts';
-import { detectGreeting, detectProtocol, detectUpgrade, PROTOCOLS } from '../detector.ts';
+import { detectInWrite, detectUpgrade, PROTOCOLS } from '../detector.ts';
 import type { Protocol, ProtocolReader, ReadConnection, ReadOptions } from '../protocol.ts';
 
 /**
@@ -68,7 +68,7 @@ export class ConnectionReader {
   }
 
   #readFromClient(bytes: string): void {
-    if (this.#current === undefined) this.#use(detectProtocol(bytes, this.#protocols));
+    if (this.#current === undefined) this.#use(detectInWrite(bytes, 'client', this.#protocols));
     const [reader, greeting] = [this.#beginReading()!, this.#greeting];
     this.#greeting = '';
     if (greeting !== '') reader.fromServer(greeting);
@@ -76,7 +76,8 @@ export class ConnectionReader {
   }
 
   #readFromServer(bytes: string): void {
-    if (this.#current === undefined && this.#greeting === '') this.#use(detectGreeting(bytes, this.#protocols));
+    if (this.#current === undefined && this.#greeting === '')
+      this.#use(detectInWrite(bytes, 'server', this.#protocols));
     const reader = this.#beginReading();
     if (reader !== undefined) reader.fromServer(bytes);
     else if (this.#greeting.length < MAX_KEPT_BYTES) this.#greeting += bytes;

@@ -1,5 +1,5 @@
 /** Cuts the bytes of one connection into whole messages, for checks that read their content. */
-import { detectGreeting, detectProtocol, detectUpgrade, isUndecided, PROTOCOLS } from '../detector.ts';
+import { detectInPackets, detectUpgrade, PROTOCOLS } from '../detector.ts';
 import type { Splitter } from '../framer.ts';
 import type { Payload, PayloadConnection, PayloadHandlers, Protocol, Side } from '../protocol.ts';
 import { TLS_HELLO_START } from './connection-reader.ts';
@@ -42,10 +42,8 @@ export class PayloadReader {
     if (this.#handlers !== undefined) return this.#handlers[from](bytes);
     const start = this.#start;
     start[from] += bytes;
-    // A reset may cut the first bytes anywhere.
-    if (isUndecided(start[from], from, this.#protocols)) return;
-    // The side does not count, because reading may begin in the middle of a connection.
-    this.#use(detectGreeting(start[from], this.#protocols) ?? detectProtocol(start[from], this.#protocols));
+    this.#use(detectInPackets(start[from], from, this.#protocols));
+    if (this.#handlers === undefined) return;
     this.#start = { client: '', server: '' };
     for (const side of ['client', 'server'] as const) if (start[side] !== '') this.#read(side, start[side]);
   }

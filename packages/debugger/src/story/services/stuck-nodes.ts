@@ -52,7 +52,7 @@ export function describeHoldings(
 ): EventSentence[] {
   const nodes = new Set(findStuckNodes(symptoms, holdings).filter((node) => Object.hasOwn(holdings, node)));
   return [...nodes].slice(0, MAX_NODES).map((node) => {
-    const held = holdings[node]!.filter(({ kind }) => kind !== 'step');
+    const held = holdings[node]!.filter(({ kind }) => kind !== 'task');
     const told = held.slice(0, MAX_HOLDINGS).map((holding) => describeHolding(holding, connections, symptoms.facts));
     const parts = [
       ...told.map(({ text }) => text),
@@ -87,7 +87,7 @@ function describeHolding(
 export function describeOpenStep({ nodes }: ReportedViolation, { holdings = {} }: RunActivity): EventSentence[] {
   if (nodes.length > 0) return [];
   return Object.entries(holdings).flatMap(([node, held]) =>
-    held.flatMap(({ kind, text, place }) => (kind === 'step' ? { text: `${node}: ${text}`, mentions: [place!] } : [])),
+    held.flatMap(({ kind, text, place }) => (kind === 'task' ? { text: `${node}: ${text}`, mentions: [place!] } : [])),
   );
 }
 

@@ -2,9 +2,8 @@
  * Stands between a process and a connection that it has opened. Reports each call to the engine, and carries out what a
  * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
-import { STATUS_CODES } from 'node:http';
 import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
-import { MILLISECOND, type Call, type Interference, type Micros } from '@barksim/sim-core';
+import { ContractError, MILLISECOND, type Call, type Interference, type Micros } from '@barksim/sim-core';
 import { CLOSED, GIVEN_UP } from '@barksim/wire';
 import type { TracedCall } from '../../watch/activity/traced-call.ts';
 import type { ClientConnection } from '../../watch/client-connection.ts';
@@ -14,11 +13,18 @@ const REFUSAL_MICROS: Micros = MILLISECOND;
 /** A reply is cut somewhere in the bytes that arrive within this time. */
 const GATHERING_MICROS: Micros = 5 * MILLISECOND;
 
-/** The statuses of HTTP that drawn faults answer with, and the body of each. */
-export const PROXY_ANSWERS: ReadonlyMap<number, string> = new Map([
-  [503, 'no healthy upstream'],
-  [429, 'rate limit exceeded'],
+/** The statuses of HTTP with which the proxy can answer, with the status line and the body of each. */
+export const PROXY_ANSWERS: ReadonlyMap<number, readonly [status: string, body: string]> = new Map([
+  [503, ['503 Service Unavailable', 'no healthy upstream']],
+  [429, ['429 Too Many Requests', 'rate limit exceeded']],
 ]);
+
+/** Throws ContractError if the proxy has no such answer. */
+function answerOf({ code }: Interference): readonly [status: string, body: string] {
+  const answer = PROXY_ANSWERS.get(code!);
+  if (answer !== undefined) return answer;
+  throw new ContractError(`a call-fault has the code ${code}: expected ${[...PROXY_ANSWERS.keys()].join(' or ')}`);
+}
 
 export class ConnectionProxy implements ConnectionEvents, Interceptor {
   readonly #guest: Guest;
@@ -66,11 +72,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break('', 'reset'));
       case 'answer': {
-        const code = interference.code!;
-        const refusal = this.#client.protocol!.refuse!(
-          `${code} ${STATUS_CODES[code] ?? ''}`,
-          PROXY_ANSWERS.get(code) ?? '',
-        );
+        const refusal = this.#client.protocol!.refuse!(...this.#guest.use(() => answerOf(interference)));
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break(refusal, 'close'));
       }

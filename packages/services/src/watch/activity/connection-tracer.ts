@@ -1,8 +1,7 @@
 /** Traces the calls on a connection that a process has opened, as the process sees them after all faults. */
 import zlib from 'node:zlib';
 import type { TcpConnection } from '@barksim/processes';
-import type { ConnectionStep } from '@barksim/sim-core';
-import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
+import type { Call, CallEvent, ConnectionStep, Protocol, Reading } from '@barksim/wire';
 import type { Delivery, GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
 import { traitsOf, UNKNOWN_PROTOCOL, type TracedCall } from './traced-call.ts';

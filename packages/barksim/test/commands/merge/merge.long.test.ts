@@ -1,0 +1,44 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+
+const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '6', '--no-shrink'];
+
+function read(file: string): string {
+  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
+}
+
+it('reports shards like the campaign in one piece', async () => {
+  for (const shard of ['1/2', '2/2']) {
+    const ended = await barksim([...CAMPAIGN, '--shard', shard, '--out', `job-${shard[0]}`]);
+    expect(ended.status).toBe(1);
+  }
+  const merged = await barksim(['merge', 'job-1', 'job-2', '--json']);
+  const whole = await barksim([...CAMPAIGN, '--json']);
+  expect(merged.status).toBe(1);
+  const { failures, wallMillis: _wall, eventsPerSecond: _rate, workers: _workers, ...rest } = parsed(merged);
+  expect(parsed(whole)).toMatchObject(rest);
+  expect(failures.map(({ file }: { file: string }) => path.dirname(file))).toEqual([
+    'job-1',
+    'job-2',
+    'job-1',
+    'job-2',
+    'job-1',
+    'job-2',
+  ]);
+  expect(await barksim(['merge', 'job-2'])).toMatchObject({
+    status: 2,
+    stderr: 'barksim: missing shards 1/2: add their directories, or run them again\n',
+  });
+});
+
+it('reports the shrunk failure of a shard, also after its directory has moved', async () => {
+  const shard = await barksim([...CAMPAIGN.slice(0, 4), '--seeds', '1', '--shard', '1/1', '--out', 'job', '--json']);
+  fs.renameSync(path.join(workingDirectory(), 'job'), path.join(workingDirectory(), 'moved'));
+  const smallFile = path.join('moved', path.basename(parsed(shard).failures[0].smallFile));
+  expect(parsed(await barksim(['merge', 'moved', '--json'])).failures).toMatchObject([{ smallFile }]);
+  const { stdout } = await barksim(['merge', 'moved']);
+  expect(stdout).toContain(`fingerprint ${JSON.parse(read(smallFile)).fingerprint}`);
+  expect(stdout).toContain(` replay ${smallFile}`);
+});
