@@ -107,8 +107,13 @@ export function listAddedOptions(options: Options): string[] {
 /** Throws ContractError if an option is unknown. `added` and `moved` are the options of the extension, if there is one. */
 export function checkOptionNamesWith(options: Options, added?: object, moved = MOVED_WITHOUT_EXTENSION): void {
   refuseMovedOptions(options, moved);
-  const remark = added === undefined ? `${WITHOUT_SERVICES}. Test state machines with clients and eventually()` : '';
-  checkOptionNames(options, { ...SCENARIO, ...added }, 'defineScenario()', remark);
+  const known = { ...SCENARIO, ...added };
+  const [foreign] = added === undefined ? Object.keys(options ?? {}).filter((name) => !Object.hasOwn(known, name)) : [];
+  if (foreign !== undefined && similarNames(foreign, Object.keys(known)).length === 0)
+    throw new ContractError(
+      `a scenario without a nodeProcess() has no option '${foreign}': expected clients and eventually() to test state machines, or one of ${Object.keys(known).join(', ')}`,
+    );
+  checkOptionNames(options, known, 'defineScenario()');
 }
 
 /** Throws ContractError if an option is misspelled, invalid or missing. The extension checks further ones. */

@@ -100,7 +100,7 @@ it.each<[object, string]>([
   [{ always: {} }, "has no option `always`: expected a check in `checks`, such as checks: [always('no debt'"],
   [{ atTheEnd: {} }, 'expected eventually() in `checks`'],
   [{ faultsEnd: '1s' }, "expected `faults.until`, such as faults: { until: '6s' }"],
-  [{ load: {} }, 'expected `test`'],
+  [{ clients: 2 }, 'expected a group in `nodes`'],
   [{ accept: {} }, 'expected `rules.accept`'],
   [{ rules: { disabled: [] } }, 'did you mean disable?'],
   [{ checks: { a: () => true } }, 'invalid `checks`: expected a list'],

@@ -37,7 +37,7 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
   const read = await readFailureToReplay(catalog, file);
   const failure = await adaptTapes(read.scenario, read.failure);
   if (terminal !== undefined && failure.plan.tapes !== read.failure.plan.tapes)
-    printError(terminal, 'barksim: this run leaves the tape in its file, so it uses the installed servers');
+    printError(terminal, 'barksim: this run departs from the tape in its file, so it uses the installed servers');
   return { ...read, failure };
 }
 

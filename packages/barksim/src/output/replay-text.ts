@@ -55,7 +55,7 @@ function describeOtherCode(
 
 /** Says why the failure ran more than once, if it did not simply repeat. */
 function describeRepeats({ hasDroppedTapes, isSameRun, outcome }: Replay): string {
-  const tapes = ' The run leaves the tape in its file, so it started again with the installed servers.';
+  const tapes = ' The run departs from the tape in its file, so it started again with the installed servers.';
   const twice = ' The fingerprint is not the saved one, so the file ran twice, with the same result.';
   return (hasDroppedTapes ? tapes : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }

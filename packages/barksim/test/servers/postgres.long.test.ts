@@ -197,7 +197,7 @@ describe('a failure file', () => {
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedTapes: true });
     expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
       status: 0,
-      stderr: expect.stringContaining('this run leaves the tape'),
+      stderr: expect.stringContaining('this run departs from the tape'),
     });
     expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
   });

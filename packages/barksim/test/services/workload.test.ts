@@ -257,10 +257,11 @@ describe('defineScenario', () => {
       { workload, checks: [eventually('few', () => seen.length < 5)] },
       'eventually() in `checks` runs outside of the simulation',
     ],
+    [{ workload, load: {} }, 'expected `test`'],
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
     [
       { workload, nodes: { idle: program({ start: () => ({}) }) } },
-      'a scenario with a nodeProcess() has more. Test state machines with clients',
+      "a scenario without a nodeProcess() has no option 'test': expected clients and eventually()",
     ],
   ])('refuses mistake %#', (options, message) => {
     expect(() => scenarios.store('mistake', options as never)).toThrow(message);

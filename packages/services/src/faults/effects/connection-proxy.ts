@@ -3,7 +3,7 @@
  * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
 import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
-import { ContractError, MILLISECOND, type Call, type Interference, type Micros } from '@barksim/sim-core';
+import { MILLISECOND, ScenarioError, type Call, type Interference, type Micros } from '@barksim/sim-core';
 import { CLOSED, GIVEN_UP } from '@barksim/wire';
 import type { TracedCall } from '../../watch/activity/traced-call.ts';
 import type { ClientConnection } from '../../watch/client-connection.ts';
@@ -19,11 +19,14 @@ export const PROXY_ANSWERS: ReadonlyMap<number, readonly [status: string, body: 
   [429, ['429 Too Many Requests', 'rate limit exceeded']],
 ]);
 
-/** Throws ContractError if the proxy has no such answer. */
+/** Throws ScenarioError if the proxy has no such answer. */
 function answerOf({ code }: Interference): readonly [status: string, body: string] {
   const answer = PROXY_ANSWERS.get(code!);
   if (answer !== undefined) return answer;
-  throw new ContractError(`a call-fault has the code ${code}: expected ${[...PROXY_ANSWERS.keys()].join(' or ')}`);
+  throw new ScenarioError(
+    `a call-fault has the code ${code}: expected ${[...PROXY_ANSWERS.keys()].join(' or ')}`,
+    undefined,
+  );
 }
 
 export class ConnectionProxy implements ConnectionEvents, Interceptor {

@@ -17,9 +17,11 @@ export function shapeProblem(value: unknown, where: string, kinds: FaultEffects)
     const found = kind === undefined ? `${where} has no kind` : `${where}.kind is ${formatValue(kind)}`;
     return `${found}; expected one of ${[...kinds.keys()].join(', ')}`;
   }
-  return (
-    missingField(definition, fault, where) ?? invalidField(definition, fault, where) ?? windowProblem(fault, where)
-  );
+  const problem =
+    missingField(definition, fault, where) ?? invalidField(definition, fault, where) ?? windowProblem(fault, where);
+  if (problem !== undefined) return problem;
+  const conflict = definition.conflict?.(value as never);
+  return conflict && `${where}.${conflict}`;
 }
 
 function missingField(

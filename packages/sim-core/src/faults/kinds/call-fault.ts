@@ -33,7 +33,7 @@ export const callFault: FaultDefinition<CallFault> = {
       type: 'count',
       default: null,
       description: 'code with which a proxy answers',
-      details: 'for `answer`',
+      details: 'required for `answer`',
     },
     {
       name: 'awaits',
@@ -56,7 +56,7 @@ export const callFault: FaultDefinition<CallFault> = {
     const action = random.pick(ACTIONS_BY_MEDIUM.message);
     return [{ kind: 'call-fault', nodes: [drawServer(drawing)], action, durationMicros: until - at, at, until }];
   },
-  problem({ action, code }) {
+  conflict({ action, code }) {
     if ((action === 'answer') === (code !== undefined)) return undefined;
     return `code is ${code ?? 'missing'}; expected one with the action answer, and with no other`;
   },
