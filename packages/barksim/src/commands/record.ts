@@ -3,7 +3,7 @@ import { prepareRecording, record } from '@barksim/onboarding';
 import { defineCommand, type Command } from '../cli/command.ts';
 import { frontendOf } from '../cli/onboarding-frontend.ts';
 import { EXIT } from '../errors/exit-status.ts';
-import { InterruptedError } from '../errors/harness-error.ts';
+import { asHarnessError, InterruptedError } from '../errors/harness-error.ts';
 import { UsageError } from '../errors/usage-error.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
@@ -29,7 +29,8 @@ export const recordCommand: Command = defineCommand({
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
     const frontend = frontendOf(terminal);
     const target = await prepareRecording(frontend, catalog.directory, args.scenario ?? 'service');
-    return EXIT[await withSignals((interruption) => record(frontend, { ...target, command, interruption }))];
+    const recorded = withSignals((interruption) => record(frontend, { ...target, command, interruption }));
+    return EXIT[await recorded.catch(asHarnessError('cannot record'))];
   },
 });
 
