@@ -22,7 +22,7 @@ export interface GatewayInput {
 export interface GatewayState {
   files: FileClientState;
   /** Operations in progress, and their ids in the history. */
-  historyIds: Map<number, OperationId>;
+  recorded: Map<number, OperationId>;
 }
 
 type GatewayTimer = FileClientTimer | GatewayInput | TopologyChange;
@@ -33,7 +33,7 @@ export const gatewayProgram: NodeProgram<GatewayState, BarkfsMessage, GatewayTim
   kind: 'gateway',
   messageTypes: BARKFS_MESSAGE_TYPES,
   timerTypes: ['start-operation', ...FILE_CLIENT_TIMER_TYPES, 'topology-changed'],
-  start: (host, options) => ({ files: library.createState(options, host), historyIds: new Map() }),
+  start: (host, options) => ({ files: library.createState(options, host), recorded: new Map() }),
   onMessage(state, message, from, host) {
     report(state, library.onMessage(state.files, message, from, host), host);
   },
@@ -41,14 +41,14 @@ export const gatewayProgram: NodeProgram<GatewayState, BarkfsMessage, GatewayTim
     if (timer.type === 'topology-changed') return library.setTopology(state.files, timer.topology);
     if (timer.type !== 'start-operation') return report(state, library.onTimer(state.files, timer, host), host);
     const id = host.history.invoke(timer.operation);
-    state.historyIds.set(library.start(state.files, timer.operation, host), id);
+    state.recorded.set(library.start(state.files, timer.operation, host), id);
   },
 };
 
 function report(state: GatewayState, ended: readonly EndedOperation[], { history }: Pick<Host, 'history'>): void {
   for (const operation of ended) {
-    const id = state.historyIds.get(operation.id)!;
-    state.historyIds.delete(operation.id);
+    const id = state.recorded.get(operation.id)!;
+    state.recorded.delete(operation.id);
     if (operation.outcome === 'ok') history.ok(id, operation.result);
     else if (operation.outcome === 'failed') history.fail(id, operation.errno);
     else history.unknown(id, operation.errno);

@@ -104,7 +104,7 @@ export interface ClusterStatus {
 export function statusOfNode(role: Role, directory: string, revision: number): NonNullable<NodeOptions['status']> {
   return (state, now, events): NodeStatus => {
     const ofAll = { revision, events: [...events.values()] };
-    if (role === 'gateway') return { ...ofAll, operations: (state as GatewayState).historyIds.size };
+    if (role === 'gateway') return { ...ofAll, operations: (state as GatewayState).recorded.size };
     const { bavail, blocks, bsize } = fs.statfsSync(directory);
     const space = { freeBytes: bavail * bsize, totalBytes: blocks * bsize };
     if (role === 'master') return { ...ofAll, ...space, ...masterStatus(state, now) };

@@ -25,7 +25,7 @@ export interface WorkloadState {
   readonly options: WorkloadOptions;
   files: FileClientState;
   /** Operations in progress, and their ids in the history. */
-  historyIds: Map<number, OperationId>;
+  recorded: Map<number, OperationId>;
   progress: WorkloadProgress;
   /** Position in the script, or in the last operations of a random workload. */
   step: number;
@@ -42,7 +42,7 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
 
   function start(state: WorkloadState, operation: ClientOperation, host: WorkloadHost): void {
     const id = host.history.invoke(operation);
-    state.historyIds.set(library.start(state.files, operation, host), id);
+    state.recorded.set(library.start(state.files, operation, host), id);
   }
 
   function startNext(state: WorkloadState, host: WorkloadHost): void {
@@ -57,7 +57,7 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
       else if (step !== undefined) start(state, step, host);
     } else if (host.clock.monotonic() < workload.stopAtMicros) {
       start(state, drawOperation(workload, barkfs, state.progress, host.id, host.random), host);
-    } else if (state.historyIds.size === 0) {
+    } else if (state.recorded.size === 0) {
       const operation = workload.lastOperations?.[state.step];
       state.step += 1;
       if (operation !== undefined) start(state, operation, host);
@@ -97,7 +97,7 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
       return {
         options,
         files: library.createState(options.barkfs, host),
-        historyIds: new Map(),
+        recorded: new Map(),
         // Record numbers start at the clock, so that records are unique across restarts.
         progress: { records: host.clock.monotonic() },
         step: 0,
@@ -120,8 +120,8 @@ const NEXT: WorkloadTimer = { type: 'next-operation' };
 function record(state: WorkloadState, ended: readonly EndedOperation[], host: WorkloadHost): void {
   const { workload } = state.options;
   for (const operation of ended) {
-    const id = state.historyIds.get(operation.id)!;
-    state.historyIds.delete(operation.id);
+    const id = state.recorded.get(operation.id)!;
+    state.recorded.delete(operation.id);
     if (operation.outcome === 'ok') host.history.ok(id, operation.result);
     else if (operation.outcome === 'failed') host.history.fail(id, operation.errno);
     else host.history.unknown(id, operation.errno);
