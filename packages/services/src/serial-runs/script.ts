@@ -34,7 +34,7 @@ export interface Script {
   readonly sending?: Sending;
   /** Without it, the run does not judge its outcome. */
   readonly expected?: Expectation;
-  /** What the search for this script has seen. The run adds it to its own counts. */
+  /** The counts of the search that has found this script. The run adds them to its own. */
   readonly counts?: SerialRunCounts;
 }
 
