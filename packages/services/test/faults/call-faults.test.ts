@@ -55,8 +55,7 @@ describe('a fault that aims at a request', () => {
   });
 
   it.each([
-    [{ action: 'answer' }, 'code is missing'],
-    [{ action: 'fail', code: 503 }, 'code is 503'],
+    [{ action: 'answer' }, 'has no code: expected 503 or 429'],
     [{ action: 'answer', code: 200 }, 'expected 503 or 429'],
   ] as const)('refuses %o', async (fields, message) => {
     await expect(run({ client, server }, { call, ...fields })).rejects.toThrow(message);

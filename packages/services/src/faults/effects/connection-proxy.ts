@@ -24,7 +24,7 @@ function answerOf({ code }: Interference): readonly [status: string, body: strin
   const answer = PROXY_ANSWERS.get(code!);
   if (answer !== undefined) return answer;
   throw new ScenarioError(
-    `a call-fault has the code ${code}: expected ${[...PROXY_ANSWERS.keys()].join(' or ')}`,
+    `a call-fault with the action answer has ${code === undefined ? 'no code' : `the code ${code}`}: expected ${[...PROXY_ANSWERS.keys()].join(' or ')}`,
     undefined,
   );
 }

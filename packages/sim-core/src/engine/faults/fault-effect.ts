@@ -38,8 +38,6 @@ export interface FaultEffect<F = any> {
   impairs?(fault: F): readonly Target[];
   /** Whether no message gets through a link, at least for a part of the duration. Counts as impairment too. */
   cuts?(fault: F, link: LinkEnds): boolean;
-  /** Checks the valid fields against each other. Returns a clause that starts with the name of the wrong one. */
-  conflict?(fault: F): string | undefined;
   /** Checks the fault against the world. Returns a clause that starts with the name of the invalid field. */
   problem?(fault: F, world: World): string | undefined;
   /** The roles that nodes have while such a fault lasts. Other faults may target them. The latest fault decides. */

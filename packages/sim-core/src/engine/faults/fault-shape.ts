@@ -17,11 +17,9 @@ export function shapeProblem(value: unknown, where: string, kinds: FaultEffects)
     const found = kind === undefined ? `${where} has no kind` : `${where}.kind is ${formatValue(kind)}`;
     return `${found}; expected one of ${[...kinds.keys()].join(', ')}`;
   }
-  const problem =
-    missingField(definition, fault, where) ?? invalidField(definition, fault, where) ?? windowProblem(fault, where);
-  if (problem !== undefined) return problem;
-  const conflict = definition.conflict?.(value as never);
-  return conflict && `${where}.${conflict}`;
+  return (
+    missingField(definition, fault, where) ?? invalidField(definition, fault, where) ?? windowProblem(fault, where)
+  );
 }
 
 function missingField(

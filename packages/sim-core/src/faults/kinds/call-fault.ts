@@ -56,10 +56,6 @@ export const callFault: FaultDefinition<CallFault> = {
     const action = random.pick(ACTIONS_BY_MEDIUM.message);
     return [{ kind: 'call-fault', nodes: [drawServer(drawing)], action, durationMicros: until - at, at, until }];
   },
-  conflict({ action, code }) {
-    if ((action === 'answer') === (code !== undefined)) return undefined;
-    return `code is ${code ?? 'missing'}; expected one with the action answer, and with no other`;
-  },
   impairs: ({ nodes, action }) => (stopsCaller(action) ? nodes : []),
   begin: (fault, _nodes, { faults }) => faults.calls.begin(faults.faults.indexOf(fault)),
   step: (_fault, effect, _nodes, { faults }) => faults.calls.endEffect(effect),
