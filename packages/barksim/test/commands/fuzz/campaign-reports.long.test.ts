@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { githubReporter } from '../../../src/cli/campaign-reports/campaign-github.ts';
 import { junitReporter } from '../../../src/cli/campaign-reports/campaign-junit.ts';
 import { inThisProcess } from '../../support/in-this-process.ts';
-import { barksim, ODD_MAIN, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, ODD_MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
 
 const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '6', '--no-shrink'];
 
