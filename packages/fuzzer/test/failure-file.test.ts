@@ -307,8 +307,6 @@ describe('the parts of a plan that only the scenario knows', () => {
     faultKinds: [{ kind: 'meteor', family: 'load', summary: '', source: '', fields: [NODES_FIELD], draw: () => [] }],
     planFields: { orbit: json.count },
     rules: [],
-    runGapRules: [],
-    findCampaignGaps: () => [],
   } satisfies Extension;
   const extended = { ...tokenRing, extension };
   const meteor = { kind: 'meteor', at: 1, nodes: [0] };

@@ -14,8 +14,6 @@ function withNamedSeeds(base: Scenario): Scenario {
       rules: [],
       faultKinds: [],
       planFields: {},
-      runGapRules: [],
-      findCampaignGaps: () => [],
       namedSeeds: {
         nameAfter: (seed) => `again-${seed}`,
         findPlan(_scenario, seed, campaign) {

@@ -72,7 +72,8 @@ describe('merged shards', () => {
 
   it('keep the gap of a rule that an extension adds', async () => {
     const gap = { rule: 'writes/succeed' as never, text: 'No write has succeeded.' };
-    const extension = { rules: [], faultKinds: [], planFields: {}, runGapRules: [], findCampaignGaps: () => [gap] };
+    const obligations = { ofFirstRun: [], ofCampaign: () => [{ rule: gap.rule, missing: gap.text }] };
+    const extension = { rules: [], faultKinds: [], planFields: {}, obligations };
     await runShard({ number: 1, count: 1, seeds: firstSeeds(1), options: {}, scenario: { ...tokenRing, extension } });
     expect(merge('.').result.gaps).toEqual([gap]);
   });

@@ -3,13 +3,13 @@ import type { ExtendedScenario, RehearsalSetup, ScenarioExtension } from '@barks
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './faults/aiming/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
+import { SERVICE_OBLIGATIONS } from './obligations/all.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
 import { SERVICE_RULES } from './rules/rule-names.ts';
-import { findIdleGroups, RUN_GAP_RULES } from './rules/run-gaps.ts';
 import { checkScript } from './serial-runs/script.ts';
-import { findUncompared, SerialTrials } from './serial-runs/serial-trials.ts';
+import { SerialTrials } from './serial-runs/serial-trials.ts';
 import { WorkloadTest } from './test-process/workload-test.ts';
 import { STEPS } from './workload/fewer-steps.ts';
 import { checkPlannedWorkload } from './workload/planned-steps.ts';
@@ -32,8 +32,7 @@ export function extendScenario(
     new WorkloadTest(scenario, createTester(scenario.test), (plan, streams) => steering.needsOf(plan, streams));
   return {
     rules: SERVICE_RULES,
-    runGapRules: RUN_GAP_RULES,
-    findCampaignGaps: (tested) => [...findIdleGroups(tested), ...findUncompared(tested)],
+    obligations: SERVICE_OBLIGATIONS,
     faultKinds: SERVICE_FAULTS,
     steering,
     planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },

@@ -42,7 +42,7 @@ export { readAlways, readCheckResult, runCheck, type CheckResult } from './prope
 export * from './properties/findings.ts';
 export * from './properties/harm.ts';
 export * from './properties/rules.ts';
-export type * from './properties/gap.ts';
+export type * from './properties/obligation.ts';
 export {
   activityOfGroups,
   isEmptyRun,

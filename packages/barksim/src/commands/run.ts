@@ -5,20 +5,11 @@ import {
   examineFailure,
   findDivergence,
   findRunGaps,
-  findSkippedChecks,
   firstRunOf,
   type Divergence,
   type SeedOptions,
 } from '@barksim/fuzzer';
-import {
-  callFromEventLoop,
-  NO_FAULTS,
-  runSeed,
-  type Failure,
-  type Gap,
-  type RunReport,
-  type Verdict,
-} from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, type Failure, type Gap, type RunReport, type Verdict } from '@barksim/sim-core';
 import { bugOf } from '../project/catalog.ts';
 import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
 import { asHarnessError } from '../errors/harness-error.ts';
@@ -173,10 +164,7 @@ function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMilli
   return { report, wallMillis, gaps: [], failure, file: failure && saveFailure(terminal, out, failure), divergence };
 }
 
-/** With faults, a single run may well have no successful request. */
 function gapsOf({ scenario, seed, options }: RunPlan, report: RunReport): Gap[] {
-  const skipped = findSkippedChecks(report.tested);
-  if (skipped.length > 0 || (seed !== NO_FAULTS && report.faultsFired.length > 0)) return skipped;
   return findRunGaps(scenario, report, (more) => runSeed(scenario, seed, { ...options, ...more }));
 }
 

@@ -101,7 +101,7 @@ const shardFile = fields({
       coverage: recordOf(count),
       faults: recordOf(tally),
       tested,
-      gaps: listOf(fields({ rule: text, text }, { subject: text, output: recordOf(listOf(text)) })),
+      gaps: listOf(fields({ rule: text, text }, { subject: text, pending: text, output: recordOf(listOf(text)) })),
       fingerprint,
       wallMillis: count,
     },

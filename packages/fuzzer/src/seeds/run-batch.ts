@@ -21,7 +21,7 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
-import { findRunGaps } from '../rules/run-gaps.ts';
+import { findGapsWithoutFaults } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';
 import { firstRunOf, type FirstRun } from './examine-failure.ts';
@@ -307,7 +307,8 @@ class Batch {
 
   #examineFirstRun(first: BatchSeed, { report, isMismatch }: RunsOfSeed): void {
     const [scenario, { options }] = [this.#scenario, this.#task];
-    if (!isMismatch) this.#gaps = findRunGaps(scenario, report, (more) => this.#run(first, { ...options, ...more }));
+    if (!isMismatch)
+      this.#gaps = findGapsWithoutFaults(scenario, report, (more) => this.#run(first, { ...options, ...more }));
     // This seed may not have needed the profile, and each worker would then learn it on its own.
     if (this.#gaps.length === 0 && this.#thread.sharesProfile && hasCostlyRuns(scenario))
       this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));

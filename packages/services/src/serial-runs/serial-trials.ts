@@ -11,7 +11,7 @@ import {
   SeededStreams,
   withoutTapes,
   type Counts,
-  type Gap,
+  type Obligation,
   type NamedSeeds,
   type NodeId,
   type Plan,
@@ -159,13 +159,13 @@ export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster)
 }
 
 /** Returns a gap if trials were due, and none has compared any data. */
-export function findUncompared({ serialRuns: { compared, problems } = {} }: Tested): Gap[] {
+export function findUncompared({ serialRuns: { compared, problems } = {} }: Tested): Obligation[] {
   if (compared !== undefined || problems === undefined) return [];
   const reasons = Object.keys(problems).sort().join('; ');
   return [
     {
       rule: 'data/compared',
-      text: `\`serialRuns\` has compared no data: ${reasons}. It needs a step that writes, and a database, a stub or a step that reads. If your service keeps no data, remove the option.`,
+      missing: `\`serialRuns\` has compared no data: ${reasons}. It needs a step that writes, and a database, a stub or a step that reads. If your service keeps no data, remove the option.`,
     },
   ];
 }

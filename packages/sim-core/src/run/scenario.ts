@@ -14,7 +14,7 @@ import type { NodeId } from '../values/ids.ts';
 import type { Intervention } from '../interventions/intervention.ts';
 import type { NodeKind } from '../contract/node-kind.ts';
 import type { FindingPolicy } from '../properties/findings.ts';
-import type { Gap, NodeGap } from '../properties/gap.ts';
+import type { Obligation } from '../properties/obligation.ts';
 import type { Harms } from '../properties/harm.ts';
 import type { LivenessPhase } from '../properties/liveness.ts';
 import type { WorldView } from '../properties/observer.ts';
@@ -239,10 +239,7 @@ export interface Extension {
   readonly faultKinds: readonly ProgramFaultKind[];
   /** Checks its fields of a plan that comes from a file, by their names. */
   readonly planFields: Readonly<Record<string, JsonCheck>>;
-  /** Examine the run without faults, in this order. The first one that finds gaps decides. */
-  readonly runGapRules: readonly RunGapRule[];
-  /** Returns what none of the seeds of a campaign has tested. */
-  findCampaignGaps(tested: Tested): readonly Gap[];
+  readonly obligations?: Obligations;
   readonly work?: PlannedWork | undefined;
   readonly namedSeeds?: NamedSeeds | undefined;
 }
@@ -266,8 +263,16 @@ export interface SearchInCampaign {
 
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
-/** Returns the gaps of a run that had neither faults nor a violation. `runAgain` repeats it with further options. */
-export type RunGapRule = (report: RunReport, runAgain: (options: RunOptions) => RunReport) => readonly NodeGap[];
+/** The sources of obligations. Each lists one for every declared thing of its sort. */
+export interface Obligations {
+  /** Judge the run without faults. The first source with a gap decides, because later ones would repeat its consequences. */
+  readonly ofFirstRun: readonly RunObligations[];
+  /** Judges the counts of all runs of a campaign. */
+  ofCampaign(tested: Tested): readonly Obligation[];
+}
+
+/** Judges a run that had neither faults nor a violation. `runAgain` repeats it with further options. */
+export type RunObligations = (report: RunReport, runAgain: (options: RunOptions) => RunReport) => readonly Obligation[];
 
 /** A list in the plan of what one node does, and when. The shrinker removes any of its items, and moves them in time. */
 export interface PlannedWork<Item extends WorkItem = WorkItem> {

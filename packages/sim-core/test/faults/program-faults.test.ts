@@ -20,7 +20,7 @@ const faultKinds: ProgramFaultKind[] = [
   { ...common, kind: 'rain' },
   { ...common, kind: 'lightning', isMomentary: true },
 ];
-const extension = { faultKinds, planFields: {}, rules: [], runGapRules: [], findCampaignGaps: () => [] };
+const extension = { faultKinds, planFields: {}, rules: [] };
 
 /** Returns what the only node has noticed. It looks for lasting faults at 1, 2 and 3 ms. */
 function notice(faults: readonly object[], added: Pick<Scenario, 'extension'> = { extension }): string[] {

@@ -1,5 +1,5 @@
 /** The rule `writes/succeed`: a service that can write is not tested until a write has succeeded. */
-import { addCounts, type Counts, type NodeGap, type RunReport } from '@barksim/sim-core';
+import { addCounts, type Counts, type Obligation, type RunReport } from '@barksim/sim-core';
 import { isWriteRoute, servedRouteOf } from '@barksim/wire';
 import type { ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE, type RecordedWrites, type StepActivity } from '../workload/planned-steps.ts';
@@ -7,7 +7,7 @@ import { TEST_NODE, type RecordedWrites, type StepActivity } from '../workload/p
 const SHOWN = 3;
 const ONLY_READS = 'The recording only reads. Record requests that write, or add a step that does.';
 
-export function findMissingWrites(report: RunReport): NodeGap[] {
+export function findMissingWrites(report: RunReport): Obligation[] {
   const { steps = {}, recordedWrites: { behindLogin = {}, others = {} } = {} } = report.tested;
   const recorded = recordedNamesIn(report);
   const handWritten = Object.entries(steps).flatMap(([name, activity]) => (recorded.has(name) ? [] : [activity]));
@@ -70,9 +70,9 @@ function hasSuccess(statuses: Counts): boolean {
 }
 
 /** Returns no gap without a reason. */
-function gapOf(verdict: string, reasons: readonly string[]): NodeGap[] {
+function gapOf(verdict: string, reasons: readonly string[]): Obligation[] {
   const more = reasons.length > SHOWN ? [`And ${reasons.length - SHOWN} more.`] : [];
   return reasons.length === 0
     ? []
-    : [{ rule: 'writes/succeed', text: [verdict, ...reasons.slice(0, SHOWN), ...more].join(' ') }];
+    : [{ rule: 'writes/succeed', missing: [verdict, ...reasons.slice(0, SHOWN), ...more].join(' ') }];
 }

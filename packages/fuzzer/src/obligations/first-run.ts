@@ -1,0 +1,63 @@
+/** Examines a run without faults. If the system does not work even then, runs with faults test nothing. */
+import {
+  isEmptyRun,
+  NO_FAULTS,
+  type Gap,
+  type Obligation,
+  type RunObligations,
+  type RunReport,
+  type Scenario,
+  type TraceLine,
+} from '@barksim/sim-core';
+import { completeRuns } from './checks.ts';
+import { findUnmet, gapOf } from './gaps.ts';
+import { findFailedOperations } from './operations.ts';
+
+/** Number of lines of output for each node. */
+const OUTPUT_LINES = 5;
+
+/** Runs the same seed again, with these options in addition. */
+type RunAgain = Parameters<RunObligations>[1];
+
+/** Returns the reasons why this run, which has no violation, has tested too little. */
+export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
+  const skipped = findUnmet(scenario, completeRuns(report.tested));
+  // With faults, a single run may well have no successful request.
+  if (skipped.length > 0 || (report.seed !== NO_FAULTS && report.faultsFired.length > 0)) return skipped.map(gapOf);
+  return findGapsWithoutFaults(scenario, report, runAgain);
+}
+
+/** The run has neither faults nor a violation. A campaign goes on after one that is cut short. */
+export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
+  // Later rules would only repeat the consequences of an earlier one.
+  const rules: readonly RunObligations[] = [
+    ...(scenario.extension?.obligations?.ofFirstRun ?? []),
+    ({ tested }) => findFailedOperations(tested),
+    findEmptyRun,
+  ];
+  for (const find of rules) {
+    const gaps = findUnmet(scenario, find(report, runAgain));
+    if (gaps.length > 0) return withOutput(gaps, runAgain);
+  }
+  return [];
+}
+
+function findEmptyRun({ tested }: RunReport): Obligation[] {
+  if (!isEmptyRun(tested)) return [];
+  const nodes = Object.values(tested.nodes).flatMap((members) => Object.keys(members));
+  const missing = 'Nothing happens: no node gets a message, and no timer fires. Add a client that uses the system.';
+  return [{ rule: 'run/has-events', nodes, missing }];
+}
+
+function withOutput(gaps: readonly Obligation[], runAgain: RunAgain): Gap[] {
+  const printed = new Map<string, string[]>();
+  const trace = ({ kind, type, node = '', data }: TraceLine): void => {
+    if (kind === 'note' && type !== 'detail')
+      printed.set(node, [...(printed.get(node) ?? []), String(data)].slice(-OUTPUT_LINES));
+  };
+  runAgain({ trace });
+  return gaps.map((gap) => ({
+    ...gapOf(gap),
+    output: Object.fromEntries([...printed].filter(([node]) => gap.nodes?.includes(node))),
+  }));
+}
