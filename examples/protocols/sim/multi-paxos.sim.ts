@@ -87,7 +87,7 @@ export default defineScenario({
         if (!memory.has(slot)) memory.set(slot, value);
         if (memory.get(slot) !== value) return `${node!.name} learns ${value}, but others ${memory.get(slot)}`;
       }
-      return undefined;
+      return true;
     }),
     eventually('the log grows', ({ server }) => server.some(({ state }) => 20 in state.log) || 'there is no entry 20'),
   ],

@@ -89,7 +89,7 @@ export default defineScenario({
         const wrong = member.find(({ id, isUp }) => (state.beliefs[id]!.status === 'alive') !== isUp);
         if (wrong) return `${name} believes that ${wrong.name} is ${state.beliefs[wrong.id]!.status}`;
       }
-      return undefined;
+      return true;
     }),
   ],
   bugs: {

@@ -84,7 +84,7 @@ export default defineScenario({
         const aborted = participant.find(({ state }) => state.status[transaction] === 'abort');
         if (committed && aborted) return `${committed.name} committed ${transaction}, and ${aborted.name} aborted it`;
       }
-      return undefined;
+      return true;
     }),
     eventually(
       'no participant waits',

@@ -58,7 +58,7 @@ export default defineScenario({
     always('no answer before its question', ({ member }, { node }) => {
       const reader = member.find(({ id }) => id === node?.id);
       const last = reader?.state.chat.at(-1);
-      if (!last?.answers || reader!.state.chat.some(({ name }) => name === last.answers)) return undefined;
+      if (!last?.answers || reader!.state.chat.some(({ name }) => name === last.answers)) return true;
       return `${reader!.name} sees ${last.name}, but not ${last.answers}, which it answers`;
     }),
     eventually(

@@ -192,7 +192,7 @@ describe('the liveness phase', () => {
   });
 
   it('leaves the checks at the end unrun, which counts unless the user has asked for the phase', () => {
-    const phase = { within: '1s', ppm: 1_000_000, check() {} } as const;
+    const phase = { within: '1s', ppm: 1_000_000, check: () => true } as const;
     const scenario = defineScenario({
       name: 'idle',
       nodes: { idle },
@@ -208,7 +208,7 @@ describe('the liveness phase', () => {
       name: 'idle',
       nodes: { idle },
       faults: [],
-      checks: [liveness({ within: '1s', ppm: 1, check() {} })],
+      checks: [liveness({ within: '1s', ppm: 1, check: () => true })],
     });
     const countOf = (isForced: boolean) => Object.values(runSeed(scenario, '1', { liveness: isForced }).tested.checks);
     expect([countOf(false), countOf(true)]).toEqual([[0], [1]]);
@@ -296,6 +296,8 @@ it.each([
   ['invalid `faults.timeouts`: expected a list', { faults: { timeouts: '150ms' } }],
   ['faults[0].at is "1s"', { faults: [{ ...crash, at: '1s' }] }],
   ["two checks named 'ready'", { checks: [at('5s', 'ready', () => true), at('50s', 'ready', () => false)] }],
+  ["the check 'ready' returns undefined", { checks: [eventually('ready', ({ idle: { state } }) => state.isReady)] }],
+  ['end it with `return true`', { checks: [at('1s', 'asserts', (() => expect(1).toBe(1)) as never)] }],
   ["the check 'ready' gives a promise", { checks: [eventually('ready', (async () => false) as never)] }],
   ['invalid faults null', { faults: null }],
   ['group idle has undefined nodes', { nodes: { idle: [undefined, idle] } }],

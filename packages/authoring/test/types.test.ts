@@ -35,7 +35,7 @@ describe('the types of a scenario', () => {
         always('states have types', (nodes) => {
           expectTypeOf(nodes.server[0]!.state).toEqualTypeOf<{ isPrimary: boolean; value: number }>();
           expectTypeOf(nodes.client.state.waitsFor).toEqualTypeOf<string>();
-          return undefined;
+          return true;
         }),
       ],
     });
@@ -61,8 +61,8 @@ describe('the types of a scenario', () => {
       },
       checks: ({ count }) => [
         linearizable(),
-        at(count * 1_000, 'at', (nodes) => void expectTypeOf(nodes.client.state.waitsFor).toEqualTypeOf<string>()),
-        eventually('end', (nodes) => void expectTypeOf(nodes.server[0]!.state.value).toEqualTypeOf<number>()),
+        at(count * 1_000, 'at', (nodes) => expectTypeOf(nodes.client.state.waitsFor).toEqualTypeOf<string>()),
+        eventually('end', (nodes) => expectTypeOf(nodes.server[0]!.state.value).toEqualTypeOf<number>()),
         liveness({ within: '1s', adaptSettings: (settings) => ({ count: settings.count }) }),
         observer((_view, _report, { settings }) => {
           expectTypeOf(settings).toEqualTypeOf<{ count: number }>();
@@ -75,7 +75,7 @@ describe('the types of a scenario', () => {
   it('give checks the groups that calls create, even if `checks` comes first', () => {
     defineScenario({
       name: 'types',
-      checks: [always('first', (nodes) => void expectTypeOf(nodes.server[0]!.state.value).toEqualTypeOf<number>())],
+      checks: [always('first', (nodes) => expectTypeOf(nodes.server[0]!.state.value).toEqualTypeOf<number>())],
       nodes: { server: group(server, { count: 3 }) },
     });
   });

@@ -236,7 +236,7 @@ it('refuses a property that remembers earlier states', () => {
     name: 'remembering',
     nodes: { idle: program({ start: () => ({}) }) },
     faults: [],
-    checks: [always('remembers', (_nodes, { memory }) => void memory.set('seen', true))],
+    checks: [always('remembers', (_nodes, { memory }) => memory.set('seen', true).has('seen'))],
   });
   expect(() => explore(scenario)).toThrow('a property remembers earlier states');
 });

@@ -6,8 +6,9 @@ import { checkerOf } from './property-checks.ts';
 import type { Moment, Property, RunFacts } from './property.ts';
 
 /**
- * A function that gets the nodes by group. The property holds if it returns true or nothing. It is violated if the
- * function returns false or a string that says what is wrong, or if it throws, as `assert` and `expect` do.
+ * A function that gets the nodes by group. The property holds only if it returns true. It is violated if the function
+ * returns false or a string that says what is wrong, or if it throws, as `assert` and `expect` do. Any other result is
+ * a usage error, also `undefined`.
  */
 export type Condition<Views = any> = (nodes: Views, moment: Moment) => CheckResult;
 

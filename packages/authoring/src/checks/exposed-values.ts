@@ -36,10 +36,15 @@ export class ExposedValues {
           const watch = (node: NodeView): NodeView => this.#watchNode(node, group, moment.view);
           return [group, Array.isArray(members) ? members.map(watch) : watch(members as NodeView)];
         });
-        const finding = property.check(Object.fromEntries(watched), moment, run);
-        // The misspelled name is then the likely cause.
-        if (finding !== undefined && this.#isStrict) this.#refuseUnknown(moment.view);
-        return finding;
+        let holds = false;
+        try {
+          const finding = property.check(Object.fromEntries(watched), moment, run);
+          holds = finding === undefined;
+          return finding;
+        } finally {
+          // The misspelled name is the likely cause of a violation, or of the result undefined.
+          if (!holds && this.#isStrict) this.#refuseUnknown(moment.view);
+        }
       },
     };
   }

@@ -111,7 +111,7 @@ export function demandOf(
     property = 'a healed core makes progress',
     expected = `${goal} within ${formatMicros(boundMicros)}, while the other nodes stay faulty`,
     chooseCore = (view, random) => chooseMajorities(view, random, servers),
-    check = (view, { clients }) => checkClients(view, clients, boundMicros),
+    check = (view, { clients }) => checkClients(view, clients, boundMicros) ?? true,
     begin,
   } = options;
   return {

@@ -351,6 +351,7 @@ describe('a check', () => {
     [true, 'pass'],
     [false, 'Violation rule'],
     ['it is wrong', 'seen it is wrong'],
+    [undefined, 'undefined'],
     [0, "the check 'rule' gives 0"],
     [null, "the check 'rule' gives null"],
     [[], "the check 'rule' gives an object"],
@@ -378,7 +379,8 @@ describe('a check', () => {
     ['assert', () => assert(Number('1') === 2)],
     ['assert.deepEqual', () => assert.deepEqual({ paid: 1 }, { paid: 2 })],
     ['expect', () => expect({ paid: 1 }).toEqual({ paid: 2 })],
-  ])('is violated if %s throws', SLOW, async (_name, rule) => {
+  ])('is violated if %s throws', SLOW, async (_name, asserts) => {
+    const rule = (): true => (asserts(), true);
     const report = /Violation rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\) .* What happened/;
     expect(await verdictOf({ duration: '10s', checks: [eventually('rule', rule)] })).toMatch(report);
     expect(await verdictOf({ nodes: { ticks }, checks: [eventually('rule', rule)] })).toContain('seen AssertionError');

@@ -11,7 +11,7 @@ export const [bug, twin] = withTwin('coupons', 'coupons/shop.mjs', (shop) => ({
     eventually('a coupon buys one gift', ({ database }) => {
       const codes = Object.values(database.state.exposed.tables.gifts ?? {});
       const code = codes.find((each, position) => codes.indexOf(each) !== position);
-      return code && `coupon ${code} has bought two gifts`;
+      return code === undefined || `coupon ${code} has bought two gifts`;
     }),
   ],
 }));

@@ -13,7 +13,7 @@ export const [bug, twin] = withTwin('invoices', 'invoices/biller.mjs', (biller) 
     eventually('an invoice number is used once', ({ database }) => {
       const numbers = Object.values(database.state.exposed.tables.invoices ?? {});
       const number = numbers.find((each, position) => numbers.indexOf(each) !== position);
-      return number && `two invoices have the number ${number}`;
+      return number === undefined || `two invoices have the number ${number}`;
     }),
   ],
 }));

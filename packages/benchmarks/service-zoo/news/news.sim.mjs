@@ -4,9 +4,5 @@ import { withTwin } from '../lib/scenarios.mjs';
 export const [bug, twin] = withTwin('news', 'news/subscriber.mjs', (subscriber) => ({
   nodes: { feed: stub('news/feed.mjs'), subscriber: nodeProcess(subscriber) },
   duration: '1800s',
-  checks: [
-    eventually('news arrive', (nodes) =>
-      nodes.subscriber.state.exposed.isSilent ? 'no news for ten minutes' : undefined,
-    ),
-  ],
+  checks: [eventually('news arrive', (nodes) => !nodes.subscriber.state.exposed.isSilent || 'no news for ten minutes')],
 }));

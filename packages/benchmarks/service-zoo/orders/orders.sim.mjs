@@ -11,7 +11,7 @@ export const [bug, twin] = withTwin('orders', 'orders/shop.mjs', (shop) => ({
     eventually('each order has an event', ({ database }) => {
       const { orders = {}, events = {} } = database.state.exposed.tables;
       const id = Object.keys(orders).find((each) => !(each in events));
-      return id && `order ${id} has no event`;
+      return id === undefined || `order ${id} has no event`;
     }),
   ],
 }));

@@ -7,7 +7,7 @@ export const [bug, twin] = withTwin('presence', 'presence/server.mjs', (server) 
   checks: [
     eventually('only existing users are online', (nodes) => {
       const { online } = nodes.server.state.exposed;
-      return online > nodes.user.length ? `${online} of ${nodes.user.length} users are online` : undefined;
+      return online <= nodes.user.length || `${online} of ${nodes.user.length} users are online`;
     }),
   ],
 }));

@@ -13,7 +13,7 @@ const withQueue = (name, queue) =>
     checks: [
       eventually('every accepted job is done', ({ producer }) => {
         const [id] = producer.state.exposed.open;
-        return id && `job ${id} is not done`;
+        return id === undefined || `job ${id} is not done`;
       }),
     ],
   });

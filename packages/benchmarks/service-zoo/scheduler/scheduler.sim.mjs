@@ -8,8 +8,6 @@ export const [bug, twin] = withTwin('scheduler', 'scheduler/scheduler.mjs', (sch
   },
   duration: '300s',
   checks: [
-    eventually('the cleanup runs', ({ archive }) =>
-      archive.state.exposed.isSilent ? 'no cleanup for 90 seconds' : undefined,
-    ),
+    eventually('the cleanup runs', ({ archive }) => !archive.state.exposed.isSilent || 'no cleanup for 90 seconds'),
   ],
 }));

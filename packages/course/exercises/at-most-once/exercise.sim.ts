@@ -42,7 +42,7 @@ export const withoutFaults = defineScenario({
   faults: [],
   checks: [
     always('two messages are enough for a request', (_nodes, { node, view, history, memory }) => {
-      if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;
+      if (view.handledFrom < 0 || view.handledFrom === node?.id) return true;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
       return messages <= 2 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;

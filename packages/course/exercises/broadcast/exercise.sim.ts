@@ -22,7 +22,7 @@ export default defineScenario({
         if (first !== from) return `${to} hears ${each} from ${first}, and from ${from}`;
         moment.memory.set(`${to} ${each}`, from);
       }
-      return undefined;
+      return true;
     }),
     always('nobody repeats news after a thanks', (_nodes, moment) => {
       const thanks = arrived('thanks', moment);
@@ -33,7 +33,7 @@ export default defineScenario({
     }),
     always('nobody talks to a neighbor twice in 40 ms', (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);
-      if (news.length === 0) return undefined;
+      if (news.length === 0) return true;
       const { nowMicros } = moment.view;
       const pause = (nowMicros - (moment.memory.get(`${from} ${to}`) ?? -SECOND)) / MILLISECOND;
       moment.memory.set(`${from} ${to}`, nowMicros);
@@ -46,7 +46,7 @@ export default defineScenario({
         if (steps > 8) return `${each} has taken ${steps} steps to ${to}`;
         moment.memory.set(`${to} ${each}`, steps);
       }
-      return undefined;
+      return true;
     }),
     eventually('everybody knows everything', ({ person }) => {
       const news = new Set(person.flatMap(({ state }) => state.known));
@@ -54,7 +54,7 @@ export default defineScenario({
         const missing = [...news].find((each) => !state.known.includes(each));
         if (missing) return `${name} does not know ${missing}`;
       }
-      return undefined;
+      return true;
     }),
   ],
 });

@@ -18,10 +18,10 @@ export default defineScenario({
         const missing = memory.get(post).find((seen: string) => !before.includes(seen));
         if (missing) return `${node!.name} shows ${post}, but not ${missing}, which its author had seen`;
       }
-      return undefined;
+      return true;
     }),
     always('a post carries one number for each member', ({ member }, { view }) => {
-      if (view.handledFrom < 0) return undefined;
+      if (view.handledFrom < 0) return true;
       const { clock } = view.handled as { clock: unknown[] };
       return clock.length <= member.length || `a post carries ${clock.length} numbers, for ${member.length} members`;
     }),
@@ -32,7 +32,7 @@ export default defineScenario({
           if (count !== 1) return `${name} shows ${post} ${count} times, not once`;
         }
       }
-      return undefined;
+      return true;
     }),
   ],
 });

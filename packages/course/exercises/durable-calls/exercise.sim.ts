@@ -67,7 +67,7 @@ export default defineScenario({
   checks: [
     always('no number is given twice', (_nodes, { history, memory, view }) => {
       const last = history.ended.at(-1);
-      if (last === undefined) return undefined;
+      if (last === undefined) return true;
       const { id, client, result } = last;
       const other = memory.get(result) ?? id;
       memory.set(result, id);
@@ -75,7 +75,7 @@ export default defineScenario({
     }),
     always('no number is left out', (_nodes, { history, view }) => {
       const last = history.ended.at(-1);
-      if (last === undefined || last.result <= history.invokedCount) return undefined;
+      if (last === undefined || last.result <= history.invokedCount) return true;
       return `${view.nameOf(last.client)} gets number ${last.result}, after only ${history.invokedCount} requests`;
     }),
     eventually('each request has an answer', (_nodes, { history, view }) => {

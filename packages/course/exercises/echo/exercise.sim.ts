@@ -34,11 +34,14 @@ export default defineScenario({
       return wrong === undefined || `${wrong.name} has said '${wrong.state.said}', and hears '${wrong.state.heard}'`;
     }),
     always('the server thinks for 5 ms', (_nodes, { node, view, memory }) => {
-      if (view.handledFrom < 0) return undefined;
+      if (view.handledFrom < 0) return true;
       // When the texts without an echo have reached the server, oldest first.
       const times: number[] = memory.get('times') ?? [];
       memory.set('times', times);
-      if ((view.handled as Message).type === 'say') return void times.push(view.nowMicros);
+      if ((view.handled as Message).type === 'say') {
+        times.push(view.nowMicros);
+        return true;
+      }
       const millis = (view.nowMicros - (times.shift() ?? 0)) / MILLISECOND;
       return millis >= 5 || `${node!.name} hears an echo, but server has had at most ${millis} ms to think`;
     }),

@@ -16,13 +16,13 @@ export default defineScenario({
   checks: [
     raftKit({ group: 'node', view: ({ term, role }) => ({ term, role }) }),
     always('nobody votes in a term that it has left', (_nodes, { node, view, memory }) => {
-      if (view.handledFrom < 0) return undefined;
+      if (view.handledFrom < 0) return true;
       const { type, term } = view.handled as Message;
-      if (type === 'heartbeat') return undefined;
+      if (type === 'heartbeat') return true;
       const [from, to] = [view.nameOf(view.handledFrom), node!.name];
       if (type === 'voteForMe') {
         if (node!.state.term <= term) memory.set(`${to} may vote for ${from} in ${term}`, true);
-        return undefined;
+        return true;
       }
       const mayVote = memory.has(`${from} may vote for ${to} in ${term}`);
       return mayVote || `${from} has voted for ${to} in term ${term}, although it was in a later term`;
@@ -44,7 +44,7 @@ export const withoutFaults = defineScenario({
   faults: [],
   checks: [
     always('without faults, 230 messages a second are enough', (_nodes, { node, view, memory }) => {
-      if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;
+      if (view.handledFrom < 0 || view.handledFrom === node?.id) return true;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
       return messages <= 230 * 4 || `the nodes have received ${messages} messages after ${view.nowMicros / SECOND} s`;

@@ -36,7 +36,7 @@ export const withoutFaults = defineScenario({
     always('a quick writer does not lose its line', (_nodes, { history }) => {
       const last = history.ended.at(-1);
       const isQuick = last !== undefined && last.returnedAtMicros - last.invokedAtMicros < 50 * MILLISECOND;
-      if (!isQuick || last.outcome !== 'unknown') return undefined;
+      if (!isQuick || last.outcome !== 'unknown') return true;
       return `another writer got the lease before '${last.operation.value}' was there`;
     }),
   ],

@@ -50,7 +50,7 @@ export default defineScenario({
   checks: [
     always('texts arrive as they were sent', ({ sender, receiver }) => {
       const wrong = receiver.state.texts.findIndex((text, at) => text !== sender.state.texts[at]);
-      if (wrong < 0) return undefined;
+      if (wrong < 0) return true;
       const [sent, received] = [sender, receiver].map(({ state }) => shown(state.texts[wrong]));
       return `text ${wrong + 1} was ${sent}, and receiver has ${received}`;
     }),

@@ -59,11 +59,11 @@ export const withOneDown = defineScenario({
       if (view.handledFrom >= 0 && (type === 'get' || type === 'put'))
         memory.set(view.handledFrom, { server: node!.id, boots: view.bootCountOf(node!.id), atMicros: view.nowMicros });
       const last = history.ended.at(-1);
-      if (last?.outcome !== 'unknown') return undefined;
+      if (last?.outcome !== 'unknown') return true;
       const asked = memory.get(last.client);
       memory.delete(last.client);
       if (asked === undefined || asked.atMicros < last.invokedAtMicros || asked.atMicros > last.returnedAtMicros)
-        return undefined;
+        return true;
       const hasCrashed = !view.isUp(asked.server) || view.bootCountOf(asked.server) > asked.boots;
       return hasCrashed || `${view.nameOf(last.client)} has waited 150 ms for ${view.nameOf(asked.server)}`;
     }),
@@ -79,7 +79,7 @@ export const withoutFaults = defineScenario({
   faults: [],
   checks: [
     always('twelve messages are enough for a request', (_nodes, { node, view, history, memory }) => {
-      if (view.handledFrom < 0 || view.handledFrom === node?.id) return undefined;
+      if (view.handledFrom < 0 || view.handledFrom === node?.id) return true;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
       return messages <= 12 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;

@@ -23,7 +23,7 @@ export default defineScenario({
         if (wrong)
           return `${name} believes that ${wrong.name} is ${wrong.isUp ? 'dead, but it is alive' : 'alive, but it is dead'}`;
       }
-      return undefined;
+      return true;
     }),
   ],
 });
@@ -40,14 +40,14 @@ export const brokenLink = defineScenario({
         const buried = member.find(({ id }) => !isAlive(state.lives[id]!));
         if (buried) return `${name} believes that ${buried.name} is dead`;
       }
-      return undefined;
+      return true;
     }),
     always('a member asks one other at a time', (_nodes, { node, view, memory }) => {
       const { type, asker } = (view.handled ?? {}) as Partial<Message>;
-      if (type !== 'ping' || asker !== view.handledFrom) return undefined;
+      if (type !== 'ping' || asker !== view.handledFrom) return true;
       const last = memory.get(asker);
       memory.set(asker, { name: node!.name, atMicros: view.nowMicros });
-      if (last === undefined || last.name === node!.name) return undefined;
+      if (last === undefined || last.name === node!.name) return true;
       const millis = (view.nowMicros - last.atMicros) / MILLISECOND;
       return millis >= 40 || `${view.nameOf(asker)} asks ${last.name}, and ${node!.name} only ${millis} ms later`;
     }),

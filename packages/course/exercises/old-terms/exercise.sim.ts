@@ -67,7 +67,7 @@ export const manyOldEntries = defineScenario({
     kit,
     always('three refusals are enough to find where two logs differ', (_nodes, { view, memory }) => {
       const message = view.handled as Message | undefined;
-      if (message?.type !== 'reply' || message.isSame) return undefined;
+      if (message?.type !== 'reply' || message.isSame) return true;
       const key = `${view.nameOf(view.handledFrom)} in term ${message.term}`;
       memory.set(key, (memory.get(key) ?? 0) + 1);
       return memory.get(key) <= 3 || `${view.nameOf(view.handledFrom)} has refused 4 times in term ${message.term}`;

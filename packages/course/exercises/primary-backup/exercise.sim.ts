@@ -90,7 +90,7 @@ export const withoutFaults = defineScenario({
   network,
   checks: [
     always('four messages are enough for a request', ({ monitor }, { node, view, history, memory }) => {
-      if (view.handledFrom < 0 || view.handledFrom === monitor.id || node === monitor) return undefined;
+      if (view.handledFrom < 0 || view.handledFrom === monitor.id || node === monitor) return true;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
       // The primary also sends 50 copies a second to the backup, without any request.

@@ -68,13 +68,13 @@ export const withoutFaults = defineScenario({
   checks: [
     always('the leader sends each entry once to each follower', (_nodes, { node, view, memory }) => {
       const message = view.handled as Message | undefined;
-      if (message?.type !== 'append' || node === undefined) return undefined;
+      if (message?.type !== 'append' || node === undefined) return true;
       for (const { command } of message.part.entries) {
         const key = `${node.name} got '${command}'`;
         if (memory.has(key)) return `${key} twice`;
         memory.set(key, true);
       }
-      return undefined;
+      return true;
     }),
   ],
 });

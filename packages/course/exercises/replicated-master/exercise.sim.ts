@@ -17,7 +17,7 @@ export default defineScenario({
   checks: [
     always('all masters come to the same result', ({ master }, { node, memory }) => {
       const { name, state } = master.find((each) => each === node) ?? {};
-      if (state === undefined) return undefined;
+      if (state === undefined) return true;
       for (const file of ['cats', 'dogs']) {
         const { version = 0, leased = 0, leaseEndMicros = 0 } = state.files[file] ?? {};
         const result = `version ${version} and lease ${leased} until ${leaseEndMicros / MILLISECOND} ms`;
@@ -27,7 +27,7 @@ export default defineScenario({
         if (first.result !== result)
           return `${moment} has ${result} on ${name}, but had ${first.result} on ${first.name}`;
       }
-      return undefined;
+      return true;
     }),
     eventually('each request is in the log once', ({ master }, { view }) => {
       for (const { name, state } of master) {
@@ -37,7 +37,7 @@ export default defineScenario({
         const repeated = requests.find((request, at) => requests.indexOf(request) !== at);
         if (repeated) return `${repeated} is in the log of ${name} more than once`;
       }
-      return undefined;
+      return true;
     }),
     eventually('each client gets an answer', ({ client }, { history }) => {
       const open = history.operations.find(

@@ -71,14 +71,14 @@ export default defineScenario({
   checks: [
     always('no job is done twice', (_nodes, { node, view, memory }) => {
       const message = view.handled as Message | undefined;
-      if (message?.type !== 'job' || node?.name.startsWith('worker') !== true) return undefined;
+      if (message?.type !== 'job' || node?.name.startsWith('worker') !== true) return true;
       const { job } = message;
       const other = memory.get(job) as string | undefined;
       memory.set(job, node.name);
       return other === undefined || `${node.name} gets ${job}, but ${other} has had it before`;
     }),
     always('each answer is true', (_nodes, { node, view, memory }) => {
-      if (view.handledFrom < 0) return undefined;
+      if (view.handledFrom < 0) return true;
       const { type, job } = view.handled as Message;
       const facts: string[] = [...(memory.get(job) ?? []), `${node!.name} ${type}`];
       memory.set(job, facts);

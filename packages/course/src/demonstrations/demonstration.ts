@@ -33,6 +33,7 @@ export function compare({ positions, scenario }: Demonstration, run: Run): Resul
     let seen: Result | undefined;
     const observe = eventually('observed', (nodes, { history }) => {
       seen = { nodes, operations: history.operations };
+      return true;
     });
     const report = run(scenario(position, observe));
     if (seen === undefined) throw new Error(`the demonstration has not ended: ${report.exception ?? report.verdict}`);

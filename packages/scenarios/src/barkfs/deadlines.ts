@@ -31,7 +31,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
         name: SERVERS_REGISTERED,
         expected: `every running chunk server is registered, with all its replicas, within ${formatMicros(registrationBoundMicros)} after the last fault`,
       },
-      (_nodes, { view }) => findUnregistered(view, options, options.chunkServers),
+      (_nodes, { view }) => findUnregistered(view, options, options.chunkServers) ?? true,
     ),
     at(
       quietFromMicros + replicationBoundMicros,
@@ -39,7 +39,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
         name: REPLICATION_RESTORED,
         expected: `every chunk that has lost no block has the intended number of replicas within ${formatMicros(replicationBoundMicros)} after the last fault, or after corruption was detected`,
       },
-      (_nodes, { view }) => findUnderReplicated(view, options, replicationBoundMicros),
+      (_nodes, { view }) => findUnderReplicated(view, options, replicationBoundMicros) ?? true,
     ),
     at(
       quietFromMicros + replicationBoundMicros,
@@ -52,7 +52,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
           view,
           options,
           (holders, active) => countRacks(options, holders) < Math.min(2, holders.length, countRacks(options, active)),
-        ),
+        ) ?? true,
     ),
     at(
       quietFromMicros + replicationBoundMicros,
@@ -65,7 +65,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
           view,
           options,
           (holders, active) => active.length >= holders.length && holders.some((server) => !active.includes(server)),
-        ),
+        ) ?? true,
     ),
   ];
   if (lastOperationsBoundMicros !== undefined) {
@@ -78,8 +78,8 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
         },
         (_nodes, { view }) =>
           lacksChunkByFaults(view, options)
-            ? undefined
-            : (findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options)),
+            ? true
+            : (findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options) ?? true),
       ),
     );
     deadlines.push(
@@ -91,7 +91,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
             'every operation that started after the last fault has succeeded, or was refused because of its paths',
         },
         (_nodes, { view }) =>
-          findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options),
+          findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options) ?? true,
       ),
     );
   }
@@ -101,7 +101,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
       at(
         quietFromMicros + (lastOperationsBoundMicros ?? replicationBoundMicros),
         { name: PROMPT, expected: `without faults, every operation ends within ${formatMicros(operationBoundMicros)}` },
-        (_nodes, { view }) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
+        (_nodes, { view }) => findSlowOperation(view, quietFromMicros, operationBoundMicros) ?? true,
       ),
     );
   }

@@ -28,7 +28,9 @@ export function barkfsLiveness(settings: BarkfsSettings): LivenessOptions {
     chooseCore: (view, random) => chooseCore(view, random, options),
     check: (view, { members, clients }) => {
       const servers = members.filter((node) => options.chunkServers.includes(node));
-      return findUnregistered(view, options, servers) ?? findOverdue(view, clients, options.operationTimeoutMicros);
+      return (
+        findUnregistered(view, options, servers) ?? findOverdue(view, clients, options.operationTimeoutMicros) ?? true
+      );
     },
   };
 }

@@ -40,6 +40,6 @@ export const nats2025 = defineScenario({
   nodes: { client: writer('server', '50s'), server: [3, server('sendWhenDurable')] },
   faults: [{ kind: 'crash', nodes: ['server1', 'server2', 'server3'], at: 210 * SECOND, until: 220 * SECOND }],
   duration: '400s',
-  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server))],
+  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server) ?? true)],
   bugs: { 'answers-before-saving': { server: server('send') } },
 });

@@ -42,6 +42,6 @@ export const redis2013 = defineScenario({
   nodes: { client: writer('server', '1s'), server: [2, server(true)] },
   faults: [{ kind: 'isolation', nodes: ['server2'], at: 1.5 * SECOND, until: 4.5 * SECOND }],
   duration: '8s',
-  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server))],
+  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server) ?? true)],
   bugs: { 'answers-at-once': { server: server(false) } },
 });

@@ -25,10 +25,12 @@ export function raftDeadlines(settings: RaftSettings): Check[] {
   return [
     at(atMicros, { name: LEADER_ELECTED, expected: `a leader is elected ${when}` }, (_nodes, { view }) => {
       const silence = describeSilentClient(view);
-      return silence === undefined || hasLeader(view, clusterSize) ? undefined : `there is no leader, and ${silence}`;
+      return silence === undefined || hasLeader(view, clusterSize) || `there is no leader, and ${silence}`;
     }),
-    at(atMicros, { name: PROGRESS, expected: `every client receives a reply ${when}` }, (_nodes, { view }) =>
-      describeSilentClient(view),
+    at(
+      atMicros,
+      { name: PROGRESS, expected: `every client receives a reply ${when}` },
+      (_nodes, { view }) => describeSilentClient(view) ?? true,
     ),
   ];
 }

@@ -41,8 +41,10 @@ export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSetting
       const servers = core.members.filter((node) => node < clusterSize);
       // Clients are never idle: one without a reply for half of the bound is stuck.
       if (servers.some((node) => isLeader(view, node)))
-        return findLaggingServer(view, servers, start) ?? findSilentClient(view, core.clients, BOUND_MICROS / 2);
-      return findStandstill(view, core, clusterSize, start);
+        return (
+          findLaggingServer(view, servers, start) ?? findSilentClient(view, core.clients, BOUND_MICROS / 2) ?? true
+        );
+      return findStandstill(view, core, clusterSize, start) ?? true;
     },
   };
 }

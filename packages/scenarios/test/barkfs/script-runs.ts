@@ -64,7 +64,7 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
     nodes: (drawn: BarkfsSettings) => barkfsNodes(drawn, run.programs),
     duration: durationMicros,
     faults: { ...barkfsCluster.faults, draw: () => ({ settings, faults: run.faults ?? [] }) },
-    checks: [...barkfsChecks(settings), at(durationMicros, 'script/end', (_nodes, { view }) => look(view))],
+    checks: [...barkfsChecks(settings), at(durationMicros, 'script/end', (_nodes, { view }) => look(view) ?? true)],
   });
   const report = runSeed(scenario, seed, { strict: true });
   return { report, operations };

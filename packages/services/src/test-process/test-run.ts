@@ -405,7 +405,7 @@ function expectationFor(error: unknown, isUndisturbed: boolean): string {
 /** The result of `expect()` or of a last request says nothing. That of `Promise.all()` may have a `false`. */
 function readFinalResult(result: unknown): string | undefined {
   if (Array.isArray(result)) return result.includes(false) ? 'it returns a list that contains false' : undefined;
-  return typeof result === 'object' && result !== null
+  return result === undefined || (typeof result === 'object' && result !== null)
     ? undefined
     : readCheckResult('finalCheck', result, 'it returns false');
 }

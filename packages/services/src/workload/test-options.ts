@@ -48,7 +48,7 @@ export interface TestFunctions<Settings = any> {
    */
   readonly workload?: Readonly<Record<string, Step<Settings>>>;
   /** Runs when faults and workload are over. If it throws, returns false or hangs, it is tried again for `recoversWithin`. */
-  readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | object;
+  readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | object | void;
 }
 
 /** The option `test`: the size of the `workload`, and the environment of the process that runs it. */

@@ -3,8 +3,8 @@ import { callSite } from '../guards/call-site.ts';
 import { ContractError, ScenarioError } from '../validation/contract-error.ts';
 import { withoutGuards } from '../guards/guards.ts';
 
-/** `true` or no result: the property holds. `false`, or a text that says what is wrong: it is violated. */
-export type CheckResult = boolean | string | undefined | void;
+/** `true`: the property holds. `false`, or a string that says what is wrong: it is violated. */
+export type CheckResult = boolean | string;
 
 /** Returns the file and line of a check, for an error message. */
 type Locate = () => string | undefined;
@@ -42,18 +42,20 @@ export function readCheckResult(
   seenIfFalse: string,
   locate?: Locate,
 ): string | undefined {
-  if (result === true || result === undefined) return undefined;
+  if (result === true) return undefined;
   if (result === false) return seenIfFalse;
   if (typeof result === 'string') return result === '' ? 'an empty text' : result;
   throw new ScenarioError(`the check '${name}' ${describeInvalid(result)}`, locate?.());
 }
 
 function describeInvalid(result: unknown): string {
+  if (result === undefined)
+    return 'returns undefined: expected true if it holds. Look for a misspelled field or a missing `return`. If it only asserts, end it with `return true`';
   if (typeof result === 'function') return 'is a function that nothing calls: expected its result';
   const { then } = (result ?? {}) as Partial<PromiseLike<unknown>>;
   if (typeof then !== 'function') {
     const value = typeof result === 'object' && result !== null ? 'an object' : String(result);
-    return `gives ${value}: expected no result or true if it holds, and a throw or false if it does not. Put a body that only asserts into braces`;
+    return `gives ${value}: expected true if it holds, and false, a string or a throw if it does not`;
   }
   // Otherwise its rejection ends the process before this error is shown.
   // oxlint-disable-next-line eslint/no-restricted-globals -- recognizes a promise in order to refuse it

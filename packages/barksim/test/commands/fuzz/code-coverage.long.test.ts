@@ -22,7 +22,7 @@ export default defineScenario({
   nodes: { a: nodeProcess('./starts.mjs') },
   duration: '5s',
   faults: ['kill'],
-  checks: [eventually('ends', () => undefined)],
+  checks: [eventually('ends', () => true)],
 });`,
   'check.mjs': `import { assertHolds } from 'barksim';
 await assertHolds('starts', { seeds: 6, codeCoverage: true });`,

@@ -167,7 +167,7 @@ export default defineScenario({
     client: nodeProcess('./client.mjs', { env: { API_TOKEN: '${SECRETS.variable}' } }),
   },
   faults: [{ kind: 'crash', nodes: ['store'], at: 1_000_000, until: 1_500_000 }],
-  checks: [always('no note is missing', ({ client }) => client.state.exposed.notes?.missing[0])],
+  checks: [always('no note is missing', ({ client }) => client.state.exposed.notes?.missing[0] ?? true)],
 });`,
 };
 

@@ -86,7 +86,7 @@ const ALL_WRITTEN: Check = at(
   { name: FILE_WHOLE, expected: `each of the ${ROUNDS.length} files reads back with the data that was written` },
   (_nodes, { history }) => {
     const whole = history.operations.filter(({ operation, result }) => operation.f === 'read' && result?.data === DATA);
-    return whole.length === ROUNDS.length ? undefined : `${whole.length} do`;
+    return whole.length === ROUNDS.length || `${whole.length} do`;
   },
 );
 

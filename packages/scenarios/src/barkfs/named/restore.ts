@@ -141,12 +141,12 @@ export const barkfsRestore: Scenario = defineScenario({
     at(
       PURGE_MICROS - 1,
       { name: RESTORE_KEEPS_DATA, expected: 'before the purge, the masters refuse a drain, and drain no server' },
-      (_nodes, { view }) => findWrongDrain(view, 'EBUSY', []),
+      (_nodes, { view }) => findWrongDrain(view, 'EBUSY', []) ?? true,
     ),
     at(
       RUN_MICROS,
       { name: RESTORE_KEEPS_DATA, expected: 'after the purge, the masters accept a drain' },
-      (_nodes, { view }) => findWrongDrain(view, 'ok', [DRAIN.server]),
+      (_nodes, { view }) => findWrongDrain(view, 'ok', [DRAIN.server]) ?? true,
     ),
     at(
       PURGE_MICROS - 1,
@@ -154,17 +154,17 @@ export const barkfsRestore: Scenario = defineScenario({
         name: RESTORE_KEEPS_DATA,
         expected: 'before the purge, the replicas of chunks that the backup does not know stay',
       },
-      (_nodes, { view }) => (countOrphans(view) >= 2 ? undefined : `${countOrphans(view)} such replicas are left`),
+      (_nodes, { view }) => countOrphans(view) >= 2 || `${countOrphans(view)} such replicas are left`,
     ),
     at(
       RUN_MICROS,
       { name: RESTORE_KEEPS_DATA, expected: 'the files of the backup, and those written after the restore, read back' },
-      (_nodes, { view }) => findWrongRead(view),
+      (_nodes, { view }) => findWrongRead(view) ?? true,
     ),
     at(
       RUN_MICROS,
       { name: GARBAGE_DELETED, expected: 'after the purge, the replicas of unknown chunks are deleted' },
-      (_nodes, { view }) => (countOrphans(view) === 0 ? undefined : `${countOrphans(view)} are left`),
+      (_nodes, { view }) => countOrphans(view) === 0 || `${countOrphans(view)} are left`,
     ),
   ],
 });

@@ -21,8 +21,10 @@ export const barkfsRackLost = underLoad({
     return [{ kind: 'crash', nodes, at: between(random, 4_000, 6_000) }];
   },
   check: (options) =>
-    at(RUN_MICROS, { name: PLACEMENT, expected: 'every chunk survives the loss of a rack' }, (_nodes, { view }) =>
-      findUnavailableChunk(view, options),
+    at(
+      RUN_MICROS,
+      { name: PLACEMENT, expected: 'every chunk survives the loss of a rack' },
+      (_nodes, { view }) => findUnavailableChunk(view, options) ?? true,
     ),
 });
 
@@ -51,7 +53,7 @@ export const barkfsDecommission = underLoad({
       (_nodes, { view }) => {
         const { result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
         return result?.replicasLeft === 0
-          ? findUnavailableChunk(view, options)
+          ? (findUnavailableChunk(view, options) ?? true)
           : `the result ${JSON.stringify(result)}`;
       },
     ),
@@ -84,7 +86,7 @@ export const barkfsNewServer = underLoad({
         const counts = replicas.map(({ length }) => length);
         if (Math.max(...counts) - Math.min(...counts) > 1) return `the servers have ${counts.join(', ')} replicas`;
         const moved = replicas.flat().find(({ adoptedAt }) => adoptedAt > view.nowMicros - 2 * SECOND);
-        return moved && `chunk ${moved.handle} has moved`;
+        return moved === undefined || `chunk ${moved.handle} has moved`;
       },
     ),
 });

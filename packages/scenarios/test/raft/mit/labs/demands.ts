@@ -13,13 +13,13 @@ export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId):
       return at(
         atMicros,
         { name: LEADER, expected: `one leader is followed by ${demand.followers} servers, itself included` },
-        (_nodes, { view }) => findMissingLeader(view, clusterSize, demand.followers),
+        (_nodes, { view }) => findMissingLeader(view, clusterSize, demand.followers) ?? true,
       );
     case 'no-leader':
       return at(
         atMicros,
         { name: NO_LEADER, expected: 'no leader has a majority, because no majority is connected' },
-        (_nodes, { view }) => findMajorityLeader(view, clusterSize),
+        (_nodes, { view }) => findMajorityLeader(view, clusterSize) ?? true,
       );
     case 'agreed':
     case 'applied':
@@ -35,7 +35,7 @@ export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId):
           const isKnown =
             demand.kind === 'applied' || (view.stateOf(tester) as TesterState).answeredSequence >= demand.sequence;
           const by = countApplied(view, clusterSize, tester, demand.sequence);
-          if (isKnown && by >= demand.by) return undefined;
+          if (isKnown && by >= demand.by) return true;
           return `${by} servers have applied it${isKnown ? '' : ', and the tester has no reply'}`;
         },
       );
@@ -48,7 +48,7 @@ export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId):
         },
         (_nodes, { view }) => {
           const by = countApplied(view, clusterSize, tester, demand.sequence);
-          return by === 0 ? undefined : `${by} servers have applied it`;
+          return by === 0 || `${by} servers have applied it`;
         },
       );
     case 'committed':
@@ -60,7 +60,7 @@ export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId):
         },
         (_nodes, { view }) => {
           const highest = highestCommit(view, clusterSize);
-          return highest === demand.entries ? undefined : `${highest} entries are committed`;
+          return highest === demand.entries || `${highest} entries are committed`;
         },
       );
   }
