@@ -3,7 +3,6 @@ export * from './index.ts';
 export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
 export type { DeviceHost, ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
-export { confirmsWrite } from './recorded-requests/exchange.ts';
 export { allowingMissingRecordings, isAwaitedRowsFile } from './recorded-requests/recorded-requests.ts';
 export {
   numberedStandIn,

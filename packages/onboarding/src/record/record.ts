@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
-import { allowingMissingRecordings, confirmsWrite } from '@barksim/services/internal';
+import { allowingMissingRecordings } from '@barksim/services/internal';
 import { didYouMean, type Scenario } from '@barksim/sim-core';
-import { graphQlOperation, isWrite } from '@barksim/wire';
+import { graphQlOperation, isSuccess, isWrite, outcomeOfReply } from '@barksim/wire';
 import type { Frontend, Outcome, ScenarioLoader, Terminal } from '../frontend.ts';
 import { ProjectError } from '../project-error.ts';
 import { CredentialMask } from './credentials.ts';
@@ -141,11 +141,11 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
 
 function hasWritten(exchange: Exchange): boolean {
   const reply = { status: exchange.response.status, body: responseOf(exchange).body.toString() };
-  return isWriteRequest(exchange) && confirmsWrite(reply);
+  return isWriteRequest(exchange) && isSuccess(reply);
 }
 
 function isRedirectedWrite(exchange: Exchange): boolean {
-  return isWriteRequest(exchange) && exchange.response.status >= 300 && exchange.response.status < 400;
+  return isWriteRequest(exchange) && outcomeOfReply({ status: exchange.response.status }) === 'redirect';
 }
 
 function isWriteRequest(exchange: Exchange): boolean {

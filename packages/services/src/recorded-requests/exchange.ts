@@ -1,5 +1,6 @@
 /** The requests of a recording and their replies, as plain data. */
 import type { Micros } from '@barksim/sim-core';
+import { mayBeSuccess } from '@barksim/wire';
 
 export interface HttpRequest {
   readonly method: string;
@@ -55,22 +56,10 @@ export function parseJson(text: string): object | undefined {
   }
 }
 
-/** GraphQL sends its errors with status 200. */
-export function isSuccess({ status, body }: Omit<HttpReply, 'headers'>): boolean {
-  if (status >= 400) return false;
-  const { errors } = ((body.includes('"errors"') && parseJson(body)) || {}) as { errors?: unknown };
-  return !Array.isArray(errors) || errors.length === 0;
-}
-
-/** Whether a reply shows that a write has happened. A form redirects also if it is refused. */
-export function confirmsWrite(reply: Omit<HttpReply, 'headers'>): boolean {
-  return reply.status < 300 && isSuccess(reply);
-}
-
 /** Whether two replies to a request have the same outcome. A form may differ only in where it redirects to. */
 export function isSameOutcome(recorded: HttpReply, live: HttpReply): boolean {
-  if (!isSuccess(recorded)) return live.status === recorded.status;
-  return isSuccess(live) && redirectOf(live) === redirectOf(recorded);
+  if (!mayBeSuccess(recorded)) return live.status === recorded.status;
+  return mayBeSuccess(live) && redirectOf(live) === redirectOf(recorded);
 }
 
 /** Returns the first segment of the path if it is a word. Later ones often have ids. */

@@ -1,6 +1,6 @@
 /** Finds the values that each request has taken from an earlier reply, mail or write. */
-import { isWriteRoute } from '@barksim/wire';
-import { isSuccess, type Exchange } from './exchange.ts';
+import { isWriteRoute, mayBeSuccess } from '@barksim/wire';
+import type { Exchange } from './exchange.ts';
 import { uniquenessOf } from './fresh-values.ts';
 import { offersOfMail, offersOfReply, type Offer } from './offers.ts';
 import { routeOf } from './routes.ts';
@@ -67,7 +67,7 @@ class Linker {
   add(exchange: Exchange): LinkedExchange {
     const { number: from, request, reply, mails } = exchange;
     const route = routeOf(request, (slot) => this.#find(slot, '') !== undefined);
-    const hasWritten = isWriteRoute(route) && isSuccess(reply);
+    const hasWritten = isWriteRoute(route) && mayBeSuccess(reply);
     const [slots, links, chosen] = [slotsOf(request), new Map<string, Source>(), [] as Slot[]];
     for (const slot of slots) {
       const source = this.#find(slot, route);

@@ -1,7 +1,7 @@
 /** Plans the steps that come from recordings. */
 import { SECOND, type Micros } from '@barksim/sim-core';
+import { mayBeSuccess } from '@barksim/wire';
 import type { PlannedStep, Workload } from '../workload/planned-steps.ts';
-import { isSuccess } from './exchange.ts';
 import type { RecordedStep } from './recorded-requests.ts';
 
 type RecordedSteps = ReadonlyMap<string, RecordedStep>;
@@ -40,6 +40,6 @@ export function namesToDraw(
     (name) =>
       recorded
         .get(name)
-        ?.exchanges.some(({ number, reply }) => isSuccess(reply) && !unreplayed?.[name]?.includes(number)) ?? true,
+        ?.exchanges.some(({ number, reply }) => mayBeSuccess(reply) && !unreplayed?.[name]?.includes(number)) ?? true,
   );
 }

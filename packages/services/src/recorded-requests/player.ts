@@ -1,15 +1,8 @@
 /** Sends the requests of a recording in one run, and remembers the values of their replies. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
+import { mayBeSuccess } from '@barksim/wire';
 import { bind, latestAt, valuesOf, type Changes, type LiveValues } from './bind.ts';
-import {
-  collectHeaders,
-  isSameOutcome,
-  isSuccess,
-  parseJson,
-  type HttpReply,
-  type HttpRequest,
-  type Mail,
-} from './exchange.ts';
+import { collectHeaders, isSameOutcome, parseJson, type HttpReply, type HttpRequest, type Mail } from './exchange.ts';
 import { freshValue, uniquenessOf, type Uniqueness } from './fresh-values.ts';
 import { chosenPlaceOf, type LinkedExchange } from './link.ts';
 import { offersOfMail, type Offer } from './offers.ts';
@@ -108,7 +101,7 @@ export class Player {
     const mailsBefore = needsMails ? (await this.#readMails(client)).length : 0;
     const { reply, form } = await this.#sendForms(exchange, this.#formsOf(exchange, live, client), client, copies);
     if (!isSameOutcome(exchange.reply, reply)) return reply;
-    if (isSuccess(reply)) this.#variants.set(exchange.route, form.variant);
+    if (mayBeSuccess(reply)) this.#variants.set(exchange.route, form.variant);
     const values = valuesOf(exchange, reply, form.changes);
     for (const number of live.keys())
       if (number === exchange.number || this.#recording.prerequisites.dependsOn(number, exchange.number))
@@ -146,7 +139,7 @@ export class Player {
       value: freshValue(slot.value, random),
     }));
     const preferred = (isRepeated ? this.#variants.get(route) : undefined) ?? VARIANTS[0]!;
-    const forms = (isSuccess(reply) ? [preferred, ...VARIANTS] : [VARIANTS[0]!]).map((variant) => {
+    const forms = (mayBeSuccess(reply) ? [preferred, ...VARIANTS] : [VARIANTS[0]!]).map((variant) => {
       const kinds = isRepeated ? [...variant.renews, 'key'] : variant.renews;
       const renewed = replacements.filter(
         ({ slot }) => kinds.includes(uniquenessOf(slot)!) && (variant.ignoresDoubtful || chosen.includes(slot)),

@@ -1,8 +1,7 @@
 /** Carries out a script, as code of the test process. */
 import type { Guest } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
-import { isWriteRoute } from '@barksim/wire';
-import { isSuccess } from '../recorded-requests/exchange.ts';
+import { isWriteRoute, mayBeSuccess } from '@barksim/wire';
 import { routeOf } from '../recorded-requests/routes.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
@@ -106,7 +105,7 @@ export class ScriptPlayer {
         http: { status },
         ...request
       } of written)
-        surveyed.push({ ...request, step, tables, isAccepted: status !== undefined && status < 400 });
+        surveyed.push({ ...request, step, tables, isAccepted: status !== undefined && mayBeSuccess({ status }) });
     }
     return { surveyed, initial, state, replies: [], routes: [], startMicros: this.#nowMicros, firstMicros: 0 };
   }
@@ -127,7 +126,7 @@ export class ScriptPlayer {
       const reply = await this.#gate
         .send(requests[example]!, requests.length > 1 ? example : at)
         .catch(() => undefined);
-      if (reply !== undefined) replies[at] = { example, status: reply.status, isAccepted: isSuccess(reply) };
+      if (reply !== undefined) replies[at] = { example, status: reply.status, isAccepted: mayBeSuccess(reply) };
       if (replies[at]!.isAccepted)
         (bodies[sending.examples[example]!.route] ??= []).push({ body: cellOfText(reply!.body) });
       if (at === 0) firstMicros = this.#nowMicros - startMicros;
@@ -207,7 +206,7 @@ export class ScriptPlayer {
       const row = {
         target: read.request.target,
         status: reply.status,
-        body: isSuccess(reply) ? cellOfText(reply.body) : null,
+        body: mayBeSuccess(reply) ? cellOfText(reply.body) : null,
       };
       (replies[routeOf(read.request)] ??= []).push(row);
     }

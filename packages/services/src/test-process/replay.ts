@@ -1,7 +1,7 @@
 /** Runs the steps of `recordedRequests` in the test process, and reports the requests that do not replay. */
 import { findMachine, type Guest, type ProcessState } from '@barksim/processes';
-import { isWriteRoute, servedRouteOf } from '@barksim/wire';
-import { confirmsWrite, isSameOutcome, isSuccess, type HttpReply } from '../recorded-requests/exchange.ts';
+import { isSuccess, isWriteRoute, mayBeSuccess, servedRouteOf } from '@barksim/wire';
+import { isSameOutcome, type HttpReply } from '../recorded-requests/exchange.ts';
 import { explain, hasLogin, isDenied } from '../recorded-requests/explain.ts';
 import type { LinkedExchange } from '../recorded-requests/link.ts';
 import { findUnexercised, readOpenApi, type ApiRoutes } from '../recorded-requests/open-api.ts';
@@ -51,7 +51,7 @@ export class Replay {
       return this.#playInOrder(name, random.pick(exchanges.filter(({ number }) => number === request)), player, client);
     const unreplayed = this.unreplayed[name] ?? [];
     const exchange = random.pick(
-      exchanges.filter(({ number, reply }) => isSuccess(reply) && !unreplayed.includes(number)),
+      exchanges.filter(({ number, reply }) => mayBeSuccess(reply) && !unreplayed.includes(number)),
     );
     const mayOverlap = this.#options.overlapsRequests === true;
     const onLostRace = ({ status }: HttpReply): void => {
@@ -91,7 +91,7 @@ export class Replay {
       });
     }
     if (problem !== undefined) this.#noteProblem(name, number, problem);
-    if (problem !== undefined || !isSuccess(exchange.reply)) throw REFUSED;
+    if (problem !== undefined || !mayBeSuccess(exchange.reply)) throw REFUSED;
   }
 
   /** Looks at the service of the recording, and then at all nodes, because the service may be behind a proxy. */
@@ -173,8 +173,8 @@ export class Replay {
 
 /** Returns why a write that has replayed does not count, or undefined. */
 function describeUnconfirmed({ reply }: LinkedExchange): string | undefined {
-  if (confirmsWrite(reply)) return undefined;
-  return isSuccess(reply)
+  if (isSuccess(reply)) return undefined;
+  return mayBeSuccess(reply)
     ? 'only redirects, as a refused form does too: check its effect in `finalCheck`'
     : 'is refused, as in the recording';
 }

@@ -1,7 +1,7 @@
 /** The HTTP requests that a stub has got, as a table for each route. */
 import type { IncomingMessage } from 'node:http';
 import type { Guest } from '@barksim/processes';
-import { graphQlOperation, isWrite } from '@barksim/wire';
+import { graphQlOperation, isWrite, mayBeSuccess } from '@barksim/wire';
 import type { IncomingRequest } from '../../watch/incoming-requests.ts';
 import { unorderedText } from './fields.ts';
 import { cellOfText, type Cell, type DataSource, type Row, type Tables } from './snapshot.ts';
@@ -26,7 +26,7 @@ export class StubCalls implements DataSource {
       const { name, route, status, served } = request;
       const [method = '', target = ''] = name.split(' ');
       const body = Buffer.concat(chunks).toString();
-      const isAccepted = status === undefined ? served.message?.complete !== false : status < 400;
+      const isAccepted = status === undefined ? served.message?.complete !== false : mayBeSuccess({ status });
       if (!isAccepted || !isWrite(method, graphQlOperation(body))) continue;
       const row = rowOf(target, body, served.message?.headers['content-type']);
       const key = served.message?.headers['idempotency-key'];
