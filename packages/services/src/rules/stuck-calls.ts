@@ -80,6 +80,8 @@ function describeWait(
   if (!needsReply(call) && !callHistory.getsReplies(call.kind)) return undefined;
   // Only HTTP closes the connection or the stream of a call that the program gives up.
   const isCertain = needsReply(call) && (call.protocol.replies === 'status' || !callHistory.hasTimedOut(call));
+  // It has given the call up, and has closed the connection as far as it can.
+  if (!isCertain && callHistory.hasTimedOut(call) && waiting.socket.connection!.hasEnded) return undefined;
   const waited = formatMicros(clock.eventMicros - sinceOf(waiting));
   return {
     subject: subjectOfWait(waiting, isCertain),

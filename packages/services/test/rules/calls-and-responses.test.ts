@@ -13,6 +13,19 @@ describe('process/calls-end', () => {
   const verdictWith = (client: string): Promise<string> =>
     verdictOf({ server: SLOW_SERVER, client }, { faults: crashOf(0) });
 
+  it('does not warn of a command whose timeout has ended the connection', async () => {
+    const server = 'net.createServer((socket) => socket.resume()).listen(6379);';
+    const verdictAfter = (onTimeout: string): Promise<string> => {
+      const client = `const socket = net.connect(6379, 'server').on('error', () => {}); socket.resume().write('*1\\r\\n$4\\r\\nPING\\r\\n'); setTimeout(() => { ${onTimeout} }, 1500);`;
+      return verdictOf(
+        { server, client },
+        { faults: [{ kind: 'crash', nodes: [0], at: SECOND, until: 1.2 * SECOND }] },
+      );
+    };
+    expect(await verdictAfter('')).toMatch(/^warning process\/calls-end/);
+    expect(await verdictAfter('socket.end();')).toBe('pass');
+  });
+
   it('reports a call without a timeout to a server that has lost power', async () => {
     expect(await verdictWith(`http.get('http://server/price', { agent: false });`)).toMatch(
       /^process\/calls-end: client has waited .* for its call GET server\/price \(client.ts:2\)\. The connection to server is lost/,
