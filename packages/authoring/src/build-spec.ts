@@ -12,6 +12,7 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import { bindCalls } from './bind-names.ts';
 import type { CheckedRun, Checker } from './checks/check.ts';
 import { combineEndRules } from './checks/end-rules.ts';
 import { ExposedValues } from './checks/exposed-values.ts';
@@ -39,6 +40,7 @@ export class SpecBuilder {
     const { name, disk = DEFAULT_DISK, localhost, rules: { disable = [] } = {} } = definition.options;
     const { settings } = plan;
     const cluster = definition.clusterFor(plan);
+    bindCalls(plan.faults, 'plan.faults', cluster, definition.extension);
     const replaced = bug === undefined ? {} : definition.bugs.programsOf(bug, name, Object.keys(cluster.programs));
     const isOn: RunRules['isOn'] = (rule, subject) =>
       isRuleOn(disable, rule, subject) && definition.driver?.isExempt(rule, subject) !== true;
@@ -100,7 +102,7 @@ export class SpecBuilder {
       network: definition.networkFor(plan),
       disk: forRun(disk, settings),
       budget: forRun(definition.faultOptions.budget, settings) ?? definition.faults.budget(servers.flat()),
-      roles: cluster.roles(definition.rolesFor(plan), settings),
+      roles: cluster.roles(definition.rolesFor(plan), settings, definition.locate),
       ...(checkers.some(({ observe }) => observe !== undefined) && {
         observer: (view, report) => {
           const observers = this.#observe(checkers, view, report, checked);

@@ -10,21 +10,17 @@ import {
   NO_EXCEPTION,
   NO_RUNAWAY,
   QUIET_LINK,
-  RULES,
   similarNames,
   type DiskOptions,
-  type Extension,
   type Fault,
   type LinkOptions,
   type Micros,
   type OptionNames,
   type Plan,
 } from '@barksim/sim-core';
-import { serversOf, type Kit } from './checks/kit.ts';
 import type { ExploreOptions } from './explore-scope.ts';
-import { WITHOUT_SERVICES, type DrawnRun, type FaultOptions, type FaultPlan } from './faults.ts';
-import type { Cluster, Groups, Programs } from './groups.ts';
-import { checkBuggyPrograms } from './known-bugs.ts';
+import type { DrawnRun, FaultOptions, FaultPlan } from './faults.ts';
+import type { Groups } from './groups.ts';
 import { MOVED_WITHOUT_EXTENSION, refuseMovedOptions } from './moved-options.ts';
 import { forRun } from './per-run.ts';
 import type { AddedOptions, RuleOptions, ScenarioOptions } from './scenario-options.ts';
@@ -152,13 +148,6 @@ function checkRules(rules: RuleOptions): void {
     throw new ContractError(`\`rules.accept\` has ${fatal}, after which no run can go on: expected a fix`);
 }
 
-/** Throws ContractError if `rules.disable` names a rule that the scenario does not have. */
-export function checkRuleNames({ rules: { disable = [] } = {} }: Options, extension: Extension | undefined): void {
-  const known = [...(extension?.rules ?? []), ...RULES];
-  const remark = extension === undefined ? WITHOUT_SERVICES : '';
-  for (const rule of disable) checkName(String(rule).split(':')[0]!, known, `rule '${rule}' to disable`, remark);
-}
-
 /** Returns the long form of a result of `faults.draw`. Throws ContractError if it is invalid. */
 export function readDrawnRun(drawn: readonly Fault[] | DrawnRun<unknown>, settings: unknown): DrawnRun<unknown> {
   if (Array.isArray(drawn)) return { settings, faults: drawn };
@@ -222,26 +211,6 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
     throw new ContractError(
       `the fault ${late.kind} starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
     );
-}
-
-/** Throws ContractError if an option names a group that the scenario does not have. */
-export function checkGroupNames(
-  { bugs = {}, localhost = {} }: Options,
-  kit: Kit | undefined,
-  faultsOn: readonly string[] = [],
-  { roster, faultableGroups, nodeKinds }: Cluster,
-): void {
-  const groups = Object.keys(roster.groups);
-  if (kit !== undefined) serversOf(kit, roster);
-  for (const group of faultsOn) checkName(group, faultableGroups, `group '${group}' in \`faults.on\``);
-  // The programs of a listed bug are created when it is planted.
-  for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs))
-    checkBuggyPrograms(bug, programs as Programs, groups);
-  for (const [port, name] of Object.entries(localhost)) {
-    checkName(name, roster.names, `node '${name}' for port ${port} of \`localhost\``);
-    if (!nodeKinds[roster.names.indexOf(name)]!.features.includes('connections'))
-      throw new ContractError(`\`localhost\` has ${name}, which has no ports: expected a nodeProcess() or a server`);
-  }
 }
 
 const MAX_PORT = 65_535;

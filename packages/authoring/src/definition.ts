@@ -13,17 +13,17 @@ import {
   type Profile,
   type RandomStreams,
 } from '@barksim/sim-core';
+import { bindGroups, bindNames } from './bind-names.ts';
 import {
   checkFaultTimes,
-  checkGroupNames,
   checkOptions,
-  checkRuleNames,
   checkRunOptions,
   listAddedOptions,
   readDrawnRun,
   readStartDate,
 } from './check-options.ts';
 import { CheckList } from './checks/check.ts';
+import { DeclaredNames } from './declared-names.ts';
 import { toMicros } from './duration.ts';
 import { checkSuitsExtension, extend, type Driver, type ScenarioExtension } from './extension.ts';
 import { FaultPlan, readFaultOptions, type DrawnRun, type FaultOptions } from './faults.ts';
@@ -61,6 +61,7 @@ export class Definition {
   readonly faultOptions: FaultOptions;
   readonly faults: FaultPlan;
   readonly bugs: BugList;
+  readonly declared: DeclaredNames;
   /** Undefined if the nodes or the checks depend on the settings. */
   readonly fixedCluster: Cluster | undefined;
   /** The most recent cluster. A run needs it several times, and runs with equal settings share it. */
@@ -79,6 +80,7 @@ export class Definition {
     this.startDateMillis = readStartDate(options.startDate);
     this.durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
     this.faultOptions = readFaultOptions(options.faults);
+    this.declared = new DeclaredNames(options.nodes, (streams) => this.drawRun(streams).settings);
     // Drawing faults takes time, and a file may define many scenarios. Those with `draw` are checked at their first use.
     const isLazy = this.faultOptions.draw !== undefined && listAddedOptions(options).length === 0;
     const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
@@ -87,7 +89,7 @@ export class Definition {
     this.faults = new FaultPlan(this.faultOptions, kit?.defaultFaults, () => this.extension);
     this.bugs = new BugList(options.bugs ?? {});
     this.fixedCluster = isFixed ? this.#createCluster({ settings: this.#lastChecks!.settings }) : undefined;
-    if (this.fixedCluster !== undefined) checkGroupNames(options, kit, this.faults.on, this.fixedCluster);
+    if (this.fixedCluster !== undefined) bindGroups(this, this.#lastChecks!, this.fixedCluster);
     if (!isLazy) this.sample();
   }
 
@@ -120,11 +122,10 @@ export class Definition {
       const plan = this.drawRun(sampleStreams());
       const checks = this.checksFor(plan.settings);
       checkRunOptions(options, faults, plan);
-      checkRuleNames(options, this.extension);
       this.faults.checkKinds();
       if (!hasDriver) checkFaultTimes(this.faults, this.durationMicros, this.faultsEndOf(plan));
       const cluster = this.clusterFor(plan);
-      if (typeof options.nodes !== 'function') checkGroupNames(options, checks.kit, faults.on, cluster);
+      bindNames(this, plan);
       this.faults.checkSupport(cluster, this.faults.fixed);
       const hasChecks = checks.waits || this.builtInChecksOf(cluster).waits;
       const waits = waitsForChecks(options, faults, { hasChecks, hasDriver }, cluster);
@@ -185,7 +186,7 @@ export class Definition {
     const groups = forRun(nodes, settings);
     const checks = this.checksFor(settings);
     const changes = { counts: nodeCounts, isDrawn: typeof nodes === 'function', kit: checks.kit, driver: this.driver };
-    const cluster = new Cluster(groups, changes);
+    const cluster = new Cluster(groups, { ...changes, groupGuard: this.declared.groupGuard });
     checkSuitsExtension(groups, this.extension);
     this.extension?.check(cluster, checks);
     return cluster;

@@ -55,13 +55,7 @@ export function exploreScope(
     plan: { settings, nodeCounts, faults: [], isExplored: true },
     bounds: { crashes: faults.allows('crash') ? 1 : 0, ...bounds },
     servers,
-    symmetric: [...new Set(symmetric)].map((group) => {
-      const { groups } = cluster.roster;
-      if (Object.hasOwn(groups, group)) return groups[group]!;
-      throw new ContractError(
-        `unknown group '${group}' in \`explore.symmetric\`: expected one of ${Object.keys(groups).join(', ')}`,
-      );
-    }),
+    symmetric: [...new Set(symmetric)].map((group) => cluster.roster.groups[group] ?? []),
     stopsClocks: stopClocks,
     ...(within !== undefined && { isWithin: (view) => within(cluster.view(view)) }),
     ...(relevant !== undefined && {

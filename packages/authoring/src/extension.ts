@@ -54,12 +54,23 @@ export interface ScenarioExtension extends Extension, FaultExtension {
   readonly driver: Driver | undefined;
   /** Throws ContractError if the nodes or the checks of a run contradict its options. */
   check(cluster: Cluster, checks: CheckList): void;
+  /** Returns the name in the subject of one of its rules. Undefined if only a run can show whether that exists. */
+  readSubject(rule: Rule, subject: string, findGroups: (wanted: string) => readonly string[]): NamedSubject | undefined;
   /** Runs the rehearsal, or takes its result from a cache. */
   learn(setup: RehearsalSetup): ActivityProfile;
   /** Runs the rehearsal again, once the scenario has its profile. */
   rehearse(setup: RehearsalSetup): ActivityProfile;
   /** Returns the fields in which a plan keeps what the rehearsal has shown. */
   usualBehavior(): Partial<Plan>;
+}
+
+/** A name in the subject of a disabled rule. */
+export interface NamedSubject {
+  /** Such as `group`. */
+  readonly sort: string;
+  readonly name: string;
+  /** The names of this sort that the scenario has. */
+  readonly known: readonly string[];
 }
 
 /** A node that carries out a part of the plan, and so decides the times of a run. */

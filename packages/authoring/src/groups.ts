@@ -1,5 +1,6 @@
 /** The nodes of a scenario. A group is one node, or several nodes with the same program. */
 import {
+  callOptions,
   checkOptionNames,
   ContractError,
   nodeKindOf,
@@ -18,13 +19,13 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
-import type { Check } from './checks/check.ts';
+import type { Check, Locate } from './checks/check.ts';
 import type { EndRule } from './checks/end-rules.ts';
 import type { Kit } from './checks/kit.ts';
 import type { RunRules } from './checks/property.ts';
 import { isReadyMadeClient } from './clients/client-program.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
-import type { NodeView, Role } from './node-view.ts';
+import { readRole, type NodeView, type Role } from './node-view.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
 import type { FaultTargets } from './swarm/fault-targets.ts';
 
@@ -150,6 +151,8 @@ interface ClusterChanges {
   readonly kit?: Kit | undefined;
   /** Becomes the last node. */
   readonly driver?: DriverNode | undefined;
+  /** See `DeclaredNames.groupGuard`. */
+  readonly groupGuard?: object;
 }
 
 /** Failure files contain counts, and anybody can edit them. */
@@ -166,11 +169,16 @@ export class Cluster {
   readonly roster: Roster;
   readonly #groups: readonly PlacedGroup[];
   readonly #hasDriver: boolean;
+  readonly #groupGuard: object;
 
   /** Throws ContractError if a group is invalid. */
-  constructor(groups: Groups, { counts = {}, isDrawn = false, kit, driver }: ClusterChanges = {}) {
+  constructor(
+    groups: Groups,
+    { counts = {}, isDrawn = false, kit, driver, groupGuard = Object.prototype }: ClusterChanges = {},
+  ) {
     const names: string[] = [];
     this.#hasDriver = driver !== undefined;
+    this.#groupGuard = groupGuard;
     this.#groups = Object.entries(driver === undefined ? groups : withDriver(groups, driver)).map(([name, given]) => {
       const { program, details } = detailed(given);
       checkProgram(program, name);
@@ -228,10 +236,7 @@ export class Cluster {
   /** Returns the nodes of the world. `replaced` has the programs of a known bug. */
   specify(replaced: Programs, rules: RunRules): NodeSpec[] {
     const programs = { ...this.programs, ...replaced };
-    const all = [
-      ...Object.values(programs),
-      ...this.#groups.flatMap(({ details }) => Object.values(details.versions ?? {})).filter(isProgram),
-    ];
+    const all = [...Object.values(programs), ...this.#versions];
     // The order is part of fingerprints.
     const ordered = [...all.filter((each) => !isPlaced(each)), ...all.filter(isPlaced)];
     const messageTypes = [...new Set(ordered.flatMap(messageTypesOf))];
@@ -259,6 +264,15 @@ export class Cluster {
       }));
     });
     return refuseForeignMessages(nodes);
+  }
+
+  get #versions(): GroupProgram[] {
+    return this.#groups.flatMap(({ details }) => Object.values(details.versions ?? {})).filter(isProgram);
+  }
+
+  /** The types of the messages that any program or version handles. */
+  get messageTypes(): string[] {
+    return [...new Set([...Object.values(this.programs), ...this.#versions].flatMap(messageTypesOf))];
   }
 
   /** Such as `3 server, 2 client`. */
@@ -358,25 +372,24 @@ export class Cluster {
   }
 
   /** Returns the roles of the scenario, and each node's name as a role, so that faults can name nodes. */
-  roles(roles: Readonly<Record<string, Role>>, settings: unknown): NonNullable<WorldSpec['roles']> {
-    const idOf = (find: Role, view: WorldView): NodeId | undefined => {
-      const found = find(this.view(view), { view, settings });
-      return typeof found === 'number' ? found : found?.id;
+  roles(roles: Readonly<Record<string, Role>>, settings: unknown, locate: Locate): NonNullable<WorldSpec['roles']> {
+    const idOf = (role: string, view: WorldView): NodeId | undefined => {
+      const find = () => readRole(role, roles[role]!(this.view(view), { view, settings }), view.nodeCount);
+      return callOptions(locate, find, `the role '${role}'`);
     };
     return Object.fromEntries([
       ...this.roster.names.map((name, id) => [name, () => id]),
-      ...Object.entries(roles).map(([role, find]) => [role, (view: WorldView) => idOf(find, view)]),
+      ...Object.keys(roles).map((role) => [role, (view: WorldView) => idOf(role, view)]),
     ]);
   }
 
   /** Returns the nodes by group. They show the current state at any time. */
   view(view: WorldView): Readonly<Record<string, NodeView | readonly NodeView[]>> {
-    return Object.fromEntries(
-      this.#groups.map(({ name, ids, isSingle }) => {
-        const nodes = ids.map((id) => new LiveNodeView(view, id));
-        return [name, isSingle ? (nodes[0] as NodeView) : nodes];
-      }),
-    );
+    const groups = this.#groups.map(({ name, ids, isSingle }) => {
+      const nodes = ids.map((id) => new LiveNodeView(view, id));
+      return [name, isSingle ? (nodes[0] as NodeView) : nodes];
+    });
+    return Object.setPrototypeOf(Object.fromEntries(groups), this.#groupGuard);
   }
 }
 

@@ -8,7 +8,7 @@ export { outlineOf } from './define-scenario.ts';
 export type { Cluster } from './groups.ts';
 export { toMicros } from './duration.ts';
 export type { MovedOptions } from './moved-options.ts';
-export type { Driver, ExtendedScenario, ExtendingProgram, ScenarioExtension } from './extension.ts';
+export type { Driver, ExtendedScenario, ExtendingProgram, NamedSubject, ScenarioExtension } from './extension.ts';
 export type { FaultPlan, FaultSteering } from './faults.ts';
 export { LONG_PATIENCE_MICROS } from './recovery.ts';
 export { forward, Rehearsal, type RehearsalSetup } from './rehearsal.ts';

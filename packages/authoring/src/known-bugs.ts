@@ -55,16 +55,20 @@ export class BugList {
       throw new ContractError(`${scenario} has no bug '${id}': expected one of ${known}`);
     }
     if (!this.#programs.has(id)) this.#programs.set(id, bug.programs() as Programs);
-    return checkBuggyPrograms(id, this.#programs.get(id)!, groups);
+    return checkBuggyPrograms(id, this.#programs.get(id)!, () => groups);
   }
 }
 
-/** Throws ContractError unless the bug replaces the programs of some of the `groups`. */
-export function checkBuggyPrograms(id: string, programs: Programs, groups: readonly string[]): Programs {
+/** Throws ContractError unless the bug replaces the programs of some of the groups in the result of `findGroups`. */
+export function checkBuggyPrograms(
+  id: string,
+  programs: Programs,
+  findGroups: (wanted: string) => readonly string[],
+): Programs {
   const replaced = Object.entries(programs ?? {});
   if (replaced.length === 0) throw new ContractError(`the bug '${id}' has no programs: expected programs by group`);
   for (const [group, program] of replaced) {
-    checkName(group, groups, `group '${group}' in the bug '${id}'`);
+    checkName(group, findGroups(group), `group '${group}' in the bug '${id}'`);
     checkProgram(program, group);
   }
   return programs;

@@ -1,5 +1,5 @@
 /** The nodes as checks and roles see them. */
-import type { DurableView, Micros, NodeId, WorldView } from '@barksim/sim-core';
+import { ContractError, type DurableView, type Micros, type NodeId, type WorldView } from '@barksim/sim-core';
 
 /** A node as properties see it. */
 export interface NodeView<State = any> {
@@ -19,3 +19,15 @@ export type Role<Views = any, Settings = any> = (
   nodes: Views,
   run: { readonly view: WorldView; readonly settings: Settings },
 ) => NodeView | NodeId | undefined;
+
+/** Returns the id in the result of a role. Throws ContractError if that is neither a node nor empty. */
+export function readRole(role: string, found: unknown, nodeCount: number): NodeId | undefined {
+  if (found === undefined || found === null || found === false) return undefined;
+  const id = typeof found === 'number' ? found : (found as NodeView).id;
+  if (Number.isInteger(id) && id >= 0 && id < nodeCount) return id;
+  const given = Array.isArray(found) ? 'a list' : typeof found === 'object' ? 'an object' : JSON.stringify(found);
+  throw new ContractError(`the role '${role}' returns ${given}: expected one node, its id, or undefined`);
+}
+
+/** Libraries look for these members on any object, to print or compare it. They are no misspelled names. */
+export const PROBED_MEMBERS = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];

@@ -5,7 +5,7 @@
  * the contract with names for the other nodes.
  */
 import {
-  ContractError,
+  checkName,
   copyData,
   type AnyProgram,
   type Host,
@@ -13,6 +13,7 @@ import {
   type TimerId,
   type Typed,
 } from '@barksim/sim-core';
+import { UnknownNameError } from '@barksim/sim-core/internal';
 import type { Specification } from '@barksim/checkers';
 import { copyingHost } from './copying-host.ts';
 import { toMicros, type Duration } from './duration.ts';
@@ -135,7 +136,7 @@ export function compileProgram(
     onMessage(state: unknown, message: Typed, from: NodeId, host: Host) {
       const handler = on[message.type];
       if (handler === undefined) {
-        throw new ContractError(
+        throw new UnknownNameError(
           `${roster.names[from]} sent '${message.type}' to ${roster.names[host.id]}, which has no handler for it: ` +
             `expected one of ${Object.keys(on).join(', ') || 'no message'}; add '${message.type}' to \`on\` of ${group}`,
         );
@@ -155,7 +156,7 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
   const peers = members.filter((member) => member !== id);
   const timerOf = (type: string | Typed, data: unknown): NamedTimer => {
     if (typeof type === 'object' && type !== null) return timerOf(type.type, type);
-    if (!Object.hasOwn(timers, type)) throw unknownName('timer', type, Object.keys(timers), `\`timers\` of ${group}`);
+    if (!Object.hasOwn(timers, type)) checkName(type, Object.keys(timers), `timer '${type}' in \`timers\` of ${group}`);
     return data === undefined ? { type } : { type, data };
   };
   return {
@@ -169,13 +170,12 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     peers,
     majority: (members.length >> 1) + 1,
     group(name) {
-      const found = Object.hasOwn(groups, name) ? groups[name] : undefined;
-      if (found === undefined) throw unknownName('group', name, Object.keys(groups), '`nodes` of the scenario');
-      return found;
+      if (!Object.hasOwn(groups, name)) checkName(name, Object.keys(groups), `group '${name}' in node.group()`);
+      return groups[name]!;
     },
     find(name) {
       const found = names.indexOf(name);
-      if (found < 0) throw unknownName('node', name, names, '`nodes` of the scenario');
+      if (found < 0) checkName(name, names, `node '${name}' in node.find()`);
       return found;
     },
     send(to, message) {
@@ -199,8 +199,4 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     cancelTimer: (timer) => host.cancelTimer(timer),
     exit: (code) => host.exit(code),
   };
-}
-
-function unknownName(what: string, name: string, known: readonly string[], where: string): ContractError {
-  return new ContractError(`unknown ${what} '${name}': expected one of ${known.join(', ') || 'none'}, as in ${where}`);
 }

@@ -187,9 +187,15 @@ describe('a mistake in a scenario is one clear error', () => {
     });
 
   it('for unknown nodes, groups, timers and faults', () => {
-    expect(run(() => withStart((node) => node.find('servr')))).toMatch(/unknown node 'servr': expected one of server1/);
-    expect(run(() => withStart((node) => node.group('x')))).toMatch(/unknown group 'x': expected one of server, other/);
-    expect(run(() => withStart((node) => node.after(1, 'tick')))).toMatch(/unknown timer 'tick': expected one of none/);
+    expect(run(() => withStart((node) => node.find('servr')))).toMatch(
+      /unknown node 'servr' in node.find\(\); did you mean server1/,
+    );
+    expect(run(() => withStart((node) => node.group('x')))).toMatch(
+      /unknown group 'x' in node.group\(\): expected one of server, other/,
+    );
+    expect(run(() => withStart((node) => node.after(1, 'tick')))).toMatch(
+      /unknown timer 'tick' in `timers` of server: there is none/,
+    );
     expect(run(() => defineScenario({ name: 'x', nodes: { idle }, faults: ['crsh' as 'crash'] }))).toMatch(
       /unknown fault 'crsh'; did you mean crash/,
     );

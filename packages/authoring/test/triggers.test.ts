@@ -97,7 +97,7 @@ describe('a trigger', () => {
     [{ lasts: 5 }, 'triggers[0].lasts is not a known field'],
     [{ fault: { kind: 'crash' } }, 'triggers[0].fault.nodes is missing'],
     [{ fault: { ...SLOW_LINKS, until: 5 } }, 'triggers[0].fault has a time'],
-    [{ fault: { kind: 'crash', nodes: ['itself'] } }, "triggers[0].fault names 'itself'"],
+    [{ fault: { kind: 'crash', nodes: ['itself'] } }, "unknown node or role 'itself' in triggers[0].fault"],
     [{ fault: { kind: 'call-fault' } }, 'triggers[0].fault must know its end in advance'],
     [{ nodes: [3] }, 'triggers[0].nodes has 3; expected 0 to 2'],
   ])('%j is refused', (trigger, message) => {

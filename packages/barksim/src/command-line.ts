@@ -11,7 +11,7 @@ import {
   isTimeoutError,
   isUsageError,
 } from './errors/harness-error.ts';
-import { UncheckedFailureError, UsageError } from './errors/usage-error.ts';
+import { UndecidedFailureError, UsageError } from './errors/usage-error.ts';
 import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
 import type { Catalog } from './project/catalog.ts';
 
@@ -188,7 +188,7 @@ function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatu
   }
   if (isUsageError(error)) {
     printProblem(terminal, error.message);
-    return error instanceof UncheckedFailureError ? EXIT.inconclusive : EXIT.usage;
+    return error instanceof UndecidedFailureError ? EXIT.inconclusive : EXIT.usage;
   }
   if (isDivergenceError(error)) {
     printError(terminal, `barksim: ${error.message}`);

@@ -17,7 +17,7 @@ import {
 } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { checkFailure } from '../src/failure/adapt-failure.ts';
+import { adaptFailure } from '../src/failure/adapt-failure.ts';
 import { readFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { InputFileError } from '../src/failure/versioned-file.ts';
@@ -301,7 +301,7 @@ describe('the parts of a plan that only the scenario knows', () => {
       file,
       edited((content) => change(content.plan)),
     );
-    checkFailure(scenario, readFailureFile(file));
+    adaptFailure(scenario, readFailureFile(file));
   };
   const extension = {
     faultKinds: [{ kind: 'meteor', family: 'load', summary: '', source: '', fields: [NODES_FIELD], draw: () => [] }],

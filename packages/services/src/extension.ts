@@ -8,6 +8,7 @@ import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
 import { SERVICE_RULES } from './rules/rule-names.ts';
+import { readSubject } from './rules/subjects.ts';
 import { checkScript } from './serial-runs/script.ts';
 import { SerialTrials } from './serial-runs/serial-trials.ts';
 import { WorkloadTest } from './test-process/workload-test.ts';
@@ -30,8 +31,10 @@ export function extendScenario(
   const driver =
     scenario.test &&
     new WorkloadTest(scenario, createTester(scenario.test), (plan, streams) => steering.needsOf(plan, streams));
+  const steps = Object.keys(scenario.test?.functions.workload ?? {});
   return {
     rules: SERVICE_RULES,
+    readSubject: (rule, subject, findGroups) => readSubject(rule, subject, { steps, findGroups }),
     obligations: SERVICE_OBLIGATIONS,
     faultKinds: SERVICE_FAULTS,
     steering,

@@ -36,3 +36,5 @@ export * as json from './validation/json-checks.ts';
 export type { JsonCheck } from './validation/json-checks.ts';
 export { ACTIVITY_KINDS, groupByEvent } from './trace/tracer.ts';
 export { announcePreparation, listenToPreparations } from './run/preparations.ts';
+export { checkFaults } from './engine/faults/check-fault.ts';
+export { UnknownNameError } from './validation/contract-error.ts';

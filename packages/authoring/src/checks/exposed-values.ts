@@ -3,15 +3,12 @@
  * because checks also run before a process has started.
  */
 import { didYouMean, ScenarioError, UNEXPOSED, type ObserverFactory, type WorldView } from '@barksim/sim-core';
-import type { NodeView } from '../node-view.ts';
+import { PROBED_MEMBERS, type NodeView } from '../node-view.ts';
 import type { CheckedCluster } from './check.ts';
 import { ignoreEvent } from './observers.ts';
 import type { Property } from './property.ts';
 
 type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
-
-/** Libraries look for these members on any object, to print or compare it. */
-const PROBED = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];
 
 export class ExposedValues {
   readonly #cluster: CheckedCluster;
@@ -36,9 +33,10 @@ export class ExposedValues {
           const watch = (node: NodeView): NodeView => this.#watchNode(node, group, moment.view);
           return [group, Array.isArray(members) ? members.map(watch) : watch(members as NodeView)];
         });
+        const nodes = Object.setPrototypeOf(Object.fromEntries(watched), Object.getPrototypeOf(groups));
         let holds = false;
         try {
-          const finding = property.check(Object.fromEntries(watched), moment, run);
+          const finding = property.check(nodes, moment, run);
           holds = finding === undefined;
           return finding;
         } finally {
@@ -68,7 +66,8 @@ export class ExposedValues {
     this.#reads.set(view, reads.set(group, names));
     const exposed = new Proxy(state.exposed, {
       get(values, key) {
-        if (typeof key === 'string' && !PROBED.includes(key)) names.set(key, names.get(key) === true || key in values);
+        if (typeof key === 'string' && !PROBED_MEMBERS.includes(key))
+          names.set(key, names.get(key) === true || key in values);
         return values[key];
       },
     });

@@ -10,8 +10,7 @@ import {
   withUsableTapes,
   type Stoppable,
 } from '@barksim/fuzzer';
-import { callFromEventLoop, replayOptions, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
-import { WorldSource } from '@barksim/sim-core/internal';
+import { callFromEventLoop, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
 import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
 import { UsageError } from '../errors/usage-error.ts';
@@ -76,11 +75,7 @@ function adaptPlan(scenario: Scenario, failure: Failure, file: string): Failure 
   const invalid = (why: string): UsageError => new UsageError(`invalid plan of ${scenario.name} in ${file}: ${why}`);
   let built: Stoppable<Failure>;
   try {
-    built = runStoppable(() => {
-      const adapted = adaptFailure(scenario, failure);
-      new WorldSource(scenario, failure.seed, replayOptions(adapted)).create();
-      return adapted;
-    }, MAX_BUILD_MILLIS);
+    built = runStoppable(() => adaptFailure(scenario, failure), MAX_BUILD_MILLIS);
   } catch (error) {
     throw invalid(error instanceof ScenarioError ? error.problem : describeError(error));
   }

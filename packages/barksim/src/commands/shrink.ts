@@ -51,7 +51,7 @@ export const shrinkCommand = defineCommand({
       if (args.json === true) printJson(terminal, { events: null, file: null });
       else if (!isInterrupted)
         print(terminal, printable(isUnchecked ? describeUnchecked(failure) : describeGone(failure)));
-      if (isUnchecked) return EXIT.inconclusive;
+      if (isUnchecked) return EXIT.usage;
       return isInterrupted ? EXIT.interrupted : EXIT.pass;
     }
     const smallFile = saveShrunk(terminal, out === undefined ? file : path.join(out, path.basename(file)), shrunk);

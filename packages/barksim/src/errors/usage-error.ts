@@ -5,8 +5,8 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** A saved failure whose check is gone or undecided. It ends every command with `EXIT.inconclusive`. */
-export class UncheckedFailureError extends UsageError {}
+/** A saved failure whose check is undecided. It ends every command with `EXIT.inconclusive`. */
+export class UndecidedFailureError extends UsageError {}
 
 /** Returns the error for a name that is not among `known`. It suggests a similar name, or else the `remedy`. */
 export function unknownName(what: string, typed: string, known: readonly string[], remedy?: string): UsageError {

@@ -1,7 +1,7 @@
 /** Replays the file of a saved failure. Its scenario may have changed since. */
-import { adaptFailure, describeError, findOutdatedName, InputFileError, readFailureFile } from '@barksim/fuzzer';
-import type { Failure, Scenario } from '@barksim/sim-core';
-import { UncheckedFailureError, UsageError } from '../errors/usage-error.ts';
+import { adaptFailure, describeError, InputFileError, readFailureFile } from '@barksim/fuzzer';
+import { ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
+import { UndecidedFailureError, UsageError } from '../errors/usage-error.ts';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 
 /** Rejects with UsageError if the file is broken or outdated, or if its run is undecided and that is not allowed. */
@@ -24,24 +24,21 @@ export async function replaySavedFile(
   try {
     failure = adaptFailure(scenario, saved);
   } catch (error) {
-    const [reason] = describeError(error).split('\n');
+    const [reason] = (error instanceof ScenarioError ? error.problem : describeError(error)).split('\n');
     throw new UsageError(outdated(`cannot run its plan (${reason})`, 'Correct the plan'));
   }
   const searched = await replayAndSearch(scenario, failure, limit);
   const { replay, similar } = searched;
-  // A failure may be gone only because its plan names something that was renamed.
   const isGone = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
-  const name = isGone ? findOutdatedName(scenario, saved) : undefined;
-  if (name !== undefined) throw new UsageError(outdated(`has no ${name}`, 'Write its new name into the file'));
   if (isGone && replay.outcome === 'unchecked')
-    throw new UncheckedFailureError(
+    throw new UsageError(
       outdated(
         `does not check '${failure.violation.property}' any more`,
         'Restore the check, write its new name into the file',
       ),
     );
   if (isGone && replay.outcome === 'inconclusive' && !allowsUndecided)
-    throw new UncheckedFailureError(
+    throw new UndecidedFailureError(
       `${file} may still fail, because a check could not be decided: ${replay.report.inconclusive.join('; ')}`,
     );
   return searched;

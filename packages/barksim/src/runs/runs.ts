@@ -34,10 +34,7 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
  * const replay = await replayFailure(scenario, readFailureFile('failure.json'));
  */
 export function replayFailure(scenario: Scenario, failure: Failure): Promise<Replay> {
-  return core.callFromEventLoop(() => {
-    fuzzer.checkFailure(scenario, failure);
-    return replayWithStory(scenario, failure);
-  });
+  return core.callFromEventLoop(() => replayWithStory(scenario, fuzzer.adaptFailure(scenario, failure)));
 }
 
 /** Like `replayFailure`, but synchronous. */
@@ -78,8 +75,7 @@ export async function shrinkFailure(
   failure: Failure,
   options: ShrinkOptions = {},
 ): Promise<Failure | undefined> {
-  fuzzer.checkFailure(scenario, failure);
-  const shrunk = await fuzzer.shrinkFailure(scenario, failure, options);
+  const shrunk = await fuzzer.shrinkFailure(scenario, fuzzer.adaptFailure(scenario, failure), options);
   // After an interruption, there is no time for a story. A replay tells it.
   if (options.signal?.aborted === true) return shrunk;
   return shrunk && core.callFromEventLoop(() => withStory(scenario, shrunk));

@@ -430,6 +430,12 @@ describe('an invalid option', () => {
     ["unknown option 'loss' of `network`", () => ({ network: { loss: 0.5 } })],
     ['invalid group server', () => ({ nodes: { server: './server.js' } })],
     ["unknown rule 'process/answer'", () => ({ rules: { disable: ['process/answer'] } })],
+    ["unknown group 'sever' in 'process/answers:sever'", () => ({ rules: { disable: ['process/answers:sever'] } })],
+    ["unknown group 'clent' in 'requests/", () => ({ rules: { disable: ['requests/succeed:clent to server'] } })],
+    [
+      'faults[0] has the code 500: expected 503 or 429',
+      () => ({ faults: [{ kind: 'call-fault', nodes: ['server'], action: 'answer', code: 500, at: 0 }] }),
+    ],
     ["unknown node in waitFor 'sever:80'", () => withClient('', { waitFor: ['sever:80'] })],
   ])('is refused with its file and line: %s', async (message, scenario) => {
     const verdict = await verdictOf(scenario());

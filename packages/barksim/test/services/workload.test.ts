@@ -93,9 +93,28 @@ describe('a workload', () => {
 
   it('waits until a node says that it is ready', SLOW, async () => {
     expect((await run(scenarios.warming)).verdict).toBe('pass');
-    await expect(violationOf(scenarios.notReady, NO_FAULTS)).resolves.toMatchObject({
-      seen: expect.stringContaining('which has status 503'),
+  });
+
+  it.each([
+    ['address', scenarios.notReady, 'which has status 503'],
+    [
+      'port',
+      scenarios.readyElsewhere,
+      'has port 8080, which never accepts connections, even without faults. store listens on 80.',
+    ],
+  ])('refuses an option `ready` whose %s is wrong', SLOW, async (_, scenario, message) => {
+    await expect(run(scenario)).rejects.toMatchObject({
+      name: 'ScenarioError',
+      message: expect.stringContaining(message),
     });
+  });
+
+  it('refuses a plan with a step that it does not have', async () => {
+    const steps = [{ name: 'insert', number: 1, client: 1, atMicros: 0, seed: 1 }];
+    const plan = { settings: null, faults: [], workload: { ports: {}, stepLimitMicros: SECOND, steps } };
+    await expect(run(scenarios.wrapped, '1', { plan })).rejects.toThrow(
+      "unknown step 'insert' in the plan: expected one of add; give a renamed step its new name in the file",
+    );
   });
 
   it('sees only the environment that the scenario gives it', SLOW, async () => {
@@ -169,11 +188,11 @@ describe('a step', () => {
   });
 
   it.each([
-    ['a forgotten attempt', scenarios.unwrapped],
-    ['an error that wraps a network error', scenarios.rewrapped],
-  ])('fails with %s, and the violation names the fix', SLOW, async (_what, scenario) => {
+    ['a forgotten attempt', scenarios.unwrapped, 'wrap it: attempt(() =>'],
+    ['an error that wraps a network error', scenarios.rewrapped, 'the error in `cause`, but this one wraps it'],
+  ])('fails with %s, and the violation names the fix', SLOW, async (_what, scenario, fix) => {
     expect((await runInOutage(scenario)).violations).toMatchObject([
-      { property: 'step add', expected: expect.stringContaining('attempt(() =>') },
+      { property: 'step add', expected: expect.stringContaining(fix) },
     ]);
   });
 });
@@ -251,6 +270,7 @@ describe('defineScenario', () => {
     [{ workload: async () => {} }, 'invalid `workload`: expected steps by name'],
     [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
     [{ workload: { ...workload, finalCheck: () => false } }, '`finalCheck` is in `workload`'],
+    [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],
     [{ workload, test: { clients: 0 } }, 'invalid `test.clients` 0'],
     [

@@ -109,8 +109,13 @@ describe('a saved failure', () => {
     );
     edit(file, (failure) => (failure.plan.interventions = [{ on: 'player timer throw #1', action: 'now' }]));
     expect(await run(dice())).toBe(
-      `${file} is outdated: dice has no timer throw. Write its new name into the file, or delete the file.`,
+      `${file} is outdated: dice cannot run its plan (unknown timer 'throw' in plan.interventions: expected one of roll). Correct the plan, or delete the file.`,
     );
+    edit(file, (failure) => {
+      failure.nodeNames = ['players'];
+      failure.plan.faults = [{ kind: 'pause', at: 1, until: 2, nodes: [0] }];
+    });
+    expect(await run(diceWithBug())).toContain("unknown node 'players' in nodeNames; did you mean player?");
     edit(file, (failure) => (failure.plan.faults = [{ kind: 'crash', at: 1, until: 2, nodes: [0], loss: 'x' }]));
     expect(await run(dice())).toMatch(/^\S.*Restore the file, or delete it\.$/);
     fs.writeFileSync(file, '<<<<<<< HEAD');
@@ -219,11 +224,11 @@ export default defineScenario({
       const file = await failAndChangeTo(PLAYER.replace('no six', 'no seven').replace('<= 5', '<= 6'));
       for (const command of ['replay', 'shrink'])
         expect(await barksim([command, file])).toMatchObject({
-          status: 4,
+          status: 2,
           stdout: expect.stringMatching(/^Not checked: no six /),
         });
       expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({
-        status: 4,
+        status: 2,
         stderr: expect.stringContaining("does not check 'no six' any more"),
       });
       fs.writeFileSync(path.join(workingDirectory(), 'dice.sim.ts'), FIXED);

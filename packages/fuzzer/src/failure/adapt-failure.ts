@@ -1,39 +1,49 @@
-/** Adapts a saved failure to a scenario that has changed since. */
-import { namesIn, nodeNamesOf, targetsOf, type Failure, type Scenario } from '@barksim/sim-core';
+/**
+ * Adapts a saved failure to a scenario that has changed since, and binds its names. A fault or an intervention with an
+ * outdated name would affect nothing, and the bug would seem to be fixed.
+ */
+import {
+  checkArguments,
+  checkName,
+  namesIn,
+  nodeNamesOf,
+  replayOptions,
+  targetsOf,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core';
+import { WorldSource } from '@barksim/sim-core/internal';
 import { renumberNodes } from '../shrink/renumber-nodes.ts';
 import { refuseForeignText } from './foreign-text.ts';
 import { checkPlan } from './validate-failure.ts';
 
-/** Throws ScenarioError if the plan of a failure is not valid for the scenario, or must not run. */
-export function checkFailure(scenario: Scenario, failure: Failure): void {
+/**
+ * Returns the failure with the current node ids in its faults. Throws ScenarioError if its plan is not valid for the
+ * scenario, has a name that the scenario lacks, or must not run.
+ */
+export function adaptFailure(scenario: Scenario, failure: Failure): Failure {
   checkPlan(scenario, failure);
   refuseForeignText(scenario, failure);
-}
-
-/** Returns the failure with the current node ids in its faults. Throws if the scenario cannot or must not run the plan. */
-export function adaptFailure(scenario: Scenario, failure: Failure): Failure {
-  checkFailure(scenario, failure);
   const { plan, options } = failure;
   const nodeNames = nodeNamesOf(scenario, plan, options.bug ?? undefined);
-  return { ...failure, nodeNames, plan: renumberNodes(plan, failure.nodeNames, nodeNames) };
+  const adapted = { ...failure, nodeNames, plan: renumberNodes(plan, failure.nodeNames, nodeNames) };
+  // A world binds the other names of its plan.
+  const { codes } = new WorldSource(scenario, failure.seed, replayOptions(adapted)).create();
+  checkArguments(
+    () => undefined,
+    () => bindNames(failure, { node: nodeNames, message: codes.messageNames, timer: codes.timerNames }),
+  );
+  return adapted;
 }
 
-/**
- * Returns a node, message type or timer type in the plan of the failure that the scenario does not have any more. Such a
- * fault or intervention affects nothing.
- */
-export function findOutdatedName(scenario: Scenario, { plan, options, nodeNames }: Failure): string | undefined {
-  const { nodes } = scenario.build(plan, options.bug ?? undefined);
-  const known = {
-    node: nodes.map(({ name }) => name),
-    message: nodes.flatMap(({ program }) => program.messageTypes),
-    timer: nodes.flatMap(({ program }) => program.timerTypes),
+function bindNames({ plan, nodeNames }: Failure, known: Record<'node' | 'message' | 'timer', readonly string[]>): void {
+  const asNode = (name: string) => ({ kind: 'node', name }) as const;
+  const ids = plan.faults.flatMap(targetsOf).filter((target) => typeof target === 'number');
+  const places = {
+    nodeNames: ids.flatMap((id) => nodeNames[id] ?? []).map(asNode),
+    'plan.interventions': (plan.interventions ?? []).flatMap(namesIn),
+    'plan.inputs': (plan.inputs ?? []).map(({ node }) => asNode(node)),
   };
-  const targets = plan.faults.flatMap(targetsOf).filter((target) => typeof target === 'number');
-  const names = [
-    ...targets.map((id) => ({ kind: 'node', name: nodeNames[id] as string }) as const),
-    ...(plan.interventions ?? []).flatMap(namesIn),
-  ];
-  const unknown = names.find(({ kind, name }) => !known[kind].includes(name));
-  return unknown && `${unknown.kind} ${unknown.name}`;
+  for (const [place, names] of Object.entries(places))
+    for (const { kind, name } of names) checkName(name, known[kind], `${kind} '${name}' in ${place}`);
 }

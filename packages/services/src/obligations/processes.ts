@@ -15,7 +15,7 @@ import {
   type RunReport,
   type Tested,
 } from '@barksim/sim-core';
-import type { ServiceStatus } from '../watch/service-status.ts';
+import { describePorts, type ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE } from '../workload/planned-steps.ts';
 import { SERVICE_RULES } from '../rules/rule-names.ts';
 
@@ -196,14 +196,6 @@ export function findStoppedServers(report: RunReport): Obligation[] {
 
 function isRefusal(outcome: string): boolean {
   return refusedPortOf(outcome) !== undefined;
-}
-
-function describePorts({ processes }: RunReport, server: string): string {
-  const ports = processes[server]?.ports;
-  if (ports === undefined) return `${server} has exited.`;
-  if (ports.length === 0) return `${server} listens on no port.`;
-  const isLocal = ports.some((port) => port.startsWith('localhost:'));
-  return `${server} listens on ${ports.join(', ')}.${isLocal ? ' Other hosts cannot connect to localhost.' : ''}`;
 }
 
 /** The engine itself reports a run in which nothing happens at all. */

@@ -20,6 +20,7 @@ import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
 import { LongTimerWatch, type LongTimers } from './long-timers.ts';
 import { PortWatch } from './ports.ts';
+import { refuseUnmetReady } from './unmet-ready.ts';
 import { findReplicated, learnTraffic, type Traffic } from './traffic.ts';
 import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 
@@ -130,6 +131,7 @@ function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'
     });
   };
   if (!isReady()) waitFor(isReady, setup.untilMicros, setup.untilMicros + patienceMicros);
+  if (!isReady()) refuseUnmetReady(run, setup.cluster);
   const plannedMicros = run.nowMicros + setup.untilMicros;
   if (isReady() && !isChecking()) waitFor(isChecking, plannedMicros, plannedMicros + SPARE_MICROS);
   const { readyMicros = lateMicros, checkingSinceMicros = run.nowMicros, stepMicros = {} } = progressOf(run.view) ?? {};

@@ -142,11 +142,14 @@ export class TestRun {
   async #waitUntilReady(url: string): Promise<void> {
     const sinceMicros = this.#nowMicros;
     for (;;) {
-      this.#update({ problem: `the test waits for ${url} (the option \`ready\`), which does not answer` });
+      this.#update({
+        isWaitingForReady: true,
+        problem: `the test waits for ${url} (the option \`ready\`), which does not answer`,
+      });
       const response = await this.#guest.globals!.fetch(url, { redirect: 'manual' }).catch(() => undefined);
       await response?.arrayBuffer().catch(() => {});
       if (response !== undefined && response.status < 400)
-        return this.#update({ problem: 'the setup has not finished' });
+        return this.#update({ isWaitingForReady: false, problem: 'the setup has not finished' });
       if (response !== undefined)
         this.#update({
           problem: `the test waits for ${url} (the option \`ready\`), which has status ${response.status}`,
@@ -196,7 +199,8 @@ export class TestRun {
       if (error === NOTHING_TO_PICK) probe.count({ steps: { [name]: { outcomes: { skipped: 1 } } } });
       else if (error === REFUSED) probe.count({ steps: { [name]: { outcomes: { refused: 1 } } } });
       else if (await this.#isUnknown(error)) this.#noteUnknown(planned, error, responsesBefore);
-      else this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed()), this.#describe(error));
+      else
+        this.#fail(`step ${name}`, expectationFor(error, probe.isUndisturbed(), this.#unknown), this.#describe(error));
     }
     endStep?.();
     if (planned.request !== undefined)
@@ -396,9 +400,11 @@ export class TestRun {
 }
 
 /** Only the advice depends on the error. To wrap an assertion would hide the bug. */
-function expectationFor(error: unknown, isUndisturbed: boolean): string {
+function expectationFor(error: unknown, isUndisturbed: boolean, unknown: UnknownOutcomes): string {
   if (error instanceof Error && error.name === 'AssertionError') return 'the assertions of the step hold';
   if (isUndisturbed) return 'without faults, the step does not throw';
+  if (unknown.isCauseOf(error))
+    return 'the step does not throw. A fault may cause the error in `cause`, but this one wraps it. Throw that one again, or put attempt(() => …) around the call that throws this one';
   return 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
 }
 

@@ -26,4 +26,11 @@ export class UnknownOutcomes {
   has(error: unknown): boolean {
     return this.#errors.has(error as object) || this.#primitives.has(error);
   }
+
+  /** Whether one of them is in the chain of `cause` of an error. That changes only the advice. */
+  isCauseOf(error: unknown): boolean {
+    const chain = new Set([error]);
+    for (const each of chain) if (each instanceof Error && each.cause !== undefined) chain.add(each.cause);
+    return [...chain].some((each) => this.has(each));
+  }
 }

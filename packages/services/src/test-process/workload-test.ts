@@ -7,6 +7,7 @@
 import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
+  checkName,
   findFaultDefinition,
   MILLISECOND,
   MINUTE,
@@ -147,6 +148,7 @@ export class WorkloadTest implements Driver {
     const patience = run.patience!;
     const { settings, faultsEndMicros = 0 } = plan;
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
+    this.#bindSteps(plan);
     const { names, groups } = cluster.roster;
     const starts = Object.entries(groups).flatMap(([group, ids]) => {
       const ready = readyOf(cluster, group);
@@ -158,8 +160,6 @@ export class WorkloadTest implements Driver {
     });
     const options: ScriptedTesterOptions = {
       ...workload,
-      // A failure file may be older than the removal of a step.
-      steps: workload.steps.filter(({ name }) => this.#shape.names.includes(name)),
       settings,
       servers: starts.map(({ server }) => server),
       healthChecks: starts.flatMap(({ server, path }) => (path === undefined ? [] : `http://${server}${path}`)),
@@ -187,6 +187,15 @@ export class WorkloadTest implements Driver {
         each.patience === undefined ? each : { ...each, patience: { ...each.patience, sinceMicros } },
       ),
     };
+  }
+
+  /** A failure file may be older than the name of a step. Without that step, its bug would seem to be fixed. */
+  #bindSteps({ workload, script }: Plan): void {
+    const { examples = [], reads = [] } = script?.sending ?? {};
+    const sent = [...examples, ...reads].map(({ step }) => step);
+    const remedy = '; give a renamed step its new name in the file, or delete the entries of a removed one';
+    for (const { name } of [...(workload?.steps ?? []), ...(script?.prefix ?? []), ...sent])
+      checkName(name, this.#shape.names, `step '${name}' in the plan`, remedy);
   }
 
   #completeScript(script: Script, cluster: Cluster, run: RuleFacts): ScriptOptions {

@@ -1,6 +1,6 @@
 /** The fields that services add to the status of a process, for the profile of a scenario. */
 import type { Timeout } from '@barksim/processes';
-import type { ProcessStatus, RuntimeProbe } from '@barksim/sim-core';
+import type { ProcessStatus, RuntimeProbe, RunReport } from '@barksim/sim-core';
 
 /** The probe of a service during the rehearsal. */
 export interface RehearsingProbe extends RuntimeProbe {
@@ -20,4 +20,13 @@ export interface ServiceStatus extends ProcessStatus {
   readonly hasWriteRoutes: boolean;
   /** The main port of a real server that has not listened on it in any life. */
   readonly missingPort?: number | undefined;
+}
+
+/** Returns a sentence about the ports on which a node listens. */
+export function describePorts({ processes }: Pick<RunReport, 'processes'>, server: string): string {
+  const ports = processes[server]?.ports;
+  if (ports === undefined) return `${server} has exited.`;
+  if (ports.length === 0) return `${server} listens on no port.`;
+  const isLocal = ports.some((port) => port.startsWith('localhost:'));
+  return `${server} listens on ${ports.join(', ')}.${isLocal ? ' Other hosts cannot connect to localhost.' : ''}`;
 }

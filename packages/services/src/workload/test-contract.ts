@@ -21,6 +21,8 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
 
 /** How far the test process has come. It exposes this as `progress`. */
 export interface TestProgress extends Pick<Workload, 'unreplayed'> {
+  /** Whether an address of the option `ready` has not answered yet. */
+  readonly isWaitingForReady?: boolean;
   /** When the setup ended. */
   readonly readyMicros?: Micros;
   /** When the recordings had played in their order. */

@@ -4,7 +4,7 @@
  */
 import type { Typed } from '../values/ids.ts';
 import type { AnyProgram } from '../contract/node-contract.ts';
-import { ContractError } from '../validation/contract-error.ts';
+import { UnknownNameError } from '../validation/contract-error.ts';
 
 export class TypeCodes {
   readonly messageNames: readonly string[];
@@ -59,7 +59,7 @@ function codeOf(table: CodeTable, name: unknown): number | undefined {
 }
 
 function undeclared(what: string, value: Typed, declared: readonly string[]): never {
-  throw new ContractError(
+  throw new UnknownNameError(
     `unknown ${what} type '${value.type}': expected one of ${declared.join(', ')}; add new types to ${what}Types of the program`,
   );
 }

@@ -41,13 +41,17 @@ export function listCallers(callee: Function): string[] {
 }
 
 /** Runs functions of a scenario, such as `draw`. Turns what they throw into a ScenarioError that names the line. */
-export function callOptions<Result>(locate: () => string | undefined, call: () => Result): Result {
+export function callOptions<Result>(
+  locate: () => string | undefined,
+  call: () => Result,
+  owner = 'an option of the scenario',
+): Result {
   try {
     return checkArguments(locate, call);
   } catch (error) {
     if (!(error instanceof Error) || error instanceof ContractError) throw error;
     const place = withoutGuards(() => callSite(error.stack)) ?? locate();
-    throw new ScenarioError(`an option of the scenario has thrown ${error.name}: ${error.message}`, place);
+    throw new ScenarioError(`${owner} has thrown ${error.name}: ${error.message}`, place);
   }
 }
 

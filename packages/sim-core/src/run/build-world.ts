@@ -2,6 +2,7 @@
 import type { WorldSpec } from '../engine/world-spec.ts';
 import { World, type WorldOptions } from '../engine/world.ts';
 import { faultKindsOf } from '../faults/fault.ts';
+import { checkArguments } from '../guards/call-site.ts';
 import { withGuards, withoutGuards } from '../guards/guards.ts';
 import { trapModules } from '../guards/traps.ts';
 import { checkPlainData } from '../plain-data/plain-data.ts';
@@ -55,7 +56,7 @@ export class WorldSource {
       schedule === undefined ? interventions : [...arrivalsOf(spec, schedule), ...(interventions ?? [])];
   }
 
-  /** Returns a new world at time 0, in which no node has booted. */
+  /** Returns a new world at time 0, in which no node has booted. Throws ScenarioError if the plan does not fit its nodes. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
     const { faults, triggers, liveness, reseed, tapes, focus, sharedSeed: seed = this.seed } = this.plan;
@@ -74,7 +75,8 @@ export class WorldSource {
     };
     const all = { ...options, ...fromPlan };
     const planned = { faults, triggers, kinds: faultKindsOf(this.scenario) };
-    return withGuards(() => new World(this.#spec, planned, seed, all));
+    const { locate = () => undefined } = this.scenario;
+    return withGuards(() => checkArguments(locate, () => new World(this.#spec, planned, seed, all)));
   }
 }
 

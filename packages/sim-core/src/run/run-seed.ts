@@ -21,7 +21,7 @@ import { withoutTapes, type Plan, type Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { LastEvents } from '../trace/tracer.ts';
-import { ContractError, ScenarioError } from '../validation/contract-error.ts';
+import { ContractError, ScenarioError, UnknownNameError } from '../validation/contract-error.ts';
 
 /** The property that a handler violates if it throws. */
 export const NO_EXCEPTION = 'node/no-exception';
@@ -148,7 +148,7 @@ export function reportExceptions(world: World, body: () => void): unknown {
     if (!world.isInHandler || error instanceof ScenarioError) throw error;
     if (error instanceof ContractError) {
       error.message = withMoment(world, error.message, error.stack);
-      throw error;
+      throw error instanceof UnknownNameError ? new ScenarioError(error.message, undefined) : error;
     }
     const node = world.bootingNode >= 0 ? world.bootingNode : world.queue.node;
     const why = world.aliasDetector?.explain(error, node);

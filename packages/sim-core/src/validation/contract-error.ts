@@ -9,6 +9,9 @@ export class ContractError extends Error {
 /** Something outside of the simulation has failed, such as a real server or the real disk. The scenario is not at fault. */
 export class OutsideError extends ContractError {}
 
+/** A name is not among the known ones. It becomes a ScenarioError, also if a handler has used the name. */
+export class UnknownNameError extends ContractError {}
+
 /** An option or a check of a scenario is invalid. This is a usage error, and its message names the file and line. */
 export class ScenarioError extends ContractError {
   override readonly name = 'ScenarioError';

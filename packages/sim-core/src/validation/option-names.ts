@@ -1,6 +1,6 @@
 /** Refuses options that nothing would read, because JavaScript and most test runners do not check types. */
 import { didYouMean } from './did-you-mean.ts';
-import { ContractError } from './contract-error.ts';
+import { ContractError, UnknownNameError } from './contract-error.ts';
 
 /** Lists every key of an options type. The compiler reports a missing or a superfluous one. */
 export type OptionNames<Options> = Readonly<Record<keyof Options, true>>;
@@ -14,12 +14,11 @@ export function checkOptionNames(options: unknown, known: object, owner: string)
 }
 
 /**
- * Throws ContractError unless `name` is known. `described` is, for example, `group 'a' in bugs`. `remark` follows the list
- * of known names.
+ * Throws UnknownNameError unless `name` is known. `described` is, for example, `group 'a' in bugs`. `remark` follows the
+ * list of known names.
  */
 export function checkName(name: string, known: readonly string[], described: string, remark = ''): void {
   if (known.includes(name)) return;
-  throw new ContractError(
-    `unknown ${described}${didYouMean(name, known) || `: expected one of ${known.join(', ')}${remark}`}`,
-  );
+  const expected = known.length === 0 ? ': there is none' : `: expected one of ${known.join(', ')}`;
+  throw new UnknownNameError(`unknown ${described}${didYouMean(name, known) || expected + remark}`);
 }

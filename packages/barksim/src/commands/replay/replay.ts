@@ -79,7 +79,7 @@ const STATUS: Readonly<Record<ReplayOutcome, ExitStatus>> = {
   reproduced: EXIT.violation,
   different: EXIT.violation,
   gone: EXIT.pass,
-  unchecked: EXIT.inconclusive,
+  unchecked: EXIT.usage,
   inconclusive: EXIT.inconclusive,
   nondeterministic: EXIT.harness,
 };

@@ -118,6 +118,12 @@ export const notReady = defineScenario({
   nodes: { store: nodeProcess('test/services/workload/store.mjs', { ready: 'http://localhost/unknown' }) },
   workload: { add },
 });
+export const readyElsewhere = defineScenario({
+  name: 'ready-elsewhere',
+  nodes: { store: nodeProcess('test/services/workload/store.mjs', { ready: 8080 }) },
+  workload: { add },
+  recoversWithin: '1s',
+});
 export const warming = defineScenario({
   name: 'warming',
   nodes: {

@@ -3,7 +3,7 @@
  * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
  */
 import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
-import { MILLISECOND, ScenarioError, type Call, type Interference, type Micros } from '@barksim/sim-core';
+import { MILLISECOND, type Call, type Interference, type Micros } from '@barksim/sim-core';
 import { CLOSED, GIVEN_UP } from '@barksim/wire';
 import type { TracedCall } from '../../watch/activity/traced-call.ts';
 import type { ClientConnection } from '../../watch/client-connection.ts';
@@ -18,16 +18,6 @@ export const PROXY_ANSWERS: ReadonlyMap<number, readonly [status: string, body: 
   [503, ['503 Service Unavailable', 'no healthy upstream']],
   [429, ['429 Too Many Requests', 'rate limit exceeded']],
 ]);
-
-/** Throws ScenarioError if the proxy has no such answer. */
-function answerOf({ code }: Interference): readonly [status: string, body: string] {
-  const answer = PROXY_ANSWERS.get(code!);
-  if (answer !== undefined) return answer;
-  throw new ScenarioError(
-    `a call-fault with the action answer has ${code === undefined ? 'no code' : `the code ${code}`}: expected ${[...PROXY_ANSWERS.keys()].join(' or ')}`,
-    undefined,
-  );
-}
 
 export class ConnectionProxy implements ConnectionEvents, Interceptor {
   readonly #guest: Guest;
@@ -75,7 +65,9 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break('', 'reset'));
       case 'answer': {
-        const refusal = this.#client.protocol!.refuse!(...this.#guest.use(() => answerOf(interference)));
+        const refusal = this.#client.protocol!.refuse!(
+          ...this.#guest.use(() => PROXY_ANSWERS.get(interference.code!)!),
+        );
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break(refusal, 'close'));
       }

@@ -15,7 +15,7 @@ import { settleClock } from '../node/node-clock.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 import { CallInterceptor, type InterceptorSave } from './call-interceptor.ts';
-import { checkFault, checkNode } from './check-fault.ts';
+import { checkFaults, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
 import type { StartedFault } from './impairment-limit.ts';
@@ -62,9 +62,8 @@ export class FaultController {
     this.#budget = budget;
     this.faults = [...faults];
     this.#plannedCount = faults.length;
-    const cast = { nodeCount: world.nodes.length, roles: Object.keys(roles) };
+    checkFaults(faults, 'plan.faults', kinds, { nodeCount: world.nodes.length, roles: Object.keys(roles) });
     for (const [position, fault] of faults.entries()) {
-      checkFault(fault, position, kinds, cast);
       const problem = this.#effectOf(fault).problem?.(fault, world);
       if (problem !== undefined) throw new ContractError(`plan.faults[${position}].${problem}`);
     }

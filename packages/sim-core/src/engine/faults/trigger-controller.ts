@@ -2,14 +2,15 @@
  * Watches the moments of the nodes, and adds the faults of triggers to the run. Each is an ordinary fault with a time,
  * so the resolved plan repeats the run without any trigger. Checkpoints therefore need none of this state.
  */
-import { TARGET_FIELDS, targetsIn, type AnyFault, type Target } from '../../values/fault-data.ts';
+import { TARGET_FIELDS, type AnyFault, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import { shuffled } from '../../random/shuffled.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { Micros } from '../../values/time.ts';
-import { ScenarioError } from '../../validation/contract-error.ts';
+import { ContractError } from '../../validation/contract-error.ts';
 import type { WorldSpec } from '../world-spec.ts';
 import type { World } from '../world.ts';
+import { findUnknownTarget, refuseTarget } from './check-fault.ts';
 import type { FaultEffects } from './fault-effect.ts';
 import { findStateMoment, SENDS, type Moments, type MomentWatcher } from './trigger-moments.ts';
 import { TRIGGER_CHECK, TRIGGER_ROLES, triggerProblem, type AnyTrigger } from './trigger.ts';
@@ -39,7 +40,7 @@ export class TriggerController {
   #added: number[] = [];
   #lastStartMicros: Micros = 0;
 
-  /** Throws ScenarioError if a trigger is invalid. */
+  /** Throws ContractError if a trigger is invalid. */
   constructor(world: World, triggers: readonly AnyTrigger[], spec: WorldSpec, kinds: FaultEffects) {
     this.#world = world;
     this.#kinds = kinds;
@@ -47,23 +48,23 @@ export class TriggerController {
     this.#watches = spec.nodes.map(() => []);
     for (const [position, trigger] of triggers.entries()) {
       const where = `triggers[${position}]`;
-      const problem = triggerProblem(trigger, where, kinds) ?? this.#problemOfTargets(trigger, where, spec);
-      if (problem !== undefined) throw new ScenarioError(problem, undefined);
+      const problem = triggerProblem(trigger, where, kinds);
+      if (problem !== undefined) throw new ContractError(problem);
+      this.#checkNames(trigger, where, spec);
       this.#addWatches(trigger, where, spec);
       if (trigger.isOptional !== true) world.tally.countCheck(TRIGGER_CHECK + trigger.when, 0);
     }
   }
 
-  #problemOfTargets({ nodes, fault }: AnyTrigger, where: string, spec: WorldSpec): string | undefined {
-    const roles = [...TRIGGER_ROLES, ...Object.keys(spec.roles ?? {})];
-    const last = spec.nodes.length - 1;
-    const node = nodes.find((each) => each > last);
-    if (node !== undefined) return `${where}.nodes has ${node}; expected 0 to ${last}`;
-    const target = targetsIn({ ...fault, at: 0 }, this.#kinds.get(fault.kind)!.fields).find((each) =>
-      typeof each === 'number' ? each > last : !roles.includes(each),
-    );
-    if (target === undefined) return undefined;
-    return `${where}.fault names '${target}'; expected 0 to ${last}, or one of ${roles.join(', ')}`;
+  #checkNames(trigger: AnyTrigger, where: string, spec: WorldSpec): void {
+    const cast = { nodeCount: spec.nodes.length, roles: [...TRIGGER_ROLES, ...Object.keys(spec.roles ?? {})] };
+    const node = trigger.nodes.find((each) => each >= cast.nodeCount);
+    if (node !== undefined) throw new ContractError(`${where}.nodes has ${node}; expected 0 to ${cast.nodeCount - 1}`);
+    const fault = { ...trigger.fault, at: 0 };
+    const target = findUnknownTarget(fault, this.#kinds, cast);
+    if (target !== undefined) refuseTarget(target, `${where}.fault`, cast);
+    const problem = this.#kinds.get(fault.kind)!.problem?.(fault, this.#world);
+    if (problem !== undefined) throw new ContractError(`${where}.fault.${problem}`);
   }
 
   #addWatches(trigger: AnyTrigger, where: string, { nodes }: WorldSpec): void {
@@ -72,9 +73,8 @@ export class TriggerController {
     const named = trigger.nodes.flatMap((node) => Object.keys(nodes[node]!.moments ?? {}));
     if (general === undefined && !named.includes(when)) {
       const known = [...new Set(named), ...this.#world.codes.messageNames.map((type) => SENDS + type)];
-      throw new ScenarioError(
+      throw new ContractError(
         `${where}.when is '${when}'; expected changes:FIELD, grows:FIELD, shrinks:FIELD, or one of ${known.join(', ')}`,
-        undefined,
       );
     }
     for (const node of trigger.nodes) {

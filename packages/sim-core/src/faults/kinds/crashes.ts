@@ -329,9 +329,11 @@ const restartAs: FaultDefinition<RestartAsFault> = {
 /** Describes the problem if one of the nodes has no such version. */
 export function findUnknownVersion(targets: readonly Target[], version: string, world: World): string | undefined {
   for (const target of targets) {
-    const node = typeof target === 'number' ? world.nodes[target] : undefined;
-    if (node !== undefined && !node.versionNames.includes(version))
-      return `version is '${version}'; expected a version of ${node.name}: ${node.versionNames.join(', ') || 'it has none'}`;
+    const node = world.nodes.find(({ id, name }) => id === target || name === target);
+    // Any node may get a role.
+    const known = node?.versionNames ?? [...new Set(world.nodes.flatMap(({ versionNames }) => versionNames))];
+    if (!known.includes(version))
+      return `version is '${version}'; expected a version of ${node?.name ?? target}: ${known.join(', ') || 'it has none'}`;
   }
   return undefined;
 }

@@ -9,7 +9,7 @@ import type { NodesFault } from '../fault-fields.ts';
 /** Checks that the nodes have a capacity. Roles are not resolved yet, and are not checked. */
 function capacityProblem(nodes: readonly Target[], world: World): string | undefined {
   for (const target of nodes) {
-    const node = typeof target === 'number' ? world.nodes[target] : undefined;
+    const node = world.nodes.find(({ id, name }) => id === target || name === target);
     if (node !== undefined && !node.work.hasCapacity)
       return `nodes includes ${node.name}, which has no capacity; expected nodes with a capacity`;
   }

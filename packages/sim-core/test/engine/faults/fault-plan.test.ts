@@ -74,11 +74,11 @@ describe('an invalid plan', () => {
   it('is rejected if it names an unknown role, with a list of the roles', () => {
     const attempt = run({ kind: 'crash', at: 0, nodes: ['leader'] });
     expect(attempt).toThrow(ContractError);
-    expect(attempt).toThrow("the role 'leader': expected a role of this scenario (busiest, second, nobody)");
+    expect(attempt).toThrow("unknown node or role 'leader' in plan.faults[0]: expected one of busiest, second, nobody");
   });
 
   it.each([
-    [5, 'a fault names node 5: expected 0 to 4, or a role'],
+    [5, 'unknown node 5 in plan.faults[0]: expected 0 to 4, or a name'],
     [-1, 'is -1; expected a node id or a role'],
     [1.5, 'is 1.5; expected a node id or a role'],
     [NaN, 'is NaN; expected a node id or a role'],

@@ -1,0 +1,18 @@
+/** What `RULE:SUBJECT` of `rules.disable` names, for the rules of services. */
+import type { NamedSubject } from '@barksim/authoring/internal';
+import type { Rule } from '@barksim/sim-core';
+
+/** The names that a scenario declares. */
+interface Declared {
+  readonly steps: readonly string[];
+  findGroups(wanted: string): readonly string[];
+}
+
+/** Returns undefined if only a run can show whether the subject exists, as for a route. */
+export function readSubject(rule: Rule, subject: string, { steps, findGroups }: Declared): NamedSubject | undefined {
+  const asGroup = (name: string): NamedSubject => ({ sort: 'group', name, known: findGroups(name) });
+  if (/^(?:process|database|writes)\//.test(rule)) return asGroup(subject);
+  // The host may be outside of the scenario.
+  if (rule === 'requests/succeed') return asGroup(subject.split(' to ')[0]!);
+  return rule === 'steps/succeed' ? { sort: 'step', name: subject, known: steps } : undefined;
+}
