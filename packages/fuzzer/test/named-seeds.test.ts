@@ -1,4 +1,4 @@
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { runSeed, type Scenario, type Severities } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { countFailedSeeds } from '../src/campaign/campaign-result.ts';
 import { FingerprintSum } from '../src/seeds/fingerprint-sum.ts';
@@ -12,6 +12,7 @@ function withNamedSeeds(base: Scenario): Scenario {
     ...base,
     extension: {
       rules: [],
+      severities: {},
       faultKinds: [],
       planFields: {},
       namedSeeds: {
@@ -56,4 +57,18 @@ it('the failure of a named seed counts for the seed that it follows, and is sort
   expect(countFailedSeeds(failing)).toBe(1);
   const later = { seed: failed[1]! };
   expect([later, ...failing.toReversed()].sort(bySeed)).toEqual([...failing, later]);
+});
+
+it('with bail, a missing timeout does not hide wrong data in the named seed', () => {
+  const missed = (property: string) => [{ property, atMicros: 0, expected: '', check: () => 'it is violated' }];
+  const base = withNamedSeeds({
+    ...tokenRing,
+    build: (plan) => ({ ...tokenRing.build(plan), deadlines: missed(plan.sharedSeed ? 'sum' : 'timeout') }),
+  });
+  const failingWith = (severities: Severities): string[] =>
+    runBatch({ ...base, extension: { ...base.extension!, severities } }, { ...task, bail: true }).failing.map(
+      ({ seed, property }) => `${seed} ${property}`,
+    );
+  expect(failingWith({ timeout: 'missing-timeout' })).toEqual(['again-0 sum', '0 timeout']);
+  expect(failingWith({})).toEqual(['0 timeout']);
 });

@@ -7,7 +7,7 @@ import { SERVICE_OBLIGATIONS } from './obligations/all.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
-import { SERVICE_RULES } from './rules/rule-names.ts';
+import { SERVICE_RULES, SEVERITY_OF_RULE } from './rules/rule-names.ts';
 import { readSubject } from './rules/subjects.ts';
 import { checkScript } from './serial-runs/script.ts';
 import { SerialTrials } from './serial-runs/serial-trials.ts';
@@ -35,6 +35,7 @@ export function extendScenario(
   return {
     rules: SERVICE_RULES,
     readSubject: (rule, subject, findGroups) => readSubject(rule, subject, { steps, findGroups }),
+    severities: SEVERITY_OF_RULE,
     obligations: SERVICE_OBLIGATIONS,
     faultKinds: SERVICE_FAULTS,
     steering,

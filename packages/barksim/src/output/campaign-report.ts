@@ -1,6 +1,6 @@
 /** The result of a campaign, and the interface of the formats that report it. */
 import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
-import { NO_FAULTS, type Commit, type Failure, type PlantedBug } from '@barksim/sim-core';
+import { NO_FAULTS, rankOf, type Commit, type Failure, type PlantedBug } from '@barksim/sim-core';
 import type { CodeCoverageReport } from './code-coverage.ts';
 import { replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
@@ -70,7 +70,7 @@ export interface CampaignReporter {
 /** The seeds that have one finding. */
 export type FailureGroup = [CampaignFailure, ...CampaignFailure[]];
 
-/** Returns the failures by title: harm, then other checks, then built-in rules. Each by their first seeds. */
+/** Returns the failures by title: harm, then other checks, then built-in rules by severity. Each by their first seeds. */
 export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
   const groups = new Map<string, FailureGroup>();
   for (const failure of failures) {
@@ -78,9 +78,9 @@ export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
     if (group === undefined) groups.set(failure.title, [failure]);
     else group.push(failure);
   }
-  const rankOf = ([{ property, title, failure }]: FailureGroup): number =>
-    failure?.violation.harm === undefined ? (property === title ? 1 : 2) : 0;
-  return [...groups.values()].sort((left, right) => rankOf(left) - rankOf(right));
+  const placeOf = ([{ property, title, severity, failure }]: FailureGroup): number =>
+    failure?.violation.harm === undefined ? (property === title ? 1 : 2 + rankOf(severity)) : 0;
+  return [...groups.values()].sort((left, right) => placeOf(left) - placeOf(right));
 }
 
 /** Returns the command that runs a failure again: from its smallest file, if there is one. */

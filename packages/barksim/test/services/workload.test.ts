@@ -71,8 +71,12 @@ describe('a workload', () => {
 
   it('goes on without a step that hangs, and reports it in the end', SLOW, async () => {
     const { violations, tested } = await run(scenarios.hanging);
-    expect(violations).toMatchObject([{ property: 'the workload ends', seen: expect.stringContaining('maybeHang') }]);
+    expect(violations).toMatchObject([{ title: 'steps/end: the step maybeHang never ends' }]);
     expect(tested.steps!['maybeHang']!.outcomes!['ok']).toBeGreaterThan(0);
+  });
+
+  it('reaches its final check although a step hangs, and reports the wrong data', SLOW, async () => {
+    expect(await violationOf(scenarios.hangingAndWrong)).toMatchObject({ property: 'finalCheck' });
   });
 
   it('tells the line at which a hanging step waits', SLOW, async () => {
@@ -242,7 +246,16 @@ describe('a final check', () => {
   });
 
   it('must return', SLOW, async () => {
-    expect((await violationOf(scenarios.endless))!.seen).toMatch(/^it has not returned \(still/);
+    expect(await violationOf(scenarios.endless)).toMatchObject({
+      title: 'steps/end: the final check never ends',
+      seen: expect.stringMatching(/^the final check has not returned \(still/),
+    });
+  });
+
+  it('that hangs is reported after its cause, and both can be accepted', SLOW, async () => {
+    const { violations } = await run(scenarios.unanswered);
+    expect(violations.map(({ property }) => property)).toEqual(['process/answers', 'steps/end']);
+    expect((await run(scenarios.knownUnanswered)).verdict).toBe('pass');
   });
 
   it('is skipped by a run that is told to end before it passes', SLOW, async () => {

@@ -7,6 +7,7 @@ import {
   type Failure,
   type Gap,
   type Tested,
+  type Severity,
 } from '@barksim/sim-core';
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
@@ -29,6 +30,8 @@ export interface CampaignFailure {
   readonly property: string;
   /** The same for all seeds with this finding. For a check of the scenario, it is the property. */
   readonly title: string;
+  /** Orders the findings of built-in rules. Missing for a check of the scenario, which counts as wrong data. */
+  readonly severity?: Severity;
   readonly eventIndex: number;
   /** Undefined if the seed was not run again, because its title has occurred too often (`examinedPerTitle`). */
   readonly failure: Failure | undefined;

@@ -267,8 +267,15 @@ class Campaign {
   }
 
   #addFailure(failing: ViolatingSeed): void {
-    const { seed, follows, property, title, eventIndex } = failing;
-    const found = { seed, ...(follows !== undefined && { follows }), property, title, eventIndex };
+    const { seed, follows, property, title, severity, eventIndex } = failing;
+    const found = {
+      seed,
+      ...(follows !== undefined && { follows }),
+      property,
+      title,
+      ...(severity && { severity }),
+      eventIndex,
+    };
     this.#options.onViolation?.(failing);
     const examined = this.#examined.get(title) ?? 0;
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;

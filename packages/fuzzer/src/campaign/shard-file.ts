@@ -1,7 +1,15 @@
 /** Reads and writes the result of a shard. The failure files of the shard are in the same directory. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { formatVersionedFile, runSeed, safeFileName, shortHash, toPlainJson, type Scenario } from '@barksim/sim-core';
+import {
+  formatVersionedFile,
+  runSeed,
+  safeFileName,
+  SEVERITIES,
+  shortHash,
+  toPlainJson,
+  type Scenario,
+} from '@barksim/sim-core';
 import { json, type JsonCheck } from '@barksim/sim-core/internal';
 import { readFailureFile } from '../failure/failure-file.ts';
 import {
@@ -86,7 +94,10 @@ const shardFile = fields({
       endedBy: oneOf(CAMPAIGN_ENDS),
       seedsRun: count,
       failures: listOf(
-        fields({ seed: text, property: text, title: text, eventIndex: count, file: textOrNull }, { follows: text }),
+        fields(
+          { seed: text, property: text, title: text, eventIndex: count, file: textOrNull },
+          { follows: text, severity: oneOf(SEVERITIES) },
+        ),
       ),
       remarks: listOf(
         fields({ kind: oneOf(['warning', 'accepted']), title: text, seen: text, seed: text, seeds: count }),

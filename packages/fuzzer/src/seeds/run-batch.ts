@@ -9,7 +9,10 @@ import {
   NOTHING_TESTED,
   runSeed,
   ScenarioError,
+  rankOf,
+  severityOf,
   titleOf,
+  type Severity,
   trapModules,
   type CodeCoverage,
   type Gap,
@@ -68,6 +71,7 @@ export interface ViolatingSeed extends FirstRun {
   readonly follows?: string;
   readonly property: string;
   readonly title: string;
+  readonly severity: Severity | undefined;
   readonly seen: string;
   readonly eventIndex: number;
   /** Whether the violation is that of a strict run. */
@@ -204,9 +208,8 @@ class Batch {
     const startedAt = performance.now();
     const { seeds, profile } = this.#task;
     for (const [position, seed] of seeds.entries()) {
-      if (!this.#goesOnAfter(seed, () => this.#add({ seed, position }))) break;
-      const named = this.#nameAfter(seed);
-      if (named !== undefined && !this.#goesOnAfter(named, () => this.#addNamed(named, position))) break;
+      this.#addWithNamed(seed, position);
+      if (this.#broken !== undefined || this.#bails(this.#failing)) break;
     }
     const verified = this.#verify();
     return {
@@ -232,15 +235,29 @@ class Batch {
     };
   }
 
-  /** Does the work of a seed. Returns false if that ends the batch. */
-  #goesOnAfter(seed: string, work: () => void): boolean {
+  /** Runs a seed, and the named one that follows it. Lists their violations together, the most telling first. */
+  #addWithNamed(seed: string, position: number): void {
+    const before = this.#failing.length;
+    this.#attempt(seed, () => this.#add({ seed, position }));
+    const named = this.#nameAfter(seed);
+    if (named === undefined || this.#broken !== undefined) return;
+    // After any lesser violation, the named seed may still show wrong data.
+    if (this.#bails(this.#failing.slice(before).filter(({ severity }) => rankOf(severity) === 0))) return;
+    this.#attempt(named, () => this.#addNamed(named, position));
+    const found = this.#failing.splice(before);
+    this.#failing.push(...found.sort((left, right) => rankOf(left.severity) - rankOf(right.severity)));
+  }
+
+  #attempt(seed: string, work: () => void): void {
     try {
       work();
     } catch (error) {
       this.#broken = brokenSeed(seed, error);
-      return false;
     }
-    return !bails(this.#task.bail, { failing: this.#failing, nondeterministic: this.#nondeterministic });
+  }
+
+  #bails(failing: readonly ViolatingSeed[]): boolean {
+    return bails(this.#task.bail, { failing, nondeterministic: this.#nondeterministic });
   }
 
   /** Named seeds have plans of their own, so options that change a run leave them out. */
@@ -333,6 +350,7 @@ function violationsOf(scenario: Scenario, report: RunReport, options: SeedOption
     seed: report.seed,
     property: each.property,
     title: titleOf(each),
+    severity: severityOf(each.property, scenario.extension?.severities),
     seen: each.seen,
     eventIndex: each.eventIndex,
     isStrict: report.strict,

@@ -11,6 +11,7 @@ import {
   titleOfFinding,
   usualEndMicros,
   withoutTapes,
+  type Deadline,
   type EndRules,
   type Failure,
   type Micros,
@@ -171,26 +172,39 @@ export class CandidateRunner {
 
   #runWithinLimit({ seed, plan, maxEvents }: Candidate): Stoppable<RunReport> {
     const options = { ...this.#options, maxEvents, ...this.#optionsFor(plan) };
-    const scenario = withPatience(this.#scenario, titleOf(this.#failure.violation), this.#patiencesMicros[0]);
+    const scenario = withPatience(this.#scenario, this.#failure.violation, this.#patiencesMicros[0]);
     return runStoppable(() => runSeed(scenario, seed, options), this.#limitMillis);
   }
 }
 
 /** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */
-function withPatience(scenario: Scenario, title: string, maxMicros: Micros | undefined): Scenario {
+function withPatience(scenario: Scenario, violation: ReportedViolation, maxMicros: Micros | undefined): Scenario {
   if (maxMicros === undefined) return scenario;
   return {
     ...scenario,
     build(plan, bug) {
       const spec = scenario.build(plan, bug);
-      const deadlines = (spec.deadlines ?? []).map((deadline) => {
-        const { patience } = deadline;
-        if (deadline.property !== title || patience === undefined) return deadline;
-        return { ...deadline, patience: { ...patience, limitMicros: Math.min(patience.limitMicros, maxMicros) } };
-      });
-      return { ...spec, deadlines, ...(spec.endRules && { endRules: withDueTime(spec.endRules, title, maxMicros) }) };
+      const deadlines = (spec.deadlines ?? []).map((deadline) => withLimit(deadline, violation, maxMicros));
+      const endRules = spec.endRules && withDueTime(spec.endRules, titleOf(violation), maxMicros);
+      return { ...spec, deadlines, ...(endRules && { endRules }) };
     },
   };
+}
+
+/** Shortens the patience of a deadline that can report the violation. The run ends with it. */
+function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: Micros): Deadline {
+  const { property, patience, asFinding } = deadline;
+  if (patience === undefined || ![property, asFinding?.rule].includes(violation.property)) return deadline;
+  const limited = { ...deadline, patience: { ...patience, limitMicros: Math.min(patience.limitMicros, maxMicros) } };
+  if (asFinding === undefined) return limited;
+  const describe: typeof asFinding.describe = (view) => {
+    const found = asFinding.describe(view);
+    const isOther = found && titleOfFinding({ ...found, rule: asFinding.rule }) !== titleOf(violation);
+    return found === undefined || (isOther && property !== violation.property)
+      ? found
+      : { ...found, endsRun: 'at once' };
+  };
+  return { ...limited, asFinding: { ...asFinding, describe } };
 }
 
 /** The run ends with the finding, because other checks would go on with their full patience. */

@@ -1,4 +1,5 @@
 /** The names of the built-in rules for services and their databases (docs/reference/rules.md). */
+import type { Rule, Severity } from '@barksim/sim-core';
 
 export const SERVICE_RULES = [
   'process/no-crash',
@@ -28,8 +29,35 @@ export const SERVICE_RULES = [
   'writes/succeed',
 ] as const;
 
+/** It cannot be turned off, because a test that hangs has no result. */
+export const STEPS_END = 'steps/end';
+
+/** Of each rule that can be violated, also with `failOnWarnings`. */
+export const SEVERITY_OF_RULE: Readonly<Partial<Record<Rule, Severity>>> = {
+  'data/serializable': 'wrong-data',
+  'data/atomic': 'wrong-data',
+  'process/assertions': 'wrong-data',
+  'process/no-cut-response': 'wrong-data',
+  'process/no-crash': 'crash',
+  'process/no-busy-loop': 'crash',
+  'process/recovers': 'malfunction',
+  'process/no-leak': 'malfunction',
+  'process/retries-subside': 'malfunction',
+  'process/stops-gracefully': 'malfunction',
+  'process/no-refused-call': 'malfunction',
+  'database/transactions-end': 'malfunction',
+  'database/locks-end': 'malfunction',
+  'database/no-deadlock': 'malfunction',
+  'database/names-exist': 'malfunction',
+  'requests/succeed': 'malfunction',
+  'steps/succeed': 'malfunction',
+  'process/calls-end': 'missing-timeout',
+  'process/answers': 'missing-timeout',
+  [STEPS_END]: 'hang',
+};
+
 declare global {
   namespace Barksim {
-    interface Rules extends Record<(typeof SERVICE_RULES)[number], true> {}
+    interface Rules extends Record<(typeof SERVICE_RULES)[number] | typeof STEPS_END, true> {}
   }
 }

@@ -53,6 +53,8 @@ type Steps = NonNullable<TestFunctions['workload']>;
 /** Thrown by `random.pick` in a step that has nothing to work on yet. */
 const NOTHING_TO_PICK = new Error('there is nothing to pick');
 
+const HANGING_CHECK = { problem: 'the final check has not returned', isCheckHanging: true };
+
 const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
 
 /** An error, or what a final check has returned. */
@@ -123,7 +125,7 @@ export class TestRun {
       await this.#replay.report(this.#responses.flatMap(({ route, status }) => (status < 400 ? [route] : [])));
     await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
     if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
-    this.#update({ checkingSinceMicros: this.#nowMicros, problem: finalCheck ? 'it has not returned' : null });
+    this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
   }
@@ -315,10 +317,9 @@ export class TestRun {
         const problem = found && describeProblem(found);
         if (found !== null && problem !== this.#progress.problem)
           this.#guest.noteAt(() => noteOf('the final check fails', found));
-        this.#update({ problem });
+        this.#update({ problem, isCheckHanging: false });
       });
-      if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen())
-        this.#update({ problem: 'it has not returned' });
+      if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen()) this.#update(HANGING_CHECK);
       if (isOpen()) await this.#sleep(Math.min(pauseAfter(this.#nowMicros - sinceMicros), patienceMicros / MIN_TRIES));
     }
   }

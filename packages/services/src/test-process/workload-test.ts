@@ -29,13 +29,14 @@ import { profileOf } from '../profile/learn-profile.ts';
 import { afterRecordings, namesToDraw } from '../recorded-requests/plan-steps.ts';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
 import { routesToRecover } from '../rules/lasting-errors.ts';
+import { STEPS_END } from '../rules/rule-names.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
 import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
 import type { Script } from '../serial-runs/script.ts';
 import { stubsOf } from '../serial-runs/serial-trials.ts';
 import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
-import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
+import { progressOf, type TesterOptions, type TestProgress } from '../workload/test-contract.ts';
 import { readyOf, type Ready, type ServiceScenario } from '../workload/test-options.ts';
 
 /** Faults go on for this long after the last step, while the system still works on it. */
@@ -206,8 +207,20 @@ export class WorkloadTest implements Driver {
 
   #deadlinesOf(plan: Plan, { servers }: TesterOptions, patience: Patience): Deadline[] {
     const timing = { atMicros: this.plannedEndOf(plan) - QUIET_MICROS + FIRST_TRY_MICROS, patience };
+    // A test that hangs without faults would check nothing, so no scenario can accept that.
+    const hangs = (findSubject: (progress: TestProgress) => string | undefined): Required<Deadline>['asFinding'] => ({
+      rule: STEPS_END,
+      describe(view) {
+        const progress = progressOf(view);
+        const subject = progress?.checkingSinceMicros === undefined ? undefined : findSubject(progress);
+        if (subject === undefined) return undefined;
+        const expected = 'each step and the final check return or throw';
+        return { subject, expected, ...(plan.faults.length === 0 && { endsRun: 'at once' }) };
+      },
+    });
     const workloadEnds: Deadline = {
       ...timing,
+      asFinding: hangs(({ openSteps: [step] }) => step && `the step ${step.name} never ends`),
       // A step that waits has not settled on a result. The timeouts of `fetch` may still end it.
       patience: { ...patience, isExhausted: () => false },
       property: 'the workload ends',
@@ -225,6 +238,7 @@ export class WorkloadTest implements Driver {
     };
     const finalCheckPasses: Deadline = {
       ...timing,
+      asFinding: hangs(({ isCheckHanging }) => (isCheckHanging === true ? 'the final check never ends' : undefined)),
       property: 'finalCheck',
       expected: 'the final check passes once faults and workload are over',
       applies: (view) => progressOf(view)?.readyMicros !== undefined,

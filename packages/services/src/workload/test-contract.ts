@@ -35,6 +35,8 @@ export interface TestProgress extends Pick<Workload, 'unreplayed'> {
   readonly openSteps: readonly { readonly name: string; readonly id: string }[];
   /** Says why the test has not passed yet. Null once it has. */
   readonly problem: string | null;
+  /** Whether the problem is that a try of the final check has not returned. */
+  readonly isCheckHanging?: boolean;
 }
 
 /** Returns undefined until the test process has started. It is the last node. */

@@ -2,11 +2,14 @@
 import type { NodeId } from '../values/ids.ts';
 import {
   coversTitle,
+  rankOf,
+  severityOf,
   titleOf,
   titleOfFinding,
   type FindingPolicy,
   type Remark,
   type RuleFinding,
+  type Severities,
 } from '../properties/findings.ts';
 import { IGNORED, type BrokenRule, type Harm, type Harms } from '../properties/harm.ts';
 import type { Violation } from '../properties/observer.ts';
@@ -19,6 +22,7 @@ export interface FindingOptions extends FindingPolicy {
   readonly focus?: string | undefined;
   /** The title of a finding after which nothing is of interest. */
   readonly endsAt?: string | undefined;
+  readonly severities?: Severities | undefined;
 }
 
 export class FindingLog {
@@ -72,13 +76,15 @@ export class FindingLog {
     return this.#firstIgnored;
   }
 
-  /** All violations of the run: that of `focus`, then that of a check of the scenario, then those of built-in rules. */
+  /** All violations of the run: that of `focus`, then that of a check of the scenario, then the others by severity. */
   get violations(): Violation[] {
     const { firstViolation } = this.#world;
     const ofRules = [...this.#failing.values()].map(({ violation }) => violation);
     const all = firstViolation === null || ofRules.includes(firstViolation) ? ofRules : [firstViolation, ...ofRules];
-    const rankOf = (violation: Violation): number => (titleOf(violation) === this.#options.focus ? 0 : 1);
-    return all.sort((left, right) => rankOf(left) - rankOf(right));
+    const { focus, severities } = this.#options;
+    const placeOf = (violation: Violation): number =>
+      titleOf(violation) === focus ? -1 : rankOf(severityOf(violation.property, severities));
+    return all.sort((left, right) => placeOf(left) - placeOf(right));
   }
 
   /** Returns what the program has thrown, if that has caused the violation. */
@@ -113,7 +119,8 @@ export class FindingLog {
     return this.#world.secrets.mask(titleOfFinding(finding));
   }
 
-  add(finding: RuleFinding, node: NodeId, at: EventPosition): void {
+  /** `node` is undefined for a missed deadline. */
+  add(finding: RuleFinding, node: NodeId | undefined, at: EventPosition): void {
     const world = this.#world;
     const { rule: property, expected, isWarning = false, endsRun, error, about } = finding;
     if (!this.#counts(finding)) return;
@@ -125,7 +132,8 @@ export class FindingLog {
     const seen = world.secrets.mask(finding.seen);
     if (isWarning && this.#options.failOnWarnings !== true)
       return void this.remarks.set(title, { kind: 'warning', title, seen });
-    const violation = { property, title, expected, seen, ...at, nodes: [node], ...(about && { about }) };
+    const nodes = node === undefined ? [] : [node];
+    const violation = { property, title, expected, seen, ...at, nodes, ...(about && { about }) };
     this.#failing.set(title, { violation, error });
     this.markEvent();
     world.tracer?.within('violation', { type: property, data: { expected, seen } });

@@ -207,7 +207,7 @@ export class Overtime {
     const world = this.#world;
     const { view, nowMicros, eventCount } = world;
     const { failingSince } = this.state;
-    const { property, expected, about, patience, ...deadline } = this.#deadlines[position]!;
+    const { property, expected, about, patience, asFinding, ...deadline } = this.#deadlines[position]!;
     const seen = deadline.applies?.(view) === false ? undefined : deadline.check(view);
     const sinceMicros = patience!.sinceMicros(view);
     const waitedMicros = nowMicros - (sinceMicros ?? nowMicros);
@@ -222,21 +222,23 @@ export class Overtime {
       failingSince.set(position, { at: world.findings.markEvent(), seen });
     // The cause is before the first miss, and the events since then only repeat themselves.
     const { at } = failingSince.get(position)!;
-    if (this.#isDecided(property, at)) {
-      world.violation(property, expected, this.#short!.violation.seen, [], { at, about });
-      return undefined;
-    }
+    const described = asFinding?.describe(view);
+    const finding = described && { rule: asFinding!.rule, ...described };
+    const report = (text: string): undefined => {
+      if (finding === undefined) world.violation(property, expected, text, [], { at, about });
+      else world.findings.add({ ...finding, seen: text, about }, undefined, at);
+    };
+    const title = finding === undefined ? property : world.findings.titleOf(finding);
+    if (this.#isDecided(title, at)) return report(this.#short!.violation.seen);
     const leftMicros = patience!.limitMicros - waitedMicros;
-    const isExhausted = patience!.isExhausted?.(view, waitedMicros, eventCount - at.eventIndex) === true;
+    // A check that still waits has not settled on a result.
+    const isExhausted =
+      finding === undefined && patience!.isExhausted?.(view, waitedMicros, eventCount - at.eventIndex) === true;
     if (leftMicros > 0 && !isExhausted) return nowMicros + Math.min(pauseAfter(waitedMicros), leftMicros);
-    // The run goes on if the scenario accepts the violation.
+    // The run goes on after a finding, or if the scenario accepts the violation.
     failingSince.delete(position);
     const separator = seen.includes('\n') ? '\n' : ' ';
-    world.violation(property, expected, `${seen}${separator}(${describeWait(patience!, waitedMicros)})`, [], {
-      at,
-      about,
-    });
-    return undefined;
+    return report(`${seen}${separator}(${describeWait(patience!, waitedMicros)})`);
   }
 
   /** Whether an earlier run has shown that this miss lasts, and this run has gone on for long enough. */

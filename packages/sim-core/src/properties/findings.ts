@@ -25,6 +25,24 @@ export interface RuleFinding {
   readonly error?: unknown;
 }
 
+/** The order of violations in reports, the most telling first. A hang often only follows from a missing timeout. */
+export const SEVERITIES = ['wrong-data', 'crash', 'malfunction', 'missing-timeout', 'hang'] as const;
+
+export type Severity = (typeof SEVERITIES)[number];
+
+/** By rule. Any other property counts as wrong data, as the checks of a scenario do. */
+export type Severities = Readonly<Partial<Record<string, Severity>>>;
+
+/** Returns the position in `SEVERITIES`. */
+export function rankOf(severity: Severity = 'wrong-data'): number {
+  return SEVERITIES.indexOf(severity);
+}
+
+/** Returns undefined for a property that counts as wrong data by default. */
+export function severityOf(property: string, severities: Severities = {}): Severity | undefined {
+  return Object.hasOwn(severities, property) ? severities[property] : undefined;
+}
+
 /** Becomes a finding if it lasts. The run goes on until it is gone, or due. */
 export interface Suspicion extends RuleFinding {
   readonly node: NodeId;

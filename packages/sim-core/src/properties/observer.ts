@@ -12,6 +12,7 @@ import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceFact } from '../trace/facts.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
+import type { RuleFinding } from './findings.ts';
 import type { Harm } from './harm.ts';
 
 /** Read-only view of the whole cluster, for observers, deadlines and roles. Do not change the returned objects. */
@@ -141,6 +142,12 @@ export interface Deadline {
   readonly check: (view: WorldView) => string | undefined;
   /** Gives the property more time if it does not hold yet. The run then goes on (`engine/overtime.ts`). */
   readonly patience?: Patience;
+  /** Only with `patience`. Lets a miss count as the finding of a built-in rule, which does not stop the run. */
+  readonly asFinding?: {
+    readonly rule: RuleFinding['rule'];
+    /** Returns undefined if the miss violates `property`. */
+    readonly describe: (view: WorldView) => Pick<RuleFinding, 'subject' | 'expected' | 'endsRun'> | undefined;
+  };
   /** Set if an observer counts its checks. A run in which it holds then has no event for it. */
   readonly isEventOnlyIfMissed?: boolean;
 }

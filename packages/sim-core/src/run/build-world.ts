@@ -61,6 +61,7 @@ export class WorldSource {
     if (options.strict === true) trapModules();
     const { faults, triggers, liveness, reseed, tapes, focus, sharedSeed: seed = this.seed } = this.plan;
     const { accept, failOnWarnings } = this.scenario;
+    const severities = this.scenario.extension?.severities;
     const interventions = this.#interventions;
     const fromPlan = {
       ...(liveness && { liveness, isPhaseForced: this.#isPhaseForced }),
@@ -71,7 +72,7 @@ export class WorldSource {
       shortOvertime: this.#shortOvertime,
       createMask: this.scenario.createMask,
       learnedSecrets: this.#learnedSecrets,
-      findings: { accept, failOnWarnings, focus, endsAt: this.#shortOvertime?.violation.title },
+      findings: { accept, failOnWarnings, focus, severities, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };
     const planned = { faults, triggers, kinds: faultKindsOf(this.scenario) };

@@ -13,7 +13,7 @@ import type { ProgramFaultKind } from '../faults/program-faults.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Intervention } from '../interventions/intervention.ts';
 import type { NodeKind } from '../contract/node-kind.ts';
-import type { FindingPolicy } from '../properties/findings.ts';
+import type { FindingPolicy, Severities } from '../properties/findings.ts';
 import type { Obligation } from '../properties/obligation.ts';
 import type { Harms } from '../properties/harm.ts';
 import type { LivenessPhase } from '../properties/liveness.ts';
@@ -235,6 +235,7 @@ export function withoutTapes({ tapes: _tapes, ...plan }: Plan): Plan {
 export interface Extension {
   /** The names of its built-in rules. */
   readonly rules: readonly Rule[];
+  readonly severities: Severities;
   /** Its kinds of faults. */
   readonly faultKinds: readonly ProgramFaultKind[];
   /** Checks its fields of a plan that comes from a file, by their names. */

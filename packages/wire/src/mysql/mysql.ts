@@ -17,7 +17,7 @@ export const MYSQL: Protocol = {
   name: 'sql',
   replies: 'each',
   isSql: true,
-  timeoutAdvice: 'Give the client a timeout, such as the `timeout` of a query of mysql2',
+  timeoutAdvice: 'Give the query a timeout, and close its connection when the time is up',
   isGreeting,
   createReader: (connection) => new SqlReader(connection, (events) => new MysqlConversation(events)),
   summarize,

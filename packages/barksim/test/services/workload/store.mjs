@@ -13,6 +13,7 @@ if (process.env.FRAGILE) fs.writeFileSync('lock', '');
 
 const routes = {
   '/add': (id) => void readyAt.set(id, Date.now() + Number(process.env.DELAY_MILLIS ?? 0)),
+  '/hang': () => new Promise(() => {}),
   '/ready': () => [...readyAt.keys()].filter((id) => readyAt.get(id) <= Date.now()),
   async '/count'() {
     const before = count;

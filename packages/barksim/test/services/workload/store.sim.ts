@@ -80,6 +80,24 @@ export const racy = store('racy', { workload: { add, count }, test: { steps: 12 
 export const hanging = store('hanging', {
   workload: { maybeHang: () => ((turn += 1) === 1 ? new Promise(() => {}) : call('/ready')) },
 });
+export const hangingAndWrong = store('hanging-and-wrong', {
+  workload: { hang: () => new Promise(() => {}) },
+  finalCheck: () => 'an item is missing',
+});
+const unansweredCheck = {
+  faults: [{ kind: 'pause', nodes: [0], at: 0, until: 1_000 }],
+  finalCheck: () => call('/hang'),
+} as const;
+export const unanswered = store('unanswered', unansweredCheck);
+export const knownUnanswered = store('known-unanswered', {
+  ...unansweredCheck,
+  rules: {
+    accept: {
+      'process/answers: store does not answer POST /hang': 'known',
+      'steps/end: the final check never ends': 'known',
+    },
+  },
+});
 export const unavailable = store('unavailable', {
   workload: {
     add,
