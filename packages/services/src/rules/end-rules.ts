@@ -7,6 +7,7 @@ import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
 import { findMachine, type Life, type TcpConnection } from '@barksim/processes';
 import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldView } from '@barksim/sim-core';
 import { watchedOf } from '../watch/watched-process.ts';
+import { progressOf } from '../workload/test-contract.ts';
 import { findUnanswered } from './answers.ts';
 import { routesToRecover } from './lasting-errors.ts';
 import { findLastingErrors } from './lasting-errors.ts';
@@ -67,6 +68,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         group: run.groups[group]!.flatMap((id) => livesOf(view, id).map(({ guest }) => watchedOf(guest))),
         usualCalls: run.plan.usualCalls?.[group],
         usualRoutes: routesToRecover(run)?.[group] ?? [],
+        isProbing: run.plan.workload !== undefined && progressOf(view)?.isProbing === true,
         isLost: ({ endpoints: { peer, id, side } }: TcpConnection): boolean =>
           !livesOf(view, peer).some(({ tcp }) => tcp.hasOtherEnd(node, id, side)),
       };
@@ -75,7 +77,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         .flatMap((watched) => (watched.options.isOn(rule) ? find(watched, surroundings) : []))
         // Otherwise, new requests would keep the run going.
         .filter(({ sinceMicros }) => sinceMicros <= run.durationMicros + aheadMicros);
-      return suspicions.map(({ subject, seen, about, cause, sinceMicros, isWarning = false }) => ({
+      return suspicions.map(({ subject, seen, about, cause, sinceMicros, isWarning = false, isUndecided }) => ({
         rule,
         expected,
         subject: `${group} ${subject}`,
@@ -85,7 +87,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         isWarning,
         node,
         dueMicros: isWarning
-          ? run.durationMicros + WARNING_MICROS
+          ? run.durationMicros + (isUndecided === true ? Infinity : WARNING_MICROS)
           : findDueMicros(lives, Math.max(sinceMicros, faultsEndMicros), run) - aheadMicros,
       }));
     },

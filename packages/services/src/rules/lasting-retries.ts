@@ -20,7 +20,10 @@ export function findLastingRetries(watched: WatchedProcess, surroundings: Surrou
 function findForgottenRetries({ resources, callHistory }: WatchedProcess): ProcessSuspicion[] {
   return resources
     .list('interval')
-    .filter(({ site, openedMicros }) => site.newestClosedMicros > openedMicros && callHistory.hasFailedAt(openedMicros))
+    .filter(
+      ({ site, openedMicros }) =>
+        callHistory.hasFailedAt(openedMicros) && site.closed.some((other) => other.openedMicros > openedMicros),
+    )
     .map(({ site, target, openedMicros }) => ({
       subject: `keeps an interval of a failed call${inFile(site.place)}`,
       seen:

@@ -1,13 +1,14 @@
 /**
  * The rule `process/no-leak`. A number alone shows no leak, because pools and caches hold idle resources too. Each
  * function here looks for evidence that the program has forgotten one. Evidence from the pattern of use only warns. A
- * resource that is held for a client which has left is a violation.
+ * resource that is held for a client which has left, or that a failed request has lost, is a violation.
  */
 import { formatMicros, type Micros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';
 import { at, inFile } from '../watch/places.ts';
 import { IDLE, type Resource, type Site } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
+import { ADVICE, describeLeftover, describeResource, findLeftover, judgeLeftover } from './left-by-failures.ts';
 import { WARNING_MICROS, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 import { findGrowingQueues } from './write-queues.ts';
 
@@ -17,14 +18,7 @@ const GROWTH_STEPS_WITH_KEYS = 8;
 /** Growth has leveled off if it has ended within this share of all traffic. */
 const LEVELED_SHARE = 0.7;
 
-const ADVICE = {
-  file: 'Close it in a `finally`, or connect its stream with pipeline(), which closes it after an error',
-  socket: 'Close it in a `finally`, or share one client between all requests',
-  'accepted socket': "Call socket.destroy() or socket.end() on 'end'",
-  interval: "Call clearInterval() in a `finally`, or on 'close' of the connection",
-} as const;
-
-type Evidence = Pick<ProcessSuspicion, 'seen' | 'about' | 'sinceMicros'>;
+type Evidence = Pick<ProcessSuspicion, 'seen' | 'sinceMicros'>;
 
 export function findLeaks(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
   const sites = watched.resources.sites.filter(({ kind, open }) => kind !== 'accepted socket' && open.size > 0);
@@ -33,7 +27,9 @@ export function findLeaks(watched: WatchedProcess, surroundings: Surroundings): 
     ...sites.flatMap((site) => {
       const spare = findSpare(watched, site, sessions);
       if (spare.length === 0) return [];
-      const found = findLeftByFailure(watched, spare) ?? findOrphans(watched, spare) ?? findGrowth(watched, spare);
+      const left = findLeftByFailures(watched, spare, surroundings.isProbing);
+      if (left.length > 0) return left;
+      const found = findOrphans(watched, spare) ?? findGrowth(watched, spare);
       const subject = `may leak ${site.kind}s${inFile(site.place)}`;
       return found === undefined ? [] : { ...found, subject, isWarning: true };
     }),
@@ -75,32 +71,21 @@ function hasLongTimeout({ guest }: WatchedProcess, { openedMicros, usedMicros }:
   });
 }
 
-function describe({ site, target }: Resource): string {
-  const names = { file: 'the file', socket: 'a connection to', 'accepted socket': 'a connection from' };
-  return `${site.kind === 'interval' ? 'an interval of' : names[site.kind]} ${target}${at(site.place)}`;
-}
-
-/** Finds one that nothing has used since a failed request, although its kind is usually closed. */
-function findLeftByFailure({ requests }: WatchedProcess, spare: readonly Resource[]): Evidence | undefined {
-  for (const resource of spare) {
-    const { site, stream, openedMicros, usedMicros } = resource;
-    // A pool would have used this one, and a cache would have evicted it first.
-    const isOvertaken = site.closedCount > 1 && site.newestClosedMicros > usedMicros;
-    const isTransfer = stream !== undefined && !String((stream as { flags?: unknown }).flags).startsWith('a');
-    if (!isOvertaken && !isTransfer) continue;
-    const failure = requests.failed.findLast(
-      ({ request, atMicros }) =>
-        (isOvertaken || request.broken !== undefined) &&
-        request.receivedMicros <= openedMicros &&
-        usedMicros < atMicros + (request.broken === undefined ? 1 : IDLE),
-    );
-    if (failure === undefined) continue;
-    const { name, broken, status } = failure.request;
-    const how = broken === undefined ? `got status ${status}` : 'lost its connection';
-    const seen = `still holds ${describe(resource)} from the request ${name}, which ${how}. ${ADVICE[site.kind]}`;
-    return { seen, about: aboutRequest(name), sinceMicros: usedMicros };
-  }
-  return undefined;
+/** Returns nothing if no failed request has left one, or if nothing speaks against a pool or a cache. */
+function findLeftByFailures(
+  watched: WatchedProcess,
+  spare: readonly Resource[],
+  isProbing: boolean,
+): ProcessSuspicion[] {
+  return spare.flatMap((resource) => {
+    const leftover = findLeftover(watched, resource);
+    if (leftover === undefined || hasLongTimeout(watched, resource)) return [];
+    const verdict = judgeLeftover(watched, leftover);
+    const found = describeLeftover(watched, leftover, verdict === 'lost');
+    if (verdict !== 'lost' && isProbing)
+      return { ...found, subject: 'has what a failed request has left', isUndecided: true };
+    return verdict === 'kept' ? [] : found;
+  });
 }
 
 /** Finds intervals that outlive their connections, while later connections get new ones. */
@@ -112,7 +97,7 @@ function findOrphans({ resources }: WatchedProcess, spare: readonly Resource[]):
   const successors = [...open].filter(({ owner }) => owner !== undefined && owner.openedMicros >= sinceMicros);
   const connections = resources.list(oldest.owner!.site.kind).length;
   if (new Set(successors.map(({ owner }) => owner)).size < 2 || open.size <= connections) return undefined;
-  const seen = `starts ${describe(oldest)} for each connection, and ${open.size} of them still run. ${ADVICE.interval}`;
+  const seen = `starts ${describeResource(oldest)} for each connection, and ${open.size} of them still run. ${ADVICE.interval}`;
   return { seen, sinceMicros };
 }
 
@@ -122,13 +107,13 @@ function findGrowth({ resources, requests }: WatchedProcess, spare: readonly Res
   const newest = [...site.open].at(-1)!;
   const isOneTarget = site.kind !== 'interval' && spare.every(({ target }) => target === oldest.target);
   // A cache that evicts has a limit.
-  if (site.isReused || (site.kind === 'file' && site.closedCount > 0 && site.newestClosedMicros < oldest.openedMicros))
-    return undefined;
+  const evicts = site.closed.length > 0 && site.closed.every(({ openedMicros }) => openedMicros < oldest.openedMicros);
+  if (site.isReused || (site.kind === 'file' && evicts)) return undefined;
   if (countSteps(spare) < (isOneTarget ? GROWTH_STEPS : GROWTH_STEPS_WITH_KEYS)) return undefined;
   const isStartup = newest.openedMicros - oldest.openedMicros < IDLE && requests.lastReceivedMicros < 0;
   const hasLeveledOff = newest.inputsBefore < LEVELED_SHARE * (resources.inputCount - site.inputCount);
   if (isStartup || hasLeveledOff) return undefined;
-  const seen = `holds ${describe(oldest)} and ${site.open.size - 1} more like it, and their number grows with the traffic. ${ADVICE[site.kind]}`;
+  const seen = `holds ${describeResource(oldest)} and ${site.open.size - 1} more like it, and their number grows with the traffic. ${ADVICE[site.kind]}`;
   return { seen, sinceMicros: oldest.usedMicros };
 }
 
@@ -170,9 +155,9 @@ function findDeadSockets(watched: WatchedProcess, { isLost }: Surroundings): Pro
     const hasVanished = isWebSocket === true && connection!.isAtRest && isLost(connection!);
     if ((hasPeerEnded !== true && !hasVanished) || clock.eventMicros - sinceMicros < IDLE) return [];
     const seen = hasVanished
-      ? `keeps ${describe(socket)} forever: the client has vanished without closing its WebSocket. ` +
+      ? `keeps ${describeResource(socket)} forever: the client has vanished without closing its WebSocket. ` +
         'Send a ping every 30 s and terminate the clients that do not answer, or call socket.setKeepAlive(true, 30_000)'
-      : `still holds ${describe(socket)}, which the client has closed. ${ADVICE['accepted socket']}`;
+      : `still holds ${describeResource(socket)}, which the client has closed. ${ADVICE['accepted socket']}`;
     const subject = hasVanished
       ? 'keeps the WebSocket of a vanished client'
       : 'keeps a connection that its client has closed';

@@ -19,6 +19,8 @@ export interface ProcessSuspicion {
   readonly sinceMicros: Micros;
   /** Whether a correct program may do this too. */
   readonly isWarning?: boolean;
+  /** Set while its evidence is being collected. It keeps the run going, and is never reported. */
+  readonly isUndecided?: boolean;
 }
 
 /** Facts about the run outside of the process. */
@@ -31,6 +33,8 @@ export interface Surroundings {
   readonly usualCalls: number | undefined;
   /** The routes of the group that must work again after the faults. */
   readonly usualRoutes: readonly string[];
+  /** Whether the test still sends requests that tell a leak from a pool. */
+  readonly isProbing: boolean;
   /** Whether the other end has the connection no more. */
   isLost(connection: TcpConnection): boolean;
 }

@@ -32,6 +32,7 @@ import { watchedOf } from '../watch/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
 import type { TestContext, TestFunctions } from '../workload/test-options.ts';
+import { LeakProbe } from './leak-probe.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
@@ -83,6 +84,8 @@ export class TestRun {
   readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
   /** The steps that got a server error when they last ran, or have thrown. */
   readonly #failing = new Set<string>();
+  /** Number of steps since the final check. */
+  #laterSteps = 0;
   /** See `Workload.isSelfPaced`. */
   #delayMicros: Micros = 0;
   #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
@@ -127,7 +130,9 @@ export class TestRun {
     if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
-    if (this.#options.repeatsFailedSteps && this.#progress.problem === null) await this.#repeat(workload);
+    if (this.#progress.problem !== null) return;
+    void this.#probeLeaks(workload);
+    if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
   }
 
   /** A script leaves out steps and takes their requests away, so their errors mean nothing. */
@@ -267,17 +272,29 @@ export class TestRun {
    */
   async #repeat(workload: Steps): Promise<void> {
     const sinceMicros = this.#nowMicros;
-    let number = Math.max(0, ...this.#options.steps.map((step) => step.number));
     while (this.#failing.size > 0) {
-      for (const name of this.#failing) {
-        number += 1;
-        const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
-        this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
-        const ended = this.#call(planned, workload).catch((error: unknown) => this.#warnOfRepeat(name, error));
-        await this.#waitAtMost(ended, this.#options.stepLimitMicros);
-      }
+      for (const name of this.#failing)
+        await this.#runAgain(name, workload, (error) => this.#warnOfRepeat(name, error));
       await this.#sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
     }
+  }
+
+  #probeLeaks(workload: Steps): Promise<void> {
+    return new LeakProbe(this.#guest, {
+      steps: [...new Set(this.#options.steps.map(({ name }) => name))],
+      runAgain: (name) => this.#runAgain(name, workload, () => {}),
+      sleep: (micros) => this.#sleep(micros),
+      setProbing: (isProbing) => this.#update({ isProbing }),
+    }).run();
+  }
+
+  /** Runs a step after the final check. */
+  async #runAgain(name: string, workload: Steps, onError: (error: unknown) => unknown): Promise<void> {
+    this.#laterSteps += 1;
+    const number = Math.max(0, ...this.#options.steps.map((step) => step.number)) + this.#laterSteps;
+    const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
+    this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
+    await this.#waitAtMost(this.#call(planned, workload).catch(onError), this.#options.stepLimitMicros);
   }
 
   async #warnOfRepeat(step: string, error: unknown): Promise<void> {

@@ -43,6 +43,8 @@ export class IncomingRequest {
   broken: { readonly atMicros: Micros; readonly isByClient: boolean } | undefined = undefined;
   /** Number of writes after that. */
   lostWrites = 0;
+  /** When the process has ended the response, also if its client had left. */
+  endedMicros: Micros | undefined = undefined;
   /** The line that has written a part of the response. */
   place: string | undefined = undefined;
 
@@ -74,6 +76,8 @@ export class IncomingRequests {
   readonly writes = new ServedWrites();
   lastReceivedMicros: Micros = -1;
   lastAnswerMicros: Micros = -1;
+  /** When a response has last ended or broken. */
+  lastEndedMicros: Micros = -1;
   readonly #watched: WatchedProcess;
   /** The routes that have had a response without a server error. */
   readonly #workedRoutes = new Set<string>();
@@ -144,15 +148,20 @@ export class IncomingRequests {
   }
 
   #noteEnd(request: IncomingRequest): void {
-    if (!this.unfinished.delete(request) || request.broken !== undefined) return;
+    if (!this.unfinished.delete(request)) return;
+    request.endedMicros = this.lastEndedMicros = this.#nowMicros;
+    if (request.broken !== undefined) return;
     this.#watched.rules.onResponseEnd(request);
     if (request.connection !== undefined) request.connection.hasAnswered = true;
+    const source = this.#watched.resources.activeConnection;
     if ((request.status ?? 0) >= 400) this.failed.push({ request, atMicros: this.#nowMicros });
+    else if (source !== undefined) source.answeredMicros = this.#nowMicros;
   }
 
   #noteClose(request: IncomingRequest, isByClient: boolean): void {
     if (!this.unfinished.has(request) || request.broken !== undefined) return;
     request.broken = { atMicros: this.#nowMicros, isByClient };
+    this.lastEndedMicros = this.#nowMicros;
     if (!isByClient && !request.isLongLived && request.status === undefined) this.#noteStatus(request.route, undefined);
     this.failed.push({ request, atMicros: this.#nowMicros });
   }

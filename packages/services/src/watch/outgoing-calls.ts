@@ -6,8 +6,11 @@
  * the server sends any bytes.
  */
 import type { Call as AimedCall, Micros } from '@barksim/sim-core';
-import type { Call, CallEvent, Protocol, Reading } from '@barksim/wire';
+import type { Call, CallEvent, Protocol, Reading, ShownReply } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
+
+/** A failed call is often followed by one or two that clean up. */
+const KEPT_REPLIES = 3;
 
 type Settle = (outcome: string) => void;
 
@@ -39,6 +42,11 @@ export interface Caller {
 }
 
 export class OutgoingCalls {
+  /** Of all calls so far. */
+  readonly kinds = new Set<string>();
+  /** The last call that was no rollback. */
+  lastWork: Call | undefined = undefined;
+  readonly #lastReplies: { readonly call: Call; readonly describe: () => ShownReply; readonly atMicros: Micros }[] = [];
   readonly #caller: Caller;
   /** Oldest first. */
   readonly #open: CountedCall[] = [];
@@ -60,6 +68,12 @@ export class OutgoingCalls {
     return this.#open;
   }
 
+  /** Returns the first of the last few calls that has got an error since this time. */
+  findFailure(sinceMicros: Micros): { readonly kind: string; readonly outcome: string } | undefined {
+    const failed = this.#lastReplies.find(({ atMicros, describe }) => atMicros >= sinceMicros && describe().isFailed);
+    return failed && { kind: failed.call.kind, outcome: failed.describe().outcome };
+  }
+
   #startRequest(): Settle {
     const settle = this.#awaitsConnection ?? this.#caller.countRequest();
     this.#awaitsConnection = undefined;
@@ -79,6 +93,10 @@ export class OutgoingCalls {
   onSent({ protocol, events }: Reading): AimedCall[] {
     const calls: Call[] = [];
     for (const event of events) if (event.type === 'call') calls.push(event.call);
+    for (const call of calls) {
+      this.kinds.add(call.kind);
+      if (call.statement?.kind.verb !== 'ROLLBACK') this.lastWork = call;
+    }
     const aimed = protocol!.replies === 'status' ? this.#beginEach(calls, protocol!) : this.#beginOne(calls, protocol!);
     this.#isUsed = true;
     for (const event of events) if (event.type === 'cancel') this.#onEvent(event);
@@ -118,6 +136,9 @@ export class OutgoingCalls {
   }
 
   onReceived({ protocol, events }: Reading): void {
+    for (const event of events)
+      if (event.type === 'reply' && this.#lastReplies.push({ ...event, atMicros: this.#caller.now() }) > KEPT_REPLIES)
+        this.#lastReplies.shift();
     const wasUsed = this.#isUsed;
     this.#isUsed = true;
     if (protocol?.replies === 'status') return events.forEach((event) => this.#onEvent(event));

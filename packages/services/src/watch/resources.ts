@@ -22,24 +22,33 @@ export type ResourceKind = 'file' | 'socket' | 'accepted socket' | 'interval';
 /** The resources that one chain of calls has opened. For sockets, there is one site for each server. */
 export class Site {
   readonly kind: ResourceKind;
+  /** Such as `2:5432`. Empty unless the process has opened a connection. */
+  readonly server: string;
   readonly source: SourcePlace | undefined;
   /** The same as text, such as `src/server.ts:12`. */
   readonly place: string | undefined;
   /** Oldest first. */
   readonly open = new Set<Resource>();
-  /** How many the program has closed without an error, and when the newest of them was opened. */
-  closedCount = 0;
-  newestClosedMicros: Micros = -1;
+  /** Those that the program has closed without an error. */
+  readonly closed: ClosedResource[] = [];
   /** Whether an idle one was used again, as in a pool or a cache. */
   isReused = false;
   /** How often data has arrived on its own sockets. */
   inputCount = 0;
 
-  constructor(kind: ResourceKind, stack: string) {
+  constructor(kind: ResourceKind, stack: string, server: string) {
     this.kind = kind;
+    this.server = server;
     this.source = placeInStack(stack);
     this.place = this.source && `${this.source.file}:${this.source.line}`;
   }
+}
+
+export interface ClosedResource extends Pick<Resource, 'openedMicros' | 'requestMicros'> {
+  /** `otherwise`: another request may have closed it. */
+  readonly closing: 'with its request' | 'when idle' | 'otherwise';
+  /** Only of a connection that the process has opened. */
+  readonly callKinds: ReadonlySet<string> | undefined;
 }
 
 /** The writes to a socket since the socket has asked it to wait for `drain`. */
@@ -59,6 +68,8 @@ export interface Resource {
   readonly inputsBefore: number;
   /** The connection whose event has opened it. */
   readonly owner: Resource | undefined;
+  /** When the newest request arrived that was in progress at its opening. */
+  readonly requestMicros: Micros | undefined;
   usedMicros: Micros;
   closedMicros?: Micros;
   /** Only of a file that a stream has opened. */
@@ -68,6 +79,8 @@ export interface Resource {
   connection?: TcpConnection;
   /** Only of a connection that the process has opened. */
   calls?: OutgoingCalls;
+  /** When its data has last led to a successful response. */
+  answeredMicros?: Micros;
   backlog?: Backlog | undefined;
   /** Whether the process has sent data since it last received some. */
   awaitsReply?: boolean;
@@ -109,14 +122,16 @@ export class Resources {
 
   siteOf(kind: ResourceKind, stack: string, server = ''): Site {
     const key = `${kind} ${server} ${identifyCaller(stack)}`;
-    if (!this.#sites.has(key)) this.#sites.set(key, new Site(kind, stack));
+    if (!this.#sites.has(key)) this.#sites.set(key, new Site(kind, stack, server));
     return this.#sites.get(key)!;
   }
 
   open(site: Site, target: string): Resource {
     const now = this.#nowMicros;
     const inputsBefore = this.inputCount - site.inputCount;
-    const resource = { site, target, openedMicros: now, usedMicros: now, inputsBefore, owner: this.activeConnection };
+    const request = site.kind === 'accepted socket' ? undefined : this.#watched.requests.open.at(-1);
+    const [owner, requestMicros] = [this.activeConnection, request?.receivedMicros];
+    const resource = { site, target, openedMicros: now, usedMicros: now, inputsBefore, owner, requestMicros };
     site.open.add(resource);
     return resource;
   }
@@ -162,11 +177,19 @@ export class Resources {
 
   close(resource: Resource | undefined): void {
     if (resource === undefined || !resource.site.open.delete(resource)) return;
-    const { site, openedMicros, hasPeerEnded, connection } = resource;
+    const { site, openedMicros, requestMicros, hasPeerEnded, connection, calls } = resource;
     resource.closedMicros = this.#nowMicros;
     const hasFailed = hasPeerEnded === true && connection?.hasEnded === false;
-    if (hasFailed || connection?.isOpen === false) return;
-    site.closedCount += 1;
-    site.newestClosedMicros = Math.max(site.newestClosedMicros, openedMicros);
+    if (hasFailed || connection?.isOpen === false || site.kind === 'accepted socket') return;
+    site.closed.push({ openedMicros, requestMicros, closing: this.#closingOf(resource), callKinds: calls?.kinds });
+  }
+
+  #closingOf({ requestMicros }: Resource): ClosedResource['closing'] {
+    const { open, lastReceivedMicros, lastEndedMicros } = this.#watched.requests;
+    const isQuiet = open.length === 0 && this.#nowMicros - lastEndedMicros >= IDLE;
+    if (isQuiet) return 'when idle';
+    const isOwn =
+      lastReceivedMicros === requestMicros || open.some(({ receivedMicros }) => receivedMicros === requestMicros);
+    return isOwn ? 'with its request' : 'otherwise';
   }
 }

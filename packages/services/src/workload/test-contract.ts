@@ -37,6 +37,8 @@ export interface TestProgress extends Pick<Workload, 'unreplayed'> {
   readonly problem: string | null;
   /** Whether the problem is that a try of the final check has not returned. */
   readonly isCheckHanging?: boolean;
+  /** Whether `LeakProbe` is at work. */
+  readonly isProbing?: boolean;
 }
 
 /** Returns undefined until the test process has started. It is the last node. */

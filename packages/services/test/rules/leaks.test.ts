@@ -2,7 +2,7 @@
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
-import { verdictOf } from '../support/check-programs.ts';
+import { reportOf, verdictOf } from '../support/check-programs.ts';
 
 const ASKS = `await repeat(12, (at) => get('/' + at));`;
 const BACKEND = `net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(90);`;
@@ -32,6 +32,7 @@ const LEAKS: Readonly<Record<string, Leak>> = {
     fix: 'await file.close();',
     client: ASKS,
     seen: 'still holds the file ./3 (server.ts:2) from the request GET /3, which got status 500',
+    isCertain: true,
   },
   'a file for each request': {
     server: `serve((_, response) => { const file = fs.openSync('log', 'a'); FIX response.end(); });`,
@@ -101,6 +102,7 @@ const NO_LEAKS: Readonly<Record<string, string>> = {
   'a cache of descriptors': `const files = new Map(); serve(({ url }, response) => { const name = 'f' + (url.slice(1) % 9); if (!files.has(name)) files.set(name, fs.openSync(name, 'w')); fs.writeSync(files.get(name), '.'); response.end(); });`,
   'a cache that evicts': `const files = []; serve(({ url }, response) => { files.push(fs.openSync('.' + url, 'w')); if (files.length > 9) fs.closeSync(files.shift()); response.statusCode = 500; response.end(); });`,
   'a log file that the first error opens': `let log; serve(({ url }, response) => { if (url !== '/3') return response.end(); (log ??= fs.createWriteStream('log', { flags: 'a' })).write('!'); response.destroy(); });`,
+  'a log file that is rotated': `let log; serve(({ url }, response) => { if (log) fs.closeSync(log); log = fs.openSync('.' + url, 'w'); response.statusCode = url === '/11' ? 500 : 200; response.end(); });`,
   'a pool that fills with the first requests': `const pool = []; serve(async ({ url }, response) => { const socket = (pool[url.slice(1) % 5] ??= net.connect(90, 'client')); socket.write('?'); await once(socket, 'data'); response.end(); });`,
   'timers of entries and of signals': `serve((_, response) => { setTimeout(() => {}, 3_600_000); AbortSignal.timeout(30_000); response.end(); });`,
   'an interval that a long timeout ends': `serve((_, response) => { const timer = setInterval(() => {}, 5000); setTimeout(() => clearInterval(timer), 600_000); response.end(); });`,
@@ -116,4 +118,14 @@ it('can be turned off for one group', async () => {
   const programs = { server: server.replace('FIX', ''), client };
   expect(await verdictOf(programs, { disable: ['process/no-leak:server'] })).toBe('pass');
   expect(await verdictOf(programs, { disable: ['process/no-leak:client'] })).toContain('process/no-leak');
+});
+
+it('comes before a missing timeout that the run has found earlier', async () => {
+  const { server, client } = LEAKS['a file that only the path of an error leaves open']!;
+  const { violations } = await reportOf({
+    silent: 'serve(() => {});',
+    server: server.replace('FIX', ''),
+    client: `http.get('http://silent'); ${client}`,
+  });
+  expect(violations.map(({ property }) => property)).toEqual(['process/no-leak', 'process/answers']);
 });

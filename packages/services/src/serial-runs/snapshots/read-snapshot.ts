@@ -88,7 +88,11 @@ function findSource({ main: { guest } }: Machine): DataSource | undefined {
 }
 
 /** Returns the other nodes. One that is down has no machine. */
-function listMachines({ options, probe, hostName }: Guest): (readonly [name: string, machine: Machine | undefined])[] {
+export function listMachines({
+  options,
+  probe,
+  hostName,
+}: Guest): (readonly [name: string, machine: Machine | undefined])[] {
   return options.hostNames
     .map((name, node) => {
       const machine = findMachine(probe.stateOf(node) as ProcessState);

@@ -1,0 +1,103 @@
+/**
+ * Runs steps again after the final check, if a failed request has left something open. A pool or a singleton uses it again
+ * or closes it. Code that has lost it opens another one. `rules/left-by-failures.ts` judges the result.
+ */
+import { asHarness, type Guest } from '@barksim/processes';
+import { SECOND, type Micros } from '@barksim/sim-core';
+import { findLeftover, judgeLeftover, type Leftover, type LeftoverVerdict } from '../rules/left-by-failures.ts';
+import { WARNING_MICROS } from '../rules/suspicion.ts';
+import { listMachines } from '../serial-runs/snapshots/read-snapshot.ts';
+import { IDLE } from '../watch/resources.ts';
+import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
+
+/** The first look is after the planned end, so a run without a suspicion has no further event. */
+const LOOK_MICROS: Micros = 5 * SECOND;
+/** The pools of pg, Sequelize and Knex close an idle connection within this time. */
+const SHRINK_MICROS: Micros = 35 * SECOND;
+
+export interface ProbeHost {
+  /** The names of the steps that have run. */
+  readonly steps: readonly string[];
+  /** Ignores the outcome. */
+  runAgain(step: string): Promise<unknown>;
+  sleep(micros: Micros): Promise<void>;
+  /** The rule keeps the run going while this is true. */
+  setProbing(isProbing: boolean): void;
+}
+
+interface Question {
+  readonly watched: WatchedProcess;
+  readonly leftover: Leftover;
+  readonly usedMicros: Micros;
+}
+
+export class LeakProbe {
+  readonly #tester: Guest;
+  readonly #host: ProbeHost;
+  readonly #questions: readonly Question[];
+
+  constructor(tester: Guest, host: ProbeHost) {
+    this.#tester = tester;
+    this.#host = host;
+    this.#questions = asHarness(tester, () => listQuestions(tester));
+  }
+
+  async run(): Promise<void> {
+    if (this.#host.steps.length === 0 || this.#findOpen().length === 0) return;
+    this.#host.setProbing(true);
+    await this.#host.sleep(LOOK_MICROS);
+    await this.#waitWhile(mayShrink, SHRINK_MICROS);
+    await this.#runSteps();
+    if (this.#findOpen(['suspect']).length > 0) {
+      // The failed request may still have needed it. After this wait, each usual timeout has ended its work.
+      await this.#waitWhile(() => true, WARNING_MICROS);
+      await this.#runSteps();
+      await this.#waitWhile(mayShrink, WARNING_MICROS);
+    }
+    this.#host.setProbing(false);
+  }
+
+  /** Returns the leftovers that are still unused, and not known to be lost. */
+  #findOpen(verdicts: readonly LeftoverVerdict[] = ['suspect', 'kept']): Question[] {
+    const isOpen = ({ watched, leftover, usedMicros }: Question): boolean =>
+      !watched.guest.isDead &&
+      leftover.resource.site.open.has(leftover.resource) &&
+      leftover.resource.usedMicros === usedMicros &&
+      verdicts.includes(judgeLeftover(watched, leftover));
+    return asHarness(this.#tester, () => this.#questions.filter(isOpen));
+  }
+
+  async #waitWhile(mayChange: (question: Question) => boolean, limitMicros: Micros): Promise<void> {
+    for (let waited = 0; waited < limitMicros && this.#findOpen().some(mayChange); waited += LOOK_MICROS)
+      await this.#host.sleep(LOOK_MICROS);
+  }
+
+  async #runSteps(): Promise<void> {
+    for (const step of this.#host.steps) {
+      if (this.#findOpen().length === 0) return;
+      await this.#host.runAgain(step);
+      // A resource that is closed meanwhile belongs to this step.
+      await this.#host.sleep(IDLE);
+    }
+  }
+}
+
+function listQuestions(tester: Guest): Question[] {
+  return listMachines(tester)
+    .flatMap(([, machine]) => machine?.lives.map(({ guest }) => watchedOf(guest)) ?? [])
+    .filter(({ options, requests }) => requests.failed.length > 0 && options.isOn('process/no-leak'))
+    .flatMap((watched) =>
+      watched.resources.list('file', 'socket', 'interval').flatMap((resource) => {
+        const leftover = findLeftover(watched, resource);
+        return leftover === undefined ? [] : { watched, leftover, usedMicros: resource.usedMicros };
+      }),
+    );
+}
+
+/** A pool needs a timer to shrink. The intervals of Node.js itself close none of its connections. */
+function mayShrink({ watched: { guest, resources }, leftover }: Question): boolean {
+  const hasTimer = guest.timers
+    .list()
+    .some((timer) => !timer.isInterval || resources.findInterval(timer) !== undefined);
+  return leftover.resource.site.kind === 'socket' && hasTimer;
+}
