@@ -143,12 +143,21 @@ function isFunction(value: unknown): boolean {
 export interface FaultSteering {
   /** The default faults have these kinds only in runs with a focus. */
   readonly focusedKinds: readonly FaultKind[];
+  /** Further kinds for which replicated servers get runs with failovers. */
+  readonly failoverKinds: readonly FaultKind[];
   /** See `AimOptions.proxyCodes`. */
   readonly proxyCodes: readonly number[];
   /** Returns what else faults need to know about the cluster. The other methods get it back as part of the targets. */
   findTargets(cluster: Cluster): Partial<FaultTargets>;
   /** Returns the only faults of a run, or none if it gets a swarm instead. `place` counts such runs, from 0. */
   drawFocusedRun(random: RandomStream, place: number, options: FaultTargets & AimOptions): Fault[];
+  /** The same for a run with failovers. `drawOutages` is undefined if the scenario draws none of its kinds. */
+  drawFailoverRun(
+    random: RandomStream,
+    place: number,
+    options: FaultTargets & AimOptions,
+    drawOutages: ((turn: number) => Fault[]) | undefined,
+  ): Fault[];
   /** Returns the swarm of a run. */
   drawSwarm(streams: RandomStreams, targets: FaultTargets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[];
 }
@@ -286,16 +295,17 @@ export class FaultPlan {
 
   /** Returns the sources of faults that a seed has. */
   mixOf(seed: string, { replicated = [] }: Pick<FaultTargets, 'replicated'>): RunMix {
-    return mixOf(seed, replicated.length > 0 && this.#failoverKinds.length > 0);
+    if (replicated.length === 0) return mixOf(seed, false);
+    const kinds = [...FAILOVER_KINDS, ...this.#extension()!.steering.failoverKinds];
+    return mixOf(
+      seed,
+      kinds.some((kind) => this.draws(kind)),
+    );
   }
 
   /** Whether a seed has a turn in the rounds of faults that aim at calls. */
   hasAims(seed: string, targets: FaultTargets): boolean {
     return this.draws('call-fault') && 'turn' in this.mixOf(seed, targets);
-  }
-
-  get #failoverKinds() {
-    return FAILOVER_KINDS.filter((kind) => this.draws(kind));
   }
 
   /** The time that the faults of a run with failovers need. A rehearsal cannot see the timeouts of a real server. */
@@ -309,8 +319,12 @@ export class FaultPlan {
     const aimer = this.draws('call-fault') ? new CallAimer(options) : undefined;
     const mix = this.mixOf(streams.seed, targets);
     const random = streams.stream('faults/aims');
-    if (mix.sort === 'failovers') return drawFailovers(random, mix.place, this.#failoverKinds, targets);
     let aimed: Fault[] = [];
+    if (mix.sort === 'failovers') {
+      const kinds = FAILOVER_KINDS.filter((kind) => this.draws(kind));
+      const drawOutages = (turn: number): Fault[] => drawFailovers(random, turn, kinds, targets);
+      aimed = steering!.drawFailoverRun(random, mix.place, options, kinds.length > 0 ? drawOutages : undefined);
+    }
     if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
     if (mix.sort === 'focus') aimed = steering?.drawFocusedRun(random, mix.place, options) ?? [];
     if (aimed.length > 0 && mix.sort !== 'aims-and-swarm') return aimed;

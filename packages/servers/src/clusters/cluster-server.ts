@@ -1,7 +1,7 @@
 /** The shared part of etcd and NATS. The nodes of a group start without data, and form a cluster by themselves. */
 import path from 'node:path';
 import { checkOptionTypes } from '@barksim/processes';
-import { digestOf, type NodeProcess } from '@barksim/services/internal';
+import { digestOf, type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
 import { checkOptionNames, SECOND, type OptionNames } from '@barksim/sim-core';
 import { isRecord } from '../images/database-options.ts';
 import type { PortOptions } from '../process/listen.ts';
@@ -36,6 +36,10 @@ const OPTION_NAMES: OptionNames<ClusterOptions> = { port: true, failures: true, 
 /** The default of Go, in which both servers are written. */
 const KEEP_ALIVE_MILLIS = 15_000;
 const HEAD_START_MICROS = 5 * SECOND;
+/** The other members are still a majority. */
+const WITH_MAJORITY: ReplicatedProgram = {
+  listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 2 ? roster.groups[group]! : []),
+};
 
 /** Throws ContractError if an option is unknown or has the wrong type. `caller` is such as `etcdServer()`. */
 export function checkClusterOptions(options: ClusterOptions, caller: string): void {
@@ -62,7 +66,7 @@ export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, ba
     describe: () => setup,
     createProtocol: waitingForCluster(recipe),
   });
-  return Object.assign(server, { ready: { port } });
+  return Object.assign(server, { ready: { port } }, WITH_MAJORITY);
 }
 
 /** Only the first boot waits for the cluster. After a restart, clients meet a member that is still catching up. */

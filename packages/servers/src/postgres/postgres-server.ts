@@ -9,7 +9,7 @@ import { sqlServer } from '../sessions/sql/sql-server.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
 import { checkPostgresOptions, type PostgresOptions } from './options.ts';
-import { describeReplicatedPostgres, ReplicatedPostgresProtocol } from './replication.ts';
+import { describeReplicatedPostgres, REPLICATED_POSTGRES, ReplicatedPostgresProtocol } from './replication.ts';
 import { describePostgres } from './setup.ts';
 
 /**
@@ -52,5 +52,5 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
     prepare: (skipped) =>
       describePostgres({ ...options, sql: withoutSkipped(options.sql, base, skipped) }, base).prepare(),
   };
-  return Object.assign(server, { live });
+  return Object.assign(server, { live }, options.replication ? REPLICATED_POSTGRES : {});
 }

@@ -1,8 +1,16 @@
 /** A group of PostgreSQL servers as a primary and its hot standbys. All start from the same image, so none needs a backup. */
-import { digestOf, type DeviceHost, type IdVariant, type Tables } from '@barksim/services/internal';
+import {
+  digestOf,
+  isLostMember,
+  type DeviceHost,
+  type IdVariant,
+  type ReplicatedProgram,
+  type Tables,
+} from '@barksim/services/internal';
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { Protocol, Session } from '../supervised/protocol.ts';
+import { findRelay } from '../supervised/real-server.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { watchOf } from '../sessions/database-watch.ts';
 import { Monitor } from '../sessions/sql/monitor.ts';
@@ -16,6 +24,9 @@ const CONFIG = 'replication.conf';
 const OF_STANDBY: Session = {};
 /** A promotion may end after the statement that has asked for it. */
 const ROLE_INTERVAL: Micros = SECOND;
+/** A watchdog of the user that is faster than this decides by itself. */
+const PROMOTION_DELAY: Micros = 5 * SECOND;
+const LOG_POSITION = "select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'";
 
 /** The first node is the primary. Only it waits for `synchronous_standby_names`: a promoted standby may be alone. */
 export function describeReplicatedPostgres(options: PostgresOptions, base: string): ServerSetup {
@@ -35,9 +46,7 @@ function launchOfNode({ name, index, peers }: ServerPlace, port: number, awaited
     cluster_name: name,
     wal_keep_size: '1GB',
     wal_retrieve_retry_interval: '1s',
-    ...(index === 0
-      ? { synchronous_standby_names: awaited }
-      : { primary_conninfo: `host=${peers[0]} port=${port} user=postgres sslmode=disable gssencmode=disable` }),
+    ...(index === 0 ? { synchronous_standby_names: awaited } : { primary_conninfo: conninfoOf(peers[0]!, port) }),
   };
   const lines = Object.entries(settings).map(([key, value]) => `${key} '${value.replaceAll("'", "''")}'\n`);
   return {
@@ -46,15 +55,35 @@ function launchOfNode({ name, index, peers }: ServerPlace, port: number, awaited
   };
 }
 
+function conninfoOf(primary: string, port: number): string {
+  return `host=${primary} port=${port} user=postgres sslmode=disable gssencmode=disable`;
+}
+
+/** No other node takes over the clients of a standby, and commits may wait for it. */
+export const REPLICATED_POSTGRES: ReplicatedProgram = {
+  listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 1 ? [roster.groups[group]![0]!] : []),
+};
+
 export class ReplicatedPostgresProtocol extends SqlProtocol {
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
+  readonly #link: ServerLink;
+  readonly #port: number;
   #nextRoleMicros: Micros = 0;
+  /** The node whose log a standby streams. */
+  #followed: string;
+  /** When a standby has noticed that no primary is left. */
+  #orphanedMicros: Micros | undefined = undefined;
+  /** The bytes of the log that such a standby has. */
+  #logPosition = -1;
 
   constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
     super(server, link, host, previous);
     this.#host = host;
+    this.#link = link;
+    this.#port = server.port;
     this.#monitor = new Monitor(server.dialect, link, server.database);
+    this.#followed = previous instanceof ReplicatedPostgresProtocol ? previous.#followed : host.place.peers[0]!;
     this.watch.isPromoted = watchOf(previous)?.isPromoted ?? false;
   }
 
@@ -75,7 +104,14 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     const isRoleDue = this.watch.hasNewEnd || this.#host.monotonicMicros() >= this.#nextRoleMicros;
     const wakeMicros = super.afterInput(isTick);
     if (this.#isStandby && isRoleDue) this.#lookForPromotion();
-    return wakeMicros;
+    if (!this.isFailingOver()) return wakeMicros;
+    if (isRoleDue) this.#failOver();
+    return Math.min(wakeMicros ?? Infinity, this.#nextRoleMicros);
+  }
+
+  /** Whether this is the standby of a lost member. */
+  isFailingOver(): boolean {
+    return this.#isStandby && isLostMember(this.#host.stateOf(this.#followed));
   }
 
   /** A snapshot joins the rows of a group, and would have each one several times. */
@@ -85,9 +121,43 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
 
   #lookForPromotion(): void {
     this.#nextRoleMicros = this.#host.monotonicMicros() + ROLE_INTERVAL;
-    if (this.#monitor.ask('select pg_is_in_recovery()')?.results[0]?.rows[0]?.[0] !== 'f') return;
+    if (this.#readValue('select pg_is_in_recovery()') !== 'f') return;
     this.watch.isPromoted = true;
     this.#host.probe.sometimes('database/promotion');
     this.#host.probe.note('is now a primary');
+  }
+
+  /** Does the work of a manager such as Patroni: the standby with the longest log takes over, and the others follow it. */
+  #failOver(): void {
+    const members = this.#listRemaining();
+    const primary = members.find((each) => !each.#isStandby);
+    if (primary !== undefined) return this.#follow(primary.#host.name);
+    const nowMicros = this.#host.monotonicMicros();
+    this.#orphanedMicros ??= nowMicros;
+    this.#logPosition = Number(this.#readValue(LOG_POSITION) ?? this.#logPosition);
+    const successor = members.reduce((best, each) => (each.#logPosition > best.#logPosition ? each : best));
+    if (successor === this && nowMicros >= this.#orphanedMicros + PROMOTION_DELAY)
+      this.#monitor.ask('select pg_promote(wait => false)');
+  }
+
+  #follow(primary: string): void {
+    const run = (sql: string): boolean =>
+      this.#monitor.ask(sql, (isDone) => this.#link.runUntil(isDone, ROLE_INTERVAL)) !== undefined;
+    const change = `alter system set primary_conninfo = '${conninfoOf(primary, this.#port)}'`;
+    if (!run(change) || !run('select pg_reload_conf()')) return;
+    [this.#followed, this.#orphanedMicros] = [primary, undefined];
+    this.#host.probe.note(`is now a standby of ${primary}`);
+  }
+
+  #listRemaining(): ReplicatedPostgresProtocol[] {
+    const states = this.#host.place.peers.map((name) => this.#host.stateOf(name));
+    return states.flatMap((state) => {
+      const protocol = isLostMember(state) ? undefined : findRelay(state)?.protocol;
+      return protocol instanceof ReplicatedPostgresProtocol ? protocol : [];
+    });
+  }
+
+  #readValue(sql: string): string | undefined {
+    return this.#monitor.ask(sql)?.results[0]?.rows[0]?.[0] ?? undefined;
   }
 }

@@ -10,7 +10,7 @@ import { checkInstallationOptions, type InstallationOptions } from '../supervise
 import { realServer } from '../supervised/real-server.ts';
 import { describeRedis, REDIS } from './launch.ts';
 import { createProtocol } from './redis-protocol.ts';
-import { followRole, withReplicas } from './replication.ts';
+import { followRole, withReplicas, type WatchedRedis } from './replication.ts';
 
 export interface RedisOptions extends Partial<PortOptions>, InstallationOptions {
   /** When writes are durable: before the reply, at most a second later, or not at all. Default: `always`. */
@@ -62,7 +62,13 @@ export function redisServer(options: RedisOptions = {}): NodeProcess {
     isDatabase: true,
   });
   const live: LiveSetup = { kind: 'redis', port, prepare: () => setup.prepare() };
-  return Object.assign(server, { live });
+  return Object.assign(server, { live }, replication ? describeForSentinels(options) : {});
+}
+
+function describeForSentinels({ settings = {} }: RedisOptions): WatchedRedis {
+  const isPromotable = Number(settings['replica-priority'] ?? settings['slave-priority'] ?? 1) > 0;
+  const awaited = Number(settings['min-replicas-to-write'] ?? settings['min-slaves-to-write'] ?? 0);
+  return { leastToFailOver: isPromotable ? awaited + 2 : Infinity };
 }
 
 function checkOptions(options: RedisOptions): void {

@@ -15,6 +15,12 @@ export interface ReplicatedProtocol extends Protocol {
   isReplica(): boolean;
 }
 
+/** A group of Redis servers, as far as its Sentinels depend on it. */
+export interface WatchedRedis {
+  /** The least size of the group with which a replica takes over from a lost primary, and accepts writes. */
+  readonly leastToFailOver: number;
+}
+
 interface Role {
   /** The name of the node that a replica follows. Undefined for a primary. */
   readonly primary: string | undefined;

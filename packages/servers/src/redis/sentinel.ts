@@ -1,5 +1,5 @@
 import { baseDirectoryOf, findMachine, type ProcessState } from '@barksim/processes';
-import type { DeviceHost, NodeProcess } from '@barksim/services/internal';
+import { isLostMember, type DeviceHost, type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import { checkDatabaseOptions, isRecord, type OptionTypes } from '../images/database-options.ts';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
@@ -9,7 +9,7 @@ import { findRelay, realServer } from '../supervised/real-server.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { describeRedis, REDIS } from './launch.ts';
 import { query } from './redis-protocol.ts';
-import { withConfigFile, type ReplicatedProtocol } from './replication.ts';
+import { withConfigFile, type ReplicatedProtocol, type WatchedRedis } from './replication.ts';
 
 export interface SentinelOptions extends InstallationOptions {
   /** The port on which the Sentinels listen. Default: 26379. */
@@ -36,6 +36,8 @@ const OPTION_TYPES: OptionTypes<SentinelOptions> = {
 
 /** Redis has 30 seconds and three minutes, which most runs would not reach. */
 const DEFAULT_SETTINGS = { 'down-after-milliseconds': 1_500, 'failover-timeout': 3_000 };
+/** The final check waits two minutes for a failover. */
+const MAX_DOWN_MILLIS = 60_000;
 
 /**
  * The real Redis Sentinel. It watches the group `target`, such as `'redis'` or `'redis:6380'`, and promotes a replica when
@@ -65,17 +67,34 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
     withConfigFile(describeRedis(options, base, port, ['--sentinel']), (place) =>
       (place.hosts[watched.group]?.length ?? 0) > 0 ? listConfig(place, watched, { ...options, port }) : refuse(),
     );
-  return realServer({
+  const server = realServer({
     listening: { port },
     describe,
     createProtocol: (link, host) => ({
       waitsForClient: true,
       afterInput: (isTick) => (isTick && isWrongTarget(host, watched) ? refuse() : undefined),
-      isFailingOver: () => leadsFailover(link) || listStates(host, watched).filter(isLivePrimary).length > 1,
+      isFailingOver: () => leadsFailover(link) || lacksOnePrimary(listStates(host, watched)),
       query,
     }),
     isQuery: looksLikeRedisCommand,
   });
+  return Object.assign(server, describeReplacements(watched, options));
+}
+
+/** The Sentinels replace the primary. No other node takes over the clients of a replica. */
+function describeReplacements(target: Target, { settings }: SentinelOptions): ReplicatedProgram {
+  const { quorum = 1, 'down-after-milliseconds': downMillis = 0 } = settings ?? {};
+  return {
+    listReplaceable(group, { roster, programs }) {
+      const [sentinels, servers = []] = [roster.groups[group]!, roster.groups[target.group]];
+      const { leastToFailOver = Infinity } = (programs[target.group] ?? {}) as Partial<WatchedRedis>;
+      const canAgree = Number(quorum) <= sentinels.length && Number(downMillis) <= MAX_DOWN_MILLIS;
+      return [
+        ...(canAgree && servers.length >= leastToFailOver ? [servers[0]!] : []),
+        ...(sentinels.length > 2 ? sentinels : []),
+      ];
+    },
+  };
 }
 
 function parseTarget(target: string): Target {
@@ -117,13 +136,18 @@ function leadsFailover(link: ServerLink): boolean {
   return query(link, 'SENTINEL MASTERS\r\nQUIT').some((line) => line.includes('failover-state'));
 }
 
+/** Whether a former primary is still to be demoted, or a lost one to be replaced. */
+function lacksOnePrimary(states: readonly ProcessState[]): boolean {
+  const primaries = states.filter(isLivePrimary).length;
+  return primaries > 1 || (primaries === 0 && states.some(isLostMember));
+}
+
 function isLivePrimary(state: ProcessState): boolean {
   return findMachine(state)?.main.guest.isDead === false && protocolOf(state)?.isReplica?.() === false;
 }
 
-function listStates({ place, probe }: DeviceHost, { group }: Target): ProcessState[] {
-  const names = Object.keys(place.addresses);
-  return place.hosts[group]!.map((name) => probe.stateOf(names.indexOf(name)) as ProcessState);
+function listStates(host: DeviceHost, { group }: Target): ProcessState[] {
+  return host.place.hosts[group]!.map((name) => host.stateOf(name));
 }
 
 function protocolOf(state: ProcessState): Partial<ReplicatedProtocol> | undefined {

@@ -4,7 +4,7 @@ import type { Check, NodeView } from '@barksim/authoring';
 import { checkOf, type EndRule } from '@barksim/authoring/internal';
 import type { ProcessState } from '@barksim/processes';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
-import { WARNING_MICROS, type NodeProcess } from '@barksim/services/internal';
+import { isLostMember, WARNING_MICROS, type NodeProcess } from '@barksim/services/internal';
 import { findRelay } from '../supervised/real-server.ts';
 import { aboutSessions, type ClientSession } from './client-session.ts';
 import { watchOf, type DatabaseWatch } from './database-watch.ts';
@@ -70,11 +70,12 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
   });
 }
 
+/** Leaves out a lost member, whose data no client sees. */
 function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[] {
   const nodes = Object.values(groups).flat();
   return nodes.flatMap((node) => {
     const watch = findWatch(node.state);
-    return watch === undefined ? [] : { node, watch };
+    return watch === undefined || isLostMember(node.state) ? [] : { node, watch };
   });
 }
 

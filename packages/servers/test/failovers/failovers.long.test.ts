@@ -6,18 +6,21 @@ import { needPostgres, needRedis } from '../installed-servers.ts';
 // It chooses the cache of the tests.
 import '../postgres/run-sql.ts';
 import { cutOff, minReplicas, sentinel } from './sentinel.sim.ts';
-import { promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';
+import { ownPromotion, promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';
 
 const LONG = { timeout: 1_800_000 };
+
+const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
+const seedsWithLoss = (count: number): number[] => firstSeeds(count).map((turn) => 6 * turn - 3);
 
 /** Runs seeds until the first one that does not pass, or has a warning of another rule than `mayWarn`. */
 async function search(
   scenario: Scenario,
-  count = 100,
+  seeds = firstSeeds(100),
   mayWarn = '',
 ): Promise<{ problem?: string; promotions: number }> {
   let promotions = 0;
-  for (let seed = 1; seed <= count; seed += 1) {
+  for (const seed of seeds) {
     const { verdict, violations, remarks, coverage } = await callFromEventLoop(() => runSeed(scenario, String(seed)));
     promotions += coverage['database/promotion'] ?? 0;
     const warnings = remarks.filter(({ title }) => !title.startsWith(`${mayWarn}:`));
@@ -53,16 +56,21 @@ describe('PostgreSQL with a standby', LONG, () => {
   });
 
   it('has no stale read with remote_apply', async () => {
-    expect((await search(synchronousRead, sized(8, 100))).problem).toBeUndefined();
+    expect((await search(synchronousRead, firstSeeds(sized(8, 100)))).problem).toBeUndefined();
   });
 
   it('loses commits in a promotion', async () => {
-    expect((await search(promotion, 25)).problem).toMatch(/the commit of \w+ is lost/);
+    expect((await search(promotion, seedsWithLoss(10))).problem).toMatch(/the commit of \w+ is lost/);
   });
 
   it('loses no commit in a promotion if the standby is synchronous', async () => {
+    const count = sized(3, 25);
+    expect(await search(synchronousPromotion, seedsWithLoss(count))).toEqual({ promotions: count });
+  });
+
+  it('may be promoted by the test, also while the primary is only away', async () => {
     // A commit on the old primary waits for its former standby forever.
-    const { problem, promotions } = await search(synchronousPromotion, sized(8, 25), 'database/transactions-end');
+    const { problem, promotions } = await search(ownPromotion, firstSeeds(sized(8, 25)), 'database/transactions-end');
     expect(problem).toBeUndefined();
     expect(promotions).toBeGreaterThan(sized(1, 5));
   });

@@ -1,5 +1,12 @@
 /** The node of a server, as its device sees it. */
-import { addressOfNode, HostNames, type Guest, type ProcessCluster, type ProcessContext } from '@barksim/processes';
+import {
+  addressOfNode,
+  HostNames,
+  type Guest,
+  type ProcessCluster,
+  type ProcessContext,
+  type ProcessState,
+} from '@barksim/processes';
 import type { Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
 import { watchedOf } from '../watch/watched-process.ts';
 
@@ -23,6 +30,8 @@ export interface DeviceHost {
   nameOf(address: string): string | undefined;
   /** Returns the current IP addresses of all nodes, by name. */
   listAddresses(): Record<string, string>;
+  /** Returns the state of the last life of a node. */
+  stateOf(name: string): ProcessState;
   /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
   report(finding: RuleFinding): void;
 }
@@ -46,6 +55,7 @@ export function hostOf(guest: Guest, places: readonly ServerPlace[]): DeviceHost
     nameOf: (address) => new HostNames(guest).nameOf(address),
     listAddresses: () =>
       Object.fromEntries(guest.options.hostNames.map((name, id) => [name, new HostNames(guest).addressOf(id)])),
+    stateOf: (name) => guest.probe.lastStateOf(guest.options.hostNames.indexOf(name)) as ProcessState,
     report: (finding) => watchedOf(guest).report(finding),
   };
 }

@@ -9,6 +9,7 @@ import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldVi
 import { watchedOf } from '../watch/watched-process.ts';
 import { progressOf } from '../workload/test-contract.ts';
 import { findUnanswered } from './answers.ts';
+import { explainLoss } from './failing-over.ts';
 import { routesToRecover } from './lasting-errors.ts';
 import { findLastingErrors } from './lasting-errors.ts';
 import { findLastingRetries } from './lasting-retries.ts';
@@ -29,7 +30,7 @@ export const END_RULES: readonly EndRule[] = [
   endRule('process/answers', 'when all faults are over, each HTTP request gets a complete response', findUnanswered),
   endRule('process/no-leak', 'files, sockets, timers and write queues do not pile up', findLeaks),
   endRule('process/retries-subside', 'when all faults are over, calls return to their usual rate', findLastingRetries),
-  recoveryRule(),
+  onlyWarningAfterLoss(recoveryRule()),
 ];
 
 /** A node that is down has no process to suspect, so this rule also looks at nodes. */
@@ -48,6 +49,26 @@ function recoveryRule(): EndRule {
       const aheadMicros = view.monotonicClockOf(node) - view.nowMicros;
       const dueMicros = findDueMicros(lives, run.faultsEndMicros + aheadMicros, run) - aheadMicros;
       return [{ rule, expected, subject: `${group} does not serve again`, seen, node, dueMicros }];
+    },
+  };
+}
+
+/** Nothing says that a route is meant to work without a lost member. Its client may have only that address. */
+function onlyWarningAfterLoss(strict: EndRule): EndRule {
+  return {
+    ...strict,
+    suspect(group, node, view, run) {
+      const suspicions = strict.suspect(group, node, view, run);
+      const loss = suspicions.length === 0 ? undefined : explainLoss(view);
+      if (loss === undefined) return suspicions;
+      return suspicions.map((each) => ({
+        ...each,
+        subject: `${each.subject} without a lost member`,
+        expected: 'each route works again once the other members have taken over',
+        seen: `${view.nameOf(node)}${each.subject.slice(group.length)}. ${loss}`,
+        isWarning: true,
+        dueMicros: run.durationMicros + WARNING_MICROS,
+      }));
     },
   };
 }

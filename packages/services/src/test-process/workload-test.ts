@@ -28,6 +28,7 @@ import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import { afterRecordings, namesToDraw } from '../recorded-requests/plan-steps.ts';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
+import { withoutLostMember } from '../rules/failing-over.ts';
 import { routesToRecover } from '../rules/lasting-errors.ts';
 import { STEPS_END } from '../rules/rule-names.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
@@ -175,7 +176,8 @@ export class WorkloadTest implements Driver {
       const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
       return readyMicros === undefined ? faultsEndMicros : checkingSinceMicros;
     };
-    const deadlines = [...this.#deadlinesOf(plan, options, patience), ...(spec.deadlines ?? [])];
+    const usual = [...this.#deadlinesOf(plan, options, patience), ...(spec.deadlines ?? [])];
+    const deadlines = plan.faults.some(({ kind }) => kind === 'lost-member') ? usual.map(withoutLostMember) : usual;
     return {
       ...spec,
       nodes: spec.nodes.map((node) => (node.name === TEST_NODE ? { ...node, options } : node)),

@@ -34,6 +34,7 @@ export class ClientConnection {
     });
     this.#record = record;
     this.#watched = watched;
+    callHistory.notePeer(server, peer, true);
     rules.onAttempt(record);
   }
 
@@ -54,7 +55,9 @@ export class ClientConnection {
     const kept = watched.onWrite?.(this.connection, bytes, readings);
     if (kept !== undefined) return this.tracer?.withdraw(kept);
     const name = watched.guest.options.hostNames[peer];
-    const receiver = name === watched.groupOf(peer) ? undefined : name;
+    const group = watched.groupOf(peer);
+    const receiver = name === group ? undefined : name;
+    watched.callHistory.notePeer(group, peer, false);
     for (const call of calls) {
       watched.callHistory.noteCall(this.#record, call.kind);
       onCall({ ...call, receiver });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { callFromEventLoop, learnAndDraw, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
+import { drawFailoverRun, type FailoverOptions } from '../../src/faults/aiming/failover-runs.ts';
 import { drawSteps, type FaultNeeds } from '../../src/workload/draw-workload.ts';
 import { processOf } from '../support/run-programs.ts';
 
@@ -43,6 +44,41 @@ it('a member that is cut off from the others sometimes crashes before they have 
 it('failovers have only the kinds and the groups that the scenario allows', async () => {
   const faults = (await drawOddSeeds({ faults: { kinds: ['crash'], on: ['db'] } })).flat();
   expect(new Set(faults.map((fault) => `${fault.kind} ${victimOf(fault)}`))).toEqual(new Set(['crash 0', 'crash 1']));
+});
+
+/** Node 0 is a primary, 1 its replica, 2 to 4 are their watchers, and 5 is a client. */
+function drawRuns(count: number, changes: Partial<FailoverOptions> = {}): Fault[][] {
+  const shared = { members: [0, 1, 2, 3, 4], clients: [5] };
+  const memberGroups = [
+    { ...shared, nodes: [0, 1], replaceable: [0] },
+    { ...shared, nodes: [2, 3, 4], replaceable: [2, 3, 4] },
+  ];
+  const usual = { servers: [0, 1, 2, 3, 4, 5], stops: ['kill'], endMicros: 15 * SECOND, draws: () => true } as const;
+  return Array.from({ length: count }, (_, place) =>
+    drawFailoverRun(
+      new SeededStreams(`${place}`).stream('faults'),
+      place,
+      { ...usual, memberGroups, ...changes },
+      () => [],
+    ),
+  );
+}
+
+const victimsOf = (runs: Fault[][], kind: Fault['kind']): unknown[] =>
+  runs.flat().flatMap((fault) => (fault.kind === kind ? [victimOf(fault)] : []));
+
+it('every third run with failovers loses one member that the others can replace', () => {
+  expect(victimsOf(drawRuns(18), 'lost-member')).toEqual([0, 2, 0, 3, 0, 4]);
+});
+
+it('no member is lost if the scenario spares it, or leaves out the kind', () => {
+  expect(victimsOf(drawRuns(9, { servers: [0, 1] }), 'lost-member')).toEqual([0, 0, 0]);
+  expect(victimsOf(drawRuns(9, { draws: (kind) => kind !== 'lost-member' }), 'lost-member')).toEqual([]);
+});
+
+it('the first member of each group refuses connections, at first alone and then while its clients start', () => {
+  const runs = drawRuns(15).filter(([first]) => first?.kind === 'refused-connections');
+  expect(runs.map((faults) => faults.map(victimOf))).toEqual([[0], [2], [0, 5], [2, 5], [1]]);
 });
 
 it.each<[string, Omit<FaultNeeds, 'timeouts'>]>([

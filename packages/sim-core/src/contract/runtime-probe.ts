@@ -46,6 +46,8 @@ export interface RuntimeProbe extends Probe {
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
   /** Returns the state of a node, or undefined if it is down. Only for reports and snapshots. */
   stateOf(node: NodeId): unknown;
+  /** The same, but a node that is down has the state of its last life. */
+  lastStateOf(node: NodeId): unknown;
   /** Returns true until a fault starts, or a program fails. */
   isUndisturbed(): boolean;
   /** Returns false while a fault keeps other nodes from connecting to this one. */

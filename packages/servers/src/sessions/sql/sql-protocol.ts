@@ -15,6 +15,7 @@ import { readTables } from './tables.ts';
 
 export interface SqlServer extends CheckedServer<string> {
   readonly dialect: Dialect;
+  readonly port: number;
 }
 
 export class SqlProtocol implements Protocol {

@@ -30,7 +30,8 @@ export function sqlServer({
   const server = realServer({
     listening,
     describe,
-    createProtocol: (link, host, previous) => new Protocol({ ...watched, dialect }, link, host, previous),
+    createProtocol: (link, host, previous) =>
+      new Protocol({ ...watched, dialect, port: listening.port }, link, host, previous),
     protocolOptions: watched,
     isQuery: looksLikeSql,
     isDatabase: true,

@@ -3,6 +3,7 @@ import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/intern
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { findReplicated, groupsWith, withoutReadyMade, type Traffic } from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
+import type { MemberGroup } from './failover-runs.ts';
 
 /** A group of processes to which others connect. */
 export interface Dependency {
@@ -19,6 +20,8 @@ export interface ServiceTargets extends Pick<
   readonly usesLocalTime?: boolean;
   /** The groups to which the user's programs connect. */
   readonly dependencies?: readonly Dependency[];
+  /** The groups of `replicated`. */
+  readonly memberGroups?: readonly MemberGroup[];
 }
 
 const OBSERVED_KINDS: readonly FaultKind[] = [

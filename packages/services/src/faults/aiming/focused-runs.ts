@@ -59,7 +59,7 @@ const FIRST_DEPENDENCY: Partial<Record<Focus, number>> = { 'long-outage': 2, 'st
 const MAX_SLOW_CALLS = 24;
 /** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
-const RESTART_MICROS: Micros = 50 * MILLISECOND;
+export const RESTART_MICROS: Micros = 50 * MILLISECOND;
 
 export interface FocusOptions extends AimOptions, SwarmCluster {
   readonly dependencies: readonly Dependency[];

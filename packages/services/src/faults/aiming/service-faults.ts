@@ -11,6 +11,7 @@ import {
   findFaultDefinition,
   hasFeature,
   type Fault,
+  type FaultKind,
   type Plan,
   type RandomStream,
   type RandomStreams,
@@ -18,6 +19,7 @@ import {
 import { profileOf } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
+import { drawFailoverRun, findMemberGroups } from './failover-runs.ts';
 import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
 import { drawFocusedRun, focusAt } from './focused-runs.ts';
 import { planOutages } from './lasting-outage.ts';
@@ -28,7 +30,8 @@ const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
 
 export class ServiceFaults implements FaultSteering {
-  readonly focusedKinds = ['refused-connections', 'dead-connection'] as const;
+  readonly focusedKinds = ['refused-connections', 'dead-connection', 'lost-member'] as const;
+  readonly failoverKinds = ['lost-member'] as const;
   readonly proxyCodes: readonly number[] = [...PROXY_ANSWERS.keys()];
   readonly #scenario: ExtendedScenario;
   readonly #faults: FaultPlan;
@@ -42,10 +45,11 @@ export class ServiceFaults implements FaultSteering {
   findTargets(cluster: Cluster): ServiceTargets {
     const { traffic } = profileOf(this.#scenario);
     const replicated = findFailoverTargets(this.#faults, traffic, cluster);
-    if (!needsProfile(this.#faults, cluster)) return { replicated };
+    const memberGroups = findMemberGroups(replicated, traffic, cluster);
+    if (!needsProfile(this.#faults, cluster)) return { replicated, memberGroups };
     const hasStartDate = this.#scenario.startDateMillis !== undefined;
     this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
-    return { ...this.#targetFinder.find(cluster), replicated };
+    return { ...this.#targetFinder.find(cluster), replicated, memberGroups };
   }
 
   drawFocusedRun(random: RandomStream, place: number, options: Targets & AimOptions): Fault[] {
@@ -56,6 +60,18 @@ export class ServiceFaults implements FaultSteering {
       draws: (kind) => this.#faults.draws(kind),
       trustsMonotonicClocks: false,
     });
+  }
+
+  drawFailoverRun(
+    random: RandomStream,
+    place: number,
+    options: Targets & AimOptions,
+    drawOutages: ((turn: number) => Fault[]) | undefined,
+  ): Fault[] {
+    // Only a test waits for the end of a failover.
+    const draws = (kind: FaultKind): boolean =>
+      this.#faults.draws(kind) && (kind !== 'lost-member' || profileOf(this.#scenario).pace !== undefined);
+    return drawFailoverRun(random, place, { ...options, memberGroups: options.memberGroups!, draws }, drawOutages);
   }
 
   drawSwarm(streams: RandomStreams, all: Targets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[] {

@@ -1,6 +1,7 @@
 /** The kinds of faults that services add to those of the engine. */
 import type { ProgramFaultKind } from '@barksim/sim-core';
 import { DATABASE_FAULTS } from './databases.ts';
+import { lostMember } from './lost-member.ts';
 import { PROCESS_FAULTS } from './processes.ts';
 
-export const SERVICE_FAULTS: readonly ProgramFaultKind[] = [...DATABASE_FAULTS, ...PROCESS_FAULTS];
+export const SERVICE_FAULTS: readonly ProgramFaultKind[] = [...DATABASE_FAULTS, ...PROCESS_FAULTS, lostMember];

@@ -23,7 +23,7 @@ export interface DataSource {
   shiftIds?(variant: IdVariant): void;
   /** One of two requests at once has got a 5xx. The server reports the causes that it knows. */
   noteFailedRace?(): void;
-  /** Whether it knows of a failover that will still discard data. The final check waits for its end. */
+  /** Whether it knows of a failover that has not ended. The final check waits for its end. */
   isFailingOver?(): boolean;
 }
 

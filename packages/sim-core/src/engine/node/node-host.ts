@@ -295,6 +295,10 @@ class HostProbe implements RuntimeProbe {
     return isUp ? state : undefined;
   }
 
+  lastStateOf(node: NodeId): unknown {
+    return this.#world.nodes[node]!.state;
+  }
+
   isUndisturbed(): boolean {
     const { faults, interventions, nodes } = this.#world;
     const hasFailed = ({ bootCount, downCount, hasExited }: SimNode): boolean =>

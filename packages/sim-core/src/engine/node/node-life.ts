@@ -48,6 +48,12 @@ export function killProcess(node: SimNode, world: World): void {
   endProcess(node, world);
 }
 
+/** Begins an outage that never ends. The process can still close its connections, and then the machine is silent. */
+export function shutDown(node: SimNode, world: World): void {
+  killProcess(node, world);
+  node.hasPower = false;
+}
+
 function endProcess(node: SimNode, world: World): void {
   if (node.isUp) {
     node.disk.killProcess();

@@ -1,0 +1,21 @@
+/** Adds items in PostgreSQL. It turns to the next of its `HOSTS` after `PATIENCE` errors in a row. */
+import http from 'node:http';
+import pg from 'pg';
+
+const options = { user: 'postgres', query_timeout: 1_000, connectionTimeoutMillis: 1_000 };
+const pools = process.env.HOSTS.split(',').map((host) => new pg.Pool({ ...options, host }).on('error', () => {}));
+let errors = 0;
+
+http
+  .createServer(async (request, response) => {
+    try {
+      await pools[0].query('insert into item values ($1) on conflict do nothing', [request.url]);
+      errors = 0;
+    } catch {
+      errors += 1;
+      if (errors % Number(process.env.PATIENCE) === 0) pools.push(pools.shift());
+      response.statusCode = 503;
+    }
+    response.end();
+  })
+  .listen(80);
