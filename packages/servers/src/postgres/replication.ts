@@ -91,6 +91,11 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#host.place.index > 0 && !this.watch.isPromoted;
   }
 
+  /** An idle standby wakes ten times a second, which would use up the work of a long wait. */
+  get timerSlackMicros(): Micros {
+    return this.#isStandby && !this.watch.isServing ? ROLE_INTERVAL : 0;
+  }
+
   /** A commit of the primary may wait for the sync of a standby. */
   override isServing(): boolean {
     return this.#isStandby || super.isServing();
