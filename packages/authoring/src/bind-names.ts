@@ -114,9 +114,10 @@ function readSubject(definition: Definition, plan: Plan, rule: Rule, name: strin
       // Processes, observers and triggers name their checks while they run.
       const isListed = definition.checksFor(plan.settings).checkers.every(({ propertyNames }) => propertyNames);
       if (!isListed || (extension ?? faultOptions.draw) !== undefined) return undefined;
-      const known = declared.find(name, (settings) => definition.checksFor(settings).propertyNames);
+      const known = declared.find(name, (settings) => definition.checksFor(settings).countedNames);
       return { sort: 'check', name, known };
     }
+    case 'checks/exist':
     case 'run/complete':
     case 'run/has-events':
       return { sort: 'subject', name, known: [] };

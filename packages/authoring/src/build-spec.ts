@@ -19,6 +19,7 @@ import { ExposedValues } from './checks/exposed-values.ts';
 import { demandOf } from './checks/liveness.ts';
 import { checkingReporter, combineObservers } from './checks/observers.ts';
 import type { RunRules } from './checks/property.ts';
+import { watchFields } from './checks/state-fields.ts';
 import { withClientOptions } from './clients/client-mix.ts';
 import type { Definition } from './definition.ts';
 import type { Cluster, Programs } from './groups.ts';
@@ -65,8 +66,9 @@ export class SpecBuilder {
     };
     const hasExposed = checks.checkers.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
     const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, definition.locate) : undefined;
+    const listed = plan.watchesFields === true ? watchFields(checks.checkers) : checks.checkers;
     const checkers: Checker[] = [
-      ...[...checks.checkers, ...definition.builtInChecksOf(cluster).checkers].filter(
+      ...[...listed, ...definition.builtInChecksOf(cluster).checkers].filter(
         ({ harms = {} }) => plan.onlyHarm !== true || Object.keys(harms).length > 0,
       ),
       ...(exposed ? [exposed] : []),

@@ -97,6 +97,14 @@ function describe(definition: Definition): Scenario {
     get hasClients() {
       return sample().cluster.hasClients;
     },
+    get hasChecks() {
+      const { checks, cluster, extension } = sample();
+      return checks.checkers.length + cluster.builtInChecks.length > 0 || extension !== undefined;
+    },
+    get readsStates() {
+      const { checks, extension } = sample();
+      return extension === undefined && checks.checkers.some(({ condition }) => condition !== undefined);
+    },
     get extension() {
       return sample().extension;
     },

@@ -53,12 +53,13 @@ describe('the list of checks', () => {
     expect(() => runSeed(scenario, '1', { plan: { settings: false, faults: [] } })).toThrow('only for some settings');
   });
 
-  it('adds up the runs of checks that are parts of one property', () => {
+  it('counts each of the checks that are parts of one property', () => {
     const scenario = define({
       checks: [always('same', () => true), always({ name: 'same', expected: 'too' }, () => true)],
     });
     const alone = define({ checks: [always('same', () => true)] });
-    expect(runSeed(scenario, '1').tested.checks['same']).toBe(2 * runSeed(alone, '1').tested.checks['same']!);
+    const { same } = runSeed(alone, '1').tested.checks;
+    expect(runSeed(scenario, '1').tested.checks).toEqual({ same, 'same #2': same });
   });
 });
 

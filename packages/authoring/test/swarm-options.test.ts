@@ -297,7 +297,7 @@ it.each([
   ['faults[0].at is "1s"', { faults: [{ ...crash, at: '1s' }] }],
   ["two checks named 'ready'", { checks: [at('5s', 'ready', () => true), at('50s', 'ready', () => false)] }],
   ["the check 'ready' returns undefined", { checks: [eventually('ready', ({ idle: { state } }) => state.isReady)] }],
-  ['end it with `return true`', { checks: [at('1s', 'asserts', (() => expect(1).toBe(1)) as never)] }],
+  ['end it with `return true`', { checks: [at('1s', 'asserts', (() => {}) as never)] }],
   ["the check 'ready' gives a promise", { checks: [eventually('ready', (async () => false) as never)] }],
   ['invalid faults null', { faults: null }],
   ['group idle has undefined nodes', { nodes: { idle: [undefined, idle] } }],

@@ -31,10 +31,11 @@ function withNamedSeeds(base: Scenario): Scenario {
 const scenario = withNamedSeeds(tokenRing);
 const task = { seeds: ['0', '1', '2'], options: {}, bail: false };
 
-it('named seeds are part of the fingerprint, and not of the number of seeds or their coverage', () => {
+it('named seeds are part of the fingerprint, and not of the number of seeds, their coverage or their checks', () => {
   const sum = new FingerprintSum();
   for (const seed of ['0', 'again-0', '1', 'again-1', '2']) sum.addRun(runSeed(scenario, seed));
-  const { faults, coverage } = runBatch(tokenRing, task);
+  const { faults, coverage, tested } = runBatch(tokenRing, task);
+  expect(runBatch(scenario, task).tested.checks).toEqual(tested.checks);
   expect(runBatch(scenario, task)).toMatchObject({ fingerprint: sum.result(), seedsRun: 3, faults, coverage });
 });
 

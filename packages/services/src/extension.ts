@@ -4,6 +4,7 @@ import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './faults/aiming/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
 import { SERVICE_OBLIGATIONS } from './obligations/all.ts';
+import { findBlindChecks } from './obligations/final-check.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
@@ -37,6 +38,7 @@ export function extendScenario(
     readSubject: (rule, subject, findGroups) => readSubject(rule, subject, { steps, findGroups }),
     severities: SEVERITY_OF_RULE,
     obligations: SERVICE_OBLIGATIONS,
+    findBlindChecks,
     faultKinds: SERVICE_FAULTS,
     steering,
     planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },

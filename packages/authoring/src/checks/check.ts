@@ -33,6 +33,10 @@ export type Locate = () => string | undefined;
 export interface Checker {
   /** The properties that it may report, as far as they are known before a run. */
   readonly propertyNames?: readonly string[];
+  /** Set if its count has another name than its property. */
+  readonly countedAs?: string | undefined;
+  /** Returns the same check with a count of another name. Only for a check of one property. */
+  readonly countAs?: (name: string) => Checker;
   /** Those of its properties whose violation is harm. Default: none. */
   readonly harms?: Harms;
   /** Whether a run without a fixed duration goes on until it holds. */
@@ -90,7 +94,7 @@ export class CheckList {
   constructor(checks: readonly Check[], locate: Locate) {
     if (!Array.isArray(checks))
       throw new ContractError("invalid `checks`: expected a list, such as [always('no debt', (nodes) => …)]");
-    this.checkers = checks.map((check, position) => readCheck(check, position, locate));
+    this.checkers = countApart(checks.map((check, position) => readCheck(check, position, locate)));
     this.#checkNames();
     this.kit = this.#findOnly('kit', 'kit, such as raftKit()');
     this.phase = this.#findOnly('phase', 'liveness()');
@@ -102,6 +106,11 @@ export class CheckList {
     return this.checkers.flatMap(({ propertyNames = [] }) => propertyNames);
   }
 
+  /** The names under which runs count the checks. */
+  get countedNames(): string[] {
+    return this.checkers.flatMap(({ countedAs, propertyNames = [] }) => countedAs ?? propertyNames);
+  }
+
   /** Throws ContractError unless the other list lets a run start and end in the same way. */
   checkIsLike(other: CheckList): void {
     const isLike = this.kit?.group === other.kit?.group && !this.phase === !other.phase && this.waits === other.waits;
@@ -111,7 +120,7 @@ export class CheckList {
     );
   }
 
-  /** Runs are counted by name, so a condition that never runs could hide behind another one. */
+  /** A report could not tell which of the conditions is violated. */
   #checkNames(): void {
     const names = this.checkers.flatMap(
       ({ condition }) => (condition?.expected === undefined && condition?.name) || [],
@@ -126,6 +135,18 @@ export class CheckList {
     if (others.length > 0) throw new ContractError(`\`checks\` has more than one ${described}: expected one`);
     return found?.[part];
   }
+}
+
+/** Numbers the counts of checks that share a name, as in `no debt #2`. One that never runs could hide behind the other. */
+function countApart(checkers: readonly Checker[]): Checker[] {
+  const counts = new Map<string, number>();
+  return checkers.map((checker) => {
+    if (checker.countAs === undefined) return checker;
+    const name = checker.propertyNames![0]!;
+    const number = (counts.get(name) ?? 0) + 1;
+    counts.set(name, number);
+    return number === 1 ? checker : { ...checker, ...checker.countAs(`${name} #${number}`) };
+  });
 }
 
 function readCheck(check: Check | undefined, position: number, locate: Locate): Checker {

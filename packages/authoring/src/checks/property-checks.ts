@@ -20,18 +20,24 @@ export function checkOf(property: Property): Check {
 
 export function checkerOf(property: Property): Checker {
   const { name, harm, isChecked } = property;
-  const names = { propertyNames: [name], ...(harm !== undefined && { harms: checkHarms({ [name]: harm }) }) };
+  const names = {
+    propertyNames: [name],
+    countedAs: property.countedAs,
+    countAs: (countedAs: string) => checkerOf({ ...property, countedAs }),
+    ...(harm !== undefined && { harms: checkHarms({ [name]: harm }) }),
+  };
   if (isChecked === 'always' || isChecked === 'at the end')
     return { ...names, observe: (view, report, run) => observe(run.watch(property), view, report, run) };
   return { ...names, waits: isChecked === 'eventually', deadline: (run) => deadlineOf(run.watch(property), run) };
 }
 
 function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadline {
-  const { name, expected = name, about, isChecked } = property;
+  const { name, countedAs, expected = name, about, isChecked } = property;
   const patience = isChecked === 'eventually' ? facts.patience : undefined;
   const momentOf = (view: WorldView): Moment => ({ node: undefined, history: view.history, memory: new Map(), view });
   return {
     property: name,
+    countedAs,
     atMicros: timeOf(property, facts),
     expected,
     ...(about && { about }),
@@ -56,7 +62,7 @@ function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
 }
 
 function observe(property: Property, view: WorldView, report: Reporter, { cluster, facts }: CheckedRun): Observer {
-  const { name, expected = name, isChecked } = property;
+  const { name, countedAs = name, expected = name, isChecked } = property;
   const { history } = view;
   const groups = cluster.view(view);
   const nodes = new Map<NodeId, NodeView>(
@@ -86,7 +92,7 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
 
   return {
     ...(isChecked === 'always' ? { afterEvent: check } : { afterEvent: ignoreEvent, atTheEnd: () => check(-1) }),
-    countChecks: () => ({ [name]: count }),
+    countChecks: () => ({ [countedAs]: count }),
     save: () => memory,
     load(saved: typeof memory) {
       memory = saved;

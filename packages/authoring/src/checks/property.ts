@@ -26,6 +26,8 @@ export interface Moment {
 /** A condition that must hold. */
 export interface Property {
   readonly name: string;
+  /** Its name in the counts of checks. Default: the name. */
+  readonly countedAs?: string;
   /** The condition that must hold. Default: the name. */
   readonly expected?: string;
   /** The harm that a violation is, such as `loss`. Default: the property is a rule. */

@@ -10,7 +10,8 @@ const SCENARIO = `
   import { defineScenario } from 'barksim';
   import { wasmNode } from 'barksim';
   const nodes = { n: [2, wasmNode('guest.wasm', { messageTypes: [] })] };
-  export default defineScenario({ name: 'ticks', nodes, faults: ['crash', 'pause'], duration: '2s' });
+  const rules = { disable: ['checks/exist'] };
+  export default defineScenario({ name: 'ticks', nodes, faults: ['crash', 'pause'], duration: '2s', rules });
 `;
 
 /** Writes a project whose guest ticks, and executes the instructions at the fifth tick of a life. */

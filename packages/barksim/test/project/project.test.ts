@@ -47,6 +47,7 @@ export const pair = defineScenario({
   nodes: { a: sender, b: receiver },
   faults: [],
   checks: [],
+  rules: { disable: ['checks/exist'] },
 });
 `;
 

@@ -151,7 +151,7 @@ describe('a workload', () => {
     ['a promise that nothing awaits', scenarios.rejecting, 'workload', /^Error: nobody waits/],
     ['a final check that returns false', scenarios.falseCheck, 'finalCheck', /^it returns false/],
     ['false among the results of a final check', scenarios.listOfResults, 'finalCheck', /list that contains false/],
-    ['a final check that does not await fetch', scenarios.unawaited, 'finalCheck', /Add `await`/],
+    ['an assertion that fails inside attempt', scenarios.assertingInAttempt, 'step add', /^AssertionError/],
     ['an error in the setup', scenarios.badSetup, 'setup', /^TypeError: fetch failed: .*ECONNREFUSED/],
   ] as const)('reports %s', SLOW, async (_what, scenario, property, seen) => {
     expect(await violationOf(scenario)).toMatchObject({ property, seen: expect.stringMatching(seen) });
@@ -168,9 +168,10 @@ describe('a step', () => {
     return run(scenario, '1', { plan: { ...plan, workload, faults, faultsEndMicros: 8 * SECOND }, trace() {} });
   }
 
-  it('that returns is ok, whatever its result', SLOW, async () => {
-    const { verdict, tested } = await run(scenarios.falseStep);
+  it('that returns is ok, but false is a usage error', SLOW, async () => {
+    const { verdict, tested } = await run(scenarios.nullStep);
     expect([verdict, Object.keys(tested.steps!['add']!.outcomes!)]).toEqual(['pass', ['ok']]);
+    await expect(run(scenarios.falseStep)).rejects.toThrow("the step 'add' returns false, but only a throw fails");
   });
 
   it.each([

@@ -18,7 +18,7 @@ function writeScenario(start: string): void {
     'case.sim.mjs',
     `let boots = 0;
     const node = barksim.program({ start(node) { boots += 1; ${start}; node.after(1, 'tick'); return {}; }, timers: { tick() {} } });
-    export default barksim.defineScenario({ name: 'case', nodes: { node }, faults: [] });`,
+    export default barksim.defineScenario({ name: 'case', nodes: { node }, faults: [], rules: { disable: ['checks/exist'] } });`,
   );
 }
 

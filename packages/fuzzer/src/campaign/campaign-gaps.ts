@@ -1,6 +1,6 @@
 /** Finds what none of the seeds of a campaign has tested. */
 import { activityOfGroups, findFaultDefinition, type Obligation, type Scenario } from '@barksim/sim-core';
-import { checkObligations, completeRuns, exposedValues } from '../obligations/checks.ts';
+import { checkObligations, completeRuns, exposedValues, someCheck } from '../obligations/checks.ts';
 import { findUnmet, gapOf } from '../obligations/gaps.ts';
 import { findFailedOperations } from '../obligations/operations.ts';
 import { verdictOf, type CampaignResult } from './campaign-result.ts';
@@ -19,6 +19,7 @@ function listObligations(scenario: Scenario, result: CampaignResult): Obligation
     ...completeRuns(tested),
     ...findFailedOperations(tested),
     { rule: 'operations/succeed', missing: isIdle ? 'The clients have not started any operation.' : undefined },
+    someCheck(scenario, tested),
     ...checkObligations(tested),
     ...(scenario.extension?.obligations?.ofCampaign(tested) ?? []),
     ...exposedValues(coverage),

@@ -6,6 +6,7 @@ import {
   UNEXPOSED,
   type Counts,
   type Obligation,
+  type Scenario,
   type Tested,
 } from '@barksim/sim-core';
 
@@ -14,6 +15,13 @@ export function completeRuns({ skipped }: Tested): Obligation[] {
   const names = Object.keys(skipped).map((name) => `'${name}'`);
   const missing = `The run was cut short, and skipped these checks: ${names.join(', ')}. Let it run to its end.`;
   return [{ rule: 'run/complete', missing: names.length === 0 ? undefined : missing }];
+}
+
+/** The scenario has a check, in its list or in a handler. */
+export function someCheck({ hasChecks = true }: Scenario, { checks }: Tested): Obligation {
+  const isMet = hasChecks || Object.keys(checks).some((name) => !name.startsWith(TRIGGER_CHECK));
+  const missing = `The scenario has no check, so only an exception in a handler could fail it. Add one to \`checks\`, such as always('no debt', (nodes) => …).`;
+  return { rule: 'checks/exist', missing: isMet ? undefined : missing };
 }
 
 /** Each check runs. */
@@ -25,7 +33,7 @@ export function checkObligations(tested: Tested): Obligation[] {
       ? `The ${name} never fired. Check its moment and its nodes, or give it \`isOptional: true\`.`
       : `The check '${name}' never ran. No seed has reached it, or there was nothing to check.${hint}`;
     const isMet = count > 0 || Object.hasOwn(tested.skipped, name);
-    return { rule: 'checks/run', subject: name, missing: isMet ? undefined : missing };
+    return { rule: 'checks/run', subject: name, missing: isMet ? undefined : missing, pending: `the check '${name}'` };
   });
 }
 

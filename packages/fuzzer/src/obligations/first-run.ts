@@ -10,6 +10,7 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { completeRuns } from './checks.ts';
+import { fieldsOfStates } from './extra-runs.ts';
 import { findUnmet, gapOf } from './gaps.ts';
 import { findFailedOperations } from './operations.ts';
 
@@ -34,6 +35,7 @@ export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, run
     ...(scenario.extension?.obligations?.ofFirstRun ?? []),
     ({ tested }) => findFailedOperations(tested),
     findEmptyRun,
+    (...run) => fieldsOfStates(scenario, ...run),
   ];
   for (const find of rules) {
     const gaps = findUnmet(scenario, find(report, runAgain));

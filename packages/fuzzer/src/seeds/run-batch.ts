@@ -24,6 +24,7 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
+import { warnOfBlindChecks } from '../obligations/extra-runs.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';
@@ -304,7 +305,8 @@ class Batch {
     this.#events += report.events;
     this.#simulatedMicros += report.simulatedMicros;
     this.#fingerprint.addRun(report);
-    this.#tested.add(report.tested);
+    // A check that only named seeds reach has never met the drawn faults.
+    this.#tested.add(seed === ofTask ? report.tested : { ...report.tested, checks: {} });
     this.#codeCoverage?.add(report.codeCoverage ?? {});
     this.#remarks = addRemarks(this.#remarks, remarksOf(report));
     for (const violation of violationsOf(this.#scenario, judged, options))
@@ -324,8 +326,12 @@ class Batch {
 
   #examineFirstRun(first: BatchSeed, { report, isMismatch }: RunsOfSeed): void {
     const [scenario, { options }] = [this.#scenario, this.#task];
-    if (!isMismatch)
-      this.#gaps = findGapsWithoutFaults(scenario, report, (more) => this.#run(first, { ...options, ...more }));
+    const runAgain = (more: RunOptions): RunReport => this.#run(first, { ...options, ...more });
+    if (!isMismatch) this.#gaps = findGapsWithoutFaults(scenario, report, runAgain);
+    if (!isMismatch && this.#gaps.length === 0) {
+      const remarks = warnOfBlindChecks(scenario, report, runAgain);
+      this.#remarks = addRemarks(this.#remarks, remarksOf({ ...report, remarks }));
+    }
     // This seed may not have needed the profile, and each worker would then learn it on its own.
     if (this.#gaps.length === 0 && this.#thread.sharesProfile && hasCostlyRuns(scenario))
       this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));

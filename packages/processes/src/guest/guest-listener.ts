@@ -76,6 +76,8 @@ export interface GuestListener {
   onClientRequest?(method: string, host: string, path: string): ClientRequestListener | undefined;
   /** The same for the global `fetch`. */
   onFetch?(method: string, url: string): ClientRequestListener | undefined;
+  /** Follows `onFetch`. Reactions to `response` run before those of the program. */
+  onFetchSent?(response: Promise<Response>, url: string, signal: AbortSignal | null | undefined): void;
   /** Gets each error of the global `fetch`, and of the body of its response. */
   readonly onFetchError?: ((error: unknown) => void) | undefined;
 

@@ -17,6 +17,8 @@ export interface GuestMachine {
   readonly tasks: Tasks;
   /** Whether a program has opened a port. */
   hasListened: boolean;
+  /** Number of datagrams and segments with data that have arrived. */
+  readonly inputCount: number;
   /** Whether a program has asked `Date` for the time, and the zones that programs have named to `Intl`. */
   readonly dates: { areRead: boolean; readonly namedZones: Set<string> };
   /** When the main process has got SIGTERM from a deploy. */

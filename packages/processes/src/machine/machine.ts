@@ -32,6 +32,7 @@ export class Machine implements GuestMachine {
   readonly main: Life;
   readonly tasks = new Tasks(this);
   hasListened = false;
+  inputCount = 0;
   readonly dates = { areRead: false, namedZones: new Set<string>() };
   stopMicros: Micros | undefined = undefined;
   /** A crash or a disk error that the host has thrown. The engine must get it, even if the program catches everything. */
@@ -106,6 +107,7 @@ export class Machine implements GuestMachine {
 
   receive(from: NodeId, message: Segment | Datagram): void {
     this.main.guest.countTransfer(message);
+    if (message.type === 'data' || message.type === 'udp') this.inputCount += 1;
     for (const { guest, tcp, udp } of this.#findReceivers(from, message))
       guest.handleInput(() => {
         if (message.type === 'udp') udp.receive(from, message);

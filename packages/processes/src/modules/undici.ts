@@ -149,7 +149,9 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
     if (isHttp) guest.print(`sends ${method.toUpperCase()} ${url}`, true);
     const listener = isHttp ? guest.listener.onFetch?.(method.toUpperCase(), url) : undefined;
     const { onFetchError } = guest.listener;
-    return undici.fetch(input, withNewDispatcher(init, undici)).then(
+    const sent = undici.fetch(input, withNewDispatcher(init, undici));
+    if (isHttp) guest.listener.onFetchSent?.(sent, url, init?.signal ?? request?.signal);
+    return sent.then(
       (response) => {
         if (onFetchError !== undefined && response.body !== null)
           finished(response.body as never, (error) => error && onFetchError(error));

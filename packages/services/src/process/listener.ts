@@ -86,10 +86,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
       activity?.noteRequest(request);
       return requests.listenTo(request);
     },
-    onFetch(method, url) {
-      callHistory.fetchCount += 1;
-      return activity?.announceUrl(method, url);
-    },
+    onFetch: (method, url) => activity?.announceUrl(method, url),
 
     onFileCall: (call, written) => fileCalls.begin(call, written),
     onFileOpen: (path, stack, stream) => resources.openFile(path, stack, stream),

@@ -24,7 +24,9 @@ export interface ServiceOptions {
   /** Returns the data that decides how the device behaves, if the process has one, or undefined if that is unknown. */
   readonly describeDevice?: () => unknown;
   /** Listens to events that neither the rules nor the tracers need. */
-  readonly listen?: (guest: Guest) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchError'>;
+  readonly listen?: (
+    guest: Guest,
+  ) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchSent' | 'onFetchError'>;
 }
 
 const inspector = NODE_PROCESS.inspector!;

@@ -24,6 +24,8 @@ export const SERVICE_RULES = [
   'data/serializable',
   'data/atomic',
   'data/compared',
+  'checks/read',
+  'checks/notice-loss',
   'requests/succeed',
   'steps/succeed',
   'writes/succeed',

@@ -33,6 +33,7 @@ import { idOfStep, type PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
 import type { TestContext, TestFunctions } from '../workload/test-options.ts';
 import { LeakProbe } from './leak-probe.ts';
+import { PendingFetches } from './pending-fetches.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
@@ -56,7 +57,9 @@ const NOTHING_TO_PICK = new Error('there is nothing to pick');
 
 const HANGING_CHECK = { problem: 'the final check has not returned', isCheckHanging: true };
 
-const MISSING_AWAIT = 'it calls fetch, and returns at once. Add `await`: assert.ok(promise) passes for every promise';
+const FALSE_STEP = 'but only a throw fails a step: expected assert.ok(…) if this is a check, and otherwise no `return`';
+const MISSING_AWAIT =
+  'expected `await` before it, and `for … of` instead of every() or forEach() with an async function';
 
 /** An error, or what a final check has returned. */
 interface Problem {
@@ -74,6 +77,7 @@ function noteOf(title: string, found: Problem): Omit<PlacedNote, 'type'> {
 }
 
 export class TestRun {
+  readonly pendingFetches = new PendingFetches();
   readonly #guest: Guest;
   readonly #options: ScriptedTesterOptions;
   readonly #unknown: UnknownOutcomes;
@@ -104,7 +108,7 @@ export class TestRun {
     const guest = this.#guest;
     const { steps, faultsEndMicros, healthChecks, unreachedTimers = [] } = this.#options;
     for (const site of unreachedTimers) guest.probe.sometimes(UNREACHED_TIMER + site);
-    guest.handles.add({ keepsRunning: true });
+    guest.handles.add({ keepsRunning: true, dispose: () => this.pendingFetches.dispose() });
     guest.exposed.set('progress', { read: () => this.#progress, locate: () => undefined });
     watchedOf(guest).callHistory.onResponse = (route, status) =>
       this.#responses.push({ route, status, atMicros: this.#nowMicros });
@@ -255,7 +259,8 @@ export class TestRun {
     const responsesBefore = this.#responses.length;
     let hasThrown = false;
     try {
-      await workload[name]!(context);
+      if ((await workload[name]!(context)) === false && this.#options.script === undefined)
+        this.#refuse(`the step '${name}' returns false, ${FALSE_STEP}`);
     } catch (error) {
       hasThrown = error !== NOTHING_TO_PICK && error !== REFUSED;
       throw error;
@@ -343,19 +348,20 @@ export class TestRun {
 
   /** Returns what is wrong, or null. */
   async #try(finalCheck: () => unknown): Promise<Problem | null> {
-    const { callHistory } = watchedOf(this.#guest);
-    const [startMicros, fetchesBefore] = [this.#nowMicros, callHistory.fetchCount];
-    let result: unknown;
+    const { machine, probe } = this.#guest;
+    const inputsBefore = machine.inputCount;
+    let [result, unawaited]: [unknown?, (string | undefined)?] = [];
     try {
-      result = await finalCheck();
+      if (this.#options.watchesAwaits) ({ result, unawaited } = await this.pendingFetches.watch(finalCheck));
+      else result = await finalCheck();
     } catch (error) {
       // No time heals a misspelled name.
       if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
       return this.#explain(error);
     }
-    // No response arrives in no time.
-    if (this.#nowMicros === startMicros && callHistory.fetchCount > fetchesBefore)
-      this.#fail('finalCheck', 'the final check waits for its requests', MISSING_AWAIT);
+    if (unawaited !== undefined)
+      return this.#refuse(`finalCheck returns while ${unawaited} is in progress: ${MISSING_AWAIT}`);
+    if (machine.inputCount > inputsBefore) probe.count({ finalCheckReads: 1 });
     try {
       const text = readFinalResult(result);
       return text === undefined ? null : { text };

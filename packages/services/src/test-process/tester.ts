@@ -1,4 +1,5 @@
 /** The test process: the node that runs `setup`, `workload` and `finalCheck` of a scenario. */
+import { AssertionError } from 'node:assert';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
 import { ScenarioError, type AnyProgram, type Host, type RuntimeProbe } from '@barksim/sim-core';
@@ -75,7 +76,11 @@ function optionsOfLife(
     guest: { ...options.guest, substitute: module.substitute, waitFor: plan.servers },
     rules: { ...options.rules, isEssential: true, onFailure },
     listen: (guest) => ({
-      onAttemptFailed: (error) => unknown.add(error),
+      onAttemptFailed(error) {
+        // A failed assertion is a verdict, wherever it stands.
+        if (!(error instanceof AssertionError)) unknown.add(error);
+      },
+      onFetchSent: (...sent) => run?.pendingFetches.add(...sent),
       onFetchError(error) {
         if (isNetworkError(error)) unknown.add(error);
       },

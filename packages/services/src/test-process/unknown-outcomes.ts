@@ -10,7 +10,7 @@ export function isNetworkError(error: unknown): boolean {
 }
 
 /**
- * Remembers the errors after which a call may or may not have taken effect: the network errors of `fetch`, and all
+ * Remembers the errors after which a call may or may not have taken effect: the network errors of `fetch`, and the
  * rejections inside `attempt`. It knows them by their identity, and never looks at their class or message.
  */
 export class UnknownOutcomes {

@@ -167,6 +167,7 @@ export class WorkloadTest implements Driver {
       healthChecks: starts.flatMap(({ server, path }) => (path === undefined ? [] : `http://${server}${path}`)),
       mustSucceed: this.#shape.names.filter((name) => run.isOn('steps/succeed', name)),
       countsResponses: plan.drawsNoFaults === true,
+      watchesAwaits: plan.drawsNoFaults === true,
       faultsEndMicros,
       patienceMicros: patience.limitMicros,
       repeatsFailedSteps: routesToRecover(run) !== undefined,
@@ -178,13 +179,14 @@ export class WorkloadTest implements Driver {
     };
     const usual = [...this.#deadlinesOf(plan, options, patience), ...(spec.deadlines ?? [])];
     const deadlines = plan.faults.some(({ kind }) => kind === 'lost-member') ? usual.map(withoutLostMember) : usual;
+    const budget = workload.ignoresBudget === true ? undefined : spec.budget;
     return {
       ...spec,
       nodes: spec.nodes.map((node) => (node.name === TEST_NODE ? { ...node, options } : node)),
       budget: {
         limits: [],
-        ...spec.budget,
-        allows: (view, fault: Fault) => sparesTester(view, fault) && spec.budget?.allows?.(view, fault) !== false,
+        ...budget,
+        allows: (view, fault: Fault) => sparesTester(view, fault) && budget?.allows?.(view, fault) !== false,
       },
       deadlines: deadlines.map((each) =>
         each.patience === undefined ? each : { ...each, patience: { ...each.patience, sinceMicros } },

@@ -15,8 +15,6 @@ const NEAR: Micros = 50 * MILLISECOND;
 export class CallHistory {
   /** Gets each complete HTTP response. */
   onResponse: ((route: string, status: number) => void) | undefined = undefined;
-  /** Number of calls of the global `fetch` with an HTTP address. */
-  fetchCount = 0;
   readonly #watched: WatchedProcess;
   /** How often each kind of call has got a complete reply at once. */
   readonly #promptReplies = new Map<string, number>();

@@ -21,6 +21,8 @@ export interface Workload {
   readonly overlapsRequests?: true;
   /** Only for the rehearsal: all times are delayed by as long as the start, the setup and the earlier steps have taken. */
   readonly isSelfPaced?: true;
+  /** Only for the run that wipes all nodes: its faults start whatever the limits of the scenario are. */
+  readonly ignoresBudget?: true;
 }
 
 /** A call of a step. It does not depend on the other calls, so the shrinker can remove them. */
@@ -63,6 +65,8 @@ declare global {
       readonly workload?: Workload;
     }
     interface Counts {
+      /** Number of tries of the final check in which the test has read something. Absent if there are none. */
+      readonly finalCheckReads?: number;
       /** The steps of the workload, by name. Absent if none has run. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
       /** Only in the run without faults: the writes of recordings. */

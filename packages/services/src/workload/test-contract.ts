@@ -12,6 +12,8 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
   readonly mustSucceed: readonly string[];
   /** Whether to count the statuses that each step gets. Steps do not overlap in such a run. */
   readonly countsResponses: boolean;
+  /** Whether to look for a forgotten `await` in the final check. */
+  readonly watchesAwaits: boolean;
   readonly faultsEndMicros: Micros;
   /** The time within which the final check must pass. */
   readonly patienceMicros: Micros;

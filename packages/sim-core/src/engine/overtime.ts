@@ -107,7 +107,8 @@ export class Overtime {
   /** Checks a patient deadline at its own time. */
   checkFirst(position: number): void {
     const againMicros = this.#check(position);
-    if (againMicros === undefined) this.#world.tally.countCheck(this.#deadlines[position]!.property);
+    const { property, countedAs = property } = this.#deadlines[position]!;
+    if (againMicros === undefined) this.#world.tally.countCheck(countedAs);
     else if (!this.isPending) this.#schedule(againMicros);
   }
 
@@ -126,8 +127,8 @@ export class Overtime {
     this.state.nextCheckMicros = 0;
     if (times.length > 0 && !this.#isOutOfWork(open)) return this.#schedule(Math.min(...times));
     const undecided = times.length > 0 ? this.#giveUp(open) : [];
-    for (const [, { property }] of due)
-      if (tally.checks.get(property) === 0 && !undecided.includes(property)) tally.countCheck(property);
+    for (const [, { property, countedAs = property }] of due)
+      if (tally.checks.get(countedAs) === 0 && !undecided.includes(property)) tally.countCheck(countedAs);
   }
 
   #isOutOfWork(open: readonly Deadline[]): boolean {

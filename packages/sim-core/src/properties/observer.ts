@@ -131,6 +131,8 @@ export type ObserverFactory = (view: WorldView, report: Reporter) => Observer;
 export interface Deadline {
   /** Name of the property. */
   readonly property: string;
+  /** Its name in `Tested.checks`. Default: the property. */
+  readonly countedAs?: string | undefined;
   readonly atMicros: Micros;
   /** Description of the condition that must hold. */
   readonly expected: string;

@@ -4,7 +4,9 @@ import type { AddedRule } from '../values/extension-types.ts';
 /** Those of all scenarios. An extension adds more. */
 export const RULES = [
   'operations/succeed',
+  'checks/exist',
   'checks/run',
+  'checks/fields-exist',
   'checks/read-exposed',
   'faults/take-effect',
   'run/has-events',
@@ -26,6 +28,8 @@ export function isRuleOn(disabled: readonly DisabledRule[] | undefined, rule: Ru
 export const EXPOSED = 'exposed/';
 /** Starts the coverage name of a value that a check has read in vain throughout a run, such as `unexposed/orders`. */
 export const UNEXPOSED = 'unexposed/';
+/** Starts the coverage name of a field that a condition has read, and that no state has had. See `Plan.watchesFields`. */
+export const MISSING_FIELD = 'missing-field/';
 /** Starts the coverage name that counts the calls which a process was refused, such as `refused/WebSocket`. */
 export const REFUSED = 'refused/';
 /** Starts the coverage name of a timer that fires too late for any outage, such as `unreached-timer/src/jobs.ts:7`. */

@@ -13,7 +13,7 @@ import type { ProgramFaultKind } from '../faults/program-faults.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Intervention } from '../interventions/intervention.ts';
 import type { NodeKind } from '../contract/node-kind.ts';
-import type { FindingPolicy, Severities } from '../properties/findings.ts';
+import type { FindingPolicy, RuleFinding, Severities } from '../properties/findings.ts';
 import type { Obligation } from '../properties/obligation.ts';
 import type { Harms } from '../properties/harm.ts';
 import type { LivenessPhase } from '../properties/liveness.ts';
@@ -55,6 +55,8 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly sharedSeed?: string;
   /** Set for `barksim explore`, whose checks see states in no order. */
   readonly isExplored?: boolean;
+  /** Set for the one run that notices which fields of states the conditions read in vain. */
+  readonly watchesFields?: boolean;
   /** Liveness phase at the end of the run. Most runs have none. */
   readonly liveness?: LivenessPhase;
   /** Outcomes that are decided instead of random. Added by the shrinker, or by hand. */
@@ -166,6 +168,10 @@ export interface Scenario extends FindingPolicy {
   readonly locate?: () => string | undefined;
   /** Whether nodes are meant to record operations in the history. */
   readonly hasClients?: boolean;
+  /** False if it lists no check, and its nodes bring none. Their handlers may still have some. Default: true. */
+  readonly hasChecks?: boolean;
+  /** Whether it has only state machines, and conditions that get their states. */
+  readonly readsStates?: boolean;
   /** Built-in rules that do not apply. */
   readonly disabledRules?: readonly DisabledRule[];
   /** The additions of its nodes, such as rules and kinds of faults. */
@@ -241,6 +247,8 @@ export interface Extension {
   /** Checks its fields of a plan that comes from a file, by their names. */
   readonly planFields: Readonly<Record<string, JsonCheck>>;
   readonly obligations?: Obligations;
+  /** Damages the system in a repetition of the run without faults. Returns warnings if the checks do not notice. */
+  findBlindChecks?(scenario: Scenario, ...run: Parameters<RunObligations>): readonly RuleFinding[];
   readonly work?: PlannedWork | undefined;
   readonly namedSeeds?: NamedSeeds | undefined;
 }

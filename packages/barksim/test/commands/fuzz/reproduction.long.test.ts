@@ -32,7 +32,7 @@ const SCENARIO = `
   });
   export default defineScenario({
     name: 'rare', nodes: { counter: [2, counter(false)] }, faults: ['crash'], duration: '1s',
-    bugs: { 'very forgetful': { counter: counter(true) } },
+    bugs: { 'very forgetful': { counter: counter(true) } }, rules: { disable: ['checks/exist'] },
   });`;
 
 const read = (name: string): string => fs.readFileSync(path.join(workingDirectory(), name), 'utf8');

@@ -46,9 +46,9 @@ async function fuzz(more: Record<string, string> = {}) {
   return { ...ended, runs: ended.stderr.match(/<run>|<rehearsal>/g) };
 }
 
-it('fuzz reports seed 1 with its story after 8 runs, and a second command learns nothing', async () => {
-  // no-faults, two seeds, the repetition, two for the story, and the seed without its fault.
-  const runs = Array.from({ length: 7 }, () => '<run>');
+it('fuzz reports seed 1 with its story after 9 runs, and a second command learns nothing', async () => {
+  // no-faults, its wiped variant, two seeds, the repetition, two for the story, and the seed without its fault.
+  const runs = Array.from({ length: 8 }, () => '<run>');
   const first = await fuzz();
   expect(first.stderr).toContain('Seed 1 fails: finalCheck');
   expect(first.stdout).toContain('test calls shop: GET /');

@@ -121,6 +121,9 @@ export const undecodable = store('undecodable', {
   workload: { add: async () => (await fetch('http://store/gzip')).text() },
 });
 export const excusing = store('excusing', {
+  workload: { add: () => attempt(async () => Promise.reject(new Error(`${(await request('/missing')).statusCode}`))) },
+});
+export const assertingInAttempt = store('asserting-in-attempt', {
   workload: { add: () => attempt(async () => assert.equal((await request('/missing')).statusCode, 200)) },
 });
 export const rejecting = store('rejecting', {
@@ -154,13 +157,13 @@ export const warming = defineScenario({
 });
 export const fragile = store('fragile', { faults: ['kill'], test: { steps: 10 } }, { FRAGILE: '1' });
 export const listOfResults = store('list-of-results', { finalCheck: async () => [true, false], recoversWithin: '1s' });
-export const unawaited = store('unawaited', { finalCheck: async () => assert.ok(fetch('http://store/missing')) });
 export const quitting = store(
   'quitting',
   { test: { steps: 30, clients: 1 }, workload: { count: () => call('/count') } },
   { LAST_COUNT: '14' },
 );
 export const badSetup = store('bad-setup', { setup: () => fetch('http://store:81') });
+export const nullStep = store('null-step', { workload: { add: (context) => add(context).then(() => null) } });
 export const falseStep = store('false-step', { workload: { add: (context) => add(context).then(() => false) } });
 export const lastResponse = store('last-response', { finalCheck: () => request('/ready') });
 export const counting = store('counting', { finalCheck: async () => 0 });

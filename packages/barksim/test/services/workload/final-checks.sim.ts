@@ -1,0 +1,56 @@
+/** Final checks that judge something, and some that do not. This file runs again inside each of their runs. */
+import assert from 'node:assert/strict';
+import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
+import { nodeProcess } from '@barksim/services';
+
+const added: string[] = [];
+const list = (signal: AbortSignal | null = null): Promise<Response> => fetch('http://store/ready', { signal });
+const has = async (id: string): Promise<boolean> => (await (await list()).text()).includes(`"${id}"`);
+
+function store(name: string, options: Partial<ScenarioOptions<any, any>>) {
+  return defineScenario({
+    name,
+    nodes: { store: nodeProcess('test/services/workload/store.mjs') },
+    faults: [],
+    test: { steps: 4 },
+    workload: {
+      async add({ id }) {
+        await fetch('http://store/add', { method: 'POST', body: id });
+        added.push(id);
+      },
+    },
+    ...options,
+  });
+}
+
+async function allAreKept(): Promise<void> {
+  for (const id of added) assert.ok(await has(id));
+}
+
+export const strict = store('strict', { finalCheck: allAreKept });
+export const withoutReads = store('without-reads', { finalCheck: () => assert.ok(added.length > 0) });
+export const blind = store('blind', { finalCheck: () => has('id1').then(() => {}), rules: { failOnWarnings: true } });
+export const unreadBody = store('unread-body', { finalCheck: async () => assert.ok((await list()).json()) });
+export const asyncEvery = store('async-every', { finalCheck: async () => (await has('id1')) && added.every(has) });
+export const aborting = store('aborting', {
+  async finalCheck() {
+    const controller = new AbortController();
+    await allAreKept();
+    list(controller.signal).catch(() => {});
+    controller.abort();
+  },
+});
+
+let isPolling = false;
+export const besidePoller = store('beside-poller', {
+  setup: () => void setInterval(() => void (isPolling && list()), 50),
+  async finalCheck() {
+    isPolling = true;
+    // Returns just when the poller has sent a request.
+    await new Promise<void>((resolve) => {
+      const { fetch } = globalThis;
+      globalThis.fetch = (...args) => (resolve(), fetch(...args));
+    });
+    isPolling = false;
+  },
+});
