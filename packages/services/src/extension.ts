@@ -8,6 +8,7 @@ import { findBlindChecks } from './obligations/final-check.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
+import { bindHosts } from './recorded-requests/bind-hosts.ts';
 import { SERVICE_RULES, SEVERITY_OF_RULE } from './rules/rule-names.ts';
 import { readSubject } from './rules/subjects.ts';
 import { checkScript } from './serial-runs/script.ts';
@@ -43,7 +44,11 @@ export function extendScenario(
     steering,
     planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },
     driver,
-    check: (cluster, checks) => (driver === undefined ? checkNeedsNoTest(cluster) : checkSuitsTest(scenario, checks)),
+    check(cluster, checks) {
+      if (scenario.test === undefined) return checkNeedsNoTest(cluster);
+      checkSuitsTest(scenario, checks);
+      bindHosts(scenario.test.functions.workload, cluster);
+    },
     work: driver && STEPS,
     namedSeeds: scenario.test?.serialRuns && new SerialTrials(scenario),
     rehearse: (setup) => relearnProfile(complete(setup), profileOf(scenario)),

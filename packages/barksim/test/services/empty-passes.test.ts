@@ -436,6 +436,10 @@ describe('an invalid option', () => {
       'faults[0] has the code 500: expected 503 or 429',
       () => ({ faults: [{ kind: 'call-fault', nodes: ['server'], action: 'answer', code: 500, at: 0 }] }),
     ],
+    [
+      'faults[0] has no code: expected 503 or 429',
+      () => ({ faults: [{ kind: 'call-fault', nodes: ['server'], action: 'answer', at: 0 }] }),
+    ],
     ["unknown node in waitFor 'sever:80'", () => withClient('', { waitFor: ['sever:80'] })],
   ])('is refused with its file and line: %s', async (message, scenario) => {
     const verdict = await verdictOf(scenario());

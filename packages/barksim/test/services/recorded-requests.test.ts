@@ -128,6 +128,10 @@ describe('a recording', () => {
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['POST /orders']);
   });
 
+  it('refuses a host that the scenario does not have', () => {
+    expect(() => scenarios.defineWithHost('shp')).toThrow("unknown host 'shp' in `baseUrl`; did you mean shop?");
+  });
+
   it('refuses missing files and invalid options', () => {
     const [file, baseUrl] = [`${folder}/visits.har`, 'http://shop'];
     expect(() => recordedRequests('none.har', { baseUrl })).toThrow('cannot read the recording none.har');

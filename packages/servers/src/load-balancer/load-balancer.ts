@@ -1,5 +1,5 @@
 import type { NodeProcess } from '@barksim/services';
-import { checkArguments, checkOptionNames, ContractError, rememberCaller } from '@barksim/sim-core';
+import { checkArguments, checkName, checkOptionNames, ContractError, rememberCaller } from '@barksim/sim-core';
 import { serverProcess } from '../process/server-process.ts';
 import type { LoadBalancerSettings } from './server.ts';
 
@@ -20,7 +20,8 @@ export interface LoadBalancerOptions {
  */
 export function loadBalancer(target: string, options: LoadBalancerOptions = {}): NodeProcess {
   const [, group, groupPort] = /^([^:/]+):(\d+)$/.exec(target) ?? [];
-  checkArguments(rememberCaller(loadBalancer), () => {
+  const locate = rememberCaller(loadBalancer);
+  checkArguments(locate, () => {
     checkOptionNames(options, { port: true }, 'loadBalancer()');
     if (group === undefined)
       throw new ContractError(
@@ -29,5 +30,9 @@ export function loadBalancer(target: string, options: LoadBalancerOptions = {}):
   });
   const program = new URL('../../dist/load-balancer/main.js', import.meta.url);
   const settings: LoadBalancerSettings = { group: group!, groupPort: Number(groupPort), port: 80, ...options };
-  return serverProcess(program, settings);
+  return serverProcess(program, ({ hosts }) => {
+    const known = [...new Set(Object.entries(hosts).flat(2))];
+    checkArguments(locate, () => checkName(settings.group, known, `group '${group}' in loadBalancer()`));
+    return settings;
+  });
 }

@@ -36,6 +36,6 @@ export function smtpServer(options: SmtpOptions = {}): NodeProcess {
       return (client) => server.emit('connection', client);
     },
   };
-  const server = serverProcess(new URL('../../dist/smtp/main.js', import.meta.url), options);
+  const server = serverProcess(new URL('../../dist/smtp/main.js', import.meta.url), () => options);
   return stub(Object.assign(server, { live }));
 }

@@ -41,3 +41,8 @@ it.each(['kill', 'crash'] as const)('avoids an instance during a %s, and uses it
 it('needs a group and a port', () => {
   expect(() => loadBalancer('shop')).toThrow(/invalid target "shop": expected a group and a port/);
 });
+
+it('refuses a group that the scenario does not have', () => {
+  const scenario = defineScenario({ name: 'misspelled', nodes: { front: loadBalancer('shp:3000') }, faults: [] });
+  expect(() => scenario.build({ settings: null, faults: [] })).toThrow("unknown group 'shp' in loadBalancer()");
+});

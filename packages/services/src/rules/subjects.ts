@@ -11,8 +11,9 @@ interface Declared {
 /** Returns undefined if only a run can show whether the subject exists, as for a route. */
 export function readSubject(rule: Rule, subject: string, { steps, findGroups }: Declared): NamedSubject | undefined {
   const asGroup = (name: string): NamedSubject => ({ sort: 'group', name, known: findGroups(name) });
-  if (/^(?:process|database|writes)\//.test(rule)) return asGroup(subject);
+  if (/^(?:process|database)\//.test(rule)) return asGroup(subject);
   // The host may be outside of the scenario.
   if (rule === 'requests/succeed') return asGroup(subject.split(' to ')[0]!);
-  return rule === 'steps/succeed' ? { sort: 'step', name: subject, known: steps } : undefined;
+  if (rule === 'steps/succeed' || rule === 'writes/succeed') return { sort: 'step', name: subject, known: steps };
+  return undefined;
 }

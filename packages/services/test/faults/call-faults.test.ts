@@ -54,13 +54,6 @@ describe('a fault that aims at a request', () => {
     expect(output).toEqual({ client: [`${code} ${body} 100`], server: [] });
   });
 
-  it.each([
-    [{ action: 'answer' }, 'has no code: expected 503 or 429'],
-    [{ action: 'answer', code: 200 }, 'expected 503 or 429'],
-  ] as const)('refuses %o', async (fields, message) => {
-    await expect(run({ client, server }, { call, ...fields })).rejects.toThrow(message);
-  });
-
   it('aborts a request while the server handles it', async () => {
     const slow = `import http from 'node:http';
       http.createServer((_, response) => response.on('close', () => console.log(response.writableEnded))).listen(80);`;

@@ -74,3 +74,10 @@ export const stubbed = defineScenario({
   workload: { read },
   finalCheck: async () => (await fetch('http://notes/notes')).ok,
 });
+
+export const defineWithHost = (host: string) =>
+  defineScenario({
+    ...shop,
+    name: 'other-host',
+    workload: recordedRequests(`${RECORDINGS}/visits.har`, { baseUrl: `http://${host}` }),
+  });
