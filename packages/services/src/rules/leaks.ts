@@ -77,7 +77,9 @@ function findLeftByFailures(
   spare: readonly Resource[],
   isProbing: boolean,
 ): ProcessSuspicion[] {
-  return spare.flatMap((resource) => {
+  // A story tells the last failure, so the message names that one.
+  const latest = spare.toSorted((left, right) => right.usedMicros - left.usedMicros);
+  return latest.flatMap((resource) => {
     const leftover = findLeftover(watched, resource);
     if (leftover === undefined || hasLongTimeout(watched, resource)) return [];
     const verdict = judgeLeftover(watched, leftover);

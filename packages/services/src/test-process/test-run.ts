@@ -135,7 +135,8 @@ export class TestRun {
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#progress.problem !== null) return;
-    void this.#probeLeaks(workload);
+    // A rehearsal judges nothing, and further steps would change its profile.
+    if (!this.#options.isSelfPaced) void this.#probeLeaks(workload);
     if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
   }
 
