@@ -13,6 +13,7 @@ export type { FaultPlan, FaultSteering } from './faults.ts';
 export { LONG_PATIENCE_MICROS } from './recovery.ts';
 export { forward, Rehearsal, type RehearsalSetup } from './rehearsal.ts';
 export type { AimOptions } from './swarm/aim-at-calls.ts';
+export { onNodesWith } from './swarm/draw-swarm-faults.ts';
 export type { FaultTargets } from './swarm/fault-targets.ts';
 export type { ActivityProfile, RehearsedCall } from './swarm/profile.ts';
 export { moveFaults } from './simplifications.ts';

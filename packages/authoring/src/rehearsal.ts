@@ -57,7 +57,7 @@ export class Rehearsal extends OpenRun {
 
   /** `addToProbe` returns further methods for the probe of one node of a group. */
   constructor({ scenario, plan, cluster }: RehearsalSetup, addToProbe?: (group: string) => object) {
-    const notes = new Notes();
+    const notes = new Notes(cluster);
     const observe = (node: NodeSpec, id: NodeId): NodeSpec =>
       notes.observe(node, cluster.groupOf(id), addToProbe?.(cluster.groupOf(id)));
     const build: Scenario['build'] = () => {
@@ -116,16 +116,23 @@ class Notes {
   readonly #calls = new Map<string, Omit<RehearsedCall, 'timeouts'> & { readonly times: Micros[] }>();
   /** For each node, in order. */
   readonly #moments: Moment[][] = [];
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
 
   /** Returns the node with a program that reports what it does. */
   observe(node: NodeSpec, group: string, addedToProbe: object | undefined): NodeSpec {
     const moments: Moment[] = [];
     this.#moments.push(moments);
     const program = withWrappedHost(node.program, (host) => {
-      const noteCall = ({ kind, medium, isCommit = false, isRead }: Call): undefined => {
+      const noteCall = ({ kind, medium, isCommit = false, isRead, callee }: Call): undefined => {
         const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
-        if (!this.#calls.has(callKey))
-          this.#calls.set(callKey, { kind, medium, isCommit, onlyReads: isRead?.() ?? false, group, times: [] });
+        if (!this.#calls.has(callKey)) {
+          const groups = { group, ...(callee !== undefined && { calleeGroup: this.#cluster.groupOf(callee) }) };
+          this.#calls.set(callKey, { kind, medium, isCommit, onlyReads: isRead?.() ?? false, ...groups, times: [] });
+        }
         this.#calls.get(callKey)!.times.push(atMicros);
         moments.push({ atMicros, callKey });
         if (medium === 'file') this.diskUsers.add(group);

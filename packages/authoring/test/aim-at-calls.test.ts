@@ -11,7 +11,7 @@ function drawRuns(work: number, count: number): CallFault[][] {
     return { kind, onlyReads, medium: 'message', group: 'app', times: [SECOND], timeouts: [] };
   });
   const aimer = new CallAimer({
-    profile: { calls, timeouts: [SECOND], work },
+    profile: { calls, timeouts: [SECOND], work, diskUsers: [] },
     groups: { app: [0] },
     servers: [0],
     stops: [],

@@ -4,6 +4,9 @@
  *
  * An aim is a kind of call with one thing that can happen to it. Consecutive seeds work through all aims in rounds, a few
  * in each run. Every other round adds pairs: a second fault, on a call that follows the first.
+ *
+ * Some runs also let callees lose power right after their replies to writes. Such a crash erases what other aims have done
+ * to the callee, and the boot of a real server is costly, so these aims have a slower round of their own.
  */
 import {
   canAffect,
@@ -25,6 +28,8 @@ const RUNS_OF_ROUND = 16;
 /** The maximum grows with the cost of a run. Aims get in each other's way, so cheap runs have few. */
 const MAX_AIMS_OF_RUN = { cheap: 4, costly: 16 };
 const WORK_FOR_AN_AIM = 1_500;
+/** Of `period` runs with aims, the one at `place` has `count` crashes of callees. It has no swarm. */
+const CALLEE_CRASHES = { period: 8n, place: 6n, count: 4 };
 
 /** One thing that can happen to a call. */
 interface Variant {
@@ -61,7 +66,7 @@ const VARIANTS: readonly Variant[] = [
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
 export interface AimOptions {
-  readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work'>;
+  readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The nodes of each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** The nodes that may be stopped, or get an answer that their server never gives. The others belong to the test. */
@@ -89,6 +94,8 @@ interface Window {
 export class CallAimer {
   readonly #options: AimOptions;
   readonly #aims: readonly Aim[];
+  /** The writes after whose replies the callee may lose power, most promising first. */
+  readonly #acknowledged: readonly RehearsedCall[];
   readonly #maxAims: number;
 
   constructor(options: AimOptions) {
@@ -103,11 +110,45 @@ export class CallAimer {
         return possible.length === 0 ? [] : [{ ...variant, call, actions: possible }];
       }),
     );
+    this.#acknowledged = options.stops.includes('crash') ? this.#findAcknowledged(calls) : [];
+  }
+
+  /** A callee can lose a write if it has a disk, or passes writes on. A commit says most clearly that data is durable. */
+  #findAcknowledged(calls: readonly RehearsedCall[]): RehearsedCall[] {
+    const { diskUsers } = this.#options.profile;
+    const writes = calls.filter(({ onlyReads }) => !onlyReads);
+    const hasDisk = ({ calleeGroup }: RehearsedCall): boolean => diskUsers.includes(calleeGroup!);
+    const rank = (call: RehearsedCall): number => (call.isCommit === true ? 0 : hasDisk(call) ? 1 : 2);
+    return writes
+      .filter((call) => this.#calleesOf(call).length > 0)
+      .filter((call) => hasDisk(call) || writes.some(({ group }) => group === call.calleeGroup))
+      .sort((left, right) => rank(left) - rank(right));
   }
 
   /** Returns the aimed faults of a run, or none if there are no calls. `aimedRun` counts the runs with aims, from 0. */
   drawRun(random: RandomStream, aimedRun: bigint): CallFault[] {
     if (this.#aims.length === 0) return [];
+    return [...this.#drawTurn(random, aimedRun), ...this.#drawCalleeCrashes(random, aimedRun)];
+  }
+
+  /** With few kinds of writes, a kind gets several crashes. The other faults of the run may spoil one. */
+  #drawCalleeCrashes(random: RandomStream, aimedRun: bigint): CallFault[] {
+    const { period, place, count } = CALLEE_CRASHES;
+    const calls = this.#acknowledged;
+    if (calls.length === 0 || aimedRun % period !== place) return [];
+    const first = Number(((aimedRun / period) * BigInt(count)) % BigInt(calls.length));
+    const whole = { at: 0, until: this.#options.endMicros };
+    return Array.from({ length: count }, (_, position) => {
+      const call = calls[(first + position) % calls.length]!;
+      const callees = this.#calleesOf(call);
+      return {
+        ...this.#draw(random, { call, actions: ['crash-callee'] }, whole),
+        callees: this.#options.stopsKnownNodes ? [random.pick(callees)] : callees,
+      };
+    });
+  }
+
+  #drawTurn(random: RandomStream, aimedRun: bigint): CallFault[] {
     const runs = BigInt(splitIntoRuns(this.#aims, this.#maxAims).length);
     const [round, place] = [aimedRun / runs, Number(aimedRun % runs)];
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#aims);
@@ -133,6 +174,12 @@ export class CallAimer {
 
   #callersOf({ group }: RehearsedCall): readonly NodeId[] {
     return this.#options.groups[group] ?? [];
+  }
+
+  /** Returns those that may be stopped. */
+  #calleesOf({ calleeGroup }: RehearsedCall): readonly NodeId[] {
+    const { groups, servers } = this.#options;
+    return calleeGroup === undefined ? [] : (groups[calleeGroup] ?? []).filter((node) => servers.includes(node));
   }
 
   #isPossible(call: RehearsedCall, action: CallAction): boolean {
@@ -210,6 +257,7 @@ export class CallAimer {
         return lasting(anyTimeout, 105, 200);
       case 'kill':
       case 'crash':
+      case 'crash-callee':
         return lasting(random.chance(700_000) ? 200 * MILLISECOND : anyTimeout, 5, 150);
       default:
         return {};

@@ -130,7 +130,7 @@ export function isOfNetwork(kind: FaultKind): boolean {
 }
 
 /** Returns the fault without the nodes that lack the feature, or nothing if no node is left. */
-function onNodesWith(feature: NodeFeature, fault: Fault, cluster: SwarmCluster): Fault[] {
+export function onNodesWith(feature: NodeFeature, fault: Fault, cluster: SwarmCluster): Fault[] {
   if (!('nodes' in fault)) return [fault];
   const nodes = (fault.nodes as readonly Target[]).filter((node) => hasFeature(cluster, feature, node));
   return nodes.length === 0 ? [] : [{ ...fault, nodes } as Fault];

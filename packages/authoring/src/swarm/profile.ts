@@ -20,10 +20,12 @@ export interface ActivityProfile extends Profile {
 }
 
 /** The calls of one kind that the nodes of one group make. */
-export interface RehearsedCall extends Omit<Call, 'isRead'> {
+export interface RehearsedCall extends Omit<Call, 'isRead' | 'callee'> {
   /** Whether the first one is known to change nothing. */
   readonly onlyReads: boolean;
   readonly group: string;
+  /** The group that gets the first one. Only calls on connections have it. */
+  readonly calleeGroup?: string;
   /** When they were made. */
   readonly times: readonly Micros[];
   /** The timeouts that the callers set for them. May be empty. */

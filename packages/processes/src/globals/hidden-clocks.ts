@@ -43,7 +43,7 @@ function temporalProperties({ Now, Instant }: any): Property[] {
   const instant = (): any => {
     const { clock, machine } = currentGuest();
     machine.dates.areRead = true;
-    return Instant.fromEpochNanoseconds(BigInt(Math.floor(clock.wallMicros())) * 1_000n);
+    return Instant.fromEpochNanoseconds(BigInt(Math.floor(clock.dateMicros())) * 1_000n);
   };
   const timeZoneId = (): string => findTimeZone()?.id ?? 'UTC';
   const zonedDateTimeISO = (zone = timeZoneId()): any => instant().toZonedDateTimeISO(zone);

@@ -5,7 +5,7 @@ import { fromLocal, parseLocal } from './local-dates.ts';
 export function wallMillis(): number {
   const { clock, machine } = currentGuest();
   machine.dates.areRead = true;
-  return Math.floor(clock.wallMicros() / 1_000);
+  return Math.floor(clock.dateMicros() / 1_000);
 }
 
 /** The result shares its prototype with `RealDate`, so that `instanceof` accepts the dates of both. */

@@ -10,6 +10,9 @@ export const DEFAULT_START_MILLIS = 1_700_000_000_000;
 /** Shorter leads come from ordinary readings of the clock. */
 export const MIN_STALL_MICROS: Micros = 1_000;
 
+/** Returns the time that passes between two readings of one event. `dateMicros` is set if both are of the date. */
+type FindStall = (dateMicros: number | undefined) => Micros;
+
 export class GuestClock {
   /** The date at which the run starts, without the skew of this clock. */
   readonly startMillis: number;
@@ -17,13 +20,14 @@ export class GuestClock {
   readonly bootMicros: number;
   readonly #clock: NodeClock;
   readonly #startMicros: number;
-  readonly #findStall: () => Micros;
+  readonly #findStall: FindStall;
   #lastReadingMicros = 0;
   /** The time of the event that has made the last reading. */
   #readInMicros = -1;
+  /** The same for the date. */
+  #dateReadInMicros = -1;
 
-  /** `findStall` returns the time that passes between two readings of one event. */
-  constructor(clock: NodeClock, findStall: () => Micros, startMillis = DEFAULT_START_MILLIS) {
+  constructor(clock: NodeClock, findStall: FindStall, startMillis = DEFAULT_START_MILLIS) {
     this.#findStall = findStall;
     this.startMillis = startMillis;
     this.#clock = clock;
@@ -43,10 +47,14 @@ export class GuestClock {
 
   /** Microseconds on the monotonic clock of the node. */
   monotonicMicros(): number {
+    return this.#read(false);
+  }
+
+  #read(isDateAgain: boolean): number {
     const now = this.#clock.monotonic();
     this.#lastReadingMicros = Math.max(now, this.#lastReadingMicros + 1);
     if (this.#readInMicros === now && this.#lastReadingMicros - now < MIN_STALL_MICROS)
-      this.#lastReadingMicros += this.#findStall();
+      this.#lastReadingMicros += this.#findStall(isDateAgain ? this.#toWall(this.#lastReadingMicros) : undefined);
     this.#readInMicros = now;
     return this.#lastReadingMicros;
   }
@@ -58,7 +66,18 @@ export class GuestClock {
 
   /** Microseconds since 1970. */
   wallMicros(): number {
-    return this.#startMicros + this.#clock.wall() + this.monotonicMicros() - this.#clock.monotonic();
+    return this.#toWall(this.monotonicMicros());
+  }
+
+  /** The same for a program that asks for the date. Stalls aim at these readings. */
+  dateMicros(): number {
+    const isAgain = this.#dateReadInMicros === this.eventMicros;
+    this.#dateReadInMicros = this.eventMicros;
+    return this.#toWall(this.#read(isAgain));
+  }
+
+  #toWall(readingMicros: number): number {
+    return this.#startMicros + this.#clock.wall() + readingMicros - this.#clock.monotonic();
   }
 
   get uptimeMicros(): number {

@@ -48,8 +48,13 @@ export interface GuestListener {
   onTimerCleared?(timer: Timeout): void;
   /** Runs before the callback. */
   onTimerFired?(timer: Timeout): void;
-  /** The process reads a clock again within one event. Returns the time that has passed. */
-  stallMicros?(): Micros;
+  /**
+   * The process reads a clock again within one event. Returns the time that has passed. If it has read the date before, and
+   * does so again, `dateMicros` is the date without a stall.
+   */
+  stallMicros?(dateMicros: number | undefined): Micros;
+  /** Returns the extra time of the next call in the thread pool. */
+  poolDelayMicros?(): Micros;
 
   // The network.
 

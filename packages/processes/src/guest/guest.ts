@@ -146,7 +146,8 @@ export class Guest {
     this.descriptors = mainThread?.descriptors ?? new Descriptors(this);
     this.umask = options.child?.parent.mainThread.umask ?? 0o022;
     this.project = new Project(options);
-    const findStall = (): number => (this.isRunning ? (this.listener.stallMicros?.() ?? 0) : 0);
+    const findStall = (dateMicros: number | undefined): number =>
+      this.isRunning ? (this.listener.stallMicros?.(dateMicros) ?? 0) : 0;
     this.clock = new GuestClock(host.clock, findStall, options.startDateMillis);
     this.topLevelCalls = new TopLevelCalls(options.file);
     this.jitter = new Jitter(host.random);

@@ -38,7 +38,8 @@ export class ThreadPool {
       this.#busyThreads += 1;
       this.#lastStartedCall += 1;
       const timer: SystemCallTimer = { type: 'system-call', call: this.#lastStartedCall };
-      this.#guest.use((host) => host.after(this.#guest.jitter.poolMicros(), timer));
+      const { jitter, listener } = this.#guest;
+      this.#guest.use((host) => host.after(jitter.poolMicros() + (listener.poolDelayMicros?.() ?? 0), timer));
     }
   }
 

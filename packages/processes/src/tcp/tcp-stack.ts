@@ -176,7 +176,7 @@ export class TcpStack {
   accepts(from: NodeId, port: Port): boolean {
     const listener = this.#listeners.get(port);
     if (listener === undefined) return false;
-    return from === this.#owner.nodeId || (!listener.isLocal && this.#owner.probe.acceptsConnections());
+    return from === this.#owner.nodeId || (!listener.isLocal && this.#owner.probe.newConnections() !== 'refused');
   }
 
   #accept(from: NodeId, { connection: id, port, clientPort, isToLocalhost }: Syn): void {
@@ -189,7 +189,8 @@ export class TcpStack {
       isToLocalhost: isToLocalhost === true,
     });
     connection.acceptConnection();
-    this.enter(() => this.#listeners.get(port)!.accept(connection));
+    if (from !== this.#owner.nodeId && this.#owner.probe.newConnections() === 'closed') connection.close();
+    else this.enter(() => this.#listeners.get(port)!.accept(connection));
   }
 
   onTimer({ connection, purpose }: TcpTimer): void {

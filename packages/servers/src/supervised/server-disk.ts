@@ -20,8 +20,9 @@ export class ServerDisk {
   exchange(request: ServerRequest): ServerReply {
     const syncLies = this.#syncs.drawLie();
     // The syncs of a boot take no time.
-    const extraMicros = request.syncMicros === 0 ? 0 : this.#syncs.extraSyncMicros;
-    const syncMicros = request.syncMicros + extraMicros;
+    const [extraMicros, heldMicros] =
+      request.syncMicros === 0 ? [0, 0] : [this.#syncs.extraSyncMicros, this.#syncs.heldSyncMicros];
+    const syncMicros = request.syncMicros + extraMicros + heldMicros;
     const reply = this.#exchange({ ...request, syncMicros, ...(syncLies && { syncLies }) });
     if (reply.hasSynced && syncLies) this.#probe.sometimes('effect/sync-lies');
     if (reply.hasSynced && extraMicros > 0) this.#probe.sometimes('effect/slow-disk');

@@ -49,7 +49,8 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onIntervalSet: (timer) => resources.openInterval(timer, currentStack()),
     onTimerCleared: (timer) => resources.close(resources.findInterval(timer)),
     onTimerFired: (timer) => callHistory.noteTimer(timer),
-    stallMicros: () => effects.stallMicros(),
+    stallMicros: (dateMicros) => effects.stallMicros(dateMicros),
+    poolDelayMicros: () => effects.poolDelayMicros(),
 
     readDelayMicros: () => effects.readDelayMicros(),
     findsIpv6: () => effects.findsIpv6(),

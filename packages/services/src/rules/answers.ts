@@ -1,15 +1,13 @@
 /** The rule `process/answers`: each request gets a response, and each response ends. */
-import { formatMicros, MINUTE, type Micros } from '@barksim/sim-core';
+import { formatMicros, type Micros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';
 import type { IncomingRequest } from '../watch/incoming-requests.ts';
 import { at } from '../watch/places.ts';
 import { IDLE } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
+import { adviseOnLoop, LONG_WAIT_MICROS } from './endless-retries.ts';
 import { aboutCall, adviseTimeout, CALLS_END, describeCall, findWaitingCalls, subjectOfWait } from './stuck-calls.ts';
 import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
-
-/** No client is meant to wait this long for a route that is not long-lived. */
-const LONG_WAIT_MICROS: Micros = MINUTE;
 
 export function adviseLongLived({ route }: IncomingRequest): string {
   return `If it is a stream or a long poll, add longLived: ['${route}'] to its nodeProcess()`;
@@ -19,11 +17,12 @@ export function adviseLongLived({ route }: IncomingRequest): string {
 export function checkWait(watched: WatchedProcess, request: IncomingRequest): void {
   const waitedMicros = watched.clock.eventMicros - request.receivedMicros;
   if (waitedMicros < LONG_WAIT_MICROS || request.isLongLived) return;
+  const advice = adviseOnLoop(watched, request) ?? 'Give its calls a timeout: that of fetch is 300 s';
   watched.report({
     rule: 'process/answers',
     subject: `answers ${request.route} late`,
     expected: 'each HTTP request gets its response within a minute',
-    seen: `${watched.hostName} answers ${request.name} after ${formatMicros(waitedMicros)}. Give its calls a timeout: that of fetch is 300 s. ${adviseLongLived(request)}`,
+    seen: `${watched.hostName} answers ${request.name} after ${formatMicros(waitedMicros)}. ${advice}. ${adviseLongLived(request)}`,
     about: aboutRequest(request.name),
     isWarning: true,
   });
@@ -60,7 +59,11 @@ function isStillOwed(
 
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {
   const { name, route, place, receivedMicros } = request;
-  const calls = findWaitingCalls(watched);
+  const loop = adviseOnLoop(watched, request);
+  // The current attempt of a loop is not the cause.
+  const calls = findWaitingCalls(watched).filter(
+    ({ call }) => loop === undefined || watched.clock.eventMicros - call.startedAtMicros >= waitedMicros / 2,
+  );
   const later = calls.filter(({ call }) => call.startedAtMicros >= receivedMicros);
   const kinds = [...new Set(later.map(({ call }) => call.kind))];
   const waiting =
@@ -69,7 +72,8 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
     calls.find(({ call, socket }) => call.protocol.replies === 'each' && socket.usedMicros >= receivedMicros);
   const reason =
     waiting === undefined
-      ? `Send a response on every path, also after an error. ${advisePool(watched)}${adviseLongLived(request)}`
+      ? (loop ??
+        `Send a response on every path, also after an error. ${advisePool(watched)}${adviseLongLived(request)}`)
       : `It waits for ${kinds.length > 1 ? `one of the calls ${kinds.join(', ')}` : `its call ${describeCall(waiting)}`}. ${adviseTimeout(waiting)}`;
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
   const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];

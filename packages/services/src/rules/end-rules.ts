@@ -9,6 +9,7 @@ import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldVi
 import { watchedOf } from '../watch/watched-process.ts';
 import { progressOf } from '../workload/test-contract.ts';
 import { findUnanswered } from './answers.ts';
+import { adviseOnLoop, findWaitingRequest } from './endless-retries.ts';
 import { explainLoss } from './failing-over.ts';
 import { routesToRecover } from './lasting-errors.ts';
 import { findLastingErrors } from './lasting-errors.ts';
@@ -71,6 +72,17 @@ function onlyWarningAfterLoss(strict: EndRule): EndRule {
       }));
     },
   };
+}
+
+/** Returns sentences about a request that waits while its process retries in a loop, if there is one. */
+export function findRetryLoop(view: WorldView): string | undefined {
+  const lives = Array.from({ length: view.nodeCount }, (_, id) => livesOf(view, id)).flat();
+  for (const watched of lives.map(({ guest }) => watchedOf(guest))) {
+    const request = findWaitingRequest(watched);
+    const advice = request && adviseOnLoop(watched, request);
+    if (advice !== undefined) return `${watched.hostName} has not answered ${request!.name}. ${advice}`;
+  }
+  return undefined;
 }
 
 function livesOf(view: WorldView, id: NodeId): readonly Life[] {

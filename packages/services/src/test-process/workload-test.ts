@@ -28,6 +28,7 @@ import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import { afterRecordings, namesToDraw } from '../recorded-requests/plan-steps.ts';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
+import { findRetryLoop } from '../rules/end-rules.ts';
 import { withoutLostMember } from '../rules/failing-over.ts';
 import { routesToRecover } from '../rules/lasting-errors.ts';
 import { STEPS_END } from '../rules/rule-names.ts';
@@ -237,7 +238,9 @@ export class WorkloadTest implements Driver {
             : `the test waits for ${servers.join(', ')} to accept connections. Does the node start, and is \`ready\` its port?`;
         if (progress.checkingSinceMicros === undefined) return progress.problem!;
         const [step] = progress.openSteps;
-        return step && `the step '${step.name}' with ${step.id} never ends. If its client has no timeout, give it one`;
+        if (step === undefined) return undefined;
+        const advice = findRetryLoop(view) ?? 'If its client has no timeout, give it one';
+        return `the step '${step.name}' with ${step.id} never ends. ${advice}`;
       },
     };
     const finalCheckPasses: Deadline = {

@@ -12,9 +12,22 @@ const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout is set at most this long before or after its call is written. */
 const NEAR: Micros = 50 * MILLISECOND;
 
+/** The latest failed attempts on one server, with no good reply between them. */
+export interface FailuresInARow {
+  /** Oldest first. */
+  readonly times: Micros[];
+  /** The connection of the last one, and what has gone wrong. */
+  readonly socket: Resource;
+  readonly failure: string;
+  /** Whether a good reply has followed. */
+  isOver: boolean;
+}
+
 export class CallHistory {
   /** Gets each complete HTTP response. */
   onResponse: ((route: string, status: number) => void) | undefined = undefined;
+  /** By server. */
+  readonly failuresInARow = new Map<string, FailuresInARow>();
   readonly #watched: WatchedProcess;
   /** How often each kind of call has got a complete reply at once. */
   readonly #promptReplies = new Map<string, number>();
@@ -90,18 +103,32 @@ export class CallHistory {
     if (status === 101) socket.isWebSocket = true;
     this.#watched.rules.onReply(call);
     if (status >= 500 || status === 429) this.#noteFailure(socket, `status ${status}`);
-    else this.#watched.rules.onOutcome(socket, undefined);
+    else this.#noteSuccess(socket);
   }
 
   /** Call this when a connection fails, when the server closes it, or when the process gives it up. */
   noteBreak(socket: Resource, code: string): void {
-    const [call] = socket.calls!.open;
+    const { calls, connection, hasPeerEnded, usedMicros } = socket;
+    const [call] = calls!.open;
     if (call !== undefined) this.#watched.rules.onCallBroken(call);
-    if (call !== undefined || !socket.connection!.isOpen) this.#noteFailure(socket, code);
+    // In some protocols, the client waits for a greeting before its first call.
+    const isTurnedAway =
+      hasPeerEnded === true && !calls!.isUsed && !connection!.hasEnded && this.#nowMicros - usedMicros < IDLE;
+    if (call !== undefined || !connection!.isOpen || isTurnedAway) this.#noteFailure(socket, code);
+  }
+
+  #noteSuccess(socket: Resource): void {
+    const failures = this.failuresInARow.get(socket.target);
+    if (failures !== undefined) failures.isOver = true;
+    this.#watched.rules.onOutcome(socket, undefined);
   }
 
   #noteFailure(socket: Resource, failure: string): void {
     this.#failureTimes.push(this.#nowMicros);
+    const earlier = this.failuresInARow.get(socket.target);
+    const times = earlier?.isOver === false ? earlier.times : [];
+    times.push(this.#nowMicros);
+    this.failuresInARow.set(socket.target, { times, socket, failure, isOver: false });
     this.#watched.rules.onOutcome(socket, failure);
   }
 }

@@ -60,7 +60,7 @@ export class ClientConnection {
     watched.callHistory.notePeer(group, peer, false);
     for (const call of calls) {
       watched.callHistory.noteCall(this.#record, call.kind);
-      onCall({ ...call, receiver });
+      onCall({ ...call, receiver, callee: peer });
     }
   }
 

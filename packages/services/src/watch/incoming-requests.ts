@@ -81,6 +81,7 @@ export class IncomingRequests {
   readonly #watched: WatchedProcess;
   /** The routes that have had a response without a server error. */
   readonly #workedRoutes = new Set<string>();
+  readonly #endTimes: Micros[] = [];
 
   constructor(watched: WatchedProcess) {
     this.#watched = watched;
@@ -98,6 +99,10 @@ export class IncomingRequests {
   /** The routes that have worked before, and now get server errors. */
   get brokenRoutes(): [route: string, errors: ErrorsInARow][] {
     return [...this.errorsInARow].filter(([route]) => this.#workedRoutes.has(route));
+  }
+
+  countEndedSince(micros: Micros): number {
+    return this.#endTimes.length - 1 - this.#endTimes.findLastIndex((time) => time < micros);
   }
 
   add(served: ServedRequest): IncomingRequest {
@@ -150,6 +155,7 @@ export class IncomingRequests {
   #noteEnd(request: IncomingRequest): void {
     if (!this.unfinished.delete(request)) return;
     request.endedMicros = this.lastEndedMicros = this.#nowMicros;
+    this.#endTimes.push(this.#nowMicros);
     if (request.broken !== undefined) return;
     this.#watched.rules.onResponseEnd(request);
     if (request.connection !== undefined) request.connection.hasAnswered = true;

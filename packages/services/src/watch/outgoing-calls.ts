@@ -50,7 +50,6 @@ export class OutgoingCalls {
   readonly #caller: Caller;
   /** Oldest first. */
   readonly #open: CountedCall[] = [];
-  /** Whether one side has sent data. */
   #isUsed = false;
   /** Whether the server has sent data on a connection that is one request. */
   #isAnswered = false;
@@ -72,6 +71,11 @@ export class OutgoingCalls {
   findFailure(sinceMicros: Micros): { readonly kind: string; readonly outcome: string } | undefined {
     const failed = this.#lastReplies.find(({ atMicros, describe }) => atMicros >= sinceMicros && describe().isFailed);
     return failed && { kind: failed.call.kind, outcome: failed.describe().outcome };
+  }
+
+  /** Whether one side has sent data. */
+  get isUsed(): boolean {
+    return this.#isUsed;
   }
 
   #startRequest(): Settle {

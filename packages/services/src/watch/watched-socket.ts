@@ -32,8 +32,9 @@ export class WatchedSocket implements SocketListener {
 
   onBreak(code: Parameters<SocketListener['onBreak']>[0]): void {
     this.tracer?.onBreak?.(code);
-    if (this.#isCalling) this.#watched.callHistory.noteBreak(this.record, code);
+    const wasCalling = this.#isCalling;
     this.record.hasPeerEnded = true;
+    if (wasCalling) this.#watched.callHistory.noteBreak(this.record, code);
   }
 
   onWriteCall(socket: WriteQueue): void {

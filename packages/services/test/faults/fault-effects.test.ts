@@ -44,6 +44,29 @@ it('a stall passes between two readings of a handler, once, and only during its 
   ]);
 });
 
+it('a stall without `ppm` goes from place to place, ends in the next second, and spares other clocks', async () => {
+  const client = `const seconds = () => Math.floor(Date.now() / 1000);
+    for (let turn = 0; turn < 4; turn += 1) {
+      const a = seconds(), b = seconds(), c = seconds();
+      show([b - a, c - b]);
+      await sleep(10);
+    }
+    show(Math.round(-performance.now() + performance.now()));`;
+  const fault: Fault = { kind: 'stalls', nodes: ['client'], stallMicros: 2 * SECOND, at: 0, until: 6 * SECOND };
+  expect(await shownWith(fault, client)).toEqual([[1, 0], [0, 1], [1, 0], [0, 0], 0]);
+});
+
+it('a slow thread pool delays asynchronous file operations, and only those', async () => {
+  const client = `import fs from 'node:fs';
+    for (const stat of [fs.statSync, fs.promises.stat]) {
+      const start = Date.now();
+      await stat('.');
+      show(Math.round((Date.now() - start) / 100));
+    }`;
+  const fault: Fault = { kind: 'slow-thread-pool', nodes: ['client'], delayMicros: 300 * MILLISECOND, ...WINDOW };
+  expect(await shownWith(fault, client)).toEqual([0, 3]);
+});
+
 it('a dead connection stays silent after its fault, while a new one works', async () => {
   const client = `const open = () => net.connect(80, 'server').on('data', (data) => show(String(data))).on('close', () => show('closed'));
     const socket = open();

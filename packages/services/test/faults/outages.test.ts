@@ -19,6 +19,14 @@ describe('a server that refuses connections', () => {
     expect(output['client']).toEqual(['1', 'ECONNREFUSED', '2']);
   });
 
+  it('with `closes`, accepts them and closes them at once, without its program', async () => {
+    const client = `import net from 'node:net';
+      const ask = () => net.connect(80, 'server').on('data', (n) => console.log(String(n))).on('end', () => console.log('end'));
+      for (const millis of [500, 1500, 2500]) setTimeout(ask, millis);`;
+    const { output } = await runPrograms({ server, client }, { faults: [{ ...outage, closes: true }] });
+    expect(output['client']).toEqual(['1', 'end', 'end', '2', 'end']);
+  });
+
   it('resets an idle connection at both ends', async () => {
     const client = `import net from 'node:net'; net.connect(81, 'server').on('error', ({ code }) => console.log(code)).resume();`;
     const { output } = await runPrograms({ server, client }, { faults: [outage] });

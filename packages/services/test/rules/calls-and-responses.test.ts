@@ -342,3 +342,47 @@ it.each(['/events', '/poll?wait=30', '/orders'])(
     );
   },
 );
+
+describe('retries for which a client waits', () => {
+  const faults: Fault[] = [{ kind: 'refused-connections', nodes: [0], closes: true, at: 0, until: 70 * SECOND }];
+  const mail = `net.createServer((socket) => socket.on('error', () => {}).end('220 ready')).listen(25);`;
+  const retrying = (attempts: number, millis: number): string =>
+    `const greets = () => new Promise((done) => net.connect(25, 'mail').on('data', () => done(true)).on('close', done));
+    const retry = async () => { for (let left = ${attempts}; left > 0 && !(await greets()); left -= 1) await sleep(${millis}); };`;
+  const verdictWith = (server: string): Promise<string> =>
+    verdictOf({ mail, server, client: `await sleep(100); await get('/send', { agent: false });` }, { faults });
+  const inHandler = `serve((_, response) => retry().then(() => response.end()));`;
+
+  it('are a violation without a limit and a backoff, and the report names the loop', SLOW, async () => {
+    expect(await verdictWith(retrying(Infinity, 80) + inHandler)).toMatch(
+      /^process\/retries-subside: server has not answered GET \/send .* tried mail .* the connection is closed again/,
+    );
+  });
+
+  it('only get a warning with long pauses, which advises a limit and no timeout', async () => {
+    expect(await verdictWith(retrying(Infinity, 1000) + inHandler)).toMatch(
+      /^warning process\/answers: .* It retries in a loop: .* Limit the number of retries/,
+    );
+  });
+
+  it('pass with a limit', async () => {
+    expect(await verdictWith(retrying(3, 80) + inHandler)).toBe('pass');
+  });
+
+  it('differ from those in the background, which pass', SLOW, async () => {
+    expect(await verdictWith(`${retrying(Infinity, 80)} serve((_, response) => { retry(); response.end(); });`)).toBe(
+      'pass',
+    );
+  });
+});
+
+it.each([
+  ['socket.end()', /^pass/],
+  ['{}', /^warning process\/calls-end/],
+])('a lost call whose timeout runs %s gives %s', async (onTimeout, verdict) => {
+  const server = `net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);`;
+  const client = `const socket = net.connect(7, 'server').on('error', () => {}).resume().setTimeout(2000, () => ${onTimeout});
+    await repeat(4, () => socket.write('ping'));`;
+  const dead: Fault = { kind: 'dead-connection', nodes: [1], peers: [0], at: 0.8 * SECOND, until: 2 * SECOND };
+  expect(await verdictOf({ server, client }, { faults: [dead] })).toMatch(verdict);
+});

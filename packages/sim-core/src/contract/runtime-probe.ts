@@ -11,6 +11,9 @@ import type { Micros } from '../values/time.ts';
 import type { ActivityTrace } from '../trace/call-records.ts';
 import type { TraceFact } from '../trace/facts.ts';
 
+/** The fate of connections to a port that is open. `closed` ones are accepted, but never reach the program. */
+export type NewConnections = 'accepted' | 'refused' | 'closed';
+
 /** The probe that the simulator gives to programs. Those that run other code also count what it does. */
 export interface RuntimeProbe extends Probe {
   /** `about` has the things that `seen` names. Stories read these, and not the words. */
@@ -50,8 +53,8 @@ export interface RuntimeProbe extends Probe {
   lastStateOf(node: NodeId): unknown;
   /** Returns true until a fault starts, or a program fails. */
   isUndisturbed(): boolean;
-  /** Returns false while a fault keeps other nodes from connecting to this one. */
-  acceptsConnections(): boolean;
+  /** Returns what happens now when other nodes connect to this one. */
+  newConnections(): NewConnections;
   /** Returns the active faults on this node that its program carries out itself. An extension adds such kinds. */
   programFaults(): readonly AnyFault[];
   /**

@@ -19,12 +19,14 @@ export interface ExternalFiles {
 /** The effects of faults on the syncs of external files. */
 export interface ExternalSyncs {
   readonly extraSyncMicros: Micros;
+  readonly heldSyncMicros: Micros;
   /** Draws whether a sync that starts now reports success without making anything durable. */
   drawLie(): boolean;
 }
 
 interface FaultyDisk {
   readonly extraSyncMicros: Micros;
+  readonly heldSyncMicros: Micros;
   readonly conditions: DiskConditions | null;
 }
 
@@ -41,6 +43,10 @@ export class ExternalDisk implements ExternalSyncs {
 
   get extraSyncMicros(): Micros {
     return this.#disk.extraSyncMicros;
+  }
+
+  get heldSyncMicros(): Micros {
+    return this.#disk.heldSyncMicros;
   }
 
   drawLie(): boolean {

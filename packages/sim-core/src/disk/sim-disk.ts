@@ -41,6 +41,8 @@ export class SimDisk implements Disk {
   durableCount = 0;
   /** Added to every sync while slow-disk faults last. */
   extraSyncMicros: Micros = 0;
+  /** Added to every sync until the reply to a call. Checkpoints leave it out: runs with connections have none. */
+  heldSyncMicros: Micros = 0;
   /** The effects of active faults, or null if the disk is healthy. */
   conditions: DiskConditions | null = null;
   /** Number of power losses. Identifies sync ends that are obsolete because the power was lost. */
@@ -171,7 +173,7 @@ export class SimDisk implements Disk {
   #startSync(): void {
     this.#syncCovers = this.#syncWanted;
     const { syncMinMicros, syncMaxMicros } = this.#options;
-    const latency = this.#stream.int(syncMinMicros, syncMaxMicros) + this.extraSyncMicros;
+    const latency = this.#stream.int(syncMinMicros, syncMaxMicros) + this.extraSyncMicros + this.heldSyncMicros;
     if (this.extraSyncMicros > 0) this.#owner.hadEffect('slow-disk');
     const tie = this.#stream.next() >>> 12;
     if (this.conditions === null) this.#owner.scheduleSyncEnd(latency, tie);

@@ -18,6 +18,8 @@ export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'
   readonly durationMicros: Micros;
   /** For `answer`. */
   readonly code?: number;
+  /** For `crash-callee`: the node that loses power. */
+  readonly callee?: string;
   /** The kind of call that ends a hold. */
   readonly awaits: string;
 }

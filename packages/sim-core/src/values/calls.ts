@@ -18,9 +18,13 @@ export const CALL_ACTIONS = [
   'pause',
   'kill',
   'crash',
+  'crash-callee',
 ] as const;
 
-/** The effect of a `call-fault` on a call. `pause`, `kill` and `crash` affect the caller, right after the call. */
+/**
+ * The effect of a `call-fault` on a call. `pause`, `kill` and `crash` affect the caller, right after the call.
+ * `crash-callee` affects the node that gets the call, right after its reply.
+ */
 export type CallAction = (typeof CALL_ACTIONS)[number];
 
 /** `proxied` is a request that a proxy can answer by itself. `stream` is any other one on a connection. */
@@ -32,6 +36,8 @@ export interface Call {
   readonly medium: CallMedium;
   /** The node that gets the call, if `kind` names only its group. */
   readonly receiver?: string | undefined;
+  /** The node that gets the call. Only calls on connections have it. */
+  readonly callee?: NodeId;
   /** Whether it makes earlier calls take effect. Faults prefer it. */
   readonly isCommit?: boolean;
   /** Whether it is known to change nothing. Faults try other calls first. Only a rehearsal asks, because it is slow. */
@@ -81,4 +87,6 @@ export interface Interference {
   onCompetitor(release: (delay: Micros) => void): void;
   /** For `pause`, `kill` and `crash`: call this right after the call. The last two throw a signal that ends the handler. */
   stopCaller(): void;
+  /** For `crash-callee`: call this when the reply arrives. The callee loses power after the current event. */
+  stopCallee(): void;
 }

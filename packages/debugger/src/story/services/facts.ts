@@ -269,7 +269,9 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
   const step = sessionFactOf(line);
   if (step !== undefined) return [{ kind: 'statement', at, node, step }];
   if (hit !== undefined)
-    return [{ kind: 'fault', at, node, fault: hit, targets: [node], broken: findBrokenAt(at, connections) }];
+    return [
+      { kind: 'fault', at, node, fault: hit, targets: [hit.callee ?? node], broken: findBrokenAt(at, connections) },
+    ];
   if (end !== undefined) return [{ kind: 'life', at, node, change: end }];
   if (kind === 'boot') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
   // These two faults are told when they affect a call or a connection.

@@ -50,7 +50,7 @@ export class FaultEffects {
         const atOnce = earlier.filter(({ at }) => at.eventIndex === from);
         // A fault such as a deploy ends a process some time after its start.
         const isUnexplained = atOnce.length === 0 && !ending.some(({ change }) => change.type === 'own-exit');
-        const causes = isUnexplained ? earlier.filter((fault) => familyOf(fault) === 'processes').slice(-1) : atOnce;
+        const causes = isUnexplained ? earlier.filter(mayStopLater).slice(-1) : atOnce;
         const to = restart?.at.eventIndex ?? Infinity;
         return { node, from, to, facts: [...causes, ...ending, ...(restart ? [restart] : [])] };
       });
@@ -99,6 +99,10 @@ function findAims(faults: readonly FaultFact[], calls: readonly CallFact[]): Map
     taken.add(aim);
   }
   return aims;
+}
+
+function mayStopLater(fact: FaultFact): boolean {
+  return fact.fault.type === 'call-fault' ? fact.fault.action === 'crash-callee' : familyOf(fact) === 'processes';
 }
 
 function definitionOf({ fault }: FaultFact): FaultDefinition | undefined {

@@ -6,15 +6,17 @@
  * |---|---|
  * | `outage` | reconnects, and retries that give up |
  * | `slow-calls` | the order of concurrent work (Node.fz: Davis et al., EuroSys 2017) |
+ * | `slow-sinks` | the same, and code that starts to read a body after its connection has ended |
  * | `busy-deploy` | the handler of SIGTERM |
  * | `long-outage` | circuit breakers, backoff, and queues that fill |
  * | `start-in-outage` | the start of a program |
  * | `lasting-outage` | periodic jobs, and the code after the last retry |
+ * | `closing-outage` | retries that take an accepted connection for a success |
  * | `dead-connection` | heartbeats, and timeouts that keep their connection |
- * | `stalls` | code that expects two readings of the clock to agree |
+ * | `stalls` | code that expects two readings of the date to agree, or a timer to be punctual by the date |
  * | `clocks-back` | durations that the wall clock measures |
  */
-import type { AimOptions, RehearsedCall } from '@barksim/authoring/internal';
+import { onNodesWith, type AimOptions, type RehearsedCall } from '@barksim/authoring/internal';
 import {
   findFaultDefinition,
   HOUR,
@@ -31,9 +33,9 @@ import {
 } from '@barksim/sim-core';
 import type { LongTimers } from '../../profile/long-timers.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
-import { deadConnection, dualStack, stalls } from '../kinds/processes.ts';
+import { deadConnection, dualStack, noKeepAlive, slowThreadPool } from '../kinds/processes.ts';
 import type { Dependency } from './fault-targets.ts';
-import { FIRST_OUTAGE_MICROS, planOutages } from './lasting-outage.ts';
+import { FIRST_OUTAGE_MICROS, planFirstOutage, planOutages } from './lasting-outage.ts';
 
 /** The runs with a focus take these in turn. */
 const FOCUSES = [
@@ -43,12 +45,12 @@ const FOCUSES = [
   'busy-deploy',
   'lasting-outage',
   'long-outage',
-  'slow-calls',
+  'slow-sinks',
   'stalls',
   'start-in-outage',
   'outage',
   'clocks-back',
-  'slow-calls',
+  'closing-outage',
 ] as const;
 
 export type Focus = (typeof FOCUSES)[number];
@@ -60,12 +62,18 @@ const MAX_SLOW_CALLS = 24;
 /** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 export const RESTART_MICROS: Micros = 50 * MILLISECOND;
+/** A timer of one second is then early by more than the millisecond in which dates count. */
+const SLEW_PPM = 3_000;
+/** A run with stalls lasts at least this long, and waits at most that long for a timer. */
+const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
 
 export interface FocusOptions extends AimOptions, SwarmCluster {
   readonly dependencies: readonly Dependency[];
   readonly longTimers: LongTimers | undefined;
   /** Whether the scenario draws this kind of fault. */
   readonly draws: (kind: FaultKind) => boolean;
+  /** Whether the scenario lets a wall clock lose time gradually. */
+  readonly slewsClocks: boolean;
 }
 
 /** `turn` counts the runs with this focus. They take the dependencies, or the deployed groups, in turn. */
@@ -85,8 +93,8 @@ export function focusAt(place: number): FocusedRun {
 /** Returns the faults of a run, or none if the scenario cannot have that trouble. */
 export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
   const faults = drawTrouble(random, run, options);
-  // `stops` decides about kills.
-  if (!faults.every(({ kind }) => kind === 'kill' || options.draws(kind))) return [];
+  // `stops` decides about kills, and `slewsClocks` about slews.
+  if (!faults.every(({ kind }) => kind === 'kill' || kind === 'clock-slew' || options.draws(kind))) return [];
   const hasOutage = faults.some(({ kind }) => kind === 'refused-connections');
   return hasOutage ? [...drawDualStack(random, run, options), ...faults] : faults;
 }
@@ -101,6 +109,10 @@ function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOption
   switch (run.focus) {
     case 'slow-calls':
       return drawSlowCalls(random, options);
+    case 'slow-sinks':
+      return drawSlowSinks(random, options);
+    case 'closing-outage':
+      return drawClosingOutage(random, run, options);
     case 'busy-deploy':
       return drawBusyDeploy(random, run, options);
     case 'lasting-outage':
@@ -108,7 +120,7 @@ function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOption
     case 'dead-connection':
       return drawDeadConnections(random, options);
     case 'stalls':
-      return [...stalls.draw({ random, cluster: options, at: 0, until: options.endMicros })];
+      return drawAimedStalls(random, options);
     case 'clocks-back':
       return drawClocksBack(random, options);
     default:
@@ -128,6 +140,34 @@ function drawLastingOutage(random: RandomStream, { turn }: FocusedRun, options: 
   const nodes = (turn % 2 === 0 ? dependencies : [random.pick(dependencies)]).flatMap((each) => each.nodes);
   const outages = planOutages(longTimers, random.int(0, FIRST_OUTAGE_MICROS));
   return outages.map((outage) => ({ kind: 'refused-connections', nodes, ...outage }));
+}
+
+/** It lasts until retries have given up. A run of fixed length has it until the faults end. */
+function drawClosingOutage(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+  const { dependencies, longTimers } = options;
+  if (dependencies.length === 0) return [];
+  const nodes = (turn % 2 === 0 ? dependencies : [random.pick(dependencies)]).flatMap((each) => each.nodes);
+  const window =
+    longTimers === undefined
+      ? { at: drawEarlyTime(random, options), until: options.endMicros }
+      : planFirstOutage(longTimers, random.int(0, FIRST_OUTAGE_MICROS));
+  return [{ kind: 'refused-connections', nodes, closes: true, ...window }];
+}
+
+/** Returns the time that the faults of a run with stalls need. Stalls hold up the steps, and schedulers have long timers. */
+export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Micros {
+  const awaited = dueMicros.filter((due) => due <= STALLS_MICROS.most);
+  return Math.min(STALLS_MICROS.least + Math.max(0, ...awaited), affordableMicros);
+}
+
+/** The wall clocks also run a little slow. Timers are then early by the date, and a stall passes their deadlines. */
+function drawAimedStalls(random: RandomStream, options: FocusOptions): Fault[] {
+  const { dateReaders = [], stopsKnownNodes, slewsClocks, endMicros } = options;
+  if (dateReaders.length === 0) return [];
+  const where = { nodes: stopsKnownNodes ? [random.pick(dateReaders)] : dateReaders, at: 0, until: endMicros };
+  const stalls: Fault = { kind: 'stalls', ...where, stallMicros: 2 * SECOND };
+  const slewMicros = -Math.min(Math.ceil((endMicros * SLEW_PPM) / 1_000_000), SECOND);
+  return slewsClocks ? [stalls, { kind: 'clock-slew', ...where, slewMicros, ratePpm: SLEW_PPM }] : [stalls];
 }
 
 /** Returns one fault for each dependency. The timeouts of a stub are not under test. */
@@ -197,6 +237,18 @@ function drawSlowCalls(random: RandomStream, { profile, groups, endMicros }: Foc
       at: 0,
       until: endMicros,
     }));
+}
+
+/** While a program waits for a file or for another call, a whole body arrives, and then the end of its connection. */
+function drawSlowSinks(random: RandomStream, options: FocusOptions): Fault[] {
+  const slowCalls = drawSlowCalls(random, options);
+  if (slowCalls.length === 0) return [];
+  const drawing = { random, cluster: options, at: 0, until: options.endMicros };
+  const added = [slowThreadPool, noKeepAlive].flatMap(({ kind, needs, draw }) => {
+    if (!options.draws(kind as FaultKind)) return [];
+    return draw(drawing).flatMap((fault) => onNodesWith(needs!, fault, options));
+  });
+  return [...slowCalls, ...added];
 }
 
 /** A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress. */

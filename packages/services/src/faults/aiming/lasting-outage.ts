@@ -14,6 +14,11 @@ interface Outage {
   until: Micros;
 }
 
+/** Returns the outage that meets the steps. */
+export function planFirstOutage(timers: LongTimers, firstMicros = FIRST_OUTAGE_MICROS): Outage {
+  return planOutages({ ...timers, dueMicros: [] }, firstMicros)[0]!;
+}
+
 /** Returns at least one outage. They are in order, and do not overlap. */
 export function planOutages({ dueMicros, affordableMicros }: LongTimers, firstMicros = FIRST_OUTAGE_MICROS): Outage[] {
   const lengthMicros = Math.min(OUTAGE_MICROS, affordableMicros);

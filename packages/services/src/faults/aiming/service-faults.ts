@@ -21,8 +21,8 @@ import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { drawFailoverRun, findMemberGroups } from './failover-runs.ts';
 import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
-import { drawFocusedRun, focusAt } from './focused-runs.ts';
-import { planOutages } from './lasting-outage.ts';
+import { drawFocusedRun, focusAt, stallsMicrosFor } from './focused-runs.ts';
+import { planFirstOutage, planOutages } from './lasting-outage.ts';
 
 type Targets = FaultTargets & ServiceTargets;
 
@@ -30,7 +30,7 @@ const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
 
 export class ServiceFaults implements FaultSteering {
-  readonly focusedKinds = ['refused-connections', 'dead-connection', 'lost-member'] as const;
+  readonly focusedKinds = ['refused-connections', 'dead-connection', 'slow-thread-pool', 'lost-member'] as const;
   readonly failoverKinds = ['lost-member'] as const;
   readonly proxyCodes: readonly number[] = [...PROXY_ANSWERS.keys()];
   readonly #scenario: ExtendedScenario;
@@ -58,6 +58,8 @@ export class ServiceFaults implements FaultSteering {
       dependencies: options.dependencies ?? [],
       longTimers: profileOf(this.#scenario).longTimers,
       draws: (kind) => this.#faults.draws(kind),
+      // A scenario that does not survive a correction of its clocks may not survive a gradual one either.
+      slewsClocks: this.#faults.allowsInKit('clock-slew') && this.#faults.allowsInKit('clock-correction'),
       trustsMonotonicClocks: false,
     });
   }
@@ -97,11 +99,18 @@ export class ServiceFaults implements FaultSteering {
     const mix = this.#faults.mixOf(seed, targets);
     if (mix.sort === 'failovers') return { load: 'spread', minMicros: this.#faults.failoverMicros };
     const focus = mix.sort === 'focus' ? focusAt(mix.place).focus : undefined;
-    if ((focus === 'slow-calls' || focus === 'busy-deploy') && this.#faults.draws('call-fault'))
+    if (
+      (focus === 'slow-calls' || focus === 'slow-sinks' || focus === 'busy-deploy') &&
+      this.#faults.draws('call-fault')
+    )
       return { load: 'busy' };
     if (focus === 'long-outage' && this.#hasOutages(targets)) return { load: 'long' };
-    if (focus !== 'lasting-outage' || !this.#hasOutages(targets)) return {};
     const longTimers = profileOf(this.#scenario).longTimers!;
+    if (focus === 'stalls' && this.#faults.draws('stalls') && (targets.dateReaders ?? []).length > 0)
+      return { minMicros: stallsMicrosFor(longTimers) };
+    if (focus === 'closing-outage' && this.#hasOutages(targets))
+      return { minMicros: planFirstOutage(longTimers).until };
+    if (focus !== 'lasting-outage' || !this.#hasOutages(targets)) return {};
     return { minMicros: planOutages(longTimers).at(-1)!.until, unreachedTimers: longTimers.unreached };
   }
 

@@ -138,6 +138,8 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
     if (interference?.action === 'cut-reply') {
       this.#withheld ??= { bytes: '', hasEnded: false };
       this.#after(GATHERING_MICROS, () => this.#cutWithheld());
+    } else if (interference?.action === 'crash-callee') {
+      interference.stopCallee();
     } else if (interference !== undefined) {
       this.#guest.use(() => interference.stopCaller());
     }

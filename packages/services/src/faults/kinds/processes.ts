@@ -18,18 +18,24 @@ interface ProcessFault<Kind extends string> extends FaultWindow {
 }
 
 export interface StallsFault extends ProcessFault<'stalls'> {
-  readonly ppm: number;
+  readonly ppm?: number;
   readonly stallMicros: Micros;
 }
 
-export const stalls: ProgramFaultKind<StallsFault> = {
+const stalls: ProgramFaultKind<StallsFault> = {
   kind: 'stalls',
   family: 'processes',
   summary: 'time passes inside a handler, between two readings of a clock',
   source: 'garbage collections; containers that have used up their CPU quota',
   fields: [
     NODES_FIELD,
-    { name: 'ppm', type: 'ppm', description: 'probability for each reading but the first of a handler' },
+    {
+      name: 'ppm',
+      type: 'ppm',
+      default: null,
+      description: 'probability for each reading but the first of a handler',
+      details: 'absent: each place that reads the date again stalls in turn, at most until the next second',
+    },
     { name: 'stallMicros', type: 'micros', description: 'length of a stall', details: 'a handler has at most one' },
   ],
   needs: 'dates',
@@ -43,8 +49,28 @@ export const stalls: ProgramFaultKind<StallsFault> = {
     return [{ kind: 'stalls', nodes: [random.pick(dateReaders)], ppm, stallMicros, at, until: endMicros }];
   },
   impairs: ({ nodes }) => nodes,
-  inWords: ({ nodes, stallMicros }, namesOf) =>
-    `some handlers of ${namesOf(nodes)} stall for ${formatDuration(stallMicros)}, as in a garbage collection`,
+  inWords: ({ nodes, ppm, stallMicros }, namesOf) =>
+    `some handlers of ${namesOf(nodes)} stall ${ppm === undefined ? 'between two readings of the date' : `for ${formatDuration(stallMicros)}`}, as in a garbage collection`,
+};
+
+export interface SlowThreadPoolFault extends ProcessFault<'slow-thread-pool'> {
+  readonly delayMicros: Micros;
+}
+
+export const slowThreadPool: ProgramFaultKind<SlowThreadPoolFault> = {
+  kind: 'slow-thread-pool',
+  family: 'processes',
+  summary: 'asynchronous file operations, hashes and compression take longer, while the network goes on',
+  source: 'network file systems; the four threads of libuv behind password hashes (`UV_THREADPOOL_SIZE`)',
+  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'extra time of each operation' }],
+  needs: 'signals',
+  isDrawnOnce: true,
+  draw({ random, cluster: { servers, endMicros }, at }) {
+    const delayMicros = random.int(30, 120) * MILLISECOND;
+    return [{ kind: 'slow-thread-pool', nodes: servers, delayMicros, at, until: endMicros }];
+  },
+  inWords: ({ nodes, delayMicros }, namesOf) =>
+    `each asynchronous file operation, hash or compression of ${namesOf(nodes)} takes ${formatDuration(delayMicros)} longer`,
 };
 
 export interface DeadConnectionFault extends ProcessFault<'dead-connection'> {
@@ -79,7 +105,7 @@ export interface NoKeepAliveFault extends ProcessFault<'no-keep-alive'> {
   readonly isSilent?: boolean;
 }
 
-const noKeepAlive: ProgramFaultKind<NoKeepAliveFault> = {
+export const noKeepAlive: ProgramFaultKind<NoKeepAliveFault> = {
   kind: 'no-keep-alive',
   family: 'links',
   summary: 'HTTP/1 servers close the connection after each response',
@@ -143,12 +169,20 @@ function everywhere(drawing: FaultDrawing): Omit<ProcessFault<string>, 'kind'> {
   return { nodes: allNodes(drawing), at: 0, until: drawing.cluster.endMicros };
 }
 
-export const PROCESS_FAULTS: readonly ProgramFaultKind[] = [stalls, deadConnection, noKeepAlive, slowReader, dualStack];
+export const PROCESS_FAULTS: readonly ProgramFaultKind[] = [
+  stalls,
+  deadConnection,
+  noKeepAlive,
+  slowReader,
+  dualStack,
+  slowThreadPool,
+];
 
 declare global {
   namespace Barksim {
     interface Faults {
       stalls: StallsFault;
+      'slow-thread-pool': SlowThreadPoolFault;
       'dead-connection': DeadConnectionFault;
       'no-keep-alive': NoKeepAliveFault;
       'slow-reader': SlowReaderFault;

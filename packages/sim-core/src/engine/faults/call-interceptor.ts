@@ -12,12 +12,15 @@ import type { NodeId, Typed } from '../../values/ids.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../../values/time.ts';
 import type { CallFaultFact } from '../../trace/facts.ts';
 import { StopSignal } from '../handlers/exit-signal.ts';
-import { endOutage, pauseNode, resumeNode } from '../node/node-life.ts';
+import { endOutage, losePower, pauseNode, resumeNode } from '../node/node-life.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
 /** A held call waits this long after the start of another kind of call, so that the other one arrives first. */
 const OVERTAKING_MICROS: Micros = 20 * MILLISECOND;
+
+/** With `crash-callee`, each sync takes this much longer. A reply that does not wait for its sync then arrives first. */
+const HELD_SYNC_MICROS: Micros = 100 * MILLISECOND;
 
 /** An active fault. */
 interface Aim {
@@ -33,11 +36,13 @@ interface Aim {
   previousMicros?: Micros | undefined;
 }
 
-/** An effect that ends later: a pause, an outage, or a call that waits. */
+/** An effect that ends later: a pause, an outage, syncs that are held back, or a call that waits. */
 interface Effect {
   readonly id: number;
   readonly position: number;
   readonly node: NodeId;
+  /** Whether `node` is a callee that has not lost power yet. */
+  readonly holdsSyncs?: true;
   /** The kind of call that ends a hold. */
   readonly awaits?: string;
   readonly message?: { readonly to: NodeId; readonly code: number; readonly payload: Typed };
@@ -75,7 +80,7 @@ export class CallInterceptor {
     this.#aims = this.#aims.filter((aim) => aim.position !== position);
     this.isActive = this.#aims.length > 0;
     for (const effect of this.#effects)
-      if (effect.position === position && nodes.some(({ id }) => id === effect.node)) this.endEffect(effect.id);
+      if (effect.position === position && nodes.some(({ id }) => id === effect.node)) this.#endEffect(effect);
   }
 
   /** Counts a call of a process. Returns what a fault does to it, if anything. */
@@ -84,6 +89,7 @@ export class CallInterceptor {
     if (position === undefined) return undefined;
     const { action, code, awaits = call.kind } = this.#faultAt(position);
     if (!stopsCaller(action)) this.#tell(position, node, call);
+    const held = action === 'crash-callee' ? this.#holdSyncs(position, call.callee!) : undefined;
     return {
       action,
       code,
@@ -91,6 +97,7 @@ export class CallInterceptor {
       describe: () => describeCallFault(this.#factOf(position, call)),
       onCompetitor: (release) => this.#addEffect({ position, node: node.id, awaits, release }),
       stopCaller: () => this.#stopCaller(position, node, call),
+      stopCallee: () => this.#world.faults.scheduleStep(this.#faultAt(position), this.#world.nowMicros, held!),
     };
   }
 
@@ -117,8 +124,8 @@ export class CallInterceptor {
     const isCompetitor = this.#releaseCompeting(node, call);
     let chosen: Aim | undefined;
     for (const aim of this.#aims) {
-      const { nodes, action, occurrence = 1, count = 1 } = this.#faultAt(aim.position);
-      if (!nodes.includes(node.id) || !canAffect(action, call)) continue;
+      const { nodes, callees, action, occurrence = 1, count = 1 } = this.#faultAt(aim.position);
+      if (!nodes.includes(node.id) || !canAffect(action, call) || callees?.includes(call.callee!) === false) continue;
       aim.made.set(call.kind, (aim.made.get(call.kind) ?? 0) + 1);
       if (!this.#matches(aim, call)) continue;
       aim.matched += 1;
@@ -177,6 +184,14 @@ export class CallInterceptor {
     else throw new StopSignal(action === 'kill' ? 'process' : 'power');
   }
 
+  /** Returns the id of the effect. It lasts until the reply, or else until the end of the fault. */
+  #holdSyncs(position: number, node: NodeId): number {
+    this.#world.nodes[node]!.disk.heldSyncMicros += HELD_SYNC_MICROS;
+    this.#lastId += 1;
+    this.#effects.push({ id: this.#lastId, position, node, holdsSyncs: true });
+    return this.#lastId;
+  }
+
   #addEffect(effect: Omit<Effect, 'id'>): void {
     const { faults, nowMicros } = this.#world;
     const { position } = effect;
@@ -185,17 +200,25 @@ export class CallInterceptor {
     faults.scheduleStep(this.#faultAt(position), nowMicros + this.#durationOf(position), this.#lastId);
   }
 
-  /** Does nothing if the effect has ended. */
-  endEffect(id: number): void {
+  /** Ends an effect, unless it has ended. A callee whose syncs were held back loses power. */
+  step(id: number): void {
     const effect = this.#effects.find((each) => each.id === id);
     if (effect === undefined) return;
+    this.#endEffect(effect);
+    if (effect.holdsSyncs !== true) return;
+    losePower(this.#world.nodes[effect.node]!, this.#world);
+    this.#addEffect({ position: effect.position, node: effect.node });
+  }
+
+  #endEffect(effect: Effect): void {
     this.#effects = this.#effects.filter((each) => each !== effect);
     const world = this.#world;
     const { node, message } = effect;
     const { action } = this.#faultAt(effect.position);
     if (message !== undefined) world.network.transmit(world.nowMicros, node, message.to, message.code, message.payload);
+    else if (effect.holdsSyncs === true) world.nodes[node]!.disk.heldSyncMicros -= HELD_SYNC_MICROS;
     else if (action === 'pause') resumeNode(world.nodes[node]!, world);
-    else if (stopsCaller(action)) endOutage(world.nodes[node]!, world);
+    else if (stopsCaller(action) || action === 'crash-callee') endOutage(world.nodes[node]!, world);
   }
 
   #faultAt(position: number): CallFault {
@@ -216,7 +239,7 @@ export class CallInterceptor {
     tracer.within('note', { node: name, data: describeCallFault(fact), fact });
   }
 
-  #factOf(position: number, { kind, medium, receiver }: Call): CallFaultFact {
+  #factOf(position: number, { kind, medium, receiver, callee }: Call): CallFaultFact {
     const { action, code, awaits = kind } = this.#faultAt(position);
     return {
       type: 'call-fault',
@@ -227,6 +250,7 @@ export class CallInterceptor {
       awaits,
       ...(receiver && { receiver }),
       ...(code !== undefined && { code }),
+      ...(action === 'crash-callee' && { callee: this.#world.nodes[callee!]!.name }),
     };
   }
 
@@ -280,6 +304,8 @@ export function describeCallFault(fact: CallFaultFact): string {
       return `is killed ${after}`;
     case 'crash':
       return `loses power ${after}`;
+    case 'crash-callee':
+      return `sends ${fact.kind}, and ${fact.callee} loses power right after its reply; its disk syncs slowly until then`;
   }
 }
 
@@ -303,6 +329,8 @@ export interface CallFault extends FaultWindow {
   readonly code?: number;
   /** Default: the kind of the held call. */
   readonly awaits?: string;
+  /** Only the calls to these nodes count. Required for `crash-callee`. */
+  readonly callees?: readonly Target[];
   /** Default: all calls count. */
   readonly follows?: 'any-call' | 'new-call';
 }

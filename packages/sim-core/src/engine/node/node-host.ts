@@ -18,7 +18,7 @@ import { readAlways } from '../../properties/check-result.ts';
 import type { RuleFinding } from '../../properties/findings.ts';
 import { addCounts, increase, type Tally } from '../../properties/tested.ts';
 import type { RandomStream } from '../../random/stream.ts';
-import type { RuntimeProbe } from '../../contract/runtime-probe.ts';
+import type { NewConnections, RuntimeProbe } from '../../contract/runtime-probe.ts';
 import type { Tape, Tapes } from '../../contract/tapes.ts';
 import type { Micros } from '../../values/time.ts';
 import type { ActivityTrace } from '../../trace/call-records.ts';
@@ -306,8 +306,8 @@ class HostProbe implements RuntimeProbe {
     return faults.fired.length === 0 && interventions?.isEmpty !== false && !nodes.some(hasFailed);
   }
 
-  acceptsConnections(): boolean {
-    return this.#node.acceptsConnections;
+  newConnections(): NewConnections {
+    return this.#node.newConnections;
   }
 
   programFaults(): readonly AnyFault[] {

@@ -1,4 +1,5 @@
 /** A simulated node: its program and state, its disk, clocks and timers, and the events that wait for it. */
+import type { NewConnections } from '../../contract/runtime-probe.ts';
 import type { ClockSave, SimClock } from '../../clock/sim-clock.ts';
 import type { DiskSave } from '../../disk/disk-save.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
@@ -72,8 +73,8 @@ export class SimNode {
   readonly work: WorkQueue;
   /** Whether the program can look up host names. */
   resolvesNames = true;
-  /** Whether other nodes can connect to its ports. */
-  acceptsConnections = true;
+  /** The fate of the connections that other nodes open. */
+  newConnections: NewConnections = 'accepted';
   /** See `RuntimeProbe.programFaults`. */
   programFaults = NO_FAULTS;
   /** Set while a deploy replaces the process. Checkpoints leave it out: the kinds of nodes with signals have none. */
@@ -173,7 +174,7 @@ export class SimNode {
   restore(): void {
     this.work.restore();
     this.resolvesNames = true;
-    this.acceptsConnections = true;
+    this.newConnections = 'accepted';
     this.programFaults = NO_FAULTS;
     this.stuckRequests = [];
     this.late.faults = [];

@@ -7,7 +7,7 @@ export const callFault: FaultDefinition<CallFault> = {
   kind: 'call-fault',
   needsItsEnd: true,
   family: 'processes',
-  summary: 'a request, file operation or message fails or is late, its reply is lost, or the caller stops after it',
+  summary: 'a request, file operation or message fails or is late, its reply is lost, or a node stops after it',
   source: 'Filibuster (Meiklejohn et al., SoCC 2021); lineage-driven fault injection (Alvaro et al., SIGMOD 2015)',
   fields: [
     { name: 'nodes', type: 'targets', description: 'callers' },
@@ -43,6 +43,13 @@ export const callFault: FaultDefinition<CallFault> = {
       details: 'absent: the same kind',
     },
     {
+      name: 'callees',
+      type: 'targets',
+      default: null,
+      description: 'count only the calls to these nodes',
+      details: 'required for `crash-callee`',
+    },
+    {
       name: 'follows',
       type: 'choice',
       choices: ['any-call', 'new-call'],
@@ -56,8 +63,12 @@ export const callFault: FaultDefinition<CallFault> = {
     const action = random.pick(ACTIONS_BY_MEDIUM.message);
     return [{ kind: 'call-fault', nodes: [drawServer(drawing)], action, durationMicros: until - at, at, until }];
   },
-  impairs: ({ nodes, action }) => (stopsCaller(action) ? nodes : []),
+  problem: ({ action, callees }) =>
+    action === 'crash-callee' && callees === undefined
+      ? 'callees is missing: expected the nodes that may lose power after their reply'
+      : undefined,
+  impairs: ({ nodes, action, callees }) => (action === 'crash-callee' ? callees! : stopsCaller(action) ? nodes : []),
   begin: (fault, _nodes, { faults }) => faults.calls.begin(faults.faults.indexOf(fault)),
-  step: (_fault, effect, _nodes, { faults }) => faults.calls.endEffect(effect),
+  step: (_fault, effect, _nodes, { faults }) => faults.calls.step(effect),
   end: (fault, nodes, { faults }) => faults.calls.end(faults.faults.indexOf(fault), nodes),
 };

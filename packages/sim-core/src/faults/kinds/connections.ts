@@ -37,21 +37,23 @@ const connectionReset: FaultDefinition<ConnectionResetFault> = {
 /** An outage as its clients see it. The processes keep their memory, so the fault also suits a stub. */
 export interface RefusedConnectionsFault extends NodesFault {
   readonly kind: 'refused-connections';
+  readonly closes?: boolean;
 }
 
 const refusedConnections: FaultDefinition<RefusedConnectionsFault> = {
   kind: 'refused-connections',
   family: 'links',
-  summary: 'the connections that the nodes have accepted are reset, and new ones are refused; the processes go on',
-  source: 'failovers of managed databases; Kubernetes services without a ready endpoint',
-  fields: [NODES_FIELD],
+  summary: 'the connections that the nodes have accepted are reset, and new ones are refused or closed at once',
+  source: 'failovers of managed databases; Kubernetes services without a ready endpoint; proxies without a backend',
+  fields: [NODES_FIELD, flag('closes', 'new connections are accepted, and closed at once')],
   needs: 'connections',
   takesEffectImmediately: true,
   draw: (drawing) => [{ kind: 'refused-connections', nodes: drawNodes(drawing), at: drawing.at, until: drawing.until }],
   impairs: ({ nodes }) => nodes,
-  inWords: ({ nodes }, namesOf) => `the connections to ${namesOf(nodes)} are reset, and new ones are refused`,
-  applyToNode(_fault, node) {
-    node.acceptsConnections = false;
+  inWords: ({ nodes, closes = false }, namesOf) =>
+    `the connections to ${namesOf(nodes)} are reset, and new ones are ${closes ? 'accepted and closed at once, as by a proxy without a backend' : 'refused'}`,
+  applyToNode({ closes = false }, node) {
+    node.newConnections = closes ? 'closed' : 'refused';
   },
   begin(_fault, nodes) {
     for (const { isUp, nodeKind, state } of nodes) if (isUp) nodeKind.resetAcceptedConnections?.(state);

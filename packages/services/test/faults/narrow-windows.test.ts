@@ -1,0 +1,114 @@
+/** The default faults find mistakes whose windows last about a millisecond. `docs/reference/faults.md` has the seeds. */
+import { defineScenario } from '@barksim/authoring';
+import { callFromEventLoop, learnAndDraw, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { violatedIn } from '../support/campaign.ts';
+import { processOf } from '../support/run-programs.ts';
+
+const PRELUDE = `import fs from 'node:fs/promises'; import http from 'node:http'; import { once } from 'node:events';
+  import { setTimeout as sleep } from 'node:timers/promises'; import { always } from 'barksim/inside';
+  process.on('SIGTERM', () => {});`;
+
+/** The faults are on the first node. */
+function scenarioOf(programs: Readonly<Record<string, string>>, faults?: readonly Fault[]): Scenario {
+  const nodes = Object.fromEntries(
+    Object.entries(programs).map(([name, text]) => [name, processOf(name, PRELUDE + text)]),
+  );
+  return defineScenario({ name: 'windows', nodes, faults: faults ?? { on: Object.keys(programs).slice(0, 1) } });
+}
+
+async function violatedBy(seed: number, scenario: Scenario): Promise<string[]> {
+  return violatedIn([await callFromEventLoop(() => runSeed(scenario, String(seed)))]);
+}
+
+describe('a server that loses power right after its reply', () => {
+  const storing = (sync: string) => ({
+    store: `let file;
+      while (file === undefined) file = await fs.open('log', 'a+').catch(() => {});
+      http.createServer(async ({ method, url }, response) => {
+        try {
+          if (method === 'GET') return response.end(await fs.readFile('log'));
+          await file.write(url + ';');
+          ${sync} file.sync().catch(() => {});
+          response.end();
+        } catch { response.writeHead(503).end(); }
+      }).listen(80);`,
+    client: `const saved = [];
+      const call = (method, path) => fetch('http://store' + path, { method, signal: AbortSignal.timeout(1000) });
+      for (let id = 0; id < 20; id += 1) {
+        await sleep(200);
+        if ((await call('PUT', '/' + id).catch(() => {}))?.ok) saved.push('/' + id + ';');
+      }
+      const log = await call('GET', '/').then((response) => (response.ok ? response.text() : undefined)).catch(() => {});
+      always(log === undefined || saved.every((entry) => log.includes(entry)), 'nothing is lost');`,
+  });
+  const fault: Fault = { kind: 'call-fault', nodes: ['client'], action: 'crash-callee', at: 0, until: 5 * SECOND };
+
+  it('loses a write whose sync it has not awaited, in seed 10', async () => {
+    expect(await violatedBy(10, scenarioOf(storing('')))).toEqual(['nothing is lost']);
+    expect(await violatedBy(10, scenarioOf(storing('await')))).toEqual([]);
+  });
+
+  it('is one of the nodes that the faults are on, and only if the scenario allows crashes', async () => {
+    const { store, client } = storing('');
+    const nodes = { store: processOf('store', PRELUDE + store), client: processOf('client', PRELUDE + client) };
+    const calleesWith = async (faults: object) => {
+      const plan = await callFromEventLoop(() => learnAndDraw(defineScenario({ name: 'on', nodes, faults }), '10'));
+      return [...new Set(plan.faults.flatMap((each) => (each.kind === 'call-fault' && each.callees) || []))];
+    };
+    expect(await calleesWith({})).toEqual([0]);
+    expect(await calleesWith({ on: ['client'] })).toEqual([]);
+    expect(await calleesWith({ except: ['crash'] })).toEqual([]);
+  });
+
+  it('starts again when its fault ends', async () => {
+    const scenario = scenarioOf(storing(''), [
+      { ...fault, callees: ['store'], durationMicros: 9 * SECOND, until: 2 * SECOND },
+    ]);
+    expect(await violatedBy(0, scenario)).toEqual(['nothing is lost']);
+  });
+
+  it('must be named', async () => {
+    await expect(violatedBy(0, scenarioOf(storing(''), [fault]))).rejects.toThrow(/callees is missing/);
+  });
+});
+
+it('seed 27 finds a download that takes a closed connection for a broken one while it opens its file', async () => {
+  const downloading = (isBroken: string): Scenario =>
+    scenarioOf({
+      app: `for (let id = 0; id < 20; id += 1) {
+          await sleep(200);
+          const [response] = await once(http.get('http://files/' + id), 'response');
+          const { socket } = response;
+          const file = await fs.open('download', 'w');
+          always(!(${isBroken}), 'no whole download is dropped');
+          for await (const chunk of response) await file.write(chunk);
+          await file.close();
+        }`,
+      files: `http.createServer((_, response) => {
+          response.write('head');
+          setTimeout(() => response.end('tail'), 10);
+        }).listen(80);`,
+    });
+  expect(await violatedBy(27, downloading('!socket.readable'))).toEqual(['no whole download is dropped']);
+  expect(await violatedBy(27, downloading('!socket.readable && !response.complete'))).toEqual([]);
+});
+
+it('seed 30 finds a scheduler that skips a run after an early timer and a stall', async () => {
+  const scheduling = (second: string): Scenario =>
+    scenarioOf({
+      app: `const after = (millis) => millis - (millis % 2000) + 2000;
+        let [due, runs] = [after(Date.now()), 0];
+        const first = due;
+        (function check() {
+          const now = Date.now();
+          if (now >= due) {
+            always(due === first + 2000 * runs, 'no run is skipped');
+            [runs, due] = [runs + 1, due + 2000];
+          } else due = after(${second});
+          setTimeout(check, due - now);
+        })();`,
+    });
+  expect(await violatedBy(30, scheduling('Date.now()'))).toEqual(['no run is skipped']);
+  expect(await violatedBy(30, scheduling('now'))).toEqual([]);
+});
