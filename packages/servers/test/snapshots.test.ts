@@ -76,7 +76,17 @@ describe('PostgreSQL', () => {
       `prepare(1); await ask(await connect(),
       'create table tree (id serial primary key, parent int references tree, size int); insert into tree values (default, 1, 1)')`,
     );
-    expect(tables!['tree']).toEqual([{ id: '#1', parent: '#1', size: '1' }]);
+    expect(tables!['tree']).toEqual([{ id: 'tree##1', parent: 'tree##1', size: '1' }]);
+  });
+
+  it('names the table in the short id of a row from before the shift, and in a foreign key to it', async () => {
+    const { tables } = await read(
+      bank(),
+      `const a = await connect();
+      await ask(a, 'create table users (id serial primary key); create table links (owner int references users); insert into users default values');
+      prepare(); await ask(a, 'insert into links values (1)')`,
+    );
+    expect(tables).toMatchObject({ users: [{ id: 'users#1' }], links: [{ owner: 'users#1' }] });
   });
 
   it('is unreadable while a table is locked', async () => {

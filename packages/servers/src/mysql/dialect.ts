@@ -35,9 +35,10 @@ const LIST_TABLES = `select table_name, concat('select * from \`', replace(table
 const COUNTERS = `select table_name, column_name, data_type, coalesce(auto_increment, 1) as next_id
   from (select table_name, column_name, data_type from information_schema.columns where ${IN_DATABASE} and extra like '%auto_increment%') c
   join (select table_name, auto_increment from information_schema.tables where ${IN_DATABASE}) t using (table_name)`;
-const LIST_ID_COLUMNS = `with ids as (select table_name, column_name from (${COUNTERS}) n where next_id < ${IDS_PER_RANGE})
-  select * from ids union select table_name, column_name from information_schema.key_column_usage
-  where ${IN_DATABASE} and (referenced_table_name, referenced_column_name) in (select * from ids)`;
+const LIST_ID_COLUMNS = `with ids as (select table_name as owner, column_name as name, next_id < ${IDS_PER_RANGE} as is_unshifted from (${COUNTERS}) n)
+  select owner, name, owner as target, is_unshifted from ids union
+  select table_name, column_name, owner, is_unshifted from information_schema.key_column_usage
+  join ids on (referenced_table_name, referenced_column_name) = (owner, name) where ${IN_DATABASE} order by 1, 2, 3`;
 
 export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   follow: (events) => new MysqlConversation(events),

@@ -20,11 +20,13 @@ const LIST_TABLES = `select case nspname when 'public' then '' else nspname || '
   from pg_class c join pg_namespace n on n.oid = relnamespace
   where relkind in ('r', 'p') and not relispartition and nspname !~ '^(pg_|information_schema$)'
   and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e') order by 1`;
-/** The columns whose sequence is in use and not shifted, and the foreign keys to them. */
-const LIST_ID_COLUMNS = `with ids as (select refobjid as owner, refobjsubid as number from pg_depend join pg_sequence on seqrelid = objid
-    where classid = 'pg_class'::regclass and refobjsubid > 0 and pg_sequence_last_value(seqrelid) < ${IDS_PER_RANGE})
-  select attrelid, attname from pg_attribute where (attrelid, attnum) in (select * from ids union
-    select conrelid, conkey[array_position(confkey, number::int2)] from pg_constraint join ids on confrelid = owner) order by 1, 2`;
+const LIST_ID_COLUMNS = `with ids as (select refobjid as owner, refobjsubid as number,
+    (pg_sequence_last_value(seqrelid) < ${IDS_PER_RANGE})::int as is_unshifted
+    from pg_depend join pg_sequence on seqrelid = objid where classid = 'pg_class'::regclass and refobjsubid > 0)
+  select attrelid, attname, owner::regclass::text, is_unshifted from pg_attribute join (
+    select owner as holder, number, owner, is_unshifted from ids union
+    select conrelid, conkey[array_position(confkey, number::int2)], owner, is_unshifted from pg_constraint join ids on confrelid = owner
+  ) c on (attrelid, attnum) = (holder, number) order by 1, 2, 3`;
 
 export const POSTGRES_DIALECT: Dialect = {
   follow: (events) => new PostgresConversation(events),

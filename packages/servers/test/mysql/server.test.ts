@@ -93,6 +93,8 @@ it('has the committed rows in a snapshot, with ids that are shifted or marked', 
     Map.reader.snapshot()`);
   expect(tables).toMatchObject({
     unreadable: {},
-    nodes: { db: { payment: [{ id: '200001', amount: '5' }], tree: [{ id: '#1', parent: '#1', size: '1' }] } },
+    nodes: {
+      db: { payment: [{ id: '200001', amount: '5' }], tree: [{ id: 'tree##1', parent: 'tree##1', size: '1' }] },
+    },
   });
 });

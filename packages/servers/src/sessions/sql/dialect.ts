@@ -71,7 +71,10 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
 
   /** Selects a row for each table: its name, the query for its rows, and its key. */
   readonly listTables: string;
-  /** Selects the columns with generated ids that are not shifted, and their foreign keys: the table's key, and a name. */
+  /**
+   * Selects the columns with generated ids, and their foreign keys. A row has the table's key, the column, the table that
+   * owns the ids, and 1 if their generator is in use and not shifted.
+   */
   readonly listIdColumns: string;
   /** Gives each generator of ids its own range of `IDS_PER_RANGE` ids. */
   shiftIds(monitor: Asker, variant: IdVariant): void;

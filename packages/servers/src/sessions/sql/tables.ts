@@ -6,8 +6,8 @@ import type { Asker, Dialect } from './dialect.ts';
 export const IDS_PER_RANGE = 100_000;
 
 /**
- * Returns the reason if the tables cannot be read now. Variant 1 has a `#` before the ids from sequences that are not
- * shifted, so that they count as generated too.
+ * Returns the reason if the tables cannot be read now. A short id is read as `users#7`, and so is each foreign key to it, so
+ * that it names one row. Variant 1 has a second `#` if the sequence is not shifted, so that its ids count as generated too.
  */
 export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant): Tables | string {
   const listed = resultsOf(monitor.ask(dialect.listTables));
@@ -15,16 +15,21 @@ export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant)
   const tables = listed[0]!.rows;
   const results = tables.length === 0 ? [] : resultsOf(monitor.ask(tables.map(([, query]) => query).join(';')));
   if (typeof results === 'string') return results;
-  const marked = variant === 0 ? [] : resultsOf(monitor.ask(dialect.listIdColumns));
-  if (typeof marked === 'string') return marked;
+  const ids = resultsOf(monitor.ask(dialect.listIdColumns));
+  if (typeof ids === 'string') return ids;
   return Object.fromEntries(
     results.map(({ columns, rows }, at) => {
       const [name, , key] = tables[at]!;
-      const areMarked = columns.map((column) => marked[0]?.rows.some((each) => each[0] === key && each[1] === column));
-      const entryOf = (value: string | null, column: number) => [
-        columns[column],
-        value !== null && areMarked[column] ? `#${value}` : value,
-      ];
+      const own = columns.map((column) => ids[0]!.rows.find((each) => each[0] === key && each[1] === column));
+      const entryOf = (value: string | null, column: number) => {
+        const [, , owner, isUnshifted] = own[column] ?? [];
+        const isMarked =
+          owner !== undefined && value !== null && (isUnshifted === '1' || Number(value) < IDS_PER_RANGE);
+        return [
+          columns[column],
+          isMarked ? `${owner}#${isUnshifted === '1' ? '#'.repeat(variant) : ''}${value}` : value,
+        ];
+      };
       return [name, rows.map((row) => Object.fromEntries(row.map(entryOf)))];
     }),
   );
