@@ -5,6 +5,7 @@ import { ServiceFaults } from './faults/aiming/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
 import { SERVICE_OBLIGATIONS } from './obligations/all.ts';
 import { findBlindChecks } from './obligations/final-check.ts';
+import { withTrials } from './obligations/trials.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
@@ -38,8 +39,8 @@ export function extendScenario(
     rules: SERVICE_RULES,
     readSubject: (rule, subject, findGroups) => readSubject(rule, subject, { steps, findGroups }),
     severities: SEVERITY_OF_RULE,
-    obligations: SERVICE_OBLIGATIONS,
     findBlindChecks,
+    obligations: scenario.test?.serialRuns ? withTrials(SERVICE_OBLIGATIONS) : SERVICE_OBLIGATIONS,
     faultKinds: SERVICE_FAULTS,
     steering,
     planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },

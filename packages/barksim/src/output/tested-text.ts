@@ -78,18 +78,16 @@ export function describeSerialRuns(
   { style, width }: Pick<Terminal, 'style' | 'width'>,
   { serialRuns = {} }: Tested,
 ): string {
-  const { planned, compared = {}, generated = {}, problems = {}, unusedIgnores = {} } = serialRuns;
+  const { planned, compared = {}, dependent = 0, generated = {}, unusedIgnores = {} } = serialRuns;
   if (planned === undefined) return '';
   const [pairs = 0, faults = 0] = ['pairs', 'faults'].map((kind) => Number(Object.keys(planned[kind]!)[0]));
-  const tried = [compared, problems].flatMap(Object.values).reduce((sum, count) => sum + count, 0);
   const fields = summarizeFields(Object.keys(generated).sort());
   const lines = [
     `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
-    ...(tried < pairs + faults ? [`each seed runs one trial, so all of them need ${pairs + faults} seeds`] : []),
+    ...(dependent === 0
+      ? []
+      : [`${counted(dependent, 'pair')} cannot overlap, because one request needs the reply to the other`]),
     ...(faults === 0 ? ['a fault needs `call-fault` in `faults`, and a write to another node or to a file'] : []),
-    ...Object.entries(problems)
-      .sort(byName)
-      .map(([reason, count]) => `${counted(count, 'trial')} compared nothing: ${reason}`),
     ...(fields.length === 0 ? [] : [`generated, so a lost change cannot show: ${fields.join(', ')}`]),
     ...describeNames('in `ignore`, but not in the data without faults', '', unusedIgnores),
   ];
@@ -99,7 +97,7 @@ export function describeSerialRuns(
   ].join('\n');
 }
 
-/** Names a column of three or more tables once, so that `id` and `created_at` do not bury a `password_hash`. */
+/** Names a column of three or more tables once, so that `id` does not bury a `password_hash`. */
 function summarizeFields(fields: readonly string[]): string[] {
   const columns = fields.map((field) => field.slice(field.lastIndexOf('.') + 1));
   const countOf = (column: string): number => columns.filter((each) => each === column).length;

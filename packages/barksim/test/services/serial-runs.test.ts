@@ -9,7 +9,8 @@ import { needRedis } from '../../../servers/test/installed-servers.ts';
 import * as bank from './serial-runs/bank.sim.ts';
 import * as club from './serial-runs/club.sim.ts';
 
-const fuzz = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
+const fuzz = (scenario: Scenario, seeds = 1) =>
+  runCampaign({ scenario, seeds: firstSeeds(seeds), checksSample: false });
 const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSeed(scenario, seed));
 
 describe('a lost update without a check', () => {
@@ -61,14 +62,24 @@ describe('a lost update without a check', () => {
 });
 
 describe('serialRuns', () => {
-  it('passes a correct service, and counts its trials and generated fields', async () => {
-    const result = await fuzz(bank.fixed);
+  it('passes a correct service, and counts its trials', async () => {
+    const result = await fuzz(bank.fixed, 2);
     expect(verdictOf(result)).toBe('pass');
     expect(result.tested.serialRuns).toMatchObject({
-      planned: { pairs: { 2: 1 }, faults: { 0: 1 } },
-      compared: { pairs: 1 },
-      generated: { 'replies.GET /account.body.changedAt': 1 },
+      planned: { pairs: { 2: 2 }, faults: { 0: 2 } },
+      compared: { pairs: 2 },
     });
+  });
+
+  it('is incomplete until all trials have run, unless that is waived', SLOW, async () => {
+    expect((await fuzz(bank.fixed)).gaps).toMatchObject([
+      { rule: 'trials/run', pending: '1 of 2 trials', text: expect.stringContaining('need 2 seeds') },
+    ]);
+    expect(verdictOf(await fuzz(bank.short))).toBe('pass');
+  });
+
+  it('has not tested a route whose effect nothing shows', SLOW, async () => {
+    expect((await fuzz(bank.unseen, 2)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /deposits' }]);
   });
 
   it('finds a call that a lost reply repeats, unless it has an idempotency key', SLOW, async () => {

@@ -1,6 +1,5 @@
 /** All obligations that services add to a scenario. */
 import type { Obligations, RunObligations } from '@barksim/sim-core';
-import { findUncompared } from '../serial-runs/serial-trials.ts';
 import { finalCheckReads } from './final-check.ts';
 import { findMissingWrites } from './missing-writes.ts';
 import {
@@ -28,7 +27,7 @@ export const SERVICE_OBLIGATIONS: Obligations = {
     findBrokenRoutes,
     findUnusedServer,
   ],
-  ofCampaign: (tested) => [...findIdleGroups(tested), ...finalCheckReads(tested), ...findUncompared(tested)],
+  ofCampaign: (tested) => [...findIdleGroups(tested), ...finalCheckReads(tested)],
 };
 
 /** Missing writes come first in the summary, but must not hide their cause. */

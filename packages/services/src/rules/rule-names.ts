@@ -26,6 +26,7 @@ export const SERVICE_RULES = [
   'data/compared',
   'checks/read',
   'checks/notice-loss',
+  'trials/run',
   'requests/succeed',
   'steps/succeed',
   'writes/succeed',

@@ -11,6 +11,8 @@ const MAX_OCCURRENCE = 2;
 export interface Trial {
   /** In the order of their steps. A single one without a fault races with itself. */
   readonly examples: readonly Example[];
+  /** The last requests of the survey that make the same trial. They are tried if `examples` give no result. */
+  readonly spare: readonly Example[];
   readonly fault?: Aim;
   /** Trials with a lower rank find more, and run first. */
   readonly rank: number;
@@ -28,6 +30,10 @@ export function inOrder(trials: readonly Trial[]): Trial[] {
 export function choosePairs(survey: Survey): Trial[] {
   const pairs = new Map<string, Trial>();
   const candidates = survey.candidates.filter(({ writes }) => writes || survey.usesReads);
+  // A request that writes only in some states, as one that fills a cache, must come first: the trial starts in its state.
+  const occasional = new Set(survey.candidates.filter(({ writes }) => !writes).map(({ example }) => example.route));
+  const isLate = ([first, second = first]: readonly Example[]): boolean =>
+    !survey.usesReads && !occasional.has(first!.route) && occasional.has(second!.route);
   for (const [at, one] of candidates.entries())
     for (const other of candidates.slice(at)) {
       const [first, second] = [one.example, other.example];
@@ -38,7 +44,9 @@ export function choosePairs(survey: Survey): Trial[] {
       if (isDependent || mayCollide || !(one.writes || other.writes)) continue;
       const { pattern, rank } = relate(one, other);
       const key = JSON.stringify([[first.route, second.route].sort(), pattern]);
-      if (!pairs.has(key)) pairs.set(key, { examples: [...new Set([first, second])], rank });
+      const [known, spare] = [pairs.get(key), [...new Set([first, second])]];
+      const isBetter = known === undefined || (isLate(known.examples) && !isLate(spare));
+      pairs.set(key, isBetter ? { examples: spare, spare: known?.examples ?? spare, rank } : { ...known, spare });
     }
   return [...pairs.values()];
 }
@@ -66,8 +74,8 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
         const key = JSON.stringify([example.route, fault]);
         const followsEffect = action === 'fail' && writes.slice(0, at).some(({ isCommit }) => isCommit !== false);
         const rank = followsEffect ? 0 : 3;
-        if (!faults.has(key))
-          faults.set(key, { examples: [example], fault, rank: isWithinDialog(writes, at) ? 5 : rank });
+        const trial = faults.get(key) ?? { examples: [example], fault, rank: isWithinDialog(writes, at) ? 5 : rank };
+        faults.set(key, { ...trial, spare: [example] });
       }
   }
   return [...faults.values()];
@@ -79,7 +87,8 @@ export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
   for (const { example, calls } of candidates.filter(({ writes }) => writes && usesReads))
     for (const { nodes } of calls.filter((call) => call.medium === 'file' && mayWrite(call))) {
       const key = JSON.stringify([example.route, nodes]);
-      if (!losses.has(key)) losses.set(key, { examples: [example], fault: { kind: 'crash', nodes }, rank: 1 });
+      const trial = losses.get(key) ?? { examples: [example], fault: { kind: 'crash', nodes } as const, rank: 1 };
+      losses.set(key, { ...trial, spare: [example] });
     }
   return [...losses.values()];
 }

@@ -1,5 +1,6 @@
 /** Decides whether a serial run explains the outcome of a trial, and describes the difference if none does. */
 import type { RuleFinding } from '@barksim/sim-core';
+import { isWriteRoute } from '@barksim/wire';
 import type { Expectation, Outcome, Reply, Sending } from './script.ts';
 import { compareSnapshots, type Difference, type Noise } from './snapshots/compare.ts';
 import { describeDifference, describePartialWrite, proposeIgnore } from './snapshots/describe-difference.ts';
@@ -50,7 +51,8 @@ export function judge(
   expected: Expectation,
   ignore: readonly string[],
 ): RuleFinding | undefined {
-  const noise = { generated: expected.generated, ignore };
+  const { generated, times, span } = expected;
+  const noise = { generated, times, span, ignore };
   const routes = sending.order.map((at) => sending.examples[at]!.route);
   const verdict = (sending.mode === 'fault' ? judgeFault : judgeRace)(routes, outcome, expected, noise);
   const rule = RULE_OF_MODE[sending.mode];
@@ -117,6 +119,12 @@ function judgeFault(
       seen: `${how}. The data is wrong until the client retries.`,
       isWarning: true,
     };
+  }
+  // HTTP promises no write for the success of a read, so a service may well give up filling its cache.
+  if (replies[0]!.isAccepted && !isWriteRoute(route!)) {
+    if (serial.some((each) => compareSnapshots(state, each.state, noise).rows.length === 0)) return undefined;
+    const seen = `${how}. The request leaves ${describeDifference(closest.difference).join('; ')}.`;
+    return { subject: `${route} is answered after a fault, but half applied`, seen, isWarning: true };
   }
   // No run without faults takes this path, so nothing says what it should leave.
   if (isRefusal(replies[0]!)) {

@@ -28,6 +28,8 @@ export interface WrittenRequest extends Position {
 export class RequestGate {
   /** The complete requests of steps, oldest first. */
   readonly written: WrittenRequest[] = [];
+  /** Is called when a step starts to write a request. */
+  onBegin: ((http: HttpState) => void) | undefined;
   readonly #guest: Guest;
   readonly #readers = new WeakMap<TcpConnection, MessageReader>();
   readonly #withTls = new WeakSet<TcpConnection>();
@@ -105,6 +107,7 @@ export class RequestGate {
   #begin(connection: TcpConnection, method: string, http: HttpState): void {
     const index = this.#methods.filter((each) => each === method).length;
     this.#methods.push(method);
+    this.onBegin?.(http);
     const wanted = this.#wanted?.method === method && this.#wanted.index === index ? this.#wanted : undefined;
     if (wanted !== undefined) this.close();
     if (this.#isClosed) connection.holdSending(true);

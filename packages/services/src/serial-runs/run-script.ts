@@ -16,12 +16,18 @@ import {
   type RuntimeProbe,
   type Scenario,
 } from '@barksim/sim-core';
-import { SETTLE_MICROS, snapshotsOf, type Script, type ScriptProbe, type ScriptResult } from './script.ts';
-import { learnGenerated } from './snapshots/compare.ts';
+import {
+  SETTLE_MICROS,
+  snapshotsOf,
+  type Example,
+  type Script,
+  type ScriptProbe,
+  type ScriptProblem,
+  type ScriptResult,
+} from './script.ts';
+import { learnVarying, type Noise, type Variation } from './snapshots/compare.ts';
 import { findOnlySeeded } from './snapshots/seed-data.ts';
-
-/** The runs of variant 1 start later by a day, an hour, a minute and a second. */
-const OTHER_DATE_MILLIS = 90_061_001;
+import { learnTimes, OTHER_DATE_MILLIS } from './snapshots/times.ts';
 
 export const DOWN_MICROS: Micros = 500 * MILLISECOND;
 
@@ -60,15 +66,18 @@ export interface ScriptRun extends ScriptResult {
   readonly calls: readonly SeenCall[];
 }
 
-/** The generated fields, by the mode of a trial. Random seed data is the same in all races, but a restart may renew it. */
-export type Generated = Readonly<Record<'race' | 'fault', readonly string[]>>;
+/** By the mode of a trial. Random seed data is the same in all races, but a restart may renew it. */
+export type Variations = Readonly<Record<'race' | 'fault', Variation>>;
 
 /** Says why a trial cannot compare anything. */
 export class NoResult extends Error {
   readonly report: RunReport;
+  /** See `ScriptProblem`. */
+  readonly unsent: Example | undefined;
 
-  constructor(reason: string, report: RunReport) {
+  constructor(reason: string, report: RunReport, unsent?: Example) {
     super(reason);
+    this.unsent = unsent;
     this.report = report;
   }
 }
@@ -107,7 +116,7 @@ function faultOf(aim: Aim, { startMicros, firstMicros }: ScriptResult, leadMicro
 /** Throws NoResult if the script does not end, or if a check of the scenario fails. */
 export function runScript({ scenario, services, run }: Stage, plan: Plan): ScriptRun {
   const calls: SeenCall[] = [];
-  let result = 'the steps do not end' as ScriptResult | string;
+  let result = { reason: 'the steps do not end' } as ScriptResult | ScriptProblem;
   const watch = (node: NodeSpec, id: NodeId): NodeSpec => {
     const nodes = services.find((group) => group.includes(id));
     const program = withWrappedHost(node.program, ({ probe, clock }) => {
@@ -131,7 +140,7 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
   const report = run({ ...scenario, build }, plan);
   const stopping = report.violations.find(({ title }) => title === undefined);
   if (stopping !== undefined) throw new NoResult(`a run violates '${stopping.property}'`, report);
-  if (typeof result === 'string') throw new NoResult(result, report);
+  if ('reason' in result) throw new NoResult(result.reason, report, result.unsent);
   return { ...result, report, calls };
 }
 
@@ -139,14 +148,27 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
  * Returns the fields that differ in variant 1 of a run. Returns none if other requests succeed there, as with a token that
  * has expired by its date. All that they write would count as generated.
  */
-export function findGenerated(run: ScriptRun, runVariant: () => ScriptRun): Generated {
+export function findVariations(run: ScriptRun, runVariant: () => ScriptRun): Variations {
   const successesOf = ({ surveyed, replies }: ScriptRun): string =>
     [...surveyed, ...replies].map(({ isAccepted }) => isAccepted).join();
   const other = orNoResult(runVariant);
-  if (other instanceof NoResult || successesOf(other) !== successesOf(run)) return { race: [], fault: [] };
-  const all = snapshotsOf(run).flatMap((snapshot, at) => learnGenerated(snapshot, snapshotsOf(other)[at]!));
+  const none = { generated: [], times: [] };
+  if (other instanceof NoResult || successesOf(other) !== successesOf(run)) return { race: none, fault: none };
+  const learnWith = (learn: typeof learnVarying): string[] =>
+    snapshotsOf(run).flatMap((snapshot, at) => learn(snapshot, snapshotsOf(other)[at]!));
+  const times = learnWith(learnTimes);
+  const generated = learnWith(learnVarying).filter((field) => !times.includes(field));
   const seeded = findOnlySeeded(run, other);
-  return { race: all.filter((field) => !seeded.includes(field)), fault: all };
+  return {
+    race: { generated: generated.filter((field) => !seeded.includes(field)), times },
+    fault: { generated, times },
+  };
+}
+
+/** Returns what does not count in a comparison with this run. */
+export function noiseOf({ startDateMillis, ignore }: Stage, { endMicros }: ScriptResult, variation: Variation): Noise {
+  const span = { fromMillis: startDateMillis, untilMillis: startDateMillis + Math.ceil(endMicros / MILLISECOND) };
+  return { ...variation, span, ignore };
 }
 
 /** Counts the calls as a fault does that starts at `fromMicros`. */

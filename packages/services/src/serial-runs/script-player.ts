@@ -1,7 +1,7 @@
 /** Carries out a script, as code of the test process. */
 import type { Guest } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
-import { isWriteRoute, mayBeSuccess } from '@barksim/wire';
+import { isWriteRoute, mayBeSuccess, outcomeOfReply, type HttpState } from '@barksim/wire';
 import { routeOf } from '../recorded-requests/routes.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
@@ -16,11 +16,11 @@ import {
   type Reply,
   type Script,
   type ScriptProbe,
+  type ScriptProblem,
   type ScriptResult,
   type Sending,
   type SurveyedRequest,
 } from './script.ts';
-import { changedTables } from './snapshots/compare.ts';
 import { noteFailedRace, prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';
 import { findSecretCells, restoreCells } from './snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
@@ -30,6 +30,8 @@ const PAUSE_MICROS: Micros = 200 * MILLISECOND;
 /** A node that cannot be read gets this many further tries, one per second. */
 const READ_RETRIES = 20;
 const MAX_READS = 16;
+/** At its end, a survey waits at most this long to see what changes without a request. */
+const MAX_IDLE_MICROS: Micros = MINUTE;
 
 /** A script, with what the scenario adds to it. Plain data. */
 export interface ScriptOptions extends Script {
@@ -52,7 +54,14 @@ export interface StepRunner {
 }
 
 /** Ends a script without a result. */
-class ScriptProblem extends Error {}
+class ScriptError extends Error {
+  readonly problem: ScriptProblem;
+
+  constructor(problem: ScriptProblem) {
+    super(problem.reason);
+    this.problem = problem;
+  }
+}
 
 export class ScriptPlayer {
   readonly #guest: Guest;
@@ -73,12 +82,12 @@ export class ScriptPlayer {
     const { sending, expected, ignore, rules } = this.#script;
     const probe: ScriptProbe = this.#guest.probe;
     const result = await (sending === undefined ? this.#survey() : this.#try(sending)).catch((error: unknown) => {
-      if (error instanceof ScriptProblem) return error.message;
+      if (error instanceof ScriptError) return error.problem;
       throw error;
     });
     probe.watchScript?.(result);
     if (sending === undefined || expected === undefined || !rules.includes(RULE_OF_MODE[sending.mode])) return;
-    if (typeof result === 'string') return probe.giveUp(RULE_OF_MODE[sending.mode], result);
+    if ('reason' in result) return probe.giveUp(RULE_OF_MODE[sending.mode], result.reason);
     if (expected.serial.length === 0) return probe.giveUp(RULE_OF_MODE[sending.mode], expected.how);
     const restore = (snapshot: Snapshot): Snapshot => restoreCells(snapshot, snapshotsOf(result));
     const serial = expected.serial.map((each) => mapSnapshots(each, restore));
@@ -88,26 +97,50 @@ export class ScriptPlayer {
   }
 
   async #survey(): Promise<ScriptResult> {
-    const { prefix, ignore } = this.#script;
+    const { prefix, variant } = this.#script;
     const surveyed: SurveyedRequest[] = [];
     // The calls that a service makes after its start must not count as those of the first request.
     await this.#steps.sleep(SETTLE_MICROS);
     const initial = await this.#readNodes();
     let state = initial;
     for (const step of prefix) {
-      const [before, written] = [state, await this.#runStep(step)];
-      if (written.some(writes)) {
-        await this.#steps.sleep(SETTLE_MICROS);
-        state = await this.#readNodes();
-      }
-      const tables = state === before ? [] : changedTables(before, state, ignore);
-      for (const {
-        http: { status },
-        ...request
-      } of written)
-        surveyed.push({ ...request, step, tables, isAccepted: status !== undefined && mayBeSuccess({ status }) });
+      const requests = await this.#surveyStep(step, state);
+      surveyed.push(...requests);
+      state = requests[0]?.settled ?? state;
     }
-    return { surveyed, initial, state, replies: [], routes: [], startMicros: this.#nowMicros, firstMicros: 0 };
+    const endMicros = this.#nowMicros;
+    const result = {
+      surveyed,
+      initial,
+      state,
+      replies: [],
+      routes: [],
+      startMicros: endMicros,
+      firstMicros: 0,
+      endMicros,
+    };
+    if (variant === 1) return result;
+    await this.#steps.sleep(Math.min(endMicros, MAX_IDLE_MICROS));
+    return { ...result, afterIdling: await this.#readNodes() };
+  }
+
+  /** Reads the data between the requests of a step, and after it. `earlier` is the data before the step. */
+  async #surveyStep(step: PlannedStep, earlier: Snapshot): Promise<SurveyedRequest[]> {
+    const starts = new Map<HttpState, Snapshot>();
+    this.#gate.onBegin = (http) => void starts.set(http, starts.size === 0 ? earlier : readSnapshot(this.#guest));
+    const written = await this.#runStep(step);
+    this.#gate.onBegin = undefined;
+    if (written.length === 0) return [];
+    await this.#steps.sleep(SETTLE_MICROS);
+    const settled = await this.#readNodes();
+    const dataAt = (request: WrittenRequest | undefined): Snapshot | undefined => {
+      const state = request && starts.get(request.http);
+      return state && Object.keys(state.unreadable).length === 0 ? state : undefined;
+    };
+    return written.map(({ http: { status = 0 }, ...request }, at) => {
+      const [before = earlier, after = settled] = [dataAt(written[at]), dataAt(written[at + 1])];
+      return { ...request, step, status, isAccepted: status > 0 && mayBeSuccess({ status }), before, after, settled };
+    });
   }
 
   async #try(sending: Sending): Promise<ScriptResult> {
@@ -126,9 +159,15 @@ export class ScriptPlayer {
       const reply = await this.#gate
         .send(requests[example]!, requests.length > 1 ? example : at)
         .catch(() => undefined);
-      if (reply !== undefined) replies[at] = { example, status: reply.status, isAccepted: mayBeSuccess(reply) };
-      if (replies[at]!.isAccepted)
-        (bodies[sending.examples[example]!.route] ??= []).push({ body: cellOfText(reply!.body) });
+      if (reply !== undefined) {
+        const [{ route, writingStatus }, { status }] = [sending.examples[example]!, reply];
+        replies[at] = {
+          example,
+          status,
+          isAccepted: mayBeSuccess(reply) || (status === writingStatus && outcomeOfReply(reply) === 'refusal'),
+        };
+        if (mayBeSuccess(reply)) (bodies[route] ??= []).push({ body: cellOfText(reply.body) });
+      }
       if (at === 0) firstMicros = this.#nowMicros - startMicros;
     };
     await until(0);
@@ -150,7 +189,7 @@ export class ScriptPlayer {
       firstMicros,
       ...(beforeRetry && { beforeRetry }),
     };
-    const result = { ...known, state: await this.#readState(reads) };
+    const result = { ...known, state: await this.#readState(reads), endMicros: this.#nowMicros };
     if (mode !== 'serial') return result;
     return {
       ...result,
@@ -166,12 +205,15 @@ export class ScriptPlayer {
     for (const example of examples) {
       const caught = await this.#catch(example);
       if (caught === undefined)
-        throw new ScriptProblem(`the step '${example.step.name}' does not send ${example.route} again`);
+        throw new ScriptError({
+          reason: `the step '${example.step.name}' does not send ${example.route} again`,
+          unsent: example,
+        });
       requests.push(caught);
     }
     for (const example of reads ?? []) await this.#catch(example);
     this.#gate.close();
-    const all = reads === undefined ? [] : this.#gate.written.filter((each) => !writes(each));
+    const all = reads === undefined ? [] : this.#gate.written.filter(({ request }) => !isWriteRoute(routeOf(request)));
     const distinct = new Map(all.map((each) => [JSON.stringify([each.origin, each.request]), each]));
     return { requests, reads: [...distinct.values()].slice(-MAX_READS) };
   }
@@ -219,7 +261,8 @@ export class ScriptPlayer {
       const state = readSnapshot(this.#guest);
       const [unreadable] = Object.entries(state.unreadable);
       if (unreadable === undefined) return state;
-      if (retries === READ_RETRIES) throw new ScriptProblem(`cannot read the data of ${unreadable.join(': ')}`);
+      if (retries === READ_RETRIES)
+        throw new ScriptError({ reason: `cannot read the data of ${unreadable.join(': ')}` });
       await this.#steps.sleep(SECOND);
     }
   }
@@ -227,8 +270,4 @@ export class ScriptPlayer {
   get #nowMicros(): Micros {
     return this.#guest.clock.eventMicros;
   }
-}
-
-function writes({ request }: WrittenRequest): boolean {
-  return isWriteRoute(routeOf(request));
 }

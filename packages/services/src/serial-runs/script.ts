@@ -6,6 +6,7 @@ import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/si
 import { json } from '@barksim/sim-core/internal';
 import type { HttpRequest } from '../recorded-requests/exchange.ts';
 import { checkPlannedStep, type PlannedStep } from '../workload/planned-steps.ts';
+import type { Noise } from './snapshots/compare.ts';
 import type { SecretCell } from './snapshots/secret-cells.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
 
@@ -22,6 +23,8 @@ export interface Example {
   /** The number of earlier requests of the step with this method. */
   readonly index: number;
   readonly route: string;
+  /** Set if the request changes data although its reply is no success, as a failed login that is counted. */
+  readonly writingStatus?: number;
 }
 
 export interface Script {
@@ -57,6 +60,7 @@ export interface Reply {
   readonly example: number;
   /** 0 without a complete reply. */
   readonly status: number;
+  /** Whether the reply says that the request is applied: a success, or the `writingStatus` if that is a refusal. */
   readonly isAccepted: boolean;
 }
 
@@ -77,10 +81,9 @@ export function mapSnapshots({ replies, state, bodies }: Outcome, replace: (each
   return { replies, state: replace(state), ...(bodies && { bodies: replace(bodies) }) };
 }
 
-export interface Expectation {
+export interface Expectation extends Omit<Noise, 'ignore'> {
   /** In a plan, their credentials are masked. */
   readonly serial: readonly Outcome[];
-  readonly generated: readonly string[];
   /** As in `ScriptResult`. */
   readonly routes?: readonly string[];
   /** Describes the schedule or the fault, for the report. Without serial runs, says why there are none. */
@@ -88,13 +91,26 @@ export interface Expectation {
 }
 
 /** A request that a step has sent in a survey. */
-export interface SurveyedRequest extends Omit<Example, 'route'> {
+export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'index'> {
   readonly origin: string;
   readonly request: HttpRequest;
+  /** 0 without a reply. */
+  readonly status: number;
   readonly isAccepted: boolean;
   readonly atMicros: Micros;
-  /** The tables that its step has changed. */
-  readonly tables: readonly string[];
+  /** The data at its start. */
+  readonly before: Snapshot;
+  /** The data at the start of the next request of its step, or else `settled`. */
+  readonly after: Snapshot;
+  /** The data after its step and the background work. */
+  readonly settled: Snapshot;
+}
+
+/** Says why a script has no result. */
+export interface ScriptProblem {
+  readonly reason: string;
+  /** The example whose step has not sent it. */
+  readonly unsent?: Example;
 }
 
 /** What the test process has seen. */
@@ -103,30 +119,40 @@ export interface ScriptResult extends Outcome {
   /** When the first request after the prefix has started, and how long it has taken. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
+  /** When the last snapshot was read. */
+  readonly endMicros: Micros;
   /** The routes that the steps of the examples have really sent. */
   readonly routes: readonly string[];
   /** The data before the prefix. Only for a survey and a serial run. */
   readonly initial?: Snapshot;
+  /** The data a while after `state`, without further requests. Only for a survey. */
+  readonly afterIdling?: Snapshot;
   /** Only for a serial run. */
   readonly secrets?: readonly SecretCell[];
 }
 
 export interface ScriptProbe extends RuntimeProbe {
-  /** Only set while a trial looks for a failing run. A string says why there is no result. */
-  watchScript?(result: ScriptResult | string): void;
+  /** Only set while a trial looks for a failing run. */
+  watchScript?(result: ScriptResult | ScriptProblem): void;
 }
 
 /** Facts are keys, so that the counts of seeds add up. */
 export interface SerialRunCounts {
   /** By kind (`pairs`, `faults`), and then by the number of all such trials. */
   readonly planned?: Readonly<Record<string, Counts>>;
+  readonly tried?: number;
   /** The trials that have compared data, by kind. */
   readonly compared?: Counts;
+  /** The pairs whose second request is only sent after the reply to the first. */
+  readonly dependent?: number;
+  /** The generated fields that are no references. */
   readonly generated?: Counts;
   /** The entries of `ignore` that match nothing in the survey. */
   readonly unusedIgnores?: Counts;
-  /** The reasons why trials have compared nothing. */
-  readonly problems?: Counts;
+  /** By route, the reasons why it is not tested. */
+  readonly problems?: Readonly<Record<string, Counts>>;
+  /** The reason why there are no trials. */
+  readonly withoutTrials?: Counts;
 }
 
 declare global {
@@ -144,8 +170,11 @@ declare global {
 
 const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
 const counts = recordOf(count);
-const examples = listOf(fields({ step: checkPlannedStep, method: text, index: count, route: text }));
+const examples = listOf(
+  fields({ step: checkPlannedStep, method: text, index: count, route: text }, { writingStatus: count }),
+);
 const snapshot = fields({ nodes: recordOf(recordOf(listOf(recordOf(anything)))), unreadable: recordOf(text) });
+const span = fields({ fromMillis: count, untilMillis: count });
 const outcome = fields(
   { replies: listOf(fields({ example: count, status: count, isAccepted: trueOrFalse })), state: snapshot },
   { bodies: snapshot },
@@ -159,10 +188,22 @@ export const checkScript = fields(
       { mode: text, examples, order: listOf(count), waitMicros: count },
       { leadMicros: count, reads: examples },
     ),
-    expected: fields({ serial: listOf(outcome), generated: listOf(text), how: text }, { routes: listOf(text) }),
+    expected: fields(
+      { serial: listOf(outcome), generated: listOf(text), times: listOf(text), span, how: text },
+      { routes: listOf(text) },
+    ),
     counts: fields(
       {},
-      { planned: recordOf(counts), compared: counts, generated: counts, unusedIgnores: counts, problems: counts },
+      {
+        planned: recordOf(counts),
+        tried: count,
+        dependent: count,
+        compared: counts,
+        generated: counts,
+        unusedIgnores: counts,
+        problems: recordOf(counts),
+        withoutTrials: counts,
+      },
     ),
   },
 );

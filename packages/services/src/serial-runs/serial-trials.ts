@@ -11,7 +11,6 @@ import {
   SeededStreams,
   withoutTapes,
   type Counts,
-  type Obligation,
   type NamedSeeds,
   type NodeId,
   type Plan,
@@ -19,16 +18,18 @@ import {
   type RunReport,
   type Scenario,
   type SearchInCampaign,
-  type Tested,
 } from '@barksim/sim-core';
 import { withGuards } from '@barksim/sim-core/internal';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
+import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { ServiceScenario } from '../workload/test-options.ts';
 import { chooseFaults, choosePairs, choosePowerLosses, inOrder, type Trial } from './choose-trials.ts';
-import { NoResult, orNoResult, type ScriptRun, type Stage } from './run-script.ts';
-import { BODIES, type SerialRunCounts } from './script.ts';
+import { NoResult, orNoResult, type Aim, type ScriptRun, type Stage } from './run-script.ts';
+import { BODIES, type Example, type SerialRunCounts } from './script.ts';
+import { NO_NOISE } from './snapshots/compare.ts';
+import { describeLeftOut } from './snapshots/effect.ts';
 import { Survey } from './survey.ts';
-import { TrialSearch } from './trial-search.ts';
+import { TrialSearch, type Subject } from './trial-search.ts';
 
 const runPlan: RunPlan = (scenario, plan) => runSeed(scenario, plan.sharedSeed!, { plan });
 
@@ -37,6 +38,16 @@ const BY_ITSELF: SearchInCampaign = { position: 0, run: runPlan };
 interface Agenda {
   readonly survey: Survey;
   readonly trials: readonly Trial[];
+}
+
+interface TrialResult extends SerialRunCounts {
+  readonly report: RunReport;
+}
+
+/** Returns the number of trials of a scenario, which takes a few runs. */
+export function countTrials(scenario: Scenario): number {
+  const trials = scenario.extension?.namedSeeds;
+  return trials instanceof SerialTrials ? trials.count(scenario) : 0;
 }
 
 /** Returns `7` for `trial-7`, and any other seed as it is. */
@@ -63,54 +74,93 @@ export class SerialTrials implements NamedSeeds {
   findPlan(scenario: Scenario, seed: string, { position, run }: SearchInCampaign = BY_ITSELF): Plan | undefined {
     if (seedOfTrial(seed) === seed) return undefined;
     const stage = this.#stageOf(scenario, run);
-    const agenda = (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
+    const agenda = this.#agendaOf(stage);
     // All trials share the survey, so the first one stands for all.
     if (agenda instanceof NoResult)
-      return position === 0 ? planWith(agenda.report, { problems: { [agenda.message]: 1 } }) : undefined;
+      return position === 0 ? planWith(agenda.report, { withoutTrials: { [agenda.message]: 1 } }) : undefined;
     const { survey, trials } = agenda;
-    if (position >= trials.length) return undefined;
+    if (position >= Math.max(1, trials.length)) return undefined;
     const faults = trials.filter(({ fault }) => fault !== undefined).length;
     const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
+    const leftOut = Object.fromEntries(
+      survey.findLeftOut().map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
+    );
+    if (trials.length === 0) return planWith(survey.report, { planned, problems: leftOut });
     const trial = trials[Number(BigInt(seedOfTrial(seed)) % BigInt(trials.length))]!;
     const { report, ...counts } = this.#try(stage, survey, trial);
-    return planWith(report, { planned, ...counts });
+    return planWith(report, { planned, tried: 1, ...counts, problems: { ...counts.problems, ...leftOut } });
+  }
+
+  /** Runs the survey. A campaign needs a seed for each trial. */
+  count(scenario: Scenario): number {
+    const agenda = this.#agendaOf(this.#stageOf(scenario, runPlan));
+    return agenda instanceof NoResult ? 0 : agenda.trials.length;
   }
 
   renew(scenario: Scenario, plan: Plan): Plan {
     const { prefix, shiftsIds, sending, expected } = plan.script ?? {};
     if (sending === undefined || sending.mode === 'serial') return plan;
-    const { generated = [], how = 'the schedule is that of the file' } = expected ?? {};
+    const { generated, times, span, how } = expected ?? { ...NO_NOISE, how: 'the schedule is that of the file' };
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
-    const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, generated);
+    const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, { generated, times });
     const aim = plan.faults.find((fault) => fault.kind === 'call-fault' || fault.kind === 'crash');
     const result = orNoResult(() => search.repeat({ ...timing, aim, how }, expected?.routes));
     const report = result instanceof NoResult ? result.report : result;
     if (result instanceof NoResult && report.violations.length === 0)
-      return { ...plan, script: { ...plan.script!, expected: { serial: [], generated, how: result.message } } };
+      return {
+        ...plan,
+        script: { ...plan.script!, expected: { serial: [], generated, times, span, how: result.message } },
+      };
     return { ...withoutTapes(report.plan), ...(plan.focus !== undefined && { focus: plan.focus }) };
   }
 
-  #try(stage: Stage, survey: Survey, { examples, fault }: Trial): SerialRunCounts & { report: RunReport } {
-    const prefix = survey.prefixOf(examples);
+  /** The spare requests run as late as they can: after all steps that the second one has followed in the survey. */
+  #try(stage: Stage, survey: Survey, { examples, spare, fault }: Trial): TrialResult {
+    const [early, late] = [survey.prefixOf(examples, examples[0]!), survey.prefixOf(spare, spare.at(-1)!)];
+    const search = (chosen: readonly Example[], prefix: readonly PlannedStep[]): TrialResult | NoResult =>
+      orNoResult(() => this.#search(stage, survey, { examples: chosen, prefix }, fault));
+    const first = search(examples, early);
+    const isOther = JSON.stringify([examples, early]) !== JSON.stringify([spare, late]);
+    const result =
+      first instanceof NoResult && first.report.violations.length === 0 && isOther ? search(spare, late) : first;
+    if (!(result instanceof NoResult)) return result;
+    const { report, unsent, message } = result;
+    // The step sends its request only once the first request has a reply, so the two never overlap.
+    if (spare.length > 1 && unsent?.step.number === spare[1]!.step.number) return { report, dependent: 1 };
+    const writing = spare.filter((example) =>
+      survey.candidates.some((each) => each.example === example && each.writes),
+    );
+    return { report, problems: Object.fromEntries(writing.map(({ route }) => [route, { [message]: 1 }])) };
+  }
+
+  /** Throws NoResult. */
+  #search(
+    stage: Stage,
+    survey: Survey,
+    { examples, prefix }: Pick<Subject, 'examples' | 'prefix'>,
+    fault?: Aim,
+  ): TrialResult {
     const subject = {
       prefix,
       shiftsIds: survey.shiftsIds,
       examples,
       ...(survey.usesReads && { reads: survey.readsAfter(prefix) }),
     };
-    const search = new TrialSearch(stage, subject, survey.generated[fault ? 'fault' : 'race'], this.#serialRuns);
+    const search = new TrialSearch(stage, subject, survey.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);
-    const report = orNoResult(() =>
-      fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race(),
-    );
-    if (report instanceof NoResult) return { report: report.report, problems: { [report.message]: 1 } };
+    const report = fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race();
+    const isLeftOut = (field: string): boolean => !field.startsWith(`${BODIES}.`) && !survey.references.includes(field);
     return {
       report,
-      generated: countsOf(search.generated.filter((field) => !field.startsWith(`${BODIES}.`))),
+      generated: countsOf(search.variation.generated.filter(isLeftOut)),
       unusedIgnores: countsOf(survey.unusedIgnores),
       compared: { [fault ? 'faults' : 'pairs']: 1 },
     };
+  }
+
+  #agendaOf(stage: Stage): Agenda | NoResult {
+    return (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
   }
 
   #makeAgenda(stage: Stage): Agenda {
@@ -118,8 +168,10 @@ export class SerialTrials implements NamedSeeds {
     const cluster = clusterFor(stage.base);
     const stubs = stubsOf(cluster).map((node) => cluster.groupOf(node));
     const survey = new Survey(stage, recordedStepsIn(test!.functions.workload), stubs);
-    if (!survey.candidates.some(({ writes }) => writes))
-      throw new NoResult('no step sends a write over HTTP/1 that succeeds', survey.report);
+    if (!survey.candidates.some(({ writes }) => writes)) {
+      if (survey.findLeftOut().length > 0) return { survey, trials: [] };
+      throw new NoResult('no request of a step over HTTP/1 writes', survey.report);
+    }
     const { disabledRules } = stage.scenario;
     const hasPairs = test!.maxClients > 1 && isRuleOn(disabledRules, 'data/serializable');
     const hasFaults = isRuleOn(disabledRules, 'data/atomic');
@@ -156,18 +208,6 @@ function planWith({ plan }: RunReport, counts: SerialRunCounts): Plan {
 /** Returns the nodes that are no servers. */
 export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster): NodeId[] {
   return faultableGroups.filter((group) => !serverGroups.includes(group)).flatMap((group) => roster.groups[group]!);
-}
-
-/** Returns a gap if trials were due, and none has compared any data. */
-export function findUncompared({ serialRuns: { compared, problems } = {} }: Tested): Obligation[] {
-  if (compared !== undefined || problems === undefined) return [];
-  const reasons = Object.keys(problems).sort().join('; ');
-  return [
-    {
-      rule: 'data/compared',
-      missing: `\`serialRuns\` has compared no data: ${reasons}. It needs a step that writes, and a database, a stub or a step that reads. If your service keeps no data, remove the option.`,
-    },
-  ];
 }
 
 function countsOf(names: readonly string[]): Counts {

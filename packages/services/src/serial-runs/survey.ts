@@ -1,4 +1,5 @@
-/** Runs the steps of a workload one after another, to learn their requests and the generated fields. */
+/** Runs the steps of a workload one after another, to learn what their requests change, and which fields vary. */
+import { groupBy } from '@barksim/checkers/internal';
 import { isWriteRoute } from '@barksim/wire';
 import { isFromMail, type LinkedExchange } from '../recorded-requests/link.ts';
 import type { RecordedStep } from '../recorded-requests/recorded-requests.ts';
@@ -7,35 +8,46 @@ import { slotsOf } from '../recorded-requests/slots.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import {
   callsBetween,
-  findGenerated,
+  findVariations,
+  noiseOf,
   NoResult,
   orNoResult,
   planOf,
   runScript,
   type AimedCall,
-  type Generated,
+  type Variations,
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import { SETTLE_MICROS, type Example } from './script.ts';
-import { unusedIgnores } from './snapshots/compare.ts';
+import { SETTLE_MICROS, type Example, type SurveyedRequest } from './script.ts';
+import {
+  changedTables,
+  compareSnapshots,
+  findReferences,
+  NO_NOISE,
+  unusedIgnores,
+  type Noise,
+} from './snapshots/compare.ts';
+import { namesOf } from './snapshots/describe-difference.ts';
+import { effectOf, type Effect } from './snapshots/effect.ts';
 
 const MAX_LATER_READS = 8;
 
-/** A request that has succeeded. */
-export interface Candidate {
+/** A request that has succeeded, or has changed data. */
+export interface Candidate extends Effect {
   readonly example: Example;
   readonly writes: boolean;
   /** Its host, its caller and its arguments. */
   readonly values: readonly string[];
-  readonly tables: readonly string[];
   /** With those of the background work after it. */
   readonly calls: readonly AimedCall[];
 }
 
 export class Survey {
   readonly candidates: readonly Candidate[];
-  readonly generated: Generated;
+  readonly variations: Variations;
+  /** The generated fields that are keys or foreign keys. */
+  readonly references: readonly string[];
   readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
   /** Whether the replies to reads count as state, because no request changes a database. */
@@ -53,30 +65,47 @@ export class Survey {
     const play = (variant: 0 | 1, shiftsIds: boolean): ScriptRun =>
       runScript(stage, planOf(stage, { variant, shiftsIds, prefix: this.#steps }));
     const plain = play(0, false);
-    const shifted = unlessWorse(() => play(0, true), plain);
+    const shifted = unlessWorse(() => play(0, true), plain, stage.ignore);
     const run = shifted ?? plain;
     this.report = run.report;
     this.shiftsIds = shifted !== undefined;
-    this.generated = findGenerated(run, () => play(1, this.shiftsIds));
-    this.usesReads = run.surveyed.every(({ tables }) =>
+    this.variations = findVariations(run, () => play(1, this.shiftsIds));
+    this.references = findReferences(run.state, this.variations.fault.generated);
+    const noise = noiseOf(stage, run, this.variations.race);
+    const restless = namesOf(compareSnapshots(run.afterIdling!, run.state, NO_NOISE));
+    const effects = run.surveyed.map((each) => effectOfRequest(each, noise, restless));
+    this.usesReads = effects.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),
     );
     // The survey has no replies among its tables.
     this.unusedIgnores = this.usesReads ? [] : unusedIgnores([run.state], stage.ignore);
     this.candidates = run.surveyed.flatMap(
-      ({ step, method, index, origin, request, isAccepted, tables, atMicros }, at) => {
-        if (!isAccepted) return [];
+      ({ step, method, index, origin, request, status, isAccepted, atMicros }, at) => {
+        const { tables, leftOut } = effects[at]!;
+        if (!isAccepted && tables.length + leftOut.length === 0) return [];
         const route = this.#exchangeOf(step)?.route ?? routeOf(request);
         const untilMicros = Math.min(run.surveyed[at + 1]?.atMicros ?? Infinity, atMicros + SETTLE_MICROS);
+        // Only the trials of such a request can tell its effect.
+        const mayWriteUnseen = this.usesReads && isAccepted && isWriteRoute(route);
         return {
-          example: { step, method, index, route },
-          writes: isWriteRoute(route) && (this.usesReads || tables.length > 0),
+          example: { step, method, index, route, ...(!isAccepted && { writingStatus: status }) },
+          writes: tables.length > 0 || mayWriteUnseen,
           values: [origin, ...slotsOf(request).map(({ value }) => value)],
           tables,
+          leftOut: mayWriteUnseen ? [] : leftOut,
           calls: callsBetween(run, atMicros, untilMicros),
         };
       },
     );
+  }
+
+  /** Returns the changes of each route whose requests change only what the comparison leaves out. */
+  findLeftOut(): [route: string, names: string[]][] {
+    return [...groupBy(this.candidates, ({ example }) => example.route)].flatMap(([route, all]) => {
+      const names = [...new Set(all.flatMap(({ leftOut }) => leftOut))];
+      const isCompared = all.some(({ writes, leftOut }) => writes && leftOut.length === 0);
+      return names.length === 0 || isCompared ? [] : [[route, names]];
+    });
   }
 
   /** Whether a step needs a value from an earlier one. This is known only for recordings. */
@@ -89,9 +118,14 @@ export class Survey {
     );
   }
 
-  /** Returns the steps before the first example that may write, and those from which values flow. */
-  prefixOf(examples: readonly Example[]): PlannedStep[] {
-    const writing = this.#steps.filter((step) => step.number < examples[0]!.step.number && this.#mayWrite(step));
+  /** Returns the other steps that may write before the example `until`, and those from which values flow. */
+  prefixOf(examples: readonly Example[], until: Example): PlannedStep[] {
+    const writing = this.#steps.filter(
+      (step) =>
+        step.number < until.step.number &&
+        this.#mayWrite(step) &&
+        !examples.some((each) => each.step.number === step.number),
+    );
     const wanted = [...writing, ...examples.map(({ step }) => step)];
     return this.#steps.filter((step) => writing.includes(step) || wanted.some((later) => this.needs(later, step)));
   }
@@ -113,7 +147,8 @@ export class Survey {
 
   #mayWrite(step: PlannedStep): boolean {
     const exchange = this.#exchangeOf(step);
-    return exchange === undefined || exchange.hasWritten || [...exchange.links.values()].some(isFromMail);
+    if (exchange === undefined || exchange.hasWritten || [...exchange.links.values()].some(isFromMail)) return true;
+    return this.candidates.some(({ example, writes }) => writes && example.step.number === step.number);
   }
 
   #exchangeOf({ name, request }: PlannedStep): LinkedExchange | undefined {
@@ -121,10 +156,21 @@ export class Survey {
   }
 }
 
+/** If a step goes on at once, the background work of its write comes after its next request has started. */
+function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: readonly string[]): Effect {
+  const { before, after, settled, isAccepted, request } = surveyed;
+  const own = effectOf(before, after, noise, restless);
+  const mayComeLater = own.tables.length === 0 && after !== settled && isAccepted && isWriteRoute(routeOf(request));
+  return mayComeLater ? effectOf(before, settled, noise, restless) : own;
+}
+
 /** Steps that have ids as constants fail, or change nothing, once sequences have other values. */
-function unlessWorse(play: () => ScriptRun, plain: ScriptRun): ScriptRun | undefined {
-  const effectOf = ({ surveyed }: ScriptRun): number =>
-    surveyed.reduce((sum, { isAccepted, tables }) => sum + Number(isAccepted) + tables.length, 0);
+function unlessWorse(play: () => ScriptRun, plain: ScriptRun, ignore: readonly string[]): ScriptRun | undefined {
+  const progressOf = ({ surveyed }: ScriptRun): number =>
+    surveyed.reduce(
+      (sum, { isAccepted, before, after }) => sum + Number(isAccepted) + changedTables(before, after, ignore).length,
+      0,
+    );
   const run = orNoResult(play);
-  return run instanceof NoResult || effectOf(run) < effectOf(plain) ? undefined : run;
+  return run instanceof NoResult || progressOf(run) < progressOf(plain) ? undefined : run;
 }

@@ -12,17 +12,20 @@ import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
 import {
   aimAt,
   callsBetween,
-  findGenerated,
+  findVariations,
   mayWrite,
+  noiseOf,
   NoResult,
   planOf,
   runScript,
   type Aim,
+  type AimedCall,
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
 import { mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
-import { compareSnapshots } from './snapshots/compare.ts';
+import type { Variation } from './snapshots/compare.ts';
+import { describeLeftOut, effectOf } from './snapshots/effect.ts';
 import { maskCells } from './snapshots/secret-cells.ts';
 
 const HOLD_MICROS: Micros = 400 * MILLISECOND;
@@ -49,17 +52,17 @@ interface Attempt {
 
 /** The methods throw NoResult. */
 export class TrialSearch {
-  /** Grows if a serial run shows further generated fields. */
-  generated: readonly string[];
+  /** Grows if a serial run shows further fields that vary. */
+  variation: Variation;
   readonly #stage: Stage;
   readonly #subject: Subject;
   readonly #cache: Map<string, ScriptRun>;
 
   /** `cache` keeps serial runs for other trials. */
-  constructor(stage: Stage, subject: Subject, generated: readonly string[], cache = new Map<string, ScriptRun>()) {
+  constructor(stage: Stage, subject: Subject, variation: Variation, cache = new Map<string, ScriptRun>()) {
     this.#stage = stage;
     this.#subject = subject;
-    this.generated = generated;
+    this.variation = variation;
     this.#cache = cache;
   }
 
@@ -71,18 +74,24 @@ export class TrialSearch {
     const isSlow = orders.some((each) => this.#serial(each, SETTLE_MICROS).firstMicros >= SETTLE_MICROS);
     const waitMicros = isSlow ? CONFIRM_MICROS : SETTLE_MICROS;
     this.#checkEffect(order, waitMicros);
-    return this.#search([
+    const report = this.#search([
       ...orders.flatMap((each) => this.#holdsOf(each, waitMicros)),
       { mode: 'race', order, waitMicros, leadMicros: 0, how: 'both start at the same time' },
     ]);
+    // The search may have found out that the effect is generated.
+    if (report.violations.length === 0) this.#checkEffect(order, waitMicros);
+    return report;
   }
 
   disturb(aim: Aim, caller: string): RunReport {
     const { calls } = this.#checkEffect([0], RECOVER_MICROS);
     const how = `${caller} ${describeAim(aim, calls)}`;
-    const report = this.#search([{ mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, aim, how }]);
+    const schedule = { mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, aim, how } as const;
+    const report = this.#moveFault(schedule, this.#search([schedule]));
+    if (report.violations.length > 0) return report;
     if (aim.kind === 'call-fault' && report.affectedCalls.length === 0)
-      throw new NoResult(`${this.#subject.examples[0]!.route} does not make the call ${aim.call} again`, report);
+      throw new NoResult(`it does not make the call ${aim.call} again, and no other write`, report);
+    this.#checkEffect([0], RECOVER_MICROS);
     return report;
   }
 
@@ -98,16 +107,17 @@ export class TrialSearch {
     return recorded;
   }
 
-  /** If the call of a fault is not made any more, tries the fault at each write of the request. */
+  /** If the call of a fault is not made, tries the fault at each write that the request makes instead. */
   #moveFault({ aim, ...schedule }: Schedule, recorded: RunReport): RunReport {
+    if (recorded.violations.length > 0) return recorded;
     const run = this.#checkEffect([0], schedule.waitMicros);
     if (aim?.kind !== 'call-fault' || recorded.affectedCalls.length > 0) return recorded;
     const schedules = callsBetween(run, run.startMicros, run.startMicros + SETTLE_MICROS)
-      .filter(mayWrite)
+      .filter((call) => mayWrite(call) && call.nodes[0] === aim.nodes[0])
       .map((call) => ({
         ...schedule,
         aim: aimAt(call, aim.action, aim.durationMicros ?? 0),
-        how: `the fault of the file (${aim.action}) is now at ${call.kind}`,
+        how: `the fault (${aim.action}) has moved to ${call.kind}`,
       }));
     return schedules.length === 0 ? recorded : this.#search(schedules);
   }
@@ -117,16 +127,25 @@ export class TrialSearch {
     const run = this.#serial(order, waitMicros);
     const { examples, reads } = this.#subject;
     const routes = [...new Set(examples.map(({ route }) => route))].join(' and ');
-    if (!run.replies.some(({ isAccepted }) => isAccepted))
+    if (
+      !run.replies.some(({ isAccepted, example, status }) => isAccepted || status === examples[example]!.writingStatus)
+    )
       throw new NoResult(`${routes} cannot be repeated`, run.report);
-    const noise = { generated: [], ignore: this.#stage.ignore };
-    const scope = noise.ignore.length === 0 ? '' : ' outside of `ignore`';
-    if (reads !== undefined && compareSnapshots(run.state, this.#serial([], waitMicros).state, noise).rows.length === 0)
-      throw new NoResult(`no database, stub or read shows an effect of ${routes}${scope}`, run.report);
+    if (reads === undefined) return run;
+    const { tables, leftOut } = effectOf(
+      this.#serial([], waitMicros).state,
+      run.state,
+      noiseOf(this.#stage, run, this.variation),
+    );
+    if (leftOut.length > 0) throw new NoResult(describeLeftOut(leftOut), run.report);
+    if (tables.length === 0) throw new NoResult(`no database, stub or read shows an effect of ${routes}`, run.report);
     return run;
   }
 
-  /** A request without writes is held at the reply to its last read. That finds stale caches. */
+  /**
+   * A held write also holds the later calls on its connection, which both requests may share, as with Redis. So a request
+   * is also held at the reply to the read before a write that has no transaction. One without writes is held at its last read.
+   */
   #holdsOf(order: readonly number[], waitMicros: Micros): Schedule[] {
     const run = this.#serial(order, waitMicros);
     const { startMicros, firstMicros } = run;
@@ -134,15 +153,20 @@ export class TrialSearch {
     const writes = calls
       .filter(mayWrite)
       .filter((_, at, { length }) => at < HOLDS_PER_END || at >= length - HOLDS_PER_END);
-    const [action, where] = writes.length > 0 ? (['delay', 'before'] as const) : (['delay-reply', 'after'] as const);
-    return (writes.length > 0 ? writes : calls.slice(-1)).map((call) => ({
+    const reads = calls.filter((call, at) => {
+      const next = calls[at + 1];
+      if (next === undefined) return writes.length === 0;
+      return (call.isRead || call.isCommit === false) && writes.includes(next) && next.isCommit === undefined;
+    });
+    const holdOf = (call: AimedCall, action: 'delay' | 'delay-reply'): Schedule => ({
       mode: 'race',
       order,
       waitMicros,
       leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
       aim: aimAt(call, action, HOLD_MICROS + firstMicros),
-      how: `the first waits ${where} ${call.kind} while the second runs`,
-    }));
+      how: `the first waits ${action === 'delay' ? 'before' : 'after'} ${call.kind} while the second runs`,
+    });
+    return [...writes.map((call) => holdOf(call, 'delay')), ...reads.map((call) => holdOf(call, 'delay-reply'))];
   }
 
   /** Returns the run with the gravest result: wrong data, another violation, a remark about the data, another one, or none. */
@@ -180,20 +204,22 @@ export class TrialSearch {
     const run = runScript(this.#stage, planOf(this.#stage, script, earlier, aim));
     const serial: ScriptRun[] = [];
     const find = (): RuleFinding | undefined =>
-      judge(script.sending!, run, { serial, generated: this.generated, how }, ignore);
+      judge(script.sending!, run, { ...noiseOf(this.#stage, run, this.variation), serial, how }, ignore);
     for (const each of ordersToRun(schedule, run)) {
       serial.push(this.#serial(each, waitMicros));
       if (find() === undefined) return { schedule, run, finding: undefined };
     }
     // The survey may never have filled the field that differs.
-    const closest = compareWithSerial(run, serial, { generated: this.generated, ignore }).slice(0, 2);
+    const closest = compareWithSerial(run, serial, noiseOf(this.#stage, run, this.variation)).slice(0, 2);
     for (const each of closest) this.#learnFrom(orderOf(each.serial.replies), schedule);
     return { schedule, run, finding: find() };
   }
 
   #learnFrom(order: readonly number[], { mode, waitMicros }: Schedule): void {
-    const learned = findGenerated(this.#serial(order, waitMicros), () => this.#serial(order, waitMicros, 1));
-    this.generated = [...new Set([...this.generated, ...learned[mode === 'fault' ? mode : 'race']])].sort();
+    const found = findVariations(this.#serial(order, waitMicros), () => this.#serial(order, waitMicros, 1));
+    const learned = found[mode === 'fault' ? mode : 'race'];
+    const join = (list: keyof Variation): string[] => [...new Set([...this.variation[list], ...learned[list]])].sort();
+    this.variation = { generated: join('generated'), times: join('times') };
   }
 
   #withVerdict({ schedule, run }: Attempt): Plan {
@@ -201,7 +227,8 @@ export class TrialSearch {
     const secrets = new Map(runs.flatMap((each) => each.secrets!));
     const serial = runs.map((each) => mapSnapshots(each, (snapshot) => maskCells(snapshot, secrets)));
     const { plan } = run.report;
-    const expected = { serial, generated: this.generated, routes: run.routes, how: schedule.how };
+    const { span } = noiseOf(this.#stage, run, this.variation);
+    const expected = { serial, ...this.variation, span, routes: run.routes, how: schedule.how };
     return { ...plan, script: { ...plan.script!, expected } };
   }
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { chooseFaults, inOrder, type Trial } from '../../src/serial-runs/choose-trials.ts';
 import type { Survey } from '../../src/serial-runs/survey.ts';
 
-const pair = (rank: number): Trial => ({ examples: [], rank });
+const pair = (rank: number): Trial => ({ examples: [], spare: [], rank });
 const fault = (rank: number): Trial => ({ ...pair(rank), fault: { kind: 'crash', nodes: [0] } });
 
 it('tries the faults in the middle of a mail last', () => {

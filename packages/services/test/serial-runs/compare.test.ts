@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import {
   changedTables,
   compareSnapshots,
-  learnGenerated,
+  findReferences,
+  learnVarying,
+  NO_NOISE,
   unusedIgnores,
 } from '../../src/serial-runs/snapshots/compare.ts';
 import {
@@ -13,17 +15,16 @@ import {
 import type { Snapshot, Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
 
 const db = (tables: Tables): Snapshot => ({ nodes: { db: tables }, unreadable: {} });
-const NO_NOISE = { generated: [], ignore: [] };
 
 function linesOf(seen: Tables, expected: Tables, generated: string[] = [], ignore: string[] = []): string[] {
-  return describeDifference(compareSnapshots(db(seen), db(expected), { generated, ignore }));
+  return describeDifference(compareSnapshots(db(seen), db(expected), { ...NO_NOISE, generated, ignore }));
 }
 
 it('learns generated columns, fields in JSON, and objects with generated keys', () => {
   const run = (id: string) => db({ t: [{ id, name: 'a', data: { items: [{ id, count: 1 }], byId: { [id]: 1 } } }] });
-  const generated = learnGenerated(run('x'), run('y'));
+  const generated = learnVarying(run('x'), run('y'));
   expect(generated).toEqual(['db.t.data.byId', 'db.t.data.items.id', 'db.t.id']);
-  expect(compareSnapshots(run('v'), run('w'), { generated, ignore: [] }).rows).toEqual([]);
+  expect(compareSnapshots(run('v'), run('w'), { ...NO_NOISE, generated }).rows).toEqual([]);
 });
 
 it('counts equal rows, in any order', () => {
@@ -62,6 +63,14 @@ it('accepts other ids, but no reference to another row', () => {
       "db.posts (title 'hi'): linked to other rows by author",
     );
   }
+});
+
+it('tells keys and foreign keys from other generated fields', () => {
+  const data = db({ users: [{ id: 'users#1', hash: 'f81d4fae' }], links: [{ user: 'users#1' }] });
+  expect(findReferences(data, ['db.users.id', 'db.users.hash', 'db.links.user'])).toEqual([
+    'db.users.id',
+    'db.links.user',
+  ]);
 });
 
 it('takes equal times for no reference', () => {

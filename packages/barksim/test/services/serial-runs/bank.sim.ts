@@ -49,3 +49,5 @@ export const staleReply = bank('stale-reply', { BUG: 'stale reply' });
 export const unsynced = bank('unsynced', { FILE: 'balance' }, { ...ONLY_FAULTS, faults: ['crash'] });
 export const checked = bank('checked', { ...LOST_UPDATE, CHECKS: 'yes' }, { serialRuns: { ignore: ['*.balance'] } });
 export const onlyReading = bank('only-reading', {}, { workload: { read } });
+export const short = bank('short', {}, { rules: { disable: ['process/takes-part', 'checks/run', 'trials/run'] } });
+export const unseen = bank('unseen', {}, { serialRuns: { ignore: ['ledger', 'replies'] } });

@@ -1,4 +1,4 @@
-/** Compares snapshots as multisets of rows, up to a renaming of generated values. */
+/** Compares snapshots as multisets of rows, up to a renaming of generated values and a tolerance for times. */
 import { createHash } from 'node:crypto';
 import { groupBy } from '@barksim/checkers/internal';
 import {
@@ -12,13 +12,24 @@ import {
   type TableRow,
 } from './fields.ts';
 import type { Cell, Row, Snapshot } from './snapshot.ts';
+import { mergeCloseTimes, type Span } from './times.ts';
 
-export interface Noise {
-  /** The fields whose values come from the seed, the clock or a sequence. */
+/** The fields whose values differ between two runs of the same requests. */
+export interface Variation {
+  /** Their values come from the seed or from a sequence. A field that is in both lists is generated. */
   readonly generated: readonly string[];
+  /** Their values follow the clock. */
+  readonly times: readonly string[];
+}
+
+export interface Noise extends Variation {
+  /** Two times may differ by its length. */
+  readonly span: Span;
   /** The nodes, tables and fields that do not count. `*` stands for any text. */
   readonly ignore: readonly string[];
 }
+
+export const NO_NOISE: Noise = { generated: [], times: [], span: { fromMillis: 0, untilMillis: 0 }, ignore: [] };
 
 export interface ChangedField {
   /** Without the table. */
@@ -51,14 +62,14 @@ interface NamedRow extends TableRow {
 
 /** The number of references across which rows are told apart. */
 const NAMING_ROUNDS = 2;
-/** Times and short values are equal by chance, so they refer to nothing. A rowid of SQLite has a `#`. */
+/** Times and short values are equal by chance, so they refer to nothing. A short id of an SQL table has a `#`. */
 const TIME = /\b\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|^[12]\d{9}(?:\d{3}){0,2}(?:\.\d+)?$/;
 const SHORT = /^[^#]{0,5}$/;
 /** Pairing takes quadratic time. */
 const MAX_PAIRED_ROWS = 200;
 
 /** Returns the fields that differ between two runs of the same requests, with other seeds, dates and ids. */
-export function learnGenerated(one: Snapshot, other: Snapshot): string[] {
+export function learnVarying(one: Snapshot, other: Snapshot): string[] {
   const [left, right] = [valuesByField(one), valuesByField(other)];
   return [...left.keys()].filter((field) => right.has(field) && left.get(field) !== right.get(field)).sort();
 }
@@ -76,7 +87,7 @@ function valuesByField(snapshot: Snapshot): Map<string, string> {
 
 /** Returns the tables that differ between two moments of one run. */
 export function changedTables(before: Snapshot, after: Snapshot, ignore: readonly string[] = []): string[] {
-  return [...compareSnapshots(after, before, { generated: [], ignore }).tables];
+  return [...compareSnapshots(after, before, { ...NO_NOISE, ignore }).tables];
 }
 
 /** Returns the entries of `ignore` that match nothing. The columns of an empty table are unknown. */
@@ -92,26 +103,27 @@ export function unusedIgnores(snapshots: readonly Snapshot[], ignore: readonly s
 /** A generated value counts only by whether it is null, and by the rows that share it. */
 export function compareSnapshots(seen: Snapshot, expected: Snapshot, noise: Noise): Difference {
   const generated = new Set(noise.generated);
-  const start = (snapshot: Snapshot): NamedRow[] => nameRows(listRows(snapshot, noise.ignore), generated, new Map());
-  const refine = (named: NamedRow[]): NamedRow[] => nameRows(named, generated, nameReferences(named, generated));
-  let [left, right] = [start(seen), start(expected)];
-  let rows = findDifferences(left, right, generated);
+  const quiet = new Set([...generated, ...noise.times]);
+  const [seenRows, expectedRows] = [listRows(seen, noise.ignore), listRows(expected, noise.ignore)];
+  const mergeTime = mergeCloseTimes([...seenRows, ...expectedRows], noise.times, noise.span);
+  const name = (all: readonly TableRow[], names = new Map<string, string>()): NamedRow[] =>
+    nameRows(all, (cell, field) => {
+      if (cell === null || Array.isArray(cell)) return cell;
+      return generated.has(field) ? (names.get(idOf(cell)) ?? '*') : mergeTime(cell, field);
+    });
+  const refine = (named: NamedRow[]): NamedRow[] => name(named, nameReferences(named, generated));
+  let [left, right] = [name(seenRows), name(expectedRows)];
+  let rows = findDifferences(left, right, quiet);
   for (let round = 0; round < NAMING_ROUNDS && rows.length === 0; round += 1) {
     [left, right] = [refine(left), refine(right)];
-    rows = findDifferences(left, right, generated).flatMap((each) =>
+    rows = findDifferences(left, right, quiet).flatMap((each) =>
       each.kind === 'missing' ? [] : { ...each, kind: 'reference' },
     );
   }
   return { tables: [...new Set(rows.map(({ table }) => table))].sort(), rows };
 }
 
-function nameRows(
-  rows: readonly TableRow[],
-  generated: ReadonlySet<string>,
-  names: ReadonlyMap<string, string>,
-): NamedRow[] {
-  const nameOf = (cell: Cell, field: string): Cell =>
-    cell === null || Array.isArray(cell) || !generated.has(field) ? cell : (names.get(idOf(cell)) ?? '*');
+function nameRows(rows: readonly TableRow[], nameOf: (cell: Cell, field: string) => Cell): NamedRow[] {
   return rows.map(({ table, row }) => {
     const named = mapFields({ table, row }, nameOf);
     return { table, row, named, text: `${table} ${unorderedText(named)}` };
@@ -124,18 +136,33 @@ function idOf(cell: Cell): string {
   return SHORT.test(text) || TIME.test(text) ? '' : text;
 }
 
-/** Names each generated value that is in several fields after the rows that have it. */
-function nameReferences(rows: readonly NamedRow[], generated: ReadonlySet<string>): Map<string, string> {
+/** Returns the generated fields that are compared as references: the keys, and the foreign keys to them. */
+export function findReferences(snapshot: Snapshot, generated: readonly string[]): string[] {
+  const shared = listSharedIds(listRows(snapshot), new Set(generated));
+  return [...new Set(shared.flatMap(([, uses]) => uses.map(({ field }) => field)))];
+}
+
+/** Returns each generated value that is in several fields, with its uses. */
+function listSharedIds<Each extends TableRow>(
+  rows: readonly Each[],
+  generated: ReadonlySet<string>,
+): [id: string, uses: { field: string; row: Each }[]][] {
   const uses = rows.flatMap((row) =>
     listFields(row).flatMap(({ field, cell }) => (generated.has(field) ? { id: idOf(cell), field, row } : [])),
   );
-  const names = new Map<string, string>();
-  for (const [id, group] of groupBy(uses, (use) => use.id)) {
-    if (id === '' || group.every(({ field }) => field === group[0]!.field)) continue;
-    const places = unorderedText(group.map(({ field, row }) => `${field} ${row.text}`));
-    names.set(id, createHash('sha256').update(places).digest('base64'));
-  }
-  return names;
+  return [...groupBy(uses, ({ id }) => id)].filter(
+    ([id, group]) => id !== '' && group.some(({ field }) => field !== group[0]!.field),
+  );
+}
+
+/** Names each shared id after the rows that have it. */
+function nameReferences(rows: readonly NamedRow[], generated: ReadonlySet<string>): Map<string, string> {
+  return new Map(
+    listSharedIds(rows, generated).map(([id, uses]) => {
+      const places = unorderedText(uses.map(({ field, row }) => `${field} ${row.text}`));
+      return [id, createHash('sha256').update(places).digest('base64')];
+    }),
+  );
 }
 
 function findDifferences(

@@ -31,13 +31,19 @@ export function describePartialWrite(
   };
 }
 
-/** Returns the option with which the difference does not count. It keeps the entries of `ignored`. */
-export function proposeIgnore({ rows }: Difference, ignored: readonly string[] = []): string {
+/** Returns the fields that differ, or the whole table if it has an extra or a missing row. */
+export function namesOf({ rows }: Difference): string[] {
   const whole = new Set(rows.flatMap(({ table, fields }) => (fields.length === 0 ? table : [])));
   const names = rows.flatMap(({ table, fields }) =>
     whole.has(table) ? table : fields.map(({ name }) => `${table}.${name}`),
   );
-  const entries = new Set([...ignored, ...names.map((name) => name.slice(name.indexOf('.') + 1)).sort()]);
+  return [...new Set(names)].sort();
+}
+
+/** Returns the option with which the difference does not count. It keeps the entries of `ignored`. */
+export function proposeIgnore(difference: Difference, ignored: readonly string[] = []): string {
+  const names = namesOf(difference).map((name) => name.slice(name.indexOf('.') + 1));
+  const entries = new Set([...ignored, ...names.sort()]);
   return `serialRuns: { ignore: [${[...entries].map(quote).join(', ')}] }`;
 }
 

@@ -1,5 +1,5 @@
 /** Tells the random values of seed data from those that requests generate. */
-import { learnGenerated } from './compare.ts';
+import { learnVarying } from './compare.ts';
 import { unorderedText, listFields, listRows } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -12,11 +12,11 @@ interface Change {
 /** Returns the fields that differ between two variants only in rows that no request changes or refers to. */
 export function findOnlySeeded(one: Change, other: Change): string[] {
   const written = writtenBy(one);
-  const generated = new Set(learnGenerated(written, writtenBy(other)));
+  const generated = new Set(learnVarying(written, writtenBy(other)));
   const fieldsOf = (snapshot: Snapshot): ReturnType<typeof listFields> => listRows(snapshot).flatMap(listFields);
   const values = new Set(fieldsOf(written).flatMap(({ field, cell }) => (generated.has(field) ? [cell] : [])));
   for (const { field, cell } of fieldsOf(one.state)) if (cell !== null && values.has(cell)) generated.add(field);
-  return learnGenerated(one.state, other.state).filter((field) => !generated.has(field));
+  return learnVarying(one.state, other.state).filter((field) => !generated.has(field));
 }
 
 /** Returns the rows that are new or changed. */

@@ -1,0 +1,42 @@
+/** Serial runs go by what a request changes, and say what they have not compared. */
+import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
+import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needRedis } from '../../../servers/test/installed-servers.ts';
+import * as plans from './serial-runs/plans.sim.ts';
+
+const fuzz = (scenario: Scenario, seeds: number) =>
+  runCampaign({ scenario, seeds: firstSeeds(seeds), bail: true, checksSample: false });
+const run = (scenario: Scenario) => callFromEventLoop(() => runSeed(scenario, 'trial-0'));
+
+it('finds the lost update of a date, and passes its fix', SLOW, async () => {
+  expect((await run(plans.racyDate)).violations[0]?.seen).toMatch(/ends is \d+ instead of/);
+  expect(verdictOf(await fuzz(plans.fixedDate, 1))).toBe('pass');
+});
+
+it('finds the lost update of a request that is refused', SLOW, async () => {
+  expect((await run(plans.racyLogin)).violations[0]?.seen).toContain('attempts is 1 instead of 2');
+});
+
+it('finds a GET that fills a cache with an old value', SLOW, async (context) => {
+  needRedis(context);
+  const { failures } = await fuzz(plans.staleCache, 3);
+  expect(failures).toMatchObject([{ title: 'data/serializable: GET /price and PUT /price at once (redis.price)' }]);
+});
+
+it('has not tested a route that changes only a generated field', SLOW, async () => {
+  expect((await fuzz(plans.salted, 3)).gaps).toMatchObject([
+    { rule: 'data/compared', subject: 'PUT /salt', text: expect.stringContaining('plans.plan.salt') },
+  ]);
+});
+
+it('has not tested a route that changes only an ignored field', SLOW, async () => {
+  expect(Object.keys((await run(plans.ignoringDate)).tested.serialRuns!.problems!)).toContain('POST /renewals');
+});
+
+it('does not take a heartbeat for the effect of a request', SLOW, async () => {
+  const { planned, problems } = (await run(plans.beating)).tested.serialRuns!;
+  expect([planned!['pairs'], problems]).toEqual([{ 1: 1 }, {}]);
+});

@@ -1,0 +1,96 @@
+/** Compares the times in snapshots. Two runs of the same requests read the clock at other moments, but within the run. */
+import { groupBy } from '@barksim/checkers/internal';
+import { listFields, listRows, unorderedText, type TableRow } from './fields.ts';
+import type { Cell, Snapshot } from './snapshot.ts';
+
+const SECOND_MILLIS = 1000;
+const MINUTE_MILLIS = 60 * SECOND_MILLIS;
+const HOUR_MILLIS = 60 * MINUTE_MILLIS;
+const DAY_MILLIS = 24 * HOUR_MILLIS;
+/** The days and hours of nearly all time zones start at a multiple of this. */
+const ZONE_STEP_MILLIS = HOUR_MILLIS / 2;
+
+/** The runs of variant 1 start later by a day, an hour, a minute and a second. */
+export const OTHER_DATE_MILLIS: number = DAY_MILLIS + HOUR_MILLIS + MINUTE_MILLIS + SECOND_MILLIS + 1;
+/** The two variants have other latencies, and a value may be rounded to seconds. */
+const VARIANT_SLACK_MILLIS = 2 * SECOND_MILLIS;
+
+const DATE = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|([+-]\d\d):?(\d\d)?)?)?$/;
+/** As from `toUTCString` and `toString`. */
+const WRITTEN_DATE = /^\w{3},? [\w ]{6} \d{4} [\d:]{8} GMT/;
+/** Seconds, milliseconds, microseconds or nanoseconds since 1970. */
+const EPOCH = /^(\d{9,20})(?:\.\d+)?$/;
+
+/** The dates at which a run has started and has read its data. */
+export interface Span {
+  readonly fromMillis: number;
+  readonly untilMillis: number;
+}
+
+/** Returns undefined if the cell is no time. A date without a zone counts as UTC. */
+export function millisOf(cell: Cell): number | undefined {
+  const text = typeof cell === 'object' ? '' : String(cell);
+  const [, digits] = EPOCH.exec(text) ?? [];
+  if (digits !== undefined) return Math.round((Number(text) * 1000) / 1000 ** Math.floor((digits.length - 9) / 3));
+  const [, day, time = '00:00', hours = '+00', minutes = '00'] = DATE.exec(text) ?? [];
+  if (day === undefined && !WRITTEN_DATE.test(text)) return undefined;
+  const millis = Date.parse(day === undefined ? text : `${day}T${time}${hours}:${minutes}`);
+  return Number.isNaN(millis) ? undefined : millis;
+}
+
+/** Returns the fields whose values are later in variant 1 by as much as its clock. A time with a random part is not. */
+export function learnTimes(one: Snapshot, other: Snapshot): string[] {
+  const [left, right] = [cellsByField(listRows(one)), cellsByField(listRows(other))];
+  return [...left].flatMap(([field, cells]) => {
+    const [early, late] = [timesOnlyIn(cells, right.get(field)), timesOnlyIn(right.get(field) ?? [], cells)];
+    const followsClock = early.length === late.length && early.every((millis, at) => isShift(late[at]! - millis));
+    return early.length > 0 && followsClock ? field : [];
+  });
+}
+
+/** Returns the sorted times of the cells that `others` lack, with NaN for a cell that is no time. */
+function timesOnlyIn(cells: readonly Cell[], others: readonly Cell[] = []): number[] {
+  const unmatched = groupBy(others, unorderedText);
+  return cells
+    .filter((cell) => unmatched.get(unorderedText(cell))?.pop() === undefined)
+    .map((cell) => millisOf(cell) ?? NaN)
+    .sort((left, right) => left - right);
+}
+
+function isShift(millis: number): boolean {
+  const error = Math.abs(millis - OTHER_DATE_MILLIS);
+  const isRounded = [MINUTE_MILLIS, HOUR_MILLIS, DAY_MILLIS].some((unit) => millis % unit === 0 && error < unit);
+  return error <= VARIANT_SLACK_MILLIS || isRounded;
+}
+
+/** Returns a function that replaces close times of a field by the earliest of them. It keeps all other cells. */
+export function mergeCloseTimes(
+  rows: readonly TableRow[],
+  fields: readonly string[],
+  span: Span,
+): (cell: Cell, field: string) => Cell {
+  const earliest = new Map<string, Map<number, number>>();
+  for (const [field, cells] of fields.length === 0 ? [] : cellsByField(rows)) {
+    if (!fields.includes(field)) continue;
+    const times = cells.flatMap((cell) => millisOf(cell) ?? []).sort((left, right) => left - right);
+    const merged = new Map<number, number>();
+    for (const [at, millis] of times.entries())
+      merged.set(millis, at > 0 && areClose(times[at - 1]!, millis, span) ? merged.get(times[at - 1]!)! : millis);
+    earliest.set(field, merged);
+  }
+  return (cell, field) => earliest.get(field)?.get(millisOf(cell) ?? NaN) ?? cell;
+}
+
+/** A time that is rounded, as to days, jumps by a whole unit if the run crosses the start of one. */
+function areClose(earlier: number, later: number, { fromMillis, untilMillis }: Span): boolean {
+  const gap = later - earlier;
+  if (gap <= untilMillis - fromMillis + SECOND_MILLIS) return true;
+  const unit = Math.min(gap, ZONE_STEP_MILLIS);
+  const isCrossed = Math.floor(fromMillis / unit) < Math.floor(untilMillis / unit);
+  return isCrossed && DAY_MILLIS % gap === 0 && earlier % unit === 0;
+}
+
+function cellsByField(rows: readonly TableRow[]): Map<string, Cell[]> {
+  const groups = groupBy(rows.flatMap(listFields), ({ field }) => field);
+  return new Map([...groups].map(([field, uses]) => [field, uses.map(({ cell }) => cell)]));
+}
