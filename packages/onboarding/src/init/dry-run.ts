@@ -9,6 +9,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
+import { countTrials } from '@barksim/services/internal';
 import { isWriteRoute } from '@barksim/wire';
 import type { ScenarioLoader } from '../frontend.ts';
 import type { Address } from './find-servers.ts';
@@ -48,6 +49,8 @@ export interface DryRun extends Observations {
   readonly hasBooted: boolean;
   /** The lines that the service has printed, and at last the reason why the run has failed. */
   readonly output: readonly string[];
+  /** Counts the trials of `serialRuns`, which takes further runs. Returns 0 if they fail: `fuzz` says why. */
+  readonly countTrials: () => Promise<number>;
   /** Undefined if the scenario cannot run, for example because its migration fails. */
   readonly report: RunReport | undefined;
   /** Says what a workload has left untested. */
@@ -61,11 +64,12 @@ const RUN_LIMIT_MILLIS = 300_000;
 
 export async function tryFile(loader: ScenarioLoader, base: string, file: string): Promise<DryRun> {
   const output: string[] = [];
+  const trace = ({ kind, type, node, data }: TraceLine): void => {
+    if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
+  };
   try {
     const scenario = (await loader.loadFile(file, base)).scenarios[0]!;
-    const report = await run(scenario, ({ kind, type, node, data }) => {
-      if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
-    });
+    const report = await withinLimit(scenario, () => runSeed(scenario, NO_FAULTS, { trace }));
     const observed = observationsIn(report.coverage);
     const hasWorkload = report.plan.workload !== undefined;
     const ports = (report.processes['service']?.ports ?? []).map((port) => Number(port.split(':').at(-1)));
@@ -74,12 +78,22 @@ export async function tryFile(loader: ScenarioLoader, base: string, file: string
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
-    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
+    return {
+      ...observed,
+      ports: [...observed.ports, ...ports],
+      hasBooted,
+      output,
+      countTrials: () => withinLimit(scenario, () => countTrials(scenario)).catch(() => 0),
+      report,
+      gaps,
+      lacksWrites,
+    };
   } catch (error) {
     return {
       ...observationsIn({}),
       hasBooted: false,
       output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
+      countTrials: async () => 0,
       report: undefined,
       gaps: [],
       lacksWrites: true,
@@ -96,9 +110,8 @@ export function lacksModule({ hasBooted, output }: DryRun): boolean {
   return !hasBooted && /Cannot find (?:module|package)|prisma generate/.test(output.join());
 }
 
-async function run(scenario: Scenario, trace: (line: TraceLine) => void): Promise<RunReport> {
+async function withinLimit<Result>(scenario: Scenario, work: () => Result): Promise<Result> {
   const first = { scenario, seed: NO_FAULTS, options: {} };
-  const work = (): RunReport => runSeed(scenario, NO_FAULTS, { trace });
   const ended = await callFromEventLoop(() => runPrepared(first, work, RUN_LIMIT_MILLIS));
   if (ended.end === 'done') return ended.result;
   throw new Error('its run does not end');

@@ -20,6 +20,8 @@ import { workflowOf } from './workflow.ts';
 /** A command to try next, and what it does. */
 type Hint = [command: string, effect: string];
 
+/** The test of a service gets more seeds if it has more trials. */
+const SERVICE_SEEDS = 20;
 const OUTPUT_LINES = 8;
 const MAX_LINE_LENGTH = 1_500;
 /** Matches a stack trace, and captures its first two frames. */
@@ -130,15 +132,19 @@ async function initService(context: Context, file: string): Promise<Outcome> {
   adviseOnRecording(terminal, project, isEdited ? [file] : []);
   terminal.print('');
   if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
+  const seeds = Math.max(SERVICE_SEEDS, finding.trialCount);
   return addTest(context, {
     ...finding,
     scenario: {
       name: finding.name,
       file: relativePath(project.directory, file),
       claim: 'the service survives faults',
-      seeds: 20,
+      seeds,
     },
-    hint: [barksimLine(project, `fuzz ${finding.name} --time 1m`), 'searches for a minute, and shows what was tested'],
+    hint: [
+      barksimLine(project, `fuzz ${finding.name} --seeds ${5 * seeds}`),
+      'searches longer, and shows what was tested',
+    ],
   });
 }
 
@@ -209,6 +215,7 @@ function adviseOnRecording(terminal: Terminal, { directory }: UserProject, files
 interface WorkingScenario extends Pick<Finding, 'files' | 'systemPackages'> {
   readonly scenario: TestedScenario;
   readonly hint: Hint;
+  readonly trialCount?: number;
 }
 
 /** Writes the files of a scenario, with its test and its workflow. */
@@ -218,7 +225,7 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
   const { scenario, files, systemPackages, hint } = working;
   const { placeTest } = await import('./place-test.ts');
   const test = await placeTest(project, scenario, consent);
-  const workflow = await workflowFile(context, [scenario.name], systemPackages);
+  const workflow = await workflowFile(context, [scenario.name], systemPackages, working.trialCount);
   writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
   warnAboutInstallation(terminal, project);
   if (!(await loader.findFiles(directory)).includes(path.join(directory, scenario.file))) {
@@ -246,10 +253,17 @@ async function workflowFile(
   { loader, project }: Context,
   names: readonly string[],
   systemPackages: readonly SystemPackage[],
+  minSeeds = 0,
 ): Promise<Files> {
   const repository = repositoryOf(project);
   return {
-    [path.join(repository, WORKFLOW)]: await workflowOf(project, { loader, repository, names, systemPackages }),
+    [path.join(repository, WORKFLOW)]: await workflowOf(project, {
+      loader,
+      repository,
+      names,
+      systemPackages,
+      minSeeds,
+    }),
   };
 }
 
