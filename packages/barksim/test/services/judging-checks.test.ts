@@ -75,6 +75,10 @@ describe('a final check', () => {
     expect([verdictOf(result), result.faults, result.tested.checks['finalCheck']]).toEqual(['pass', {}, 1]);
   });
 
+  it('need not notice a wipe if the steps only read', SLOW, async () => {
+    expect(await fuzz(scenarios.readOnly)).toMatchObject({ gaps: [], remarks: [] });
+  });
+
   it.each([
     ['the read of a body', scenarios.unreadBody, 'json() of fetch(http://store/ready)'],
     ['its requests', scenarios.asyncEvery, 'fetch(http://store/ready)'],

@@ -12,6 +12,7 @@ import {
   type Scenario,
   type Tested,
 } from '@barksim/sim-core';
+import { isWriteRoute } from '@barksim/wire';
 
 /** The final check receives data while it runs. */
 export function finalCheckReads({ checks, finalCheckReads: reads = 0 }: Tested): Obligation[] {
@@ -37,6 +38,7 @@ export function findBlindChecks(
   const rule = 'checks/notice-loss';
   // Without a read, `checks/read` says more.
   if (!isRuleOn(disabledRules, rule) || report.tested.finalCheckReads === undefined) return [];
+  if (onlyReads(report.tested)) return [];
   const plan = withWipes(report);
   const untilMicros = plan.faultsEndMicros! + RESTART_MICROS;
   const { violations, tested } = runAgain({ plan, untilMicros, maxEvents: EVENT_FACTOR * report.events });
@@ -49,8 +51,14 @@ export function findBlindChecks(
   return [{ rule, subject: 'no check fails when all data is lost', expected: 'a check fails', seen, isWarning: true }];
 }
 
+/** Such steps leave nothing to lose. A wrong guess costs only the warning. */
+function onlyReads({ steps = {} }: Tested): boolean {
+  const routes = Object.values(steps).flatMap(({ responses = {} }) => Object.keys(responses));
+  return routes.length > 0 && !routes.some(isWriteRoute);
+}
+
 /** One wipe comes before the middle step, for the assertions of the later steps, and one before the final check. */
-function withWipes({ plan: { drawsNoFaults: _, ...plan }, tested }: RunReport): Plan {
+function withWipes({ plan, tested }: RunReport): Plan {
   const { steps } = plan.workload!;
   // The last node is the test process.
   const nodes = [...Object.values(tested.nodes).flatMap(Object.keys).keys()].slice(0, -1);
@@ -59,5 +67,5 @@ function withWipes({ plan: { drawsNoFaults: _, ...plan }, tested }: RunReport): 
     const at = Math.max(0, micros - 2 * MILLISECOND);
     return { kind: 'crash-and-wipe', nodes, at, until: at + MILLISECOND } as const;
   });
-  return { ...plan, faults: wipes, workload: { ...plan.workload!, ignoresBudget: true } };
+  return { ...plan, drawsNoFaults: false, faults: wipes, workload: { ...plan.workload!, ignoresBudget: true } };
 }

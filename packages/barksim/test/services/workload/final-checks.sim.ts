@@ -30,6 +30,10 @@ async function allAreKept(): Promise<void> {
 export const strict = store('strict', { finalCheck: allAreKept });
 export const withoutReads = store('without-reads', { finalCheck: () => assert.ok(added.length > 0) });
 export const blind = store('blind', { finalCheck: () => has('id1').then(() => {}), rules: { failOnWarnings: true } });
+export const readOnly = store('read-only', {
+  workload: { read: () => has('id1').then(() => {}) },
+  finalCheck: () => list(),
+});
 export const unreadBody = store('unread-body', { finalCheck: async () => assert.ok((await list()).json()) });
 export const asyncEvery = store('async-every', { finalCheck: async () => (await has('id1')) && added.every(has) });
 export const aborting = store('aborting', {
