@@ -125,7 +125,6 @@ const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/no-cut-response',
   'process/retries-subside',
   'process/stops-gracefully',
-  'writes/succeed',
 ];
 
 /** A fault may well end a process, or keep a function from returning. */

@@ -158,6 +158,6 @@ it('a recording has no value of .env and no unsupplied credential, and replays w
   };
   const replayed = await replay({ DOOR: 'another/"door', SEAL: 'another-seal' });
   expect(replayed).toMatch(/^Pass/);
-  expect(replayed).not.toContain('does not replay');
+  expect(replayed).not.toContain('steps/succeed');
   expect(await replay({ SEAL: 'another-seal' })).toContain('needs the variable DOOR');
 });

@@ -1,4 +1,4 @@
-/** Recordings as workloads, and the rule `writes/succeed`. */
+/** Recordings as workloads. */
 import fs from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
@@ -35,6 +35,7 @@ const recordings = {
   seeded: [entry('POST /login', seeded), entry('POST /login', ann), entry('POST /signup', seeded)],
   prefixed: [entry('POST /now')],
   redirected: [entry('POST /form', {}, { status: 302 })],
+  refused: [entry('POST /signup', ann), entry('POST /cart', {}, { status: 401 })],
   exclusive: [entry('POST /export')],
   reads: [entry('GET /mails')],
   flawed: [
@@ -86,18 +87,21 @@ describe('a recording', () => {
     expect(outcomes.ok).toBeGreaterThan(3 * outcomes.refused);
   });
 
-  it('names each request that does not replay, and still passes', SLOW, async () => {
-    const { verdict, gaps, warnings } = await firstRun(scenarios.flawed);
-    expect([verdict, gaps]).toEqual(['pass', []]);
-    expect(warnings).toMatchInlineSnapshot(`
+  it('is not tested while a route never succeeds, and says why', SLOW, async () => {
+    expect((await firstRun(scenarios.flawed)).gaps).toMatchInlineSnapshot(`
       [
-        "Request 9 has replayed, but gets status 500 when it is sent again.",
-        "Request 6 gets status 404 instead of 200 ("no such route"). It needs body.coupon, which the reply to request 5 lacks.",
-        "Request 7 gets status 404 instead of 200 ("no such route"). It needs request 6, which has not replayed.",
-        "Request 8 is not sent, because it has status 500 in the recording.",
+        "The recorded route POST /coupons/* never succeeds. Request 6 gets status 404 instead of 200 ("no such route"). It needs body.coupon, which the reply to request 5 lacks.",
+        "The recorded route GET /gifts/* never succeeds. Request 7 gets status 404 instead of 200 ("no such route"). It needs request 6, which has not replayed.",
+        "The recorded route POST /orders never succeeds. Request 8 is not sent, because it has status 500 in the recording.",
       ]
     `);
-    for (let seed = 0; seed < sized(1, 16); seed += 1) expect((await run(scenarios.flawed, seed)).verdict).toBe('pass');
+  });
+
+  it('passes once these routes are waived, and only warns of a write that works once', SLOW, async () => {
+    const { verdict, gaps, warnings } = await firstRun(scenarios.waived);
+    expect([verdict, gaps]).toEqual(['pass', []]);
+    expect(warnings).toEqual(['Request 9 has replayed, but gets status 500 when it is sent again.']);
+    for (let seed = 0; seed < sized(1, 16); seed += 1) expect((await run(scenarios.waived, seed)).verdict).toBe('pass');
   });
 
   it('signs up although the account is seeded for another test, and only warns of a login that lacks its row', async () => {
@@ -140,23 +144,21 @@ describe('a recording', () => {
   });
 });
 
-describe('writes/succeed', () => {
+describe('the obligations of a recording', () => {
   it.for([
-    ['masked', /^No write behind the login succeeds\. POST \/cart: Request 2 gets status 401.*was masked/],
-    ['redirected', /^No write succeeds\. POST \/form: Request 1 only redirects/],
-    ['denied', /^No write succeeds\. POST shop\/orders gets status 401/],
-    ['lockedOut', /^No write behind the login succeeds\. POST shop\/cart gets status 401/],
-    ['incomplete', /^No write succeeds\. notes has routes that write/],
-    ['reading', /^No write succeeds\. The recording only reads/],
-  ] as const)('is the first gap of a workload that is %s', async ([name, text]) => {
+    ['masked', /^The recorded route POST \/cart never succeeds\. Request 2 gets status 401.*was masked/],
+    ['refused', /^The recorded route POST \/cart never succeeds\. Request 2 is refused, as in the recording/],
+    ['redirected', /^The recorded route POST \/form never succeeds\. Request 1 redirects .* changes no data/],
+    ['reading', /^The recording only reads/],
+  ] as const)('are not met if it is %s', async ([name, text]) => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
   });
 
-  it.for(['loggedIn', 'complete', 'stubbed'] as const)('accepts a workload that is %s', async (name) => {
-    expect((await firstRun(scenarios[name])).gaps).toEqual([]);
+  it('are met by a form that redirects after it has stored', async () => {
+    expect((await firstRun(scenarios.stored)).gaps).toEqual([]);
   });
 
-  it('can be disabled for a workload that only reads', async () => {
+  it('can be waived for a workload that only reads', async () => {
     expect((await firstRun(scenarios.readOnly)).gaps).toEqual([]);
   });
 });

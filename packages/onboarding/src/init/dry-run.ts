@@ -5,12 +5,12 @@ import {
   NO_FAULTS,
   runSeed,
   ScenarioError,
+  type Gap,
   type RunReport,
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { countTrials } from '@barksim/services/internal';
-import { isWriteRoute } from '@barksim/wire';
+import { countTrials, hasWritten } from '@barksim/services/internal';
 import type { ScenarioLoader } from '../frontend.ts';
 import type { Address } from './find-servers.ts';
 
@@ -54,7 +54,7 @@ export interface DryRun extends Observations {
   /** Undefined if the scenario cannot run, for example because its migration fails. */
   readonly report: RunReport | undefined;
   /** Says what a workload has left untested. */
-  readonly gaps: readonly string[];
+  readonly gaps: readonly Gap[];
   /** Whether no write has succeeded, in a scenario that has not disabled the rule `writes/succeed`. */
   readonly lacksWrites: boolean;
 }
@@ -117,11 +117,8 @@ async function withinLimit<Result>(scenario: Scenario, work: () => Result): Prom
   throw new Error('its run does not end');
 }
 
-async function findGaps(scenario: Scenario, report: RunReport): Promise<string[]> {
-  const gaps = await callFromEventLoop(() =>
-    findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)),
-  );
-  return gaps.map(({ text }) => text);
+function findGaps(scenario: Scenario, report: RunReport): Promise<Gap[]> {
+  return callFromEventLoop(() => findRunGaps(scenario, report, (more) => runSeed(scenario, NO_FAULTS, more)));
 }
 
 function observationsIn(coverage: object): Observations {
@@ -142,11 +139,4 @@ function observationsIn(coverage: object): Observations {
     found[kind].push(value);
   }
   return found;
-}
-
-/** Whether a step of the workload has made a write that the service has accepted. */
-function hasWritten(report: RunReport): boolean {
-  return Object.values(report.tested.steps ?? {})
-    .flatMap(({ responses = {} }) => Object.entries(responses))
-    .some(([route, statuses]) => isWriteRoute(route) && Object.keys(statuses).some((status) => Number(status) < 400));
 }

@@ -1,7 +1,8 @@
 /** Works out the scenario of a service, and says how far it gets. */
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
-import { isWriteRoute } from '@barksim/wire';
+import type { Gap } from '@barksim/sim-core';
+import { isSuccess, isWriteRoute } from '@barksim/wire';
 import type { ScenarioLoader } from '../frontend.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
@@ -74,9 +75,7 @@ async function examineWith(
     consent,
     tell,
   );
-  const workload = workloadOf(boot);
-  const mayWrite = boot.dryRun.hasBooted && (workload.recording !== undefined || workload.openWrite === undefined);
-  const attempt = mayWrite ? { ...boot, ...(await complete(boot.draft, workload)) } : boot;
+  const { attempt, workload } = await tryWorkload(boot);
   const { draft, dryRun } = attempt;
   const state = stateOf(dryRun, lacksTables(attempt));
   const openPoints = listOpenPoints(attempt, workload);
@@ -89,13 +88,43 @@ async function examineWith(
     files: { [file]: signed(scenarioText(draft, { workload, openPoints })), ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
     // A migration can read `.env`, so its output stays out of the scenario.
-    openPoints: [...openPoints, ...describeSchemaErrors(attempt), ...listWarnings(dryRun)],
+    openPoints: [
+      ...openPoints,
+      ...describeSchemaErrors(attempt),
+      ...describeWaivers(workload),
+      ...listWarnings(dryRun),
+    ],
     output: !dryRun.hasBooted || state === 'failing' || hasServerErrors ? dryRun.output : [],
     systemPackages: systemPackagesOf(
       service,
       draft.servers.map(({ kind }) => kind),
     ),
   };
+}
+
+async function tryWorkload(boot: Attempt): Promise<{ attempt: Attempt; workload: Workload }> {
+  const first = workloadOf(boot);
+  const mayWrite = boot.dryRun.hasBooted && (first.recording !== undefined || first.openWrite === undefined);
+  if (!mayWrite) return { attempt: boot, workload: first };
+  const tried = { ...boot, ...(await complete(boot.draft, first)) };
+  const workload = { ...first, waivers: first.recording === undefined ? [] : findWaivers(tried.dryRun) };
+  if (workload.waivers.length === 0) return { attempt: tried, workload };
+  return { attempt: { ...tried, ...(await complete(tried.draft, workload)) }, workload };
+}
+
+/** Returns the recorded routes that never succeed. If these are the majority, they have a common cause to repair. */
+function findWaivers({ gaps, report }: DryRun): Gap[] {
+  const steps = report?.tested.steps ?? {};
+  const failing = gaps.filter(({ rule, subject }) => rule === 'steps/succeed' && steps[subject!]?.unreplayed);
+  return 2 * failing.length > Object.keys(steps).length ? [] : failing;
+}
+
+function describeWaivers({ waivers }: Workload): string[] {
+  return waivers.map(({ text }) => `${text} The scenario waives it in \`rules.disable\`, so it is not tested.`);
+}
+
+function describeGap({ rule, subject, text }: Gap): string {
+  return subject === undefined ? text : `${text} To waive this, add '${rule}:${subject}' to \`rules.disable\`.`;
 }
 
 /** Tries a scenario that the user has edited. */
@@ -108,7 +137,7 @@ export async function examineScenario({ project, service, file, loader }: Examin
     trialCount: state === 'tested' ? await dryRun.countTrials() : 0,
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
-    openPoints: [...dryRun.gaps, ...listWarnings(dryRun)],
+    openPoints: [...dryRun.gaps.map(describeGap), ...listWarnings(dryRun)],
     output: state === 'tested' ? [] : dryRun.output,
     systemPackages: systemPackagesOf(service),
   };
@@ -129,7 +158,6 @@ function lacksTables({ draft, dryRun, schemaErrors = [] }: Attempt): boolean {
   return findMissingTable(dryRun) !== undefined || (needsTables && describeSchema(draft) === undefined);
 }
 
-/** One kind of warning names a recorded request that does not replay. */
 function listWarnings({ report }: DryRun): string[] {
   const warnings = (report?.remarks ?? []).filter(({ kind }) => kind === 'warning');
   return warnings.map(({ title, seen }) => `Look into the warning ${title}\n${seen}`);
@@ -137,10 +165,8 @@ function listWarnings({ report }: DryRun): string[] {
 
 function workloadOf({ draft, dryRun }: Attempt): Workload {
   const { base, service, env } = draft;
-  // A write without data or a login that gets a redirect has probably been refused.
-  const accepted = dryRun.responses.filter(
-    ({ route, status }) => status > 0 && status < (isWriteRoute(route) ? 300 : 400),
-  );
+  // A request without data or a login that gets a redirect has probably been refused.
+  const accepted = dryRun.responses.filter(({ status }) => status > 0 && isSuccess({ status }));
   const givenPort = Number(Object.entries(env).find(([name]) => /^(?:(?:API|APP|HTTP|SERVER)_)?PORT$/.test(name))?.[1]);
   const ports = [...accepted.map((each) => each.port), ...dryRun.ports];
   const port = ports.find((each) => each === givenPort) ?? ports[0] ?? (givenPort || 3000);
@@ -162,6 +188,7 @@ function workloadOf({ draft, dryRun }: Attempt): Workload {
     recording: findRecording(base),
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
     routes: routes.slice(0, MAX_STEPS),
+    waivers: [],
     // A middleware, as for GraphQL, may write without any route.
     openWrite: refused ?? (routes.some(isWriteRoute) ? undefined : 'POST /your-route'),
   };
@@ -218,7 +245,7 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     lacksSchema &&
       rowsFile !== undefined &&
       `The rows of ${rowsFile} are left out, because they need the tables of \`migrate\` or \`sql\`.`,
-    ...dryRun.gaps,
+    ...dryRun.gaps.map(({ text }) => text),
   ];
   return [...new Set(points.filter((point) => point !== false))];
 }

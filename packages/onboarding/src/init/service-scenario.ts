@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
+import type { Gap } from '@barksim/sim-core';
 import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from './templates.ts';
 import { checksumOf } from './consent.ts';
@@ -23,6 +24,8 @@ export interface Workload {
   readonly routes: readonly string[];
   /** A write that does not succeed yet. Its step keeps the scenario from passing. */
   readonly openWrite: string | undefined;
+  /** The recorded routes that never succeed. */
+  readonly waivers: readonly Gap[];
 }
 
 const CREATE_FILES = 'sim/create-files.cjs';
@@ -48,7 +51,7 @@ export function scenarioText(draft: Draft, options: TextOptions): string {
   ];
   const creators = [...new Set(servers.map(({ kind }) => kind.create))].sort();
   return [
-    ...openPoints.map((point) => wrapped(`TODO: ${printable(point)}`, COMMENT_WIDTH).replaceAll(/^/gm, '// ')),
+    ...openPoints.flatMap((point) => commentOf(`TODO: ${point}`)),
     ...only(
       draft.allowed,
       `// \`barksim init\` asks again if the scripts that you have allowed change. (${draft.allowed?.map(checksumOf).join(' ')})`,
@@ -81,7 +84,7 @@ export function scenarioText(draft: Draft, options: TextOptions): string {
       ...localhostLines(draft, workload),
       ...(workload === undefined
         ? ["faults: [], duration: '40s',"]
-        : [...idleLines(draft), ...workloadLines(draft, workload)]),
+        : [...rulesLines(draft, workload), ...workloadLines(draft, workload)]),
     ]),
     '});\n',
   ].join('\n');
@@ -194,10 +197,20 @@ function localhostLines(draft: Draft, workload: Workload | undefined): string[] 
   return only(local[0], `localhost: { ${local.map(({ port, node }) => `${port}: ${literal(node)}`).join(', ')} },`);
 }
 
-function idleLines(draft: Draft): string[] {
+function rulesLines(draft: Draft, { waivers }: Workload): string[] {
   const idle = draft.servers.filter((server) => server.isCalled !== true && server !== mainDatabaseOf(draft.servers));
-  const disable = idle.map((server) => `process/takes-part:${nodeNameOf(draft, server)}`);
-  return only(idle[0], '// No request has made the service use these servers yet.', `rules: ${literal({ disable })},`);
+  const entries = [
+    ...only(idle[0], '// No request has made the service use these servers yet.'),
+    ...idle.map((server) => `${literal(`process/takes-part:${nodeNameOf(draft, server)}`)},`),
+    ...waivers.flatMap(({ rule, subject, text }) => [...commentOf(text), `${literal(`${rule}:${subject}`)},`]),
+  ];
+  return only(entries[0], 'rules: {', ...indented(['disable: [', ...indented(entries), '],']), '},');
+}
+
+function commentOf(text: string): string[] {
+  return wrapped(printable(text), COMMENT_WIDTH)
+    .split('\n')
+    .map((line) => `// ${line}`);
 }
 
 function workloadLines(draft: Draft, workload: Workload): string[] {

@@ -22,8 +22,8 @@ For such tests, record your start script instead, send it some requests, and pre
 export const NO_WRITES =
   "A scenario doesn't pass without a successful write. Record again, with a login if your service needs one.";
 
-export const ONLY_REDIRECTS = `Your writes redirect, and a refused form does that too, so barksim can't tell whether they succeed.
-Check their effect in the scenario's \`finalCheck\`, and add rules: { disable: ['writes/succeed'] }.`;
+export const ONLY_REDIRECTS =
+  'Your writes redirect, and a refused form does that too. So they count only if barksim sees them change data.';
 
 const ONLY_COPY = 'It ran in a temporary copy of your project, and could only write there and to $TMPDIR.';
 

@@ -1,8 +1,8 @@
 /** All obligations that services add to a scenario. */
-import type { Obligations, RunObligations } from '@barksim/sim-core';
+import type { Obligations } from '@barksim/sim-core';
 import { finalCheckReads } from './final-check.ts';
-import { findMissingWrites } from './missing-writes.ts';
 import {
+  findBrokenRoutes,
   findExitCodes,
   findFailedRequests,
   findIdleGroups,
@@ -12,7 +12,7 @@ import {
   findUnstarted,
   findUnusedServer,
 } from './processes.ts';
-import { findBrokenRoutes, findFailedSteps } from './steps.ts';
+import { listRecordedRoutes, listSteps, listWrites } from './steps.ts';
 
 export const SERVICE_OBLIGATIONS: Obligations = {
   ofFirstRun: [
@@ -20,20 +20,13 @@ export const SERVICE_OBLIGATIONS: Obligations = {
     findMissingPorts,
     findUnfinished,
     findUnstarted,
-    afterMissingWrites(findFailedRequests),
+    // A recorded route knows better why its requests fail.
+    (report) => [...listRecordedRoutes(report), ...findFailedRequests(report)],
     findStoppedServers,
-    afterMissingWrites(findFailedSteps),
-    findMissingWrites,
+    listSteps,
+    listWrites,
     findBrokenRoutes,
     findUnusedServer,
   ],
   ofCampaign: (tested) => [...findIdleGroups(tested), ...finalCheckReads(tested)],
 };
-
-/** Missing writes come first in the summary, but must not hide their cause. */
-function afterMissingWrites(find: RunObligations): RunObligations {
-  return (report, ...rest) => {
-    const gaps = find(report, ...rest);
-    return gaps.length === 0 ? [] : [...findMissingWrites(report), ...gaps];
-  };
-}

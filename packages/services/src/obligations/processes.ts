@@ -15,6 +15,7 @@ import {
   type RunReport,
   type Tested,
 } from '@barksim/sim-core';
+import { servedRouteOf } from '@barksim/wire';
 import { describePorts, type ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE } from '../workload/planned-steps.ts';
 import { SERVICE_RULES } from '../rules/rule-names.ts';
@@ -44,7 +45,7 @@ interface NamedActivity extends NodeActivity {
   readonly group: string;
 }
 
-export function nodesOf({ tested }: RunReport): NamedActivity[] {
+function nodesOf({ tested }: RunReport): NamedActivity[] {
   return Object.entries(tested.nodes).flatMap(([group, members]) =>
     Object.entries(members).map(([name, activity]) => ({ ...activity, name, group })),
   );
@@ -87,10 +88,7 @@ export function findUnfinished(report: RunReport, runAgain: (options: RunOptions
   const tester = report.plan.workload && TEST_NODE;
   const clients = nodesOf(report).filter(({ name }) => name !== tester && report.processes[name]?.ports.length === 0);
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
-  const longer = runAgain({
-    untilMicros: Math.max(LONGER * report.untilMicros, report.untilMicros + MINUTE),
-    maxEvents: LONGER * report.events + SPARE_EVENTS,
-  });
+  const longer = runAgain(longerThan(report));
   const [violation] = longer.violations;
   return clients.flatMap(({ name, group, actions }): Obligation[] => {
     const { isLoading } = report.processes[name]!;
@@ -106,6 +104,35 @@ export function findUnfinished(report: RunReport, runAgain: (options: RunOptions
     const missing = `${name} has not finished when the run ends at ${formatMicros(report.untilMicros)}. ${later}. Give the scenario a longer \`duration\`.`;
     return [{ rule: 'process/finishes', subject: group, missing, nodes: [name] }];
   });
+}
+
+function longerThan({ untilMicros, events }: RunReport): RunOptions {
+  return {
+    untilMicros: Math.max(LONGER * untilMicros, untilMicros + MINUTE),
+    maxEvents: LONGER * events + SPARE_EVENTS,
+  };
+}
+
+/**
+ * Finds routes that have worked, and then get only server errors, also in a longer run. Runs with faults cannot report them:
+ * `process/recovers` judges only those that work without faults. The routes of steps have the obligations of these.
+ */
+export function findBrokenRoutes(report: RunReport, runAgain: (options: RunOptions) => RunReport): Obligation[] {
+  const ofSteps = Object.values(report.tested.steps ?? {}).flatMap(({ responses = {} }) =>
+    Object.keys(responses).map(servedRouteOf),
+  );
+  const brokenIn = ({ processes }: RunReport, name: string): ServiceStatus['brokenRoutes'] =>
+    (processes[name] as ServiceStatus | undefined)?.brokenRoutes ?? {};
+  let longer: RunReport | undefined;
+  return nodesOf(report).flatMap(({ name, group }) =>
+    Object.entries(brokenIn(report, name)).flatMap(([route, { sinceMicros, count }]): Obligation[] => {
+      if (ofSteps.includes(route)) return [];
+      const later = brokenIn((longer ??= runAgain(longerThan(report))), name)[route];
+      if (later?.sinceMicros !== sinceMicros || later.count === count) return [];
+      const missing = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${later.status ?? 'none'}), and all later ones.`;
+      return [{ rule: 'process/recovers', subject: group, missing, nodes: [name] }];
+    }),
+  );
 }
 
 export function findUnstarted(report: RunReport): Obligation[] {

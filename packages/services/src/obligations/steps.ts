@@ -1,65 +1,83 @@
-/** The obligations of the steps of a workload, and of the routes that they request. */
-import { addCounts, describeOutcomes, type Counts, type Obligation, type RunReport } from '@barksim/sim-core';
-import { servedRouteOf } from '@barksim/wire';
-import type { ServiceStatus } from '../watch/service-status.ts';
+/** The obligations of the steps of a workload, of its recorded routes, and of its writes. `StepWatch` counts their facts. */
+import { describeOutcomes, type Obligation, type RunReport } from '@barksim/sim-core';
+import { isWriteRoute } from '@barksim/wire';
 import { TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
-import { recordedNamesIn } from './missing-writes.ts';
-import { nodesOf } from './processes.ts';
 
-/** A route counts as broken after this many server errors in a row. */
-const BROKEN_AFTER = 3;
+const SHOWN_ROUTES = 3;
 
-/** A recorded request that fails has a warning instead. */
-export function findFailedSteps(report: RunReport): Obligation[] {
-  const { steps = {} } = report.tested;
+export function listSteps(report: RunReport): Obligation[] {
   const recorded = recordedNamesIn(report);
-  const all = Object.values(steps).reduce<StepActivity>(addCounts, {}).responses ?? {};
-  return Object.entries(steps).flatMap(([step, { outcomes = {}, errors = {}, responses = {} }]): Obligation[] => {
-    if (recorded.has(step)) return [];
-    const gap = { rule: 'steps/succeed', subject: step, nodes: [TEST_NODE] } as const;
-    // The test process has then seen that no fault or crash explains the error.
-    if (outcomes['unknown'] !== undefined && report.inconclusive.length > 0) {
-      const missing = `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
-      return [{ ...gap, missing }];
-    }
-    if (outcomes['ok'] === undefined)
-      return [{ ...gap, missing: `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).` }];
-    const route = findFailingRoute(Object.keys(responses), all);
-    if (route === undefined) return [];
-    return [
-      {
-        ...gap,
-        missing: `The step '${step}' requests ${route}, which never succeeds (${describeStatuses(all[route]!)}).`,
-      },
-    ];
+  const written = Object.entries(report.tested.steps ?? {}).filter(([step]) => !recorded.has(step));
+  return written.map(([step, activity]) => ({
+    rule: 'steps/succeed',
+    subject: step,
+    missing: describeUntested(step, activity, report),
+    nodes: [TEST_NODE],
+  }));
+}
+
+export function listRecordedRoutes(report: RunReport): Obligation[] {
+  return [...recordedNamesIn(report)].map((route) => {
+    const activity = report.tested.steps?.[route] ?? {};
+    const reasons = Object.keys(activity.unreplayed ?? {}).join(' ');
+    const missing = reasons === '' ? undefined : `The recorded route ${route} never succeeds. ${reasons}`;
+    return { rule: 'steps/succeed', subject: route, missing: missing ?? describeStalled(route, activity) };
   });
 }
 
-/** A step may check that a request is refused. It tests nothing if no step ever gets through to any of its routes. */
-function findFailingRoute(routes: readonly string[], responses: Readonly<Record<string, Counts>>): string | undefined {
-  const staysAbove = (least: number) => (route: string) =>
-    Object.keys(responses[route]!).every((status) => Number(status) >= least);
-  return routes.every(staysAbove(400)) ? routes[0] : routes.find(staysAbove(500));
+/** A workload declares that it writes by a database, by a recording, or by a request that writes. */
+export function listWrites(report: RunReport): Obligation[] {
+  if (report.tested.databases === undefined) return [];
+  return [{ rule: 'writes/succeed', missing: hasWritten(report) ? undefined : describeUnwritten(report) }];
 }
 
-function describeStatuses(statuses: Counts): string {
-  return `status ${Object.keys(statuses).join(', ')}`;
+/** Whether a step of the seed `no-faults` has changed data. Only without a database, the reply to a write decides. */
+export function hasWritten({ tested: { steps = {}, databases = {} } }: RunReport): boolean {
+  return Object.values(steps).some(({ effects, succeeded = {} }) =>
+    Object.keys(databases).length > 0 ? effects?.changes === 1 : Object.keys(succeeded).some(isWriteRoute),
+  );
 }
 
-/** Runs with faults cannot report such a route: `process/recovers` judges only those that work without faults. */
-export function findBrokenRoutes(report: RunReport): Obligation[] {
-  // A recorded request may lack its data, or repeat a write that works only once. It has a warning instead.
-  const replayed = [...recordedNamesIn(report)].flatMap((step) =>
-    Object.keys(report.tested.steps?.[step]?.responses ?? {}).map(servedRouteOf),
+/** Returns the steps that have played a recording in its order. */
+function recordedNamesIn({ plan }: RunReport): Set<string> {
+  return new Set(plan.workload?.steps.flatMap(({ name, request }) => (request === undefined ? [] : [name])));
+}
+
+function describeUntested(step: string, activity: StepActivity, { inconclusive }: RunReport): string | undefined {
+  const { outcomes = {}, errors = {}, effects, failing = {} } = activity;
+  // The test process has then seen that no fault or crash explains the error.
+  if (outcomes['unknown'] !== undefined && inconclusive.length > 0)
+    return `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
+  if (outcomes['ok'] === undefined) return `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
+  if (effects?.sends === 0) return `The step '${step}' does nothing: it sends no request, and makes no call.`;
+  const [route] = Object.keys(failing);
+  if (route === undefined) return describeStalled(step, activity);
+  return `The step '${step}' requests ${route}, which never succeeds (${statusesOf(activity, route)}).`;
+}
+
+function describeStalled(step: string, activity: StepActivity): string | undefined {
+  const [route] = Object.keys(activity.stalled ?? {});
+  if (route === undefined) return undefined;
+  const counts = describeOutcomes(activity.responses![route]!);
+  return `The step '${step}' stops working without any fault: ${route} gets no real answer any more, even after a long wait (${counts}). Repair the service, or raise its rate limit in the scenario.`;
+}
+
+function describeUnwritten(report: RunReport): string | undefined {
+  const { steps = {}, databases = {} } = report.tested;
+  const writes = Object.values(steps).flatMap((activity) =>
+    Object.keys(activity.responses ?? {})
+      .filter(isWriteRoute)
+      .map((route) => ` ${route} gets ${statusesOf(activity, route)}.`),
   );
-  return nodesOf(report).flatMap(({ name, group }) =>
-    Object.entries((report.processes[name] as ServiceStatus | undefined)?.brokenRoutes ?? {}).flatMap(
-      ([route, { count, status }]): Obligation[] => {
-        const missing = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${status ?? 'none'}).`;
-        return count < BROKEN_AFTER || replayed.includes(route)
-          ? []
-          : [{ rule: 'process/recovers', subject: group, missing, nodes: [name] }];
-      },
-    ),
-  );
+  const shown = [...new Set(writes)].slice(0, SHOWN_ROUTES).join('');
+  if (Object.keys(databases).length > 0)
+    return `No step changes any data in ${Object.keys(databases).join(' or ')}.${shown || ' Add a step that writes.'}`;
+  if (shown !== '') return `No write succeeds.${shown}`;
+  return recordedNamesIn(report).size > 0
+    ? 'The recording only reads. Record requests that write, or add a step that does.'
+    : undefined;
+}
+
+function statusesOf({ responses = {} }: StepActivity, route: string): string {
+  return `status ${Object.keys(responses[route]!).join(', ')}`;
 }

@@ -13,6 +13,7 @@ import { stubCalls } from '../serial-runs/snapshots/stub-calls.ts';
 import { GuestActivity } from '../watch/activity/guest-activity.ts';
 import { SqliteTracer } from '../watch/activity/sqlite-tracer.ts';
 import { ClientConnection } from '../watch/client-connection.ts';
+import { effectsOf, noteFileCall } from '../watch/effects.ts';
 import type { RehearsingProbe } from '../watch/service-status.ts';
 import { WatchedProcess, type RuleOptions } from '../watch/watched-process.ts';
 import { WatchedSocket } from '../watch/watched-socket.ts';
@@ -77,6 +78,10 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
         return socket;
       };
     },
+    onDatagram(to, bytes) {
+      effectsOf(guest.machine).sends += 1;
+      activity?.noteDatagram(to, bytes);
+    },
     onUnknownHost: (name) => guest.probe.countRequest(name)('unknown host'),
     onClosedLocalPort: (port) => adviseLocalhost(watched, port),
 
@@ -89,7 +94,10 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     },
     onFetch: (method, url) => activity?.announceUrl(method, url),
 
-    onFileCall: (call, written) => fileCalls.begin(call, written),
+    onFileCall(call, written) {
+      noteFileCall(guest, call);
+      return fileCalls.begin(call, written);
+    },
     onFileOpen: (path, stack, stream) => resources.openFile(path, stack, stream),
     ...(activity && listenForActivity(guest, activity)),
   };
@@ -102,7 +110,6 @@ function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener
     onExitCall: () => activity.noteExitCall(),
     onDispose: () => activity.dispose(),
     onUncaughtPrinted: (description) => activity.print(description),
-    onDatagram: (to, bytes) => activity.noteDatagram(to, bytes),
     onClientRequest: (method, host, path) => activity.announce(method, host, path),
     files: activity.files,
     onDatabaseOpen: (database, name) => new SqliteTracer(guest, activity, database, name),

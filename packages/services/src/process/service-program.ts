@@ -45,15 +45,10 @@ export const SERVICE: NodeKind<ProcessState> = {
     longestTimerOf: (state) =>
       Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
     statusOf: (state): ServiceStatus => {
-      const watched = findMachine(state)!.lives.map(({ guest }) => watchedOf(guest));
-      const served = watched.map(({ requests }) => requests);
+      const served = findMachine(state)!.lives.map(({ guest }) => watchedOf(guest).requests);
       return {
         ...inspector.statusOf!(state),
         brokenRoutes: Object.fromEntries(served.flatMap(({ brokenRoutes }) => brokenRoutes)),
-        openWrites: served.flatMap(({ writes }) => [...writes.openRoutes]),
-        hasWriteRoutes: watched.some(
-          ({ requests, options }) => requests.writes.hasRoutes && options.isOn('writes/succeed'),
-        ),
       };
     },
   },

@@ -33,12 +33,8 @@ export function explain(
   return `gets status ${reply.status} ${recorded}${start && ` (${start})`}${cause === undefined ? '' : `. ${cause}`}`;
 }
 
-export function isDenied({ status }: HttpReply): boolean {
+function isDenied({ status }: HttpReply): boolean {
   return status === 401 || status === 403;
-}
-
-export function hasLogin({ request: { headers } }: LinkedExchange): boolean {
-  return 'authorization' in headers || 'cookie' in headers;
 }
 
 function findMissingValue({ links }: LinkedExchange, live: LiveValues): string | undefined {

@@ -1,8 +1,8 @@
 /** Runs the steps of `recordedRequests` in the test process, and reports the requests that do not replay. */
 import { findMachine, type Guest, type ProcessState } from '@barksim/processes';
-import { isSuccess, isWriteRoute, mayBeSuccess, servedRouteOf } from '@barksim/wire';
+import { isSuccess, mayBeSuccess, servedRouteOf } from '@barksim/wire';
 import { isSameOutcome, type HttpReply } from '../recorded-requests/exchange.ts';
-import { explain, hasLogin, isDenied } from '../recorded-requests/explain.ts';
+import { explain } from '../recorded-requests/explain.ts';
 import type { LinkedExchange } from '../recorded-requests/link.ts';
 import { findUnexercised, readOpenApi, type ApiRoutes } from '../recorded-requests/open-api.ts';
 import { Player, type Client } from '../recorded-requests/player.ts';
@@ -15,20 +15,34 @@ import type { StepContext } from '../workload/test-options.ts';
 /** Ends a step whose request has not succeeded. */
 export const REFUSED = new Error('the recorded request has not succeeded');
 
+const ONLY_REDIRECTS = 'redirects as in the recording, but changes no data that barksim can see';
+const IS_REFUSED = 'is refused, as in the recording';
+
+type Reasons = Map<string, Map<string, number[]>>;
+
+interface ReplayHost extends Pick<Client, 'sleep'> {
+  /** See `StepWatch.hasStored`. */
+  hasStored(): boolean;
+}
+
 export class Replay {
   readonly #guest: Guest;
   readonly #options: TesterOptions;
-  readonly #sleep: Client['sleep'];
+  readonly #host: ReplayHost;
   readonly #players = new Map<Recording, Player>();
   /** The variables that have been found, by host and name. Their process may be down later. */
   readonly #variables = new Map<string, string>();
   /** By step, and then by reason: the numbers of the requests that have not replayed in their order. */
-  readonly #problems = new Map<string, Map<string, number[]>>();
+  readonly #problems: Reasons = new Map();
+  /** The same for those that have replayed, but are no success. */
+  readonly #refusals: Reasons = new Map();
+  /** The steps of which a request has succeeded in its order. */
+  readonly #succeeded = new Set<string>();
 
-  constructor(guest: Guest, options: TesterOptions, sleep: Client['sleep']) {
+  constructor(guest: Guest, options: TesterOptions, host: ReplayHost) {
     this.#guest = guest;
     this.#options = options;
-    this.#sleep = sleep;
+    this.#host = host;
   }
 
   /** See `Workload.unreplayed`. */
@@ -46,7 +60,7 @@ export class Replay {
     const player = this.#players.get(recording) ?? new Player(recording);
     this.#players.set(recording, player);
     const findVariable = (variable: string): string | undefined => this.#findVariable(recording, variable);
-    const client = { fetch: this.#guest.globals!.fetch, sleep: this.#sleep, random, findVariable };
+    const client = { fetch: this.#guest.globals!.fetch, sleep: this.#host.sleep, random, findVariable };
     if (request !== undefined)
       return this.#playInOrder(name, random.pick(exchanges.filter(({ number }) => number === request)), player, client);
     const unreplayed = this.unreplayed[name] ?? [];
@@ -69,9 +83,13 @@ export class Replay {
 
   /** Call this after the steps of the run without faults. `requested` has the kinds of the calls that have succeeded. */
   async report(requested: readonly string[]): Promise<void> {
-    for (const [name, reasons] of this.#problems) {
-      const sentences = [...reasons].map(([reason, numbers]) => describeRequests(numbers, reason));
-      if (this.#options.mustSucceed.includes(name)) this.#warn(`${name} does not replay`, sentences.join(' '));
+    for (const name of new Set([...this.#problems.keys(), ...this.#refusals.keys()])) {
+      const problems = describeReasons(this.#problems, name);
+      if (!this.#succeeded.has(name))
+        for (const sentence of problems.length > 0 ? problems : describeReasons(this.#refusals, name))
+          this.#guest.probe.count({ steps: { [name]: { unreplayed: { [sentence]: 1 } } } });
+      else if (problems.length > 0 && this.#options.mustSucceed.includes(name))
+        this.#warn(`${name} does not always replay`, problems.join(' '));
     }
     for (const recording of this.#players.keys()) {
       const api = recording.api ?? (await this.#fetchApi(recording));
@@ -81,17 +99,12 @@ export class Replay {
   }
 
   async #playInOrder(name: string, exchange: LinkedExchange, player: Player, client: Client): Promise<void> {
-    const { number, route, hasWritten } = exchange;
-    const { problem, needsLogin = hasLogin(exchange) } = await this.#try(exchange, player, client);
-    if (isWriteRoute(route)) {
-      const reason = problem ?? describeUnconfirmed(exchange);
-      const outcome = reason === undefined ? 'ok' : describeRequests([number], reason);
-      this.#guest.probe.count({
-        recordedWrites: { [needsLogin && hasWritten ? 'behindLogin' : 'others']: { [name]: { [outcome]: 1 } } },
-      });
-    }
-    if (problem !== undefined) this.#noteProblem(name, number, problem);
-    if (problem !== undefined || !mayBeSuccess(exchange.reply)) throw REFUSED;
+    const { number, reply } = exchange;
+    const problem = await this.#try(exchange, player, client);
+    if (problem !== undefined) addReason(this.#problems, name, problem, number);
+    else if (isSuccess(reply) || (mayBeSuccess(reply) && this.#host.hasStored())) this.#succeeded.add(name);
+    else addReason(this.#refusals, name, mayBeSuccess(reply) ? ONLY_REDIRECTS : IS_REFUSED, number);
+    if (problem !== undefined || !mayBeSuccess(reply)) throw REFUSED;
   }
 
   /** Looks at the service of the recording, and then at all nodes, because the service may be behind a proxy. */
@@ -108,27 +121,16 @@ export class Replay {
     return value;
   }
 
-  #noteProblem(name: string, number: number, problem: string): void {
-    const reasons = this.#problems.get(name) ?? new Map<string, number[]>();
-    this.#problems.set(name, reasons.set(problem, [...(reasons.get(problem) ?? []), number]));
-  }
-
-  async #try(
-    exchange: LinkedExchange,
-    player: Player,
-    client: Client,
-  ): Promise<{ problem?: string; needsLogin?: boolean }> {
+  /** Returns why the request does not replay, or undefined. */
+  async #try(exchange: LinkedExchange, player: Player, client: Client): Promise<string | undefined> {
     const { status } = exchange.reply;
-    if (status >= 500) return { problem: `is not sent, because it has status ${status} in the recording` };
+    if (status >= 500) return `is not sent, because it has status ${status} in the recording`;
     try {
       const reply = await player.playInOrder(exchange, client);
-      if (isSameOutcome(exchange.reply, reply)) return {};
-      return {
-        problem: explain(exchange, reply, player.live, { ...client, mask: this.#guest.mask }),
-        needsLogin: hasLogin(exchange) || isDenied(reply),
-      };
+      if (isSameOutcome(exchange.reply, reply)) return undefined;
+      return explain(exchange, reply, player.live, { ...client, mask: this.#guest.mask });
     } catch (error) {
-      return { problem: this.#describe(error) };
+      return this.#describe(error);
     }
   }
 
@@ -171,14 +173,14 @@ export class Replay {
   }
 }
 
-/** Returns why a write that has replayed does not count, or undefined. */
-function describeUnconfirmed({ reply }: LinkedExchange): string | undefined {
-  if (isSuccess(reply)) return undefined;
-  return mayBeSuccess(reply)
-    ? 'only redirects, as a refused form does too: check its effect in `finalCheck`'
-    : 'is refused, as in the recording';
+function addReason(reasons: Reasons, step: string, reason: string, number: number): void {
+  const ofStep = reasons.get(step) ?? new Map<string, number[]>();
+  reasons.set(step, ofStep.set(reason, [...(ofStep.get(reason) ?? []), number]));
 }
 
-function describeRequests([first, ...others]: readonly number[], reason: string): string {
-  return `Request ${first}${others.length === 0 ? '' : ` (also ${others.join(', ')})`} ${reason}.`;
+function describeReasons(reasons: Reasons, step: string): string[] {
+  return [...(reasons.get(step) ?? [])].map(
+    ([reason, [first, ...others]]) =>
+      `Request ${first}${others.length === 0 ? '' : ` (also ${others.join(', ')})`} ${reason}.`,
+  );
 }

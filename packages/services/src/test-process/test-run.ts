@@ -22,6 +22,7 @@ import {
   type RandomStream,
   type ScenarioError,
 } from '@barksim/sim-core';
+import { mayBeSuccess } from '@barksim/wire';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
@@ -36,6 +37,7 @@ import { LeakProbe } from './leak-probe.ts';
 import { PendingFetches } from './pending-fetches.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
+import { StepWatch } from './step-watch.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 
 /** The pause before a check is tried again: at least this, and a share of the time so far. */
@@ -88,8 +90,9 @@ export class TestRun {
   readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
   /** The steps that got a server error when they last ran, or have thrown. */
   readonly #failing = new Set<string>();
-  /** Number of steps since the final check. */
-  #laterSteps = 0;
+  #watch: StepWatch | undefined = undefined;
+  /** The number of the last step, also of those that the plan does not have. */
+  #lastNumber: number;
   /** See `Workload.isSelfPaced`. */
   #delayMicros: Micros = 0;
   #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
@@ -100,7 +103,11 @@ export class TestRun {
     this.#options = options;
     this.#unknown = unknown;
     this.#refuse = refuse;
-    this.#replay = new Replay(guest, options, (micros) => this.#sleep(micros));
+    this.#lastNumber = Math.max(0, ...options.steps.map((step) => step.number));
+    this.#replay = new Replay(guest, options, {
+      sleep: (micros) => this.#sleep(micros),
+      hasStored: () => this.#watch?.hasStored() === true,
+    });
     this.#context = { settings: copyData(options.settings, 'settings'), attempt: createInside(guest).attempt };
   }
 
@@ -119,6 +126,7 @@ export class TestRun {
 
     for (const url of healthChecks) await this.#waitUntilReady(url);
     const player = this.#createPlayer(workload);
+    if (this.#options.watchesSteps) this.#watch = new StepWatch(guest, this.#options);
     if (setup !== undefined) await this.#setUp(() => setup(this.#context));
     this.#update({ readyMicros: this.#nowMicros, problem: 'the workload has not finished' });
     if (player !== undefined) {
@@ -128,9 +136,11 @@ export class TestRun {
     this.#delayBy(this.#nowMicros);
     const clients = [...new Set(steps.map(({ client }) => client))];
     await Promise.all(clients.map((client) => this.#runClient(client, workload)));
-    if (this.#progress.replayedMicros !== undefined && this.#options.countsResponses)
-      await this.#replay.report(this.#responses.flatMap(({ route, status }) => (status < 400 ? [route] : [])));
+    if (this.#watch !== undefined) await this.#repeatUnproven(this.#watch, workload);
+    if (this.#progress.replayedMicros !== undefined && (this.#watch !== undefined || this.#options.isSelfPaced))
+      await this.#replay.report(this.#responses.filter(mayBeSuccess).map(({ route }) => route));
     await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
+    this.#watch?.finish();
     if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
@@ -160,7 +170,7 @@ export class TestRun {
       });
       const response = await this.#guest.globals!.fetch(url, { redirect: 'manual' }).catch(() => undefined);
       await response?.arrayBuffer().catch(() => {});
-      if (response !== undefined && response.status < 400)
+      if (response !== undefined && mayBeSuccess({ status: response.status }))
         return this.#update({ isWaitingForReady: false, problem: 'the setup has not finished' });
       if (response !== undefined)
         this.#update({
@@ -192,6 +202,23 @@ export class TestRun {
     }
   }
 
+  /** A rate limit may end, and a refusal may be due to chance. So these steps run again, until the patience is over. */
+  async #repeatUnproven(watch: StepWatch, workload: Steps): Promise<void> {
+    const { patienceMicros, stepLimitMicros } = this.#options;
+    const sinceMicros = this.#nowMicros;
+    while (watch.listUnproven().length > 0 && this.#nowMicros < sinceMicros + patienceMicros) {
+      const waitedMicros = this.#nowMicros - sinceMicros;
+      await this.#sleep(Math.min(Math.max(MIN_RETRY_MICROS, waitedMicros), patienceMicros - waitedMicros));
+      for (const name of watch.listUnproven())
+        await this.#waitAtMost(this.#runStep(this.#planAgain(name), workload), stepLimitMicros);
+    }
+  }
+
+  #planAgain(name: string): PlannedStep {
+    const number = (this.#lastNumber += 1);
+    return { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
+  }
+
   #delayBy(micros: Micros): void {
     if (this.#options.isSelfPaced) this.#delayMicros += micros;
   }
@@ -202,6 +229,7 @@ export class TestRun {
     const { probe } = this.#guest;
     this.#guest.note(() => `client ${client} starts ${name} (${id})`);
     this.#update({ openSteps: [...this.#progress.openSteps, { name, id }] });
+    this.#watch?.begin(name);
     const endStep = findActivity(this.#guest)?.beginStep(`${name} (${id})`);
     try {
       await this.#call(planned, workload);
@@ -218,9 +246,6 @@ export class TestRun {
     if (planned.request !== undefined)
       this.#update({ replayedMicros: this.#nowMicros, unreplayed: this.#replay.unreplayed });
     this.#update({ openSteps: this.#progress.openSteps.filter((open) => open.id !== id) });
-    if (!this.#options.countsResponses) return;
-    for (const { route, status } of this.#responses.slice(responsesBefore))
-      probe.count({ steps: { [name]: { responses: { [route]: { [status]: 1 } } } } });
   }
 
   #noteUnknown(planned: PlannedStep, error: unknown, responsesBefore: number): void {
@@ -296,9 +321,7 @@ export class TestRun {
 
   /** Runs a step after the final check. */
   async #runAgain(name: string, workload: Steps, onError: (error: unknown) => unknown): Promise<void> {
-    this.#laterSteps += 1;
-    const number = Math.max(0, ...this.#options.steps.map((step) => step.number)) + this.#laterSteps;
-    const planned = { name, number, client: 1, atMicros: this.#nowMicros, seed: number };
+    const planned = this.#planAgain(name);
     this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
     await this.#waitAtMost(this.#call(planned, workload).catch(onError), this.#options.stepLimitMicros);
   }

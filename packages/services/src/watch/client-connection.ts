@@ -26,7 +26,8 @@ export class ClientConnection {
     const server = watched.groupOf(peer);
     this.connection = connection;
     this.tracer = activity && new ConnectionTracer(activity, server, connection);
-    this.#reader = new ConnectionReader({ server, keepsBodies: activity !== undefined, decompress });
+    const keepsBodies = activity !== undefined || watched.onRequest !== undefined;
+    this.#reader = new ConnectionReader({ server, keepsBodies, decompress });
     this.#calls = record.calls = new OutgoingCalls({
       now: () => guest.clock.eventMicros,
       countRequest: () => guest.probe.countRequest(peer),
@@ -50,6 +51,9 @@ export class ClientConnection {
     this.#noteSecrets(readings);
     const calls = readings.flatMap((reading) => this.#calls.onSent(reading));
     this.tracer?.onSent(readings, bytes.length);
+    if (watched.onRequest !== undefined)
+      for (const event of readings.flatMap(({ events }) => events))
+        if (event.type === 'call' && event.call.http !== undefined) watched.onRequest(event.call);
     const { peer } = this.connection.endpoints;
     if (peer === watched.guest.nodeId) return;
     const kept = watched.onWrite?.(this.connection, bytes, readings);

@@ -4,22 +4,12 @@ import { ContractError, type Micros } from '@barksim/sim-core';
 import { httpKind } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
 import type { Resource } from './resources.ts';
-import { ServedWrites } from './served-writes.ts';
-import type { RehearsingProbe } from './service-status.ts';
+import type { ErrorsInARow, RehearsingProbe } from './service-status.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
 /** Whether a server says that it is broken. Other statuses from 500 on, such as 501 and 507, refuse a request. */
 export function isServerError(status: number): boolean {
   return status === 500 || (status >= 502 && status <= 504);
-}
-
-/** The responses to a route since the last one that was no server error. */
-interface ErrorsInARow {
-  readonly sinceMicros: Micros;
-  readonly lastMicros: Micros;
-  readonly count: number;
-  /** Of the last one. Undefined if the process has closed the connection instead. */
-  readonly status: number | undefined;
 }
 
 export class IncomingRequest {
@@ -73,7 +63,6 @@ export class IncomingRequests {
   readonly failed: { readonly request: IncomingRequest; readonly atMicros: Micros }[] = [];
   /** By route. */
   readonly errorsInARow = new Map<string, ErrorsInARow>();
-  readonly writes = new ServedWrites();
   lastReceivedMicros: Micros = -1;
   lastAnswerMicros: Micros = -1;
   /** When a response has last ended or broken. */
@@ -128,7 +117,6 @@ export class IncomingRequests {
     request.length = length === undefined ? undefined : Number(length);
     request.writtenMicros = this.lastAnswerMicros = this.#nowMicros;
     this.#noteStatus(request.route, status);
-    if (status < 400 && request.served.message) this.writes.noteSuccess(request.route, request.served.message);
     this.#watched.rules.onResponseHead(request);
   }
 

@@ -1,6 +1,6 @@
 /** The fields that services add to the status of a process, for the profile of a scenario. */
 import type { Timeout } from '@barksim/processes';
-import type { ProcessStatus, RuntimeProbe, RunReport } from '@barksim/sim-core';
+import type { Micros, ProcessStatus, RuntimeProbe, RunReport } from '@barksim/sim-core';
 
 /** The probe of a service during the rehearsal. */
 export interface RehearsingProbe extends RuntimeProbe {
@@ -10,14 +10,19 @@ export interface RehearsingProbe extends RuntimeProbe {
   watchOwnTimer?(site: string, timer: Timeout): void;
 }
 
+/** The responses to a route since the last one that was no server error. */
+export interface ErrorsInARow {
+  readonly sinceMicros: Micros;
+  readonly lastMicros: Micros;
+  readonly count: number;
+  /** Of the last one. Undefined if the process has closed the connection instead. */
+  readonly status: number | undefined;
+}
+
 /** The status of a service at the end of a run. */
 export interface ServiceStatus extends ProcessStatus {
-  /** By route that has worked before, such as `GET /orders/*`: the number of server errors since then, and the last status, if any. */
-  readonly brokenRoutes: Readonly<Record<string, { readonly count: number; readonly status: number | undefined }>>;
-  /** The routes on which a write has succeeded without a login. */
-  readonly openWrites: readonly string[];
-  /** Whether the program is known to have a route that writes. False for a stub. */
-  readonly hasWriteRoutes: boolean;
+  /** By route that has worked before, such as `GET /orders/*`: the server errors since then. */
+  readonly brokenRoutes: Readonly<Record<string, ErrorsInARow>>;
   /** The main port of a real server that has not listened on it in any life. */
   readonly missingPort?: number | undefined;
 }

@@ -75,6 +75,8 @@ export class WatchedProcess {
   /** Gets each write to a connection that the process has opened, before it is sent. Returns a call that it keeps. */
   onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => Call | undefined) | undefined =
     undefined;
+  /** Gets each request of HTTP on the connections that the process opens from now on. They keep their bodies. */
+  onRequest: ((request: Call) => void) | undefined = undefined;
 
   constructor(guest: Guest, options: RuleOptions, createRules: (watched: WatchedProcess) => LiveRules) {
     this.guest = guest;

@@ -1,5 +1,6 @@
 /** Keeps the record of one connection of a process up to date. */
 import type { SocketListener, TcpConnection, WriteQueue } from '@barksim/processes';
+import { effectsOf } from './effects.ts';
 import type { Resource, Site } from './resources.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
@@ -42,6 +43,7 @@ export class WatchedSocket implements SocketListener {
   }
 
   onTransmit(bytes: string): void {
+    effectsOf(this.#watched.guest.machine).sends += 1;
     this.#watched.resources.noteOutput(this.record, bytes);
   }
 

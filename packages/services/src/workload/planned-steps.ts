@@ -51,12 +51,22 @@ export interface StepActivity {
   readonly outcomes?: Counts;
   /** The errors that have ended it as `unknown`, without their ids. */
   readonly errors?: Counts;
-  /** Only in the run without faults: the statuses that it has got, by route, such as `GET shop/orders/*`. */
-  readonly responses?: Readonly<Record<string, Counts>>;
-}
 
-/** By step, and then by outcome: `ok`, or the reason why a write has failed. */
-export type RecordedWrites = Readonly<Record<string, Counts>>;
+  // Only the seed `no-faults` has the other fields.
+
+  /** The statuses that it has got, by route, such as `GET shop/orders/*`. */
+  readonly responses?: Readonly<Record<string, Counts>>;
+  /** Each is 1 if the step has ever sent anything, or has changed data, and else 0. */
+  readonly effects?: { readonly sends: number; readonly changes: number };
+  /** The routes on which it has succeeded. */
+  readonly succeeded?: Counts;
+  /** The routes that keep each of its calls from succeeding. */
+  readonly failing?: Counts;
+  /** The routes that have stopped giving it a real answer. */
+  readonly stalled?: Counts;
+  /** Only for a recorded route of which no request succeeds: a sentence for each reason. */
+  readonly unreplayed?: Counts;
+}
 
 declare global {
   namespace Barksim {
@@ -69,8 +79,8 @@ declare global {
       readonly finalCheckReads?: number;
       /** The steps of the workload, by name. Absent if none has run. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
-      /** Only in the run without faults: the writes of recordings. */
-      readonly recordedWrites?: { readonly behindLogin?: RecordedWrites; readonly others?: RecordedWrites };
+      /** Only in the run without faults, if `writes/succeed` applies to a step: the groups that have a database. */
+      readonly databases?: Readonly<Record<string, number>>;
       /** Only in the run without faults: the routes of the option `openApi` on which no request has succeeded. */
       readonly unexercised?: Readonly<Record<string, number>>;
     }

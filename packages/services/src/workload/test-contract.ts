@@ -6,12 +6,14 @@ import type { Workload } from './planned-steps.ts';
 export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
   /** Such as `queue:3000`. */
   readonly servers: readonly string[];
-  /** The addresses that must answer with a status below 400 before the setup. */
+  /** The addresses that must answer with a success or a redirect before the setup. */
   readonly healthChecks: readonly string[];
   /** The steps to which the rule `steps/succeed` applies. */
   readonly mustSucceed: readonly string[];
-  /** Whether to count the statuses that each step gets. Steps do not overlap in such a run. */
-  readonly countsResponses: boolean;
+  /** The steps to which the rule `writes/succeed` applies. */
+  readonly mustWrite: readonly string[];
+  /** Whether to watch what each step achieves. Steps do not overlap in such a run. */
+  readonly watchesSteps: boolean;
   /** Whether to look for a forgotten `await` in the final check. */
   readonly watchesAwaits: boolean;
   readonly faultsEndMicros: Micros;

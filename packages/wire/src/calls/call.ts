@@ -1,4 +1,5 @@
 /** A call on a connection, and what happens to it. All protocols have the same form. */
+import type { ReplyOutcome } from '../http/outcome.ts';
 import type { SqlStatement } from '../sql/statement.ts';
 import type { ShownReply, ShownRequest } from './shown.ts';
 
@@ -33,6 +34,8 @@ export interface HttpState {
   readonly host: string;
   /** Undefined until the head of the response has arrived. */
   readonly status: number | undefined;
+  /** Undefined until then too. It judges the body only if the reader keeps it. */
+  readonly outcome: ReplyOutcome | undefined;
   /** Whether the response has a `Content-Length`. */
   readonly hasLength: boolean;
   /** Whether only the end of the connection marks the end of the response. */

@@ -5,6 +5,7 @@ import { GIVEN_UP, type Call, type HttpState } from '../calls/call.ts';
 import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../calls/shown.ts';
 import type { ReadConnection, ReadOptions } from '../protocol.ts';
 import { readHeader } from './head.ts';
+import { outcomeOfReply, type ReplyOutcome } from './outcome.ts';
 import { showProtobuf } from './protobuf.ts';
 
 /** The name of an operation must be within this part of the body. */
@@ -76,6 +77,12 @@ export class Exchange implements Call, HttpState {
 
   get host(): string {
     return readHeader(this.#request.head, ':authority') ?? readHeader(this.#request.head, 'host') ?? '';
+  }
+
+  get outcome(): ReplyOutcome | undefined {
+    if (this.#response === undefined) return undefined;
+    const { head, content } = this.#response;
+    return outcomeOfReply({ status: this.status!, body: content.body, grpcStatus: readHeader(head, 'grpc-status') });
   }
 
   get hasLength(): boolean {

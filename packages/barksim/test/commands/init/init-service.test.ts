@@ -236,12 +236,16 @@ it('shows the error of each migration, and asks for no recording', SLOW, async (
   expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
 });
 
-it('names a recorded request that does not replay', SLOW, async () => {
+it('waives a recorded route that never succeeds, unless most of them fail', SLOW, async () => {
   writeService("require('express')().post('/orders', (_, response) => response.end()).listen(4000);", ['express']);
-  const entries = ['orders', 'gifts'].map((name) => ({
+  const entries = ['orders', 'gifts', 'carts'].map((name) => ({
     request: { method: 'POST', url: `http://localhost:4000/${name}`, headers: [] },
     response: { status: 200, headers: [], content: {} },
   }));
   writeProject({ 'sim/service.har': { log: { entries } } });
-  expect((await barksim(['init'])).stdout).toContain('POST /gifts does not replay');
+  expect(await init(4)).toContain('POST /gifts never succeeds');
+  expect(read(SCENARIO)).not.toContain('steps/succeed');
+  writeProject({ 'sim/service.har': { log: { entries: entries.slice(0, 2) } } });
+  expect(await init(0)).toContain('POST /gifts never succeeds');
+  expect(read(SCENARIO)).toMatch(/Request 2 gets status 404[^]*'steps\/succeed:POST \/gifts'/);
 });

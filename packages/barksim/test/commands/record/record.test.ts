@@ -53,7 +53,7 @@ describe('barksim record', () => {
       import { app } from './shop.mjs';
       app.post('/form', (request, response) => response.redirect('/logo'));
       await post('/form');`);
-    expect(stdout).toContain('`finalCheck`');
+    expect(stdout).toContain('only if barksim sees them change data');
     expect(stdout).not.toContain('Record again');
   });
 

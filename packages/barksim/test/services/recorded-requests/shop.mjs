@@ -1,5 +1,6 @@
 // A shop with a login, which also lists its mails. A restart erases everything.
 import { randomUUID } from 'node:crypto';
+import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -14,7 +15,10 @@ users.set('seeded@example.com', { isVerified: true });
 const open = {
   'GET /mails': () => [200, mails],
   'GET /openapi': () => [200, { paths: { '/orders/{id}': { delete: {}, patch: {} } } }],
-  'POST /form': () => [302],
+  'POST /form'() {
+    if (process.env.FORMS) fs.appendFileSync(process.env.FORMS, 'sent\n');
+    return [302];
+  },
   'POST /install': () => (isInstalled ? [500] : [200, (isInstalled = true)]),
   async 'POST /export'() {
     if (isExporting) return [500];

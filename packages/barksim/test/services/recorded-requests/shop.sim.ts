@@ -1,5 +1,5 @@
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess, recordedRequests, stub } from '@barksim/services';
+import { nodeProcess, recordedRequests } from '@barksim/services';
 
 const { RECORDINGS } = process.env;
 const shop = { nodes: { shop: nodeProcess('shop.mjs') }, test: { env: { RECORDINGS } } };
@@ -35,44 +35,18 @@ export const readOnly = defineScenario({
   workload: recorded('reads'),
   rules: { disable: ['writes/succeed'] },
 });
-export const denied = defineScenario({
+export const waived = defineScenario({
   ...shop,
-  name: 'denied',
-  workload: { read, order: () => fetch('http://shop/orders', { method: 'POST' }) },
+  name: 'waived',
+  workload: recorded('flawed'),
+  rules: { disable: ['POST /coupons/*', 'GET /gifts/*', 'POST /orders'].map((route) => `steps/succeed:${route}`) },
 });
-
-const post = (path: string, init?: RequestInit) => fetch(`http://shop${path}`, { method: 'POST', ...init });
-const afterLogin = (name: string, sendsToken: boolean) =>
-  defineScenario({
-    ...shop,
-    name,
-    workload: {
-      async fill() {
-        const login = await post('/login', { body: '{"email":"seeded@example.com"}' });
-        const { token } = (await login.json()) as { token: string };
-        await post('/cart', { headers: { authorization: `Bearer ${sendsToken ? token : ''}` } });
-        await post('/orders');
-      },
-    },
-  });
-export const loggedIn = afterLogin('logged-in', true);
-export const lockedOut = afterLogin('locked-out', false);
-
-const readingNotes = (name: string, env: Record<string, string>) =>
-  defineScenario({
-    ...shop,
-    name,
-    nodes: { notes: nodeProcess('notes.mjs', { env }) },
-    workload: { read: () => fetch('http://notes/notes') },
-  });
-export const incomplete = readingNotes('incomplete', { WRITES: '1' });
-export const complete = readingNotes('complete', {});
-export const stubbed = defineScenario({
+export const refused = defineScenario({ ...shop, name: 'refused', workload: recorded('refused') });
+export const stored = defineScenario({
   ...shop,
-  name: 'stubbed',
-  nodes: { ...shop.nodes, notes: stub('notes.mjs', { env: { WRITES: '1' } }) },
-  workload: { read },
-  finalCheck: async () => (await fetch('http://notes/notes')).ok,
+  name: 'stored',
+  nodes: { shop: nodeProcess('shop.mjs', { env: { FORMS: 'forms.log' } }) },
+  workload: recorded('redirected'),
 });
 
 export const defineWithHost = (host: string) =>

@@ -1,0 +1,194 @@
+/**
+ * Watches what the steps achieve in the seed `no-faults`. They do not overlap there, so all that happens until the next step
+ * starts belongs to the last one.
+ *
+ * A request succeeds if its reply is a success, or if it redirects and has changed data. A refusal never succeeds, because a
+ * log or a rate limiter changes data then too.
+ */
+import type { Guest } from '@barksim/processes';
+import { isSuccess, isWriteRoute, type Call } from '@barksim/wire';
+import { prepareSnapshots } from '../serial-runs/snapshots/read-snapshot.ts';
+import { effectsOf } from '../watch/effects.ts';
+import { watchedOf } from '../watch/watched-process.ts';
+import type { StepActivity } from '../workload/planned-steps.ts';
+import type { TesterOptions } from '../workload/test-contract.ts';
+import { hasChanged, listDatabases, readData, type StoredData } from './stored-data.ts';
+
+/** One call of a step. */
+interface Turn {
+  readonly step: string;
+  readonly requests: Call[];
+  readonly effectsBefore: number;
+  /** Undefined if a change would tell nothing new. */
+  readonly dataBefore: StoredData | undefined;
+}
+
+export class StepWatch {
+  readonly #guest: Guest;
+  readonly #options: TesterOptions;
+  readonly #recorded: ReadonlySet<string>;
+  readonly #turns: Turn[] = [];
+  #current: Turn | undefined = undefined;
+  /** The newest request, with the data before it. Only set if its route has not succeeded yet. */
+  #unproven: { readonly request: Call; readonly dataBefore: StoredData } | undefined = undefined;
+  /** The routes on which a redirect has changed data. */
+  readonly #storingRoutes = new Set<string>();
+  /** The steps that have sent anything, or have changed a file. */
+  readonly #active = new Set<string>();
+  /** The steps that have changed data. */
+  readonly #writers = new Set<string>();
+
+  /** Call this before the setup, which may open the connections of the steps. */
+  constructor(guest: Guest, options: TesterOptions) {
+    this.#guest = guest;
+    this.#options = options;
+    this.#recorded = new Set(options.steps.flatMap(({ name, request }) => (request === undefined ? [] : [name])));
+    prepareSnapshots(guest, { variant: 0, shiftsIds: false });
+    watchedOf(guest).onRequest = (request) => this.#noteRequest(request);
+  }
+
+  begin(step: string): void {
+    const data = this.#endTurn();
+    const isKnown = this.#writers.has(step) || (this.#writers.size > 0 && !this.#mayWrite(step));
+    const dataBefore = isKnown || this.#options.mustWrite.length === 0 ? undefined : (data ?? readData(this.#guest));
+    this.#current = { step, requests: [], effectsBefore: this.#effectCount, dataBefore };
+    this.#turns.push(this.#current);
+  }
+
+  /** Whether a redirect of the running step has changed data. */
+  hasStored(): boolean {
+    this.#settleRedirect();
+    return this.#current?.requests.some(({ kind }) => this.#storingRoutes.has(kind)) === true;
+  }
+
+  /** Returns the steps that further calls may still prove. */
+  listUnproven(): string[] {
+    this.#settleRedirect();
+    return this.#options.mustSucceed.filter((step) => this.#failingOf(step).length + this.#stalledOf(step).length > 0);
+  }
+
+  /** Counts the results for the obligations. */
+  finish(): void {
+    const data = this.#endTurn();
+    const { probe } = this.#guest;
+    const judgesWrites = this.#options.mustWrite.length > 0;
+    const databases = judgesWrites ? listDatabases(this.#guest, data ?? readData(this.#guest)) : [];
+    const ones = (names: readonly string[]): Record<string, number> =>
+      Object.fromEntries(names.map((name) => [name, 1]));
+    if (judgesWrites) probe.count({ databases: ones(databases) });
+    for (const step of new Set(this.#turns.map((turn) => turn.step))) {
+      const count = (activity: StepActivity): void => probe.count({ steps: { [step]: activity } });
+      const requests = this.#requestsOf(step);
+      for (const request of requests) count({ responses: { [request.kind]: { [this.#describe(request)]: 1 } } });
+      const succeeded = requests.filter((request) => this.#isSuccess(request)).map(({ kind }) => kind);
+      count({
+        effects: { sends: Number(this.#active.has(step)), changes: Number(this.#writers.has(step)) },
+        succeeded: ones(succeeded),
+        failing: ones(this.#failingOf(step)),
+        stalled: ones(this.#stalledOf(step)),
+      });
+      if (databases.length > 0) this.#warnIfNothingStored(step, succeeded.find(isWriteRoute));
+    }
+  }
+
+  /** Only the user knows whether the request is a search, or its data is in memory. A recording has shown its real reply. */
+  #warnIfNothingStored(step: string, route: string | undefined): void {
+    if (route === undefined || this.#recorded.has(step) || !this.#options.mustWrite.includes(step)) return;
+    if (this.#writers.size === 0 || this.#writers.has(step)) return;
+    this.#guest.probe.report({
+      rule: 'writes/succeed',
+      subject: `the step ${step} changes no data`,
+      expected: 'a write changes data',
+      seen: `${route} gets a reply without an error, but no data changes. If the step only reads, or its data is in memory, add 'writes/succeed:${step}' to \`rules.disable\``,
+      isWarning: true,
+    });
+  }
+
+  /** Returns the data, if it has read it. */
+  #endTurn(): StoredData | undefined {
+    this.#settleRedirect();
+    const turn = this.#current;
+    this.#current = undefined;
+    if (turn === undefined) return undefined;
+    if (this.#effectCount > turn.effectsBefore) this.#active.add(turn.step);
+    if (turn.dataBefore === undefined) return undefined;
+    const data = readData(this.#guest);
+    if (hasChanged(turn.dataBefore, data)) this.#writers.add(turn.step);
+    return data;
+  }
+
+  #noteRequest(request: Call): void {
+    if (this.#current === undefined) return;
+    this.#settleRedirect();
+    this.#current.requests.push(request);
+    if (!this.#works(request.kind)) this.#unproven = { request, dataBefore: readData(this.#guest) };
+  }
+
+  /** Runs before the next request, so that the page behind a redirect does not count. */
+  #settleRedirect(): void {
+    const { request, dataBefore } = this.#unproven ?? {};
+    this.#unproven = undefined;
+    if (request?.http!.outcome === 'redirect' && hasChanged(dataBefore!, readData(this.#guest)))
+      this.#storingRoutes.add(request.kind);
+  }
+
+  #isSuccess({ kind, http }: Call): boolean {
+    return http!.outcome === 'success' || (http!.outcome === 'redirect' && this.#storingRoutes.has(kind));
+  }
+
+  /** Whether any step has succeeded on the route. Another one may then check a refusal. */
+  #works(route: string): boolean {
+    return this.#turns.some(({ requests }) => requests.some((each) => each.kind === route && this.#isSuccess(each)));
+  }
+
+  /** Returns nothing if one call of the step has only used routes that work. Otherwise, it returns those that do not. */
+  #failingOf(step: string): string[] {
+    if (this.#recorded.has(step)) return [];
+    const failing = this.#answersOf(step).map((requests) =>
+      requests.map(({ kind }) => kind).filter((route) => !this.#works(route)),
+    );
+    return failing.some((routes) => routes.length === 0) ? [] : [...new Set(failing.flat())];
+  }
+
+  /** Returns the routes on which the step has last got no decision. A recorded write may fail when it is repeated. */
+  #stalledOf(step: string): string[] {
+    const isDecided = ({ http }: Call): boolean =>
+      http!.outcome !== 'undecided' || (this.#recorded.has(step) && http!.status! >= 500);
+    const stalled = new Set<string>();
+    for (const requests of this.#answersOf(step)) {
+      for (const { kind } of requests) stalled.add(kind);
+      for (const { kind } of requests.filter(isDecided)) stalled.delete(kind);
+    }
+    return [...stalled];
+  }
+
+  /** Returns such as `404` or `200 with errors`. */
+  #describe(request: Call): string {
+    const { status = 0, outcome } = request.http!;
+    if (this.#isSuccess(request)) return String(status);
+    if (outcome === 'redirect') return `${status} without a change of data`;
+    return isSuccess({ status }) ? `${status} with errors` : String(status);
+  }
+
+  #mayWrite(step: string): boolean {
+    const isNew = !this.#turns.some((turn) => turn.step === step);
+    return !this.#recorded.has(step) && (isNew || this.#requestsOf(step).some(({ kind }) => isWriteRoute(kind)));
+  }
+
+  /** Returns the requests with a reply, for each call of the step that has any. */
+  #answersOf(step: string): Call[][] {
+    return this.#turns
+      .filter((turn) => turn.step === step)
+      .map(({ requests }) => requests.filter(({ http }) => http!.outcome !== undefined))
+      .filter((requests) => requests.length > 0);
+  }
+
+  #requestsOf(step: string): Call[] {
+    return this.#answersOf(step).flat();
+  }
+
+  get #effectCount(): number {
+    const { sends, fileChanges } = effectsOf(this.#guest.machine);
+    return sends + fileChanges;
+  }
+}

@@ -1,0 +1,21 @@
+/** Counts what the processes and threads of a machine have done that outlasts them. */
+import type { FileCall, Guest } from '@barksim/processes';
+
+export interface Effects {
+  /** Writes to a connection, and datagrams. */
+  sends: number;
+  fileChanges: number;
+}
+
+const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'rename', 'link', 'unlink']);
+
+const effectsByMachine = new WeakMap<Guest['machine'], Effects>();
+
+export function effectsOf(machine: Guest['machine']): Effects {
+  if (!effectsByMachine.has(machine)) effectsByMachine.set(machine, { sends: 0, fileChanges: 0 });
+  return effectsByMachine.get(machine)!;
+}
+
+export function noteFileCall({ machine }: Guest, { syscall, path }: FileCall): void {
+  if (CHANGING.has(syscall) && !path.startsWith('/dev/')) effectsOf(machine).fileChanges += 1;
+}
