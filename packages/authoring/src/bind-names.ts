@@ -118,6 +118,7 @@ function readSubject(definition: Definition, plan: Plan, rule: Rule, name: strin
       return { sort: 'check', name, known };
     }
     case 'checks/exist':
+    case 'checks/exist':
     case 'run/complete':
     case 'run/has-events':
       return { sort: 'subject', name, known: [] };

@@ -22,13 +22,13 @@ import {
   type RandomStreams,
   type Simplification,
 } from '@barksim/sim-core';
-import { DEFAULT_FAULTS } from './default-faults.ts';
 import { toMicros, type Duration } from './duration.ts';
 import type { Cluster } from './groups.ts';
 import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
 import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
+import { DEFAULT_FAULTS } from './swarm/default-faults.ts';
 import { drawSwarmFaults, type DrawFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 import { drawFailovers, FAILOVER_KINDS, failoverMicrosFor } from './swarm/failovers.ts';
 import { findUnsupportedTarget, supportsFault } from './swarm/fault-support.ts';
