@@ -191,6 +191,15 @@ function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
 /** Drawn faults need some time to start and to end. */
 const MIN_DURATION: Micros = 200 * MILLISECOND;
 
+/** Throws ContractError if a written fault is over before a process can do anything. */
+export function checkFaultUnits({ fixed }: FaultPlan): void {
+  for (const fault of fixed)
+    if ('until' in fault && fault.until < MILLISECOND)
+      throw new ContractError(
+        `the fault ${fault.kind} ends at ${formatMicros(fault.until)}: expected microseconds, such as \`until: ${fault.until} * SECOND\``,
+      );
+}
+
 /** Throws ContractError if faults cannot happen within a run. */
 export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: Micros, endMicros: Micros | null): void {
   const run = `a run lasts ${formatMicros(durationMicros)}`;

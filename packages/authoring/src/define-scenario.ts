@@ -62,7 +62,7 @@ export function outlineOf(scenario: Scenario): ScenarioOutline | undefined {
 
 function describe(definition: Definition): Scenario {
   const { name, explore, network, localhost, rules = {} } = definition.options;
-  const { draw, until, simplifications = [] } = definition.faultOptions;
+  const { draw, until, roles = {}, simplifications = [] } = definition.faultOptions;
   const { faults, locate } = definition;
   const sample = (): Sample => definition.sample();
   const harmsOf = ({ checks, cluster }: Sample): Harms => definition.harmsOf(checks, cluster);
@@ -121,7 +121,13 @@ function describe(definition: Definition): Scenario {
     get harms() {
       return harmsOf(sample());
     },
-    expectedCoverage: [...faults.expectedCoverage, ...(rules.expectedCoverage ?? [])],
+    expectedCoverage: rules.expectedCoverage ?? [],
+    declaredFaults: {
+      isDrawn: faults.isDrawn,
+      kinds: faults.namedKinds,
+      written: faults.fixed,
+      roles: Object.keys(roles),
+    },
     prepare: () => sample().cluster.prepare(),
     learning,
     draw: (streams, purpose = ALL_CHECKS) => callOptions(locate, () => drawPlan(definition, streams, purpose)),

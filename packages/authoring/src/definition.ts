@@ -16,6 +16,7 @@ import {
 import { bindGroups, bindNames } from './bind-names.ts';
 import {
   checkFaultTimes,
+  checkFaultUnits,
   checkOptions,
   checkRunOptions,
   listAddedOptions,
@@ -123,10 +124,12 @@ export class Definition {
       const checks = this.checksFor(plan.settings);
       checkRunOptions(options, faults, plan);
       this.faults.checkKinds();
+      if (this.extension !== undefined) checkFaultUnits(this.faults);
       if (!hasDriver) checkFaultTimes(this.faults, this.durationMicros, this.faultsEndOf(plan));
       const cluster = this.clusterFor(plan);
       bindNames(this, plan);
       this.faults.checkSupport(cluster, this.faults.fixed);
+      if (typeof options.nodes !== 'function') this.faults.checkNeeds(cluster);
       const hasChecks = checks.waits || this.builtInChecksOf(cluster).waits;
       const waits = waitsForChecks(options, faults, { hasChecks, hasDriver }, cluster);
       return { plan, cluster, checks, extension: this.extension, waits };

@@ -7,6 +7,7 @@ import {
   faultKindsOf,
   faultProblem,
   findFaultDefinition,
+  hasFeature,
   SECOND,
   type DrawPurpose,
   type Extension,
@@ -208,6 +209,10 @@ export class FaultPlan {
       throw new ContractError(
         "`faults.except` has no effect, because no kinds are drawn: expected `kinds: 'common'` beside it",
       );
+    if (!this.isDrawn && timeouts !== undefined)
+      throw new ContractError(
+        "`faults.timeouts` has no effect, because no kinds are drawn: expected `kinds: 'common'` beside it",
+      );
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
@@ -243,15 +248,24 @@ export class FaultPlan {
     if (kind !== undefined) throw unsupported(kind, servers.map((id) => names[id]).join(', '));
   }
 
+  /** Throws ContractError if a named kind needs a sort of node that the cluster lacks. */
+  checkNeeds(cluster: Cluster): void {
+    for (const { kind, needs, summary } of this.#definitions)
+      if (needs !== undefined && this.namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
+        throw new ContractError(
+          `no node can have the fault '${kind}' (${summary}): expected a node that it affects, or other \`faults\``,
+        );
+  }
+
   /** The smallest number of servers for which the limits make sense: a majority is never affected. */
   get leastServers(): number {
     const { damaged = 0, impaired = 0 } = this.#limits;
     return Math.max(3, 2 * Math.max(damaged, impaired) + 1);
   }
 
-  /** Coverage that a few hundred seeds should reach. */
-  get expectedCoverage(): readonly string[] {
-    return this.isDefault ? [] : (this.#named ?? []).map((kind) => `fault/${kind}`);
+  /** The kinds that the scenario itself names. */
+  get namedKinds(): readonly FaultKind[] {
+    return this.#namesKinds ? this.#named! : [];
   }
 
   /** Whether runs draw faults, so that timeouts matter. */

@@ -100,10 +100,11 @@ describe.each([
   });
 });
 
-it('runs a kind without a realm under the guards, and draws no failures of DNS for it', () => {
+it('runs a kind without a realm under the guards, and refuses failures of DNS for it', () => {
   const nodes = { machine: senderTo('third'), third: adder() };
-  const report = runSeed(defineScenario({ name: 'test/kinds', nodes, faults: ['dns-failure'] }), '1');
-  expect(report).toMatchObject({ violations: [], plan: { faults: [] } });
+  const report = runSeed(defineScenario({ name: 'test/kinds', nodes, faults: [] }), '1');
+  expect(report.violations).toEqual([]);
+  expect(() => defineScenario({ name: 'test/kinds', nodes, faults: ['dns-failure'] })).toThrow('no node can have');
 });
 
 it('advises a process as the client of a process', async () => {

@@ -49,6 +49,8 @@ export interface CampaignReport {
   readonly workers: number;
   /** Coverage that the scenario expects and the campaign did not reach. */
   readonly uncovered: readonly string[];
+  /** The entries of `rules.disable`. */
+  readonly waivers: readonly string[];
   /** The titles that the scenario accepts, and that no seed had. */
   readonly unseen: readonly string[];
   /** Undefined without `--coverage`. */

@@ -21,21 +21,26 @@ import type { Terminal } from './terminal.ts';
 
 /** A larger group gets one row. */
 const MAX_LISTED_NODES = 5;
+const MAX_LISTED_GAPS = 3;
 
 /** The result of a run or of a campaign. */
 interface Result {
   readonly tested: Tested;
   readonly coverage: Counts;
+  /** The entries of `rules.disable`. */
+  readonly waivers?: readonly string[];
 }
 
 /** Returns the numbers of nodes, checks and faults, and what limits a pass. `showsTables` gives each node and check. */
-export function describeTested({ style, width }: Terminal, { tested, coverage }: Result, showsTables: boolean): string {
+export function describeTested({ style, width }: Terminal, result: Result, showsTables: boolean): string {
+  const { tested, coverage, waivers = [] } = result;
   const { nodes, checks, unexercised = {} } = tested;
   const nodeCount = Object.values(nodes).flatMap((members) => Object.keys(members)).length;
   const idleChecks = Object.fromEntries(Object.entries(checks).filter(([, count]) => count === 0));
   const checkCount = Object.keys(checks).length - Object.keys(idleChecks).length;
   const counts = `${counted(nodeCount, 'node')}, ${counted(checkCount, 'check')}, ${describeFaults(coverage)}`;
   const notes = [
+    ...(waivers.length === 0 ? [] : [`waived: ${printable(waivers.join(', '))}`]),
     ...describeNames('checks that have not run', '', idleChecks),
     ...describeRecoveries(coverage),
     // A program that catches a refusal runs without the feature that needs the call.
@@ -167,10 +172,10 @@ function rowsOf(name: string, activity: NodeActivity): string[][] {
 
 /** Returns a paragraph for each gap, with the output of its nodes and the way to accept it. */
 export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>, gaps: readonly Gap[]): string {
-  const paragraphs = gaps.map(({ rule, subject, text, output = {} }) => {
+  const paragraphs = gaps.map(({ rule, subject, text, pending, output = {} }) => {
     const name = subject === undefined ? rule : `${rule}:${subject}`;
     return [
-      `${style.bad('Not tested')} ${rule}`,
+      `${style.bad(pending === undefined ? 'Not tested' : 'Not tested yet')} ${rule}`,
       wrapped(printable(text), width, '  ', '  '),
       ...Object.entries(output).flatMap(([node, lines]) => [
         `  Last output of ${node}:`,
@@ -180,6 +185,13 @@ export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>
     ].join('\n');
   });
   return paragraphs.join('\n\n');
+}
+
+/** Names what a campaign with the verdict `incomplete` lacks. */
+export function describeIncomplete({ seedsRun, gaps }: CampaignResult): string {
+  const names = gaps.slice(0, MAX_LISTED_GAPS).map(({ pending }) => printable(pending!));
+  const more = gaps.length > names.length ? ` and ${gaps.length - names.length} more` : '';
+  return `incomplete after ${counted(seedsRun, 'seed')}. Missing: ${names.join(', ')}${more}`;
 }
 
 /** Says how the run without faults has ended a campaign. A scenario may have fixed faults, or a lossy network. */

@@ -16,7 +16,7 @@ import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
 import { describeRemarks, describeUnknownSteps, findUnseen } from '../output/remarks-text.ts';
 import { describeOtherViolations } from '../output/run-text.ts';
-import { describeFirstRun, describeGaps, describeSerialRuns } from '../output/tested-text.ts';
+import { describeFirstRun, describeGaps, describeIncomplete, describeSerialRuns } from '../output/tested-text.ts';
 import { runCampaign } from '../runs/runs.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
@@ -49,6 +49,8 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
     bail: options.violates ?? true,
     codeCoverage,
     returnsBroken: true,
+    // A single seed repeats a failure of a whole campaign, and passes when the bug is fixed.
+    isShard: choice.variable === 'BARKSIM_SEED',
   });
   const saved = explainUsage(() => result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage));
   if (saved !== undefined) process.stderr.write(`${describeCodeCoverage({ style: PLAIN }, saved, true)}\n`);
@@ -103,6 +105,11 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
       result.endedBy === 'first-run'
         ? `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
         : `${result.scenario} ran ${counted(result.seedsRun, 'seed')} without a violation, but tested too little\n\n${gaps}`,
+    );
+  },
+  incomplete({ result }) {
+    throw new SimulationError(
+      `${result.scenario} is ${describeIncomplete(result)}\n\n${describeGaps(OUTPUT, result.gaps)}`,
     );
   },
   inconclusive(test) {

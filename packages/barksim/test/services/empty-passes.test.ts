@@ -59,7 +59,7 @@ const withClient = (text: string, options?: ProcessOptions): object => ({
 /** Returns the message of the test in one line, or `pass`. */
 async function verdictOf(scenario: object, options: SimulationOptions = {}): Promise<string> {
   try {
-    const defined = defineScenario({ name: 'shop', nodes: { server, client }, faults: ['pause'], ...scenario });
+    const defined = defineScenario({ name: 'shop', nodes: { server, client }, faults: [], ...scenario });
     await assertHolds(defined, { seeds: 1, shrink: false, failures: fs.mkdtempSync(`${directory}/out-`), ...options });
     return 'pass';
   } catch (error) {
@@ -259,10 +259,10 @@ describe('a scenario that tests too little', () => {
   });
 
   it.each([
-    ['No fault had any effect (disk-full)', ['disk-full']],
-    ['No fault has started (crash)', { kinds: ['crash'], on: ['server'], atMost: { impaired: 0 } }],
+    ["No fault 'disk-full' had an effect", ['disk-full']],
+    ["No fault 'crash' has started", { kinds: ['crash'], on: ['server'], atMost: { impaired: 0 } }],
   ])('says: %s', async (message, faults) => {
-    expect(await verdictOf({ faults }, { seeds: 5 })).toContain(message);
+    expect(await verdictOf({ faults }, { seeds: 8 })).toContain(message);
   });
 
   it('names the checks that a shorter run skips', async () => {
@@ -414,7 +414,8 @@ describe('an invalid option', () => {
     ['invalid `checks`', () => ({ checks: () => 'wrong' })],
     ["not from 'barksim/inside'", () => ({ checks: [inside.always('rule' as never, (() => true) as never)] })],
     ["unknown option 'atEnd'", () => ({ atEnd: {} })],
-    ['too short for faults', () => ({ duration: 30_000 })],
+    ['too short for faults', () => ({ duration: 30_000, faults: ['pause'] })],
+    ['`until: 4 * SECOND`', () => ({ faults: [{ kind: 'crash', nodes: ['server'], at: 3, until: 4 }] })],
     [
       'starts at 30.000000s, but a run lasts',
       () => ({ faults: [{ kind: 'crash', nodes: ['server'], at: 30e6, until: 31e6 }] }),

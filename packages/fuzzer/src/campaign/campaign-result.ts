@@ -64,7 +64,7 @@ export interface CampaignResult {
   readonly wallMillis: number;
 }
 
-/** The meaning of the result of a campaign. */
+/** The meaning of the result of a campaign. `incomplete`: it has gaps, but further seeds may close each of them. */
 export type CampaignVerdict =
   | 'interrupted'
   | 'nondeterministic'
@@ -72,6 +72,7 @@ export type CampaignVerdict =
   | 'violation'
   | 'timeout'
   | 'untested'
+  | 'incomplete'
   | 'inconclusive'
   | 'pass';
 
@@ -91,7 +92,8 @@ export function verdictOf(result: CampaignResult): CampaignVerdict {
   if (result.broken !== undefined && result.broken.isTimedOut !== true) return 'broken';
   if (result.failures.length > 0) return 'violation';
   if (result.broken !== undefined) return 'timeout';
-  if (result.gaps.length > 0) return 'untested';
+  if (result.gaps.length > 0)
+    return result.gaps.every(({ pending }) => pending !== undefined) ? 'incomplete' : 'untested';
   return result.undecided.length > 0 ? 'inconclusive' : 'pass';
 }
 

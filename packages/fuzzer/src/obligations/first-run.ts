@@ -12,7 +12,7 @@ import {
 import { completeRuns } from './checks.ts';
 import { fieldsOfStates } from './extra-runs.ts';
 import { findUnmet, gapOf } from './gaps.ts';
-import { findFailedOperations } from './operations.ts';
+import { anyOperationSucceeds } from './operations.ts';
 
 /** Number of lines of output for each node. */
 const OUTPUT_LINES = 5;
@@ -33,7 +33,7 @@ export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, run
   // Later rules would only repeat the consequences of an earlier one.
   const rules: readonly RunObligations[] = [
     ...(scenario.extension?.obligations?.ofFirstRun ?? []),
-    ({ tested }) => findFailedOperations(tested),
+    ({ tested }) => [anyOperationSucceeds(tested)],
     findEmptyRun,
     (...run) => fieldsOfStates(scenario, ...run),
   ];

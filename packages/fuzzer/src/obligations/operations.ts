@@ -10,24 +10,32 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 
+const rule = 'operations/succeed';
+
 /** Adds up the outcomes of all kinds of operations. */
 export function outcomesOfOperations({ operations }: NodeActivity): Counts {
   return Object.values(operations).reduce<Counts>(addCounts, {});
 }
 
-/** This many operations of a kind without any result are no coincidence. */
-const MANY_OPERATIONS = 5;
+function totalOf(tested: Tested): NodeActivity {
+  return totalActivity(activityOfGroups(tested).map(([, activity]) => activity));
+}
 
-/** Returns gaps if no operation has succeeded, or if those of one kind never get a result. */
-export function findFailedOperations(tested: Tested): Obligation[] {
-  const rule = 'operations/succeed';
-  const total = totalActivity(activityOfGroups(tested).map(([, activity]) => activity));
-  const all = outcomesOfOperations(total);
-  if (Object.keys(all).length > 0 && all['ok'] === undefined)
-    return [{ rule, missing: `No operation of the history succeeds (${describeOutcomes(all)}).` }];
-  return Object.entries(total.operations).flatMap(([kind, outcomes]): Obligation[] => {
-    const { ok = 0, failed = 0, unknown = 0, open = 0 } = outcomes;
-    if (ok + failed > 0 || unknown + open < MANY_OPERATIONS) return [];
-    return [{ rule, subject: kind, missing: `No operation '${kind}' gets a result (${describeOutcomes(outcomes)}).` }];
+/** If there are operations, one succeeds. */
+export function anyOperationSucceeds(tested: Tested): Obligation {
+  const all = outcomesOfOperations(totalOf(tested));
+  const isMet = Object.keys(all).length === 0 || all['ok'] !== undefined;
+  return { rule, missing: isMet ? undefined : `No operation of the history succeeds (${describeOutcomes(all)}).` };
+}
+
+/** In a campaign, clients start operations, and each kind gets a result. */
+export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
+  const kinds = Object.entries(totalOf(tested).operations);
+  if (kinds.length === 0) return hasClients ? [{ rule, missing: 'The clients have not started any operation.' }] : [];
+  const any = anyOperationSucceeds(tested);
+  if (any.missing !== undefined) return [any];
+  return kinds.map(([kind, outcomes]) => {
+    const missing = `No operation '${kind}' gets a result (${describeOutcomes(outcomes)}).`;
+    return { rule, subject: kind, missing: 'ok' in outcomes || 'failed' in outcomes ? undefined : missing };
   });
 }

@@ -25,6 +25,7 @@ import {
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { warnOfBlindChecks } from '../obligations/extra-runs.ts';
+import { coverageOfWritten } from '../obligations/faults.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';
@@ -300,7 +301,7 @@ class Batch {
       this.#seedsRun += 1;
       // The faults of a named seed are not drawn, and must not hide what the drawn ones fail to reach.
       this.#faults.addRun(report);
-      this.#coverage.add(report.coverage);
+      this.#coverage.add(report.coverage).add(coverageOfWritten(report));
     }
     this.#events += report.events;
     this.#simulatedMicros += report.simulatedMicros;

@@ -24,6 +24,10 @@ export function isRuleOn(disabled: readonly DisabledRule[] | undefined, rule: Ru
   return disabled?.some((entry) => entry === rule || entry === `${rule}:${subject}`) !== true;
 }
 
+/** Starts the coverage name that counts how often a fault has found a node with a role, such as `role/leader`. */
+export const PLAYED_ROLE = 'role/';
+/** The same for a role that no node had. */
+export const UNPLAYED_ROLE = 'unplayed-role/';
 /** Starts the coverage name that counts the calls of `expose` for a value, such as `exposed/orders`. */
 export const EXPOSED = 'exposed/';
 /** Starts the coverage name of a value that a check has read in vain throughout a run, such as `unexposed/orders`. */

@@ -298,6 +298,7 @@ function reportRun(
     coverage: Object.fromEntries([...coverage, ...networkCoverage(world.network), ...faultCoverage(faults, coverage)]),
     plan: resolvedPlan(plan, world),
     faultsFired: faults.fired.map((position) => faults.faults[position] as Fault),
+    faultOutcomes: (scenario.declaredFaults?.written ?? []).map((_, position) => faults.outcomeOf(position)),
     affectedCalls: faults.calls.affectedCalls,
     unmatchedInterventions: plan.interventions === undefined ? [] : (world.interventions?.unmatched ?? []),
     lastEvents,

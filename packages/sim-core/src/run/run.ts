@@ -1,4 +1,5 @@
 /** Options and report of a run, and the lines of its trace. `runSeed` in `run-seed.ts` executes the run. */
+import type { FaultOutcome } from '../engine/faults/fault-controller.ts';
 import type { AffectedCall } from '../values/calls.ts';
 import type { ShortOvertime } from '../engine/overtime.ts';
 import type { Fault } from '../faults/fault.ts';
@@ -90,6 +91,7 @@ export interface RunReport {
    * - `idle/<kind>`: 1 if faults of this kind started, but had no effect
    * - `unfired/<kind>`: faults of the plan that did not start, because no node had the role, the budget did not allow
    *   them, or the run had ended
+   * - `role/<name>`, `unplayed-role/<name>`: times that a fault has found a node with this role, or none
    * - `trigger/<moment>`: faults that triggers have added
    * - `network/<outcome>`: messages with this outcome
    * - names that observers and programs passed to `sometimes`
@@ -108,6 +110,8 @@ export interface RunReport {
   /** Set if the plan has tapes, but the run has needed the installed servers. */
   readonly hasLeftTapes?: boolean;
   readonly faultsFired: readonly Fault[];
+  /** What has become of each fault that the scenario has written out. */
+  readonly faultOutcomes: readonly FaultOutcome[];
   /** The calls that faults of the kind `call-fault` have affected, in order. */
   readonly affectedCalls: readonly AffectedCall[];
   /** Names of the interventions that affected nothing, for example because the program now sends fewer messages. */

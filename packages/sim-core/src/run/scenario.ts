@@ -164,6 +164,8 @@ export interface Scenario extends FindingPolicy {
   readonly harms?: Harms;
   /** Coverage that a campaign of a few hundred seeds should reach: fault kinds and `sometimes` names. */
   readonly expectedCoverage: readonly string[];
+  /** Default: no obligation concerns its faults. */
+  readonly declaredFaults?: DeclaredFaults;
   /** Returns the file and line that define it, such as `shop.sim.ts:3`. */
   readonly locate?: () => string | undefined;
   /** Whether nodes are meant to record operations in the history. */
@@ -212,6 +214,17 @@ export interface Scenario extends FindingPolicy {
   build(plan: Plan, bugId?: string): WorldSpec;
   /** Finds the credentials in what a run shows. Without it, nothing is masked. */
   readonly createMask?: CreateMask;
+}
+
+/** What a scenario says about its faults. A campaign must test each entry. */
+export interface DeclaredFaults {
+  /** Whether barksim draws faults for it. Faults that the scenario draws itself do not count. */
+  readonly isDrawn: boolean;
+  /** The kinds that it names. */
+  readonly kinds: readonly string[];
+  /** The faults that it has written out. Every plan starts with them. */
+  readonly written: readonly Fault[];
+  readonly roles: readonly string[];
 }
 
 /** The profile of a scenario, and the way to check it. Copies of a scenario share this object. */

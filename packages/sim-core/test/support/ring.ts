@@ -1,6 +1,6 @@
 /** Five nodes that pass tokens around a ring, for engine tests. */
-import type { Fault, LinkOptions, NodeProgram, Plan, Scenario, WorldSpec } from '../../src/index.ts';
-import { QUIET_LINK, SECOND } from '../../src/index.ts';
+import type { Fault, LinkOptions, NodeProgram, Plan, Scenario, WorldSpec   PLAYED_ROLE, type RunReport } from '../../src/index.ts';
+import { QUIET_LINK, SECOND   PLAYED_ROLE, type RunReport } from '../../src/index.ts';
 
 export interface RingState {
   passed: number;
@@ -88,4 +88,10 @@ export function ringScenario(setup: RingSetup = {}): Scenario {
       ...setup.spec,
     }),
   };
+}
+
+/** Returns the report that a replay of this one's plan has. That plan names nodes, so no role is found. */
+export function withoutFoundRoles(report: RunReport): RunReport {
+  const coverage = Object.entries(report.coverage).filter(([name]) => !name.startsWith(PLAYED_ROLE));
+  return { ...report, coverage: Object.fromEntries(coverage) };
 }

@@ -81,13 +81,14 @@ export class CampaignReports {
   /** Returns the exit status of the campaign. */
   report(
     scenario: Scenario,
-    campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'unseen' | 'codeCoverage' | 'showsDetails'>,
+    campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'waivers' | 'unseen' | 'codeCoverage' | 'showsDetails'>,
   ): ExitStatus {
     const { result, options } = campaign;
     const report: CampaignReport = {
       ...campaign,
       bug: bugOf(scenario, options.bug),
       uncovered: uncoveredNames(scenario, options, result),
+      waivers: scenario.disabledRules ?? [],
       unseen: findUnseen(scenario, result),
       codeCoverage: result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage),
       showsDetails: this.#showsDetails,
@@ -159,6 +160,7 @@ const STATUS: Readonly<Record<CampaignVerdict, ExitStatus>> = {
   violation: EXIT.violation,
   timeout: EXIT.inconclusive,
   untested: EXIT.inconclusive,
+  incomplete: EXIT.inconclusive,
   inconclusive: EXIT.inconclusive,
   pass: EXIT.pass,
 };

@@ -1,6 +1,6 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
 import { describeFailure, describeFocus, printable, wrapped } from '@barksim/debugger';
-import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, type CampaignResult } from '@barksim/fuzzer';
+import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import { countFaults, IGNORED, titleOf, type Failure } from '@barksim/sim-core';
 import {
   failuresByTitle,
@@ -18,7 +18,13 @@ import { counted, grouped, span } from '../../output/numbers.ts';
 import { describeRemarks } from '../../output/remarks-text.ts';
 import { alignedRows, coverageTable } from '../../output/tables.ts';
 import { splitAtQuotes, type Terminal } from '../../output/terminal.ts';
-import { describeFirstRun, describeGaps, describeSerialRuns, describeTested } from '../../output/tested-text.ts';
+import {
+  describeFirstRun,
+  describeGaps,
+  describeIncomplete,
+  describeSerialRuns,
+  describeTested,
+} from '../../output/tested-text.ts';
 import { describeUnexpected } from '../../output/unexpected-text.ts';
 import { findingsOf } from './campaign-findings.ts';
 import { faultTable, withoutFaults } from './fault-table.ts';
@@ -32,13 +38,17 @@ export const textReporter: CampaignReporter = {
   isDocument: false,
   report(report, terminal) {
     const { bug, result, codeCoverage, showsDetails } = report;
+    const totals = describeTotals(terminal, report);
+    // Its first line says what is missing.
+    const isIncomplete = verdictOf(result) === 'incomplete';
     const sections = [
+      isIncomplete ? totals : '',
       brokenSeed(terminal, report),
       firstFailure(terminal, report),
       describeHarm(terminal, report),
       ...gaps(terminal, report),
       savedFailures(terminal, report),
-      describeTotals(terminal, report),
+      isIncomplete ? '' : totals,
       ...whatWasTested(terminal, report),
       codeCoverage === undefined ? '' : describeCodeCoverage(terminal, codeCoverage, showsDetails),
       ...failureGroups(terminal, report),
@@ -59,7 +69,7 @@ function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
   return [
-    hasFailed && !showsDetails ? '' : describeTested(terminal, result, showsDetails),
+    hasFailed && !showsDetails ? '' : describeTested(terminal, { ...result, waivers: report.waivers }, showsDetails),
     describeSerialRuns(terminal, result.tested),
     ...(showsDetails ? details(terminal, result) : []),
     isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
@@ -115,6 +125,7 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
     return style.bad(describeFirstRun(result));
   if (failed > 0) return style.bad(`${grouped(failed)} of ${seeds} failed`);
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
+  if (verdictOf(result) === 'incomplete') return style.bad(describeIncomplete(result));
   if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);
   return result.seedsRun === 0 ? style.bad('no seed has run') : style.strong(`${seeds}, no failures`);
 }

@@ -8,6 +8,7 @@ import type { NodeId } from '../../values/ids.ts';
 import type { Link } from '../../network/link.ts';
 import type { LivenessCore } from '../../properties/liveness.ts';
 import type { WorldView } from '../../properties/observer.ts';
+import { PLAYED_ROLE, UNPLAYED_ROLE } from '../../properties/rules.ts';
 import type { Micros } from '../../values/time.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import { refreshHost } from '../node/crash-points.ts';
@@ -29,6 +30,9 @@ export interface PlannedFaults {
   readonly triggers?: readonly AnyTrigger[] | undefined;
   readonly kinds: FaultEffects;
 }
+
+/** `unfired`: no node had its role, the budget did not allow it, or the run had ended. `idle`: it changed nothing. */
+export type FaultOutcome = 'unfired' | 'idle' | 'effective';
 
 export class FaultController {
   /**
@@ -53,6 +57,8 @@ export class FaultController {
   readonly #budget: FaultBudget | undefined;
   /** The ties of the ends of faults, by position. Only triggers need them, so checkpoints leave them out. */
   readonly #endTies: number[] = [];
+  /** The number of effects that the kind of a fault had when it started, by position. */
+  readonly #effectsAtStart: number[] = [];
 
   constructor(world: World, { faults, kinds }: PlannedFaults, roles: Roles, budget?: FaultBudget) {
     this.#kinds = kinds;
@@ -141,6 +147,7 @@ export class FaultController {
     }
     this.faults[position] = fault;
     this.fired.push(position);
+    this.#effectsAtStart[position] = this.#world.effectsOf(fault.kind);
     this.#world.sometimes(`fault/${fault.kind}`);
     const nodes = this.#nodesOf(fault);
     if (effect.takesEffectImmediately === true && nodes.some(({ isUp }) => isUp))
@@ -153,6 +160,22 @@ export class FaultController {
     effect.begin?.(fault, nodes, this.#world);
     for (const instant of this.#healingInstants(fault))
       this.#endTies[position] = this.#schedule(instant, HEAL, position, fault);
+  }
+
+  /**
+   * Except for affected calls, the world counts effects by kind, so faults of one kind that overlap share theirs. An effect
+   * may come after the end of its fault, and counts until the next fault of that kind starts.
+   */
+  outcomeOf(position: number): FaultOutcome {
+    if (!this.fired.includes(position)) return 'unfired';
+    const fault = this.faults[position]!;
+    const { kind } = fault;
+    if (kind === 'call-fault')
+      return this.calls.affectedCalls.some((call) => call.position === position) ? 'effective' : 'idle';
+    const endMicros = this.#effectOf(fault).isMomentary === true ? fault.at : (fault.until ?? Infinity);
+    const next = this.fired.find((other) => this.faults[other]!.kind === kind && this.faults[other]!.at > endMicros);
+    const effects = next === undefined ? this.#world.effectsOf(kind) : this.#effectsAtStart[next]!;
+    return effects > this.#effectsAtStart[position]! ? 'effective' : 'idle';
   }
 
   /** Leaves out the end of a fault that a trigger has added, because a later one may move it. */
@@ -272,6 +295,8 @@ export class FaultController {
     if (resolver === undefined) return this.#resolveRoleOfFault(role);
     const node = resolver(this.#world.view);
     if (node !== undefined) checkNode(node, this.#world.nodes.length);
+    if (!this.#world.nodes.some(({ name }) => name === role))
+      this.#world.sometimes((node === undefined ? UNPLAYED_ROLE : PLAYED_ROLE) + role);
     return node;
   }
 

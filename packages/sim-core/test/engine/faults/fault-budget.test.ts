@@ -10,7 +10,7 @@ import {
   type FaultKind,
   type RunReport,
 } from '../../../src/index.ts';
-import { ringScenario } from '../../support/ring.ts';
+import { ringScenario, withoutFoundRoles } from '../../support/ring.ts';
 
 /** Allows damage to two of the nodes 0 to 2, and none to node 3. Node 4 is unlimited. */
 const budget: FaultBudget = {
@@ -83,7 +83,7 @@ describe('a budget', () => {
             untilMicros: 1_500_000,
             plan: report.plan,
           }),
-        ).toEqual(report);
+        ).toEqual(withoutFoundRoles(report));
       }),
       { numRuns: 60, seed: 20 },
     );

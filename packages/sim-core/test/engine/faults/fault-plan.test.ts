@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ContractError, runSeed, type Fault, type TraceLine, type WorldView } from '../../../src/index.ts';
-import { ringScenario } from '../../support/ring.ts';
+import { ringScenario, withoutFoundRoles } from '../../support/ring.ts';
 
 /** The role `busiest` is the node that has forwarded the most tokens. */
 function busiest(view: WorldView): number {
@@ -43,7 +43,7 @@ describe('a fault that names a role', () => {
   it('gives the same run if the resolved plan is replayed', () => {
     for (let seed = 0; seed < 20; seed += 1) {
       const report = runSeed(scenario, String(seed), { strict: true });
-      expect(runSeed(scenario, String(seed), { strict: true, plan: report.plan })).toEqual(report);
+      expect(runSeed(scenario, String(seed), { strict: true, plan: report.plan })).toEqual(withoutFoundRoles(report));
     }
   });
 
