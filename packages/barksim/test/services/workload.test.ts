@@ -79,6 +79,11 @@ describe('a workload', () => {
     expect(await violationOf(scenarios.hangingAndWrong)).toMatchObject({ property: 'finalCheck' });
   });
 
+  it('shrinks a hang to its step', SLOW, async () => {
+    const shrunk = await shrinkFailure(scenarios.hanging, failureOf(scenarios.hanging, await run(scenarios.hanging))!);
+    expect([shrunk!.violation.property, shrunk!.plan.workload!.steps.length]).toEqual(['steps/end', 1]);
+  });
+
   it('tells the line at which a hanging step waits', SLOW, async () => {
     const failure = failureOf(scenarios.hanging, await run(scenarios.hanging))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.hanging, failure));
