@@ -1,6 +1,6 @@
 /** Five nodes that pass tokens around a ring, for engine tests. */
-import type { Fault, LinkOptions, NodeProgram, Plan, Scenario, WorldSpec   PLAYED_ROLE, type RunReport } from '../../src/index.ts';
-import { QUIET_LINK, SECOND   PLAYED_ROLE, type RunReport } from '../../src/index.ts';
+import type { Fault, LinkOptions, NodeProgram, Plan, RunReport, Scenario, WorldSpec } from '../../src/index.ts';
+import { PLAYED_ROLE, QUIET_LINK, SECOND } from '../../src/index.ts';
 
 export interface RingState {
   passed: number;
