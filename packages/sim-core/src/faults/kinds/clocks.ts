@@ -238,6 +238,8 @@ const clockSlew: FaultDefinition<ClockSlewFault> = {
     const { random, at, until } = drawing;
     return [{ kind: 'clock-slew', nodes: drawNodes(drawing), slewMicros: random.int(-SECOND, SECOND), at, until }];
   },
+  inWords: ({ nodes, slewMicros }, namesOf) =>
+    `the wall clock of ${namesOf(nodes)} runs ${slewMicros < 0 ? 'slow' : 'fast'} by up to ${formatDuration(Math.abs(slewMicros))} in all, so timers are ${slewMicros < 0 ? 'early' : 'late'} by the date`,
   applyToClock(fault, clock) {
     clock.addWallSlew(fault.at, fault.slewMicros, fault.ratePpm ?? DEFAULT_RATE_PPM);
   },
