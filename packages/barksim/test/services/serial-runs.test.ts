@@ -78,6 +78,11 @@ describe('serialRuns', () => {
     expect(verdictOf(await fuzz(bank.short))).toBe('pass');
   });
 
+  it('needs no result for a pair whose second request waits for the reply to the first', SLOW, async () => {
+    const { serialRuns } = (await run(bank.dependent, 'trial-1')).tested;
+    expect([serialRuns?.dependent, serialRuns?.problems]).toEqual([1, {}]);
+  });
+
   it('has not tested a route whose effect nothing shows', SLOW, async () => {
     expect((await fuzz(bank.unseen, 2)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /deposits' }]);
   });

@@ -51,3 +51,12 @@ export const checked = bank('checked', { ...LOST_UPDATE, CHECKS: 'yes' }, { seri
 export const onlyReading = bank('only-reading', {}, { workload: { read } });
 export const short = bank('short', {}, { rules: { disable: ['process/takes-part', 'checks/run', 'trials/run'] } });
 export const unseen = bank('unseen', {}, { serialRuns: { ignore: ['ledger', 'replies'] } });
+
+let [steps, hasReceipt] = [0, false];
+/** The first step deposits. The second one reads, if the deposit has got its reply. */
+async function depositThenRead() {
+  steps += 1;
+  if (steps === 1) hasReceipt = (await send('POST', '/deposits')) !== '';
+  else if (hasReceipt) await read();
+}
+export const dependent = bank('dependent', {}, { workload: { depositThenRead } });
