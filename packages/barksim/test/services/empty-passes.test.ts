@@ -388,7 +388,7 @@ describe('a check', () => {
 
   it('cannot be called from barksim/inside in a scenario, where it would do nothing', async () => {
     expect(
-      await verdictOf({ duration: '10s', checks: [eventually('rule', () => inside.always(false, 'rule'))] }),
+      await verdictOf({ duration: '10s', checks: [eventually('rule', () => inside.always(false, 'rule') as never)] }),
     ).toContain('only in a nodeProcess()');
   });
 

@@ -48,15 +48,15 @@ describe('a scenario of state machines', () => {
   });
 
   it('is not tested if a condition reads a field that never exists', async () => {
-    const checks = [always('no error', (nodes) => !nodes.job.state.hasFailed)];
+    const checks = [always('no error', (nodes: any) => !nodes.job.state.hasFailed)];
     expect(await gapsOf({ checks })).toEqual(['checks/fields-exist:hasFailed']);
   });
 
   it('may read a field that exists only for a while, and may clone a state', async () => {
-    expect(await gapsOf({ checks: [at('5s', 'is idle', (nodes) => !nodes.job.state.isBusy)] })).toEqual([]);
-    expect(await gapsOf({ checks: [at('5s', 'done', (nodes) => structuredClone(nodes.job.state).isDone)] })).toEqual(
-      [],
-    );
+    expect(await gapsOf({ checks: [at('5s', 'is idle', (nodes: any) => !nodes.job.state.isBusy)] })).toEqual([]);
+    expect(
+      await gapsOf({ checks: [at('5s', 'done', (nodes: any) => structuredClone(nodes.job.state).isDone)] }),
+    ).toEqual([]);
   });
 });
 
