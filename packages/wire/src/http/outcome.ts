@@ -1,4 +1,4 @@
-/** What a reply of HTTP says about its request. Only the data can prove an effect. */
+/** Judges a reply of HTTP by itself. Only the data can prove an effect. */
 
 export interface JudgedReply {
   readonly status: number;
