@@ -39,7 +39,9 @@ export const waived = defineScenario({
   ...shop,
   name: 'waived',
   workload: recorded('flawed'),
-  rules: { disable: ['POST /coupons/*', 'GET /gifts/*', 'POST /orders'].map((route) => `steps/succeed:${route}`) },
+  rules: {
+    disable: ['POST /coupons/*', 'GET /gifts/*', 'POST /orders'].map((route) => `steps/succeed:${route}` as const),
+  },
 });
 export const refused = defineScenario({ ...shop, name: 'refused', workload: recorded('refused') });
 export const stored = defineScenario({

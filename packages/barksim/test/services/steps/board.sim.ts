@@ -5,8 +5,9 @@ import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, type StepContext } from '@barksim/services';
 
 type Workload = Record<string, (context: StepContext) => unknown>;
+type Waiver = `${'steps' | 'writes'}/succeed:${string}`;
 
-const board = (name: string, workload: Workload, env: Record<string, string> = {}, disable: string[] = []) =>
+const board = (name: string, workload: Workload, env: Record<string, string> = {}, disable: Waiver[] = []) =>
   defineScenario({
     name,
     nodes: { board: nodeProcess('test/services/steps/board.mjs', { env }) },
