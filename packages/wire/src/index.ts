@@ -12,7 +12,7 @@ export { namePacket, summarizePacket } from './detector.ts';
 export { Framer, type Splitter } from './framer.ts';
 export { isUpgradeResponse, readHeader } from './http/head.ts';
 export { MessageReader } from './http/message-reader.ts';
-export * from './http/outcome.ts';
+export * from './calls/reply-outcome.ts';
 export { spellingsOf, type Secret } from './masks/known-values.ts';
 export { Mask, maskPrivateValues, maskText, maskVariable } from './masks/mask.ts';
 export { declareOrigins, privateValues } from './masks/origins.ts';

@@ -254,7 +254,7 @@ export function withoutTapes({ tapes: _tapes, ...plan }: Plan): Plan {
 export interface Extension {
   /** The names of its built-in rules. */
   readonly rules: readonly Rule[];
-  readonly severities: Severities;
+  readonly severities?: Severities;
   /** Its kinds of faults. */
   readonly faultKinds: readonly ProgramFaultKind[];
   /** Checks its fields of a plan that comes from a file, by their names. */

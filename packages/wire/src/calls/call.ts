@@ -1,5 +1,5 @@
 /** A call on a connection, and what happens to it. All protocols have the same form. */
-import type { ReplyOutcome } from '../http/outcome.ts';
+import type { ReplyOutcome } from './reply-outcome.ts';
 import type { SqlStatement } from '../sql/statement.ts';
 import type { ShownReply, ShownRequest } from './shown.ts';
 

@@ -5,7 +5,7 @@ import { GIVEN_UP, type Call, type HttpState } from '../calls/call.ts';
 import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../calls/shown.ts';
 import type { ReadConnection, ReadOptions } from '../protocol.ts';
 import { readHeader } from './head.ts';
-import { outcomeOfReply, type ReplyOutcome } from './outcome.ts';
+import { outcomeOfReply, type ReplyOutcome } from '../calls/reply-outcome.ts';
 import { showProtobuf } from './protobuf.ts';
 
 /** The name of an operation must be within this part of the body. */
