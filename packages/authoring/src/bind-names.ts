@@ -2,7 +2,16 @@
  * Binds the names in the options of a scenario to what it has, before its first run. A name that stands for nothing would
  * let the scenario pass untested (docs/reference/scenario.md, Names). Each world binds the names of its own plan.
  */
-import { checkName, ContractError, faultKindsOf, RULES, type Fault, type Plan, type Rule } from '@barksim/sim-core';
+import {
+  checkName,
+  ContractError,
+  faultKindsOf,
+  namesOfWritten,
+  RULES,
+  type Fault,
+  type Plan,
+  type Rule,
+} from '@barksim/sim-core';
 import { checkFaults } from '@barksim/sim-core/internal';
 import { serversOf } from './checks/kit.ts';
 import type { Definition } from './definition.ts';
@@ -107,7 +116,7 @@ function readSubject(definition: Definition, plan: Plan, rule: Rule, name: strin
   switch (rule) {
     case 'faults/take-effect': {
       const kinds = [...faultKindsOf(definition).keys()] as string[];
-      const known = [...kinds, ...Object.keys(definition.rolesFor(plan))];
+      const known = [...kinds, ...namesOfWritten(definition.faults.fixed), ...Object.keys(definition.rolesFor(plan))];
       return { sort: 'kind or role', name, known };
     }
     case 'checks/run': {
@@ -117,7 +126,6 @@ function readSubject(definition: Definition, plan: Plan, rule: Rule, name: strin
       const known = declared.find(name, (settings) => definition.checksFor(settings).countedNames);
       return { sort: 'check', name, known };
     }
-    case 'checks/exist':
     case 'checks/exist':
     case 'run/complete':
     case 'run/has-events':

@@ -191,12 +191,13 @@ function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
 /** Drawn faults need some time to start and to end. */
 const MIN_DURATION: Micros = 200 * MILLISECOND;
 
-/** Throws ContractError if a written fault is over before a process can do anything. */
-export function checkFaultUnits({ fixed }: FaultPlan): void {
+/** Throws ContractError if a written fault ends so early that its times are meant in another unit. */
+export function checkFaultUnits({ fixed }: FaultPlan, durationMicros: Micros): void {
+  const earliestMicros = Math.min(100 * MILLISECOND, durationMicros / 100);
   for (const fault of fixed)
-    if ('until' in fault && fault.until < MILLISECOND)
+    if ('until' in fault && fault.until < earliestMicros)
       throw new ContractError(
-        `the fault ${fault.kind} ends at ${formatMicros(fault.until)}: expected microseconds, such as \`until: ${fault.until} * SECOND\``,
+        `the fault ${fault.kind} ends at ${formatMicros(fault.until)}: expected microseconds, not seconds or milliseconds, such as \`until: 4 * SECOND\``,
       );
 }
 

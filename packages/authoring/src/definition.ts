@@ -124,7 +124,7 @@ export class Definition {
       const checks = this.checksFor(plan.settings);
       checkRunOptions(options, faults, plan);
       this.faults.checkKinds();
-      if (this.extension !== undefined) checkFaultUnits(this.faults);
+      checkFaultUnits(this.faults, this.durationMicros);
       if (!hasDriver) checkFaultTimes(this.faults, this.durationMicros, this.faultsEndOf(plan));
       const cluster = this.clusterFor(plan);
       bindNames(this, plan);

@@ -147,8 +147,8 @@ describe('faults', () => {
         nodes: { server: [3, idle] },
         faults: {
           kinds: [
-            { kind: 'pause', nodes: ['server2'], at: 10, until: 20 },
-            { kind: 'pause', nodes: ['last'], at: 30, until: 40 },
+            { kind: 'pause', nodes: ['server2'], at: 100_000, until: 200_000 },
+            { kind: 'pause', nodes: ['last'], at: 300_000, until: 400_000 },
           ],
           roles: { last: ({ server }) => server.at(-1) },
         },

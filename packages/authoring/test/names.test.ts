@@ -8,7 +8,7 @@ const client = program({ start: (node) => (node.send(node.find('server1'), { typ
 const nodes = { server: group(server, { count: 2, versions: { next: server } }), client };
 
 const define = (options: object): Scenario => defineScenario({ name: 'names', nodes, faults: [], ...options });
-const crash = (...targets: unknown[]) => ({ kind: 'crash', nodes: targets, at: 1, until: 2 });
+const crash = (...targets: unknown[]) => ({ kind: 'crash', nodes: targets, at: 1e6, until: 2e6 });
 const withRole = (leader: (nodes: any) => unknown) => ({ faults: { kinds: [crash('leader')], roles: { leader } } });
 
 function errorOf(call: () => unknown): string {

@@ -36,7 +36,7 @@ it('a check that never ran counts against the whole campaign, but not against a 
   const shard = await runCampaign({ scenario, seeds: firstSeeds(3), isShard: true });
   expect(verdictOf(shard)).toBe('pass');
   expect(withCampaignGaps(scenario, shard).gaps).toMatchObject([{ rule: 'checks/run', subject: 'ring/late' }]);
-  expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(3) }))).toBe('untested');
+  expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(3) }))).toBe('incomplete');
 });
 
 describe('a scenario that learns from a rehearsal', () => {

@@ -27,7 +27,7 @@ const writer = program({
 export default defineScenario({
   name: 'full',
   nodes: { writer },
-  faults: [{ kind: 'disk-full', nodes: ['writer'], at: 0, until: 2_000 }],
+  faults: [{ kind: 'disk-full', nodes: ['writer'], at: 0, until: 100_000 }],
 });
 `;
 

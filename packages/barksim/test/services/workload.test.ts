@@ -166,17 +166,25 @@ describe('a workload', () => {
 describe('a step', () => {
   /** Runs one step while the store is down. */
   async function runInOutage(scenario: Scenario, kind: 'kill' | 'pause' = 'kill'): Promise<RunReport> {
-    const { plan } = await run(scenario, NO_FAULTS);
+    const { drawsNoFaults: _drawsNoFaults, ...plan } = (await run(scenario, NO_FAULTS)).plan;
     const steps = [{ name: 'add', number: 1, client: 1, atMicros: 4 * SECOND, seed: 0 }];
     const faults = [{ kind, nodes: [0], at: 3.5 * SECOND, until: 4.5 * SECOND }];
     const workload = { ...plan.workload!, steps };
     return run(scenario, '1', { plan: { ...plan, workload, faults, faultsEndMicros: 8 * SECOND }, trace() {} });
   }
 
-  it('that returns is ok, but false is a usage error', SLOW, async () => {
+  it('that returns is ok, but false gets a warning', SLOW, async () => {
     const { verdict, tested } = await run(scenarios.nullStep);
     expect([verdict, Object.keys(tested.steps!['add']!.outcomes!)]).toEqual(['pass', ['ok']]);
-    await expect(run(scenarios.falseStep)).rejects.toThrow("the step 'add' returns false, but only a throw fails");
+    expect(await run(scenarios.falseStep)).toMatchObject({
+      verdict: 'pass',
+      remarks: [{ title: 'steps/succeed: the step add returns false' }],
+    });
+  });
+
+  it('that hangs is reported, although an earlier one that hangs is accepted', SLOW, async () => {
+    const { violations } = await run(scenarios.twoHangs);
+    expect(violations.map(({ title }) => title)).toEqual(['steps/end: the step second never ends']);
   });
 
   it.each([

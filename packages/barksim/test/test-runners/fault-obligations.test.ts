@@ -59,14 +59,14 @@ describe('a written fault', () => {
   it('is not hidden by an earlier one of its kind', async () => {
     expect(await judge(withFaults([cutAt(0), cutAt(3 * SECOND)]), 1)).toEqual([
       'untested',
-      "partition: The fault 'partition' at 3.000000s had no effect in any seed",
+      "partition #2: The fault 'partition' at 3.000000s had no effect in any seed",
     ]);
   });
 
   it('is not hidden by one that affects another call at the same time', async () => {
-    expect(await judge(withFaults([failing('ping'), failing('pink')]), 1)).toEqual([
+    expect(await judge(withFaults([failing('ping'), failing('pong')]), 1)).toEqual([
       'untested',
-      "call-fault: The fault 'call-fault' at 0.000000s had no effect in any seed",
+      "call-fault #2: The fault 'call-fault' at 0.000000s had no effect in any seed",
     ]);
   });
 });

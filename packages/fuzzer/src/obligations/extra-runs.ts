@@ -20,7 +20,7 @@ export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, r
     .map((field) => ({
       rule: 'checks/fields-exist',
       subject: field,
-      missing: `A condition reads state.${field}, but no node ever has this field. Correct its name, or give it a first value in start().`,
+      missing: `A condition reads the field '${field}', which is never there. Correct its name, or give it a first value in start(). A node has the fields id, name, state, isUp, disk and clockMicros.`,
     }));
 }
 
@@ -32,8 +32,9 @@ export function warnOfBlindChecks(scenario: Scenario, report: RunReport, runAgai
       const entry = Object.keys(scenario.accept ?? {}).find((each) => coversTitle(each, title));
       return { kind: entry === undefined ? 'warning' : 'accepted', title: entry ?? title, seen: finding.seen };
     });
-  } catch {
+  } catch (error) {
     // The scenario has not asked for these runs, and need not survive them.
-    return [];
+    const seen = `An extra run has ended with an error, so nothing shows that the checks can fail: ${String(error)}`;
+    return [{ kind: 'warning', title: 'the checks were not put to the test', seen }];
   }
 }

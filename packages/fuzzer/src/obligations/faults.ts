@@ -1,6 +1,7 @@
 /** The obligations of faults: each named kind and each written fault has an effect, and each role is found. */
 import {
   formatMicros,
+  namesOfWritten,
   PLAYED_ROLE,
   UNPLAYED_ROLE,
   type Counts,
@@ -21,9 +22,14 @@ export function coverageOfWritten({ faultOutcomes }: RunReport): Counts {
 /** `coverage` is that of a whole campaign, with `coverageOfWritten`. `drawn` has the kinds that its plans had. */
 export function faultObligations(declared: DeclaredFaults, coverage: Counts, drawn: readonly string[]): Obligation[] {
   const { isDrawn, kinds, written, roles } = declared;
+  const names = namesOfWritten(written);
   const leavesKinds = kinds.length === 0 && (isDrawn || (written.length === 0 && drawn.length > 0));
   return [
-    ...written.map((fault, position) => obligationOfWritten(fault, position, coverage)),
+    ...written.map((fault, position): Obligation => ({
+      rule,
+      subject: names[position],
+      missing: describeWritten(fault, position, coverage),
+    })),
     ...kinds.map((kind) => obligationOfKind(kind, coverage, drawn)),
     ...(leavesKinds ? [obligationOfAny(coverage, drawn)] : []),
     // A scenario that chooses all its faults need not use each role.
@@ -33,8 +39,8 @@ export function faultObligations(declared: DeclaredFaults, coverage: Counts, dra
   ];
 }
 
-/** Every seed has this fault. */
-function obligationOfWritten(fault: Fault, position: number, coverage: Counts): Obligation {
+/** Returns undefined if the fault had an effect. Every seed has it, so further ones would hardly help. */
+function describeWritten(fault: Fault, position: number, coverage: Counts): string | undefined {
   const has = (outcome: RunReport['faultOutcomes'][number]): boolean => `faults[${position}]/${outcome}` in coverage;
   const name = `The fault '${fault.kind}' at ${formatMicros(fault.at)}`;
   const advice =
@@ -44,7 +50,7 @@ function obligationOfWritten(fault: Fault, position: number, coverage: Counts): 
   const missing = has('idle')
     ? `${name} had no effect in any seed. ${advice}`
     : `${name} never started. ${WHY_UNFIRED}`;
-  return { rule, subject: fault.kind, missing: has('effective') ? undefined : missing };
+  return has('effective') ? undefined : missing;
 }
 
 function obligationOfKind(kind: string, coverage: Counts, drawn: readonly string[]): Obligation {

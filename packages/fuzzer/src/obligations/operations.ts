@@ -36,6 +36,11 @@ export function operationObligations(tested: Tested, hasClients: boolean): Oblig
   if (any.missing !== undefined) return [any];
   return kinds.map(([kind, outcomes]) => {
     const missing = `No operation '${kind}' gets a result (${describeOutcomes(outcomes)}).`;
-    return { rule, subject: kind, missing: 'ok' in outcomes || 'failed' in outcomes ? undefined : missing };
+    return {
+      rule,
+      subject: kind,
+      missing: 'ok' in outcomes || 'failed' in outcomes ? undefined : missing,
+      pending: `a result of ${kind}`,
+    };
   });
 }

@@ -39,16 +39,18 @@ export function findBlindChecks(
   // Without a read, `checks/read` says more.
   if (!isRuleOn(disabledRules, rule) || report.tested.finalCheckReads === undefined) return [];
   if (onlyReads(report.tested)) return [];
-  const plan = withWipes(report);
+  const plan = withWipe(report);
   const untilMicros = plan.faultsEndMicros! + RESTART_MICROS;
   const { violations, tested } = runAgain({ plan, untilMicros, maxEvents: EVENT_FACTOR * report.events });
   // Only the findings of built-in rules have a title.
   const isNoticed = violations.some(({ title }) => title === undefined) || tested.checks['finalCheck'] === 0;
   if (isNoticed) return [];
   const seen =
-    'In an extra run, all nodes have lost their memory and their disks, and the steps and the final check have still passed. ' +
-    `Compare what the system returns with what it has confirmed, and await each call. If it keeps no data, disable the rule "${rule}"`;
-  return [{ rule, subject: 'no check fails when all data is lost', expected: 'a check fails', seen, isWarning: true }];
+    'In an extra run, all nodes have lost their memory and their disks, and the final check has still passed. ' +
+    `Compare what the system returns with what it has confirmed, and await each call. If the check rightly holds without data, disable the rule "${rule}"`;
+  return [
+    { rule, subject: 'the final check passes when all data is lost', expected: 'a check fails', seen, isWarning: true },
+  ];
 }
 
 /** Such steps leave nothing to lose. A wrong guess costs only the warning. */
@@ -57,15 +59,11 @@ function onlyReads({ steps = {} }: Tested): boolean {
   return routes.length > 0 && !routes.some(isWriteRoute);
 }
 
-/** One wipe comes before the middle step, for the assertions of the later steps, and one before the final check. */
-function withWipes({ plan, tested }: RunReport): Plan {
-  const { steps } = plan.workload!;
+/** The steps come before the wipe, so that their assertions do not speak for the final check. */
+function withWipe({ plan, tested }: RunReport): Plan {
   // The last node is the test process.
   const nodes = [...Object.values(tested.nodes).flatMap(Object.keys).keys()].slice(0, -1);
-  const times = [steps[steps.length >> 1]?.atMicros ?? [], plan.faultsEndMicros!].flat();
-  const wipes = times.map((micros) => {
-    const at = Math.max(0, micros - 2 * MILLISECOND);
-    return { kind: 'crash-and-wipe', nodes, at, until: at + MILLISECOND } as const;
-  });
-  return { ...plan, drawsNoFaults: false, faults: wipes, workload: { ...plan.workload!, ignoresBudget: true } };
+  const at = Math.max(0, plan.faultsEndMicros! - 2 * MILLISECOND);
+  const wipe = { kind: 'crash-and-wipe', nodes, at, until: at + MILLISECOND } as const;
+  return { ...plan, drawsNoFaults: false, faults: [wipe], workload: { ...plan.workload!, ignoresBudget: true } };
 }

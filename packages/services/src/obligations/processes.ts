@@ -173,7 +173,7 @@ export function findFailedRequests(report: RunReport): Obligation[] {
           ? describeSelf(report, group, others)
           : server === undefined
             ? others
-            : describePorts(report, server);
+            : ((group === TEST_NODE ? describeStatuses(report, target) : undefined) ?? describePorts(report, server));
       const nodes = [...namesIn(report, target).slice(0, 1), ...namesIn(report, group).slice(0, 1)];
       return [...splitByAddress(target, outcomes)].map(([address, counts]) => {
         const missing = `No request of ${group} to ${target} succeeds (${describeOutcomes(counts)}). ${hint}`;
@@ -181,6 +181,13 @@ export function findFailedRequests(report: RunReport): Obligation[] {
       });
     }),
   );
+}
+
+/** Returns the first route of the host that a step has requested, with its statuses. */
+function describeStatuses({ tested }: RunReport, host: string): string | undefined {
+  const routes = Object.values(tested.steps ?? {}).flatMap(({ responses = {} }) => Object.entries(responses));
+  const [route, statuses] = routes.find(([name]) => name.split(/[ /]/)[1] === host) ?? [];
+  return statuses && `${route} gets status ${Object.keys(statuses).join(', ')}.`;
 }
 
 /** A node that calls itself in vain has mostly kept the `localhost` of a developer's machine. */

@@ -2,6 +2,8 @@
 import type { NamedSubject } from '@barksim/authoring/internal';
 import type { Rule } from '@barksim/sim-core';
 
+const WITHOUT_SUBJECT: readonly Rule[] = ['checks/read', 'checks/notice-loss', 'trials/run'];
+
 /** The names that a scenario declares. */
 interface Declared {
   readonly steps: readonly string[];
@@ -15,5 +17,5 @@ export function readSubject(rule: Rule, subject: string, { steps, findGroups }: 
   // The host may be outside of the scenario.
   if (rule === 'requests/succeed') return asGroup(subject.split(' to ')[0]!);
   if (rule === 'steps/succeed' || rule === 'writes/succeed') return { sort: 'step', name: subject, known: steps };
-  return undefined;
+  return WITHOUT_SUBJECT.includes(rule) ? { sort: 'subject', name: subject, known: [] } : undefined;
 }

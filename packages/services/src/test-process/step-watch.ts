@@ -3,7 +3,7 @@
  * starts belongs to the last one.
  *
  * A request succeeds if its reply is a success, or if it redirects and has changed data. A refusal never succeeds, because a
- * log or a rate limiter changes data then too.
+ * log or a rate limiter changes data then too. For the same reason, a redirect must change more than all reads and refusals do.
  */
 import type { Guest } from '@barksim/processes';
 import { isSuccess, isWriteRoute, type Call } from '@barksim/wire';
@@ -12,7 +12,7 @@ import { effectsOf } from '../watch/effects.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import type { StepActivity } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
-import { hasChanged, listDatabases, readData, type StoredData } from './stored-data.ts';
+import { changesBetween, listDatabases, readData, type StoredData } from './stored-data.ts';
 
 /** One call of a step. */
 interface Turn {
@@ -29,14 +29,17 @@ export class StepWatch {
   readonly #recorded: ReadonlySet<string>;
   readonly #turns: Turn[] = [];
   #current: Turn | undefined = undefined;
-  /** The newest request, with the data before it. Only set if its route has not succeeded yet. */
+  /** The newest request, with the data before it. Only set if its changes may prove or disprove a success. */
   #unproven: { readonly request: Call; readonly dataBefore: StoredData } | undefined = undefined;
-  /** The routes on which a redirect has changed data. */
-  readonly #storingRoutes = new Set<string>();
+  /** The tables and files that redirects have changed, by route. */
+  readonly #redirectChanges = new Map<string, string[]>();
+  /** The tables and files that every watched read and refusal has changed, such as an access log or the sessions. */
+  #routineChanges: string[] | undefined = undefined;
   /** The steps that have sent anything, or have changed a file. */
   readonly #active = new Set<string>();
-  /** The steps that have changed data. */
+  /** The steps that have changed a table. */
   readonly #writers = new Set<string>();
+  readonly #fileWriters = new Set<string>();
 
   /** Call this before the setup, which may open the connections of the steps. */
   constructor(guest: Guest, options: TesterOptions) {
@@ -57,13 +60,13 @@ export class StepWatch {
 
   /** Whether a redirect of the running step has changed data. */
   hasStored(): boolean {
-    this.#settleRedirect();
-    return this.#current?.requests.some(({ kind }) => this.#storingRoutes.has(kind)) === true;
+    this.#settleRequest();
+    return this.#current?.requests.some(({ kind }) => this.#stores(kind)) === true;
   }
 
   /** Returns the steps that further calls may still prove. */
   listUnproven(): string[] {
-    this.#settleRedirect();
+    this.#settleRequest();
     return this.#options.mustSucceed.filter((step) => this.#failingOf(step).length + this.#stalledOf(step).length > 0);
   }
 
@@ -94,7 +97,7 @@ export class StepWatch {
   /** Only the user knows whether the request is a search, or its data is in memory. A recording has shown its real reply. */
   #warnIfNothingStored(step: string, route: string | undefined): void {
     if (route === undefined || this.#recorded.has(step) || !this.#options.mustWrite.includes(step)) return;
-    if (this.#writers.size === 0 || this.#writers.has(step)) return;
+    if (this.#writers.size === 0 || this.#writers.has(step) || this.#fileWriters.has(step)) return;
     this.#guest.probe.report({
       rule: 'writes/succeed',
       subject: `the step ${step} changes no data`,
@@ -106,34 +109,48 @@ export class StepWatch {
 
   /** Returns the data, if it has read it. */
   #endTurn(): StoredData | undefined {
-    this.#settleRedirect();
+    this.#settleRequest();
     const turn = this.#current;
     this.#current = undefined;
     if (turn === undefined) return undefined;
     if (this.#effectCount > turn.effectsBefore) this.#active.add(turn.step);
     if (turn.dataBefore === undefined) return undefined;
     const data = readData(this.#guest);
-    if (hasChanged(turn.dataBefore, data)) this.#writers.add(turn.step);
+    const { tables, files } = changesBetween(turn.dataBefore, data);
+    if (tables.length > 0) this.#writers.add(turn.step);
+    if (files.some((file) => this.#routineChanges?.includes(file) !== true)) this.#fileWriters.add(turn.step);
     return data;
   }
 
   #noteRequest(request: Call): void {
     if (this.#current === undefined) return;
-    this.#settleRedirect();
+    this.#settleRequest();
     this.#current.requests.push(request);
-    if (!this.#works(request.kind)) this.#unproven = { request, dataBefore: readData(this.#guest) };
+    const isInDoubt =
+      !this.#works(request.kind) || [...this.#redirectChanges.keys()].some((kind) => !this.#works(kind));
+    if (isInDoubt) this.#unproven = { request, dataBefore: readData(this.#guest) };
   }
 
   /** Runs before the next request, so that the page behind a redirect does not count. */
-  #settleRedirect(): void {
+  #settleRequest(): void {
     const { request, dataBefore } = this.#unproven ?? {};
     this.#unproven = undefined;
-    if (request?.http!.outcome === 'redirect' && hasChanged(dataBefore!, readData(this.#guest)))
-      this.#storingRoutes.add(request.kind);
+    if (request === undefined) return;
+    const { kind, http } = request;
+    const isRoutine = http!.outcome === 'refusal' || (http!.outcome === 'success' && !isWriteRoute(kind));
+    if (!isRoutine && http!.outcome !== 'redirect') return;
+    const changed = Object.values(changesBetween(dataBefore!, readData(this.#guest))).flat();
+    if (isRoutine) this.#routineChanges = changed.filter((name) => this.#routineChanges?.includes(name) ?? true);
+    else this.#redirectChanges.set(kind, [...(this.#redirectChanges.get(kind) ?? []), ...changed]);
+  }
+
+  /** Whether a redirect on this route has changed data. */
+  #stores(route: string): boolean {
+    return this.#redirectChanges.get(route)?.some((name) => this.#routineChanges?.includes(name) !== true) === true;
   }
 
   #isSuccess({ kind, http }: Call): boolean {
-    return http!.outcome === 'success' || (http!.outcome === 'redirect' && this.#storingRoutes.has(kind));
+    return http!.outcome === 'success' || (http!.outcome === 'redirect' && this.#stores(kind));
   }
 
   /** Whether any step has succeeded on the route. Another one may then check a refusal. */
@@ -189,6 +206,6 @@ export class StepWatch {
 
   get #effectCount(): number {
     const { sends, fileChanges } = effectsOf(this.#guest.machine);
-    return sends + fileChanges;
+    return [...fileChanges.values()].reduce((sum, count) => sum + count, sends);
   }
 }

@@ -8,17 +8,27 @@ import { watchedOf } from '../watch/watched-process.ts';
 
 export interface StoredData {
   readonly snapshot: Snapshot;
-  readonly fileChanges: number;
+  /** By node and path. */
+  readonly fileChanges: ReadonlyMap<string, number>;
+}
+
+/** The names of what has changed. */
+export interface Changes {
+  readonly tables: readonly string[];
+  readonly files: readonly string[];
 }
 
 /** Call `prepareSnapshots` first. */
 export function readData(tester: Guest): StoredData {
-  const counts = listMachines(tester).map(([, machine]) => (machine ? effectsOf(machine).fileChanges : 0));
-  return { snapshot: readSnapshot(tester), fileChanges: counts.reduce((sum, count) => sum + count, 0) };
+  const fileChanges = listMachines(tester).flatMap(([node, machine]) =>
+    [...(machine ? effectsOf(machine).fileChanges : [])].map(([path, count]) => [`${node}:${path}`, count] as const),
+  );
+  return { snapshot: readSnapshot(tester), fileChanges: new Map(fileChanges) };
 }
 
-export function hasChanged(before: StoredData, after: StoredData): boolean {
-  return after.fileChanges !== before.fileChanges || changedTables(before.snapshot, after.snapshot).length > 0;
+export function changesBetween(before: StoredData, after: StoredData): Changes {
+  const files = [...after.fileChanges].flatMap(([file, count]) => (count === before.fileChanges.get(file) ? [] : file));
+  return { tables: changedTables(before.snapshot, after.snapshot), files };
 }
 
 /** Returns the groups whose real server or SQLite has a table, a collection or a key. */

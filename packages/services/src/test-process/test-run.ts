@@ -59,9 +59,8 @@ const NOTHING_TO_PICK = new Error('there is nothing to pick');
 
 const HANGING_CHECK = { problem: 'the final check has not returned', isCheckHanging: true };
 
-const FALSE_STEP = 'but only a throw fails a step: expected assert.ok(…) if this is a check, and otherwise no `return`';
 const MISSING_AWAIT =
-  'expected `await` before it, and `for … of` instead of every() or forEach() with an async function';
+  'expected `await` before it, and `for … of` instead of every() or forEach() with an async function. If requests race on purpose, abort the losers';
 
 /** An error, or what a final check has returned. */
 interface Problem {
@@ -274,19 +273,11 @@ export class TestRun {
 
   /** Calls a step, and notes whether it is failing. */
   async #call(planned: PlannedStep, workload: Steps): Promise<void> {
-    const { name, client } = planned;
-    const context: ReplayContext = {
-      ...this.#context,
-      client,
-      id: idOfStep(planned),
-      random: randomOf(planned),
-      [REPLAY]: (step) => this.#replay.runStep(step, planned, context),
-    };
+    const { name } = planned;
     const responsesBefore = this.#responses.length;
     let hasThrown = false;
     try {
-      if ((await workload[name]!(context)) === false && this.#options.script === undefined)
-        this.#refuse(`the step '${name}' returns false, ${FALSE_STEP}`);
+      if ((await this.#invoke(planned, workload)) === false) this.#warnOfFalse(name);
     } catch (error) {
       hasThrown = error !== NOTHING_TO_PICK && error !== REFUSED;
       throw error;
@@ -297,6 +288,29 @@ export class TestRun {
     }
   }
 
+  async #invoke(planned: PlannedStep, workload: Steps): Promise<unknown> {
+    const { name, client } = planned;
+    const context: ReplayContext = {
+      ...this.#context,
+      client,
+      id: idOfStep(planned),
+      random: randomOf(planned),
+      [REPLAY]: (step) => this.#replay.runStep(step, planned, context),
+    };
+    return workload[name]!(context);
+  }
+
+  #warnOfFalse(step: string): void {
+    if (this.#options.script !== undefined || !this.#options.mustSucceed.includes(step)) return;
+    this.#guest.probe.report({
+      rule: 'steps/succeed',
+      subject: `the step ${step} returns false`,
+      expected: 'a step that checks something throws',
+      seen: 'Only a throw fails a step. If this is a check, use assert.ok(…). Otherwise, return nothing',
+      isWarning: true,
+    });
+  }
+
   /**
    * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their errors are
    * only warnings, because the final check may have closed their clients.
@@ -305,7 +319,9 @@ export class TestRun {
     const sinceMicros = this.#nowMicros;
     while (this.#failing.size > 0) {
       for (const name of this.#failing)
-        await this.#runAgain(name, workload, (error) => this.#warnOfRepeat(name, error));
+        await this.#runAgain(name, (planned) =>
+          this.#call(planned, workload).catch((error: unknown) => this.#warnOfRepeat(name, error)),
+        );
       await this.#sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
     }
   }
@@ -313,17 +329,17 @@ export class TestRun {
   #probeLeaks(workload: Steps): Promise<void> {
     return new LeakProbe(this.#guest, {
       steps: [...new Set(this.#options.steps.map(({ name }) => name))],
-      runAgain: (name) => this.#runAgain(name, workload, () => {}),
+      runAgain: (name) => this.#runAgain(name, (planned) => this.#invoke(planned, workload).catch(() => {})),
       sleep: (micros) => this.#sleep(micros),
       setProbing: (isProbing) => this.#update({ isProbing }),
     }).run();
   }
 
   /** Runs a step after the final check. */
-  async #runAgain(name: string, workload: Steps, onError: (error: unknown) => unknown): Promise<void> {
+  async #runAgain(name: string, call: (planned: PlannedStep) => Promise<unknown>): Promise<void> {
     const planned = this.#planAgain(name);
     this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
-    await this.#waitAtMost(this.#call(planned, workload).catch(onError), this.#options.stepLimitMicros);
+    await this.#waitAtMost(call(planned), this.#options.stepLimitMicros);
   }
 
   async #warnOfRepeat(step: string, error: unknown): Promise<void> {

@@ -11,7 +11,7 @@ export function isNetworkError(error: unknown): boolean {
 
 /**
  * Remembers the errors after which a call may or may not have taken effect: the network errors of `fetch`, and the
- * rejections inside `attempt`. It knows them by their identity, and never looks at their class or message.
+ * rejections inside `attempt` other than failed assertions. It knows them by their identity.
  */
 export class UnknownOutcomes {
   readonly #errors = new WeakSet<object>();

@@ -8,12 +8,14 @@ import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
 import {
   checkName,
+  coversTitle,
   findFaultDefinition,
   MILLISECOND,
   MINUTE,
   SECOND,
   stopsCaller,
   targetsOf,
+  titleOfFinding,
   type Deadline,
   type Fault,
   type Micros,
@@ -61,6 +63,8 @@ interface Timing
 
 const UNKNOWN_TIMING: Timing = { ports: {}, stepLimitMicros: MINUTE, startMicros: 0, stepMicros: {} };
 const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
+
+type OpenStep = TestProgress['openSteps'][number];
 
 /** Returns what the faults of a run need from its workload. */
 type FindNeeds = (plan: Plan, streams: RandomStreams) => FaultNeeds;
@@ -224,9 +228,19 @@ export class WorkloadTest implements Driver {
         return { subject, expected, ...(plan.faults.length === 0 && { endsRun: 'at once' }) };
       },
     });
+    const subjectOf = ({ name }: OpenStep): string => `the step ${name} never ends`;
+    const accepted = Object.keys(this.#scenario.options.rules?.accept ?? {});
+    const isAccepted = (step: OpenStep): boolean =>
+      accepted.some((entry) => coversTitle(entry, titleOfFinding({ rule: STEPS_END, subject: subjectOf(step) })));
+    // An accepted hang must not hide another one.
+    const findHanging = ({ openSteps }: TestProgress): OpenStep | undefined =>
+      openSteps.find((step) => !isAccepted(step)) ?? openSteps[0];
     const workloadEnds: Deadline = {
       ...timing,
-      asFinding: hangs(({ openSteps: [step] }) => step && `the step ${step.name} never ends`),
+      asFinding: hangs((progress) => {
+        const step = findHanging(progress);
+        return step && subjectOf(step);
+      }),
       // A step that waits has not settled on a result. The timeouts of `fetch` may still end it.
       patience: { ...patience, isExhausted: () => false },
       property: 'the workload ends',
@@ -238,7 +252,7 @@ export class WorkloadTest implements Driver {
             ? 'the test has not started: its file does not finish loading'
             : `the test waits for ${servers.join(', ')} to accept connections. Does the node start, and is \`ready\` its port?`;
         if (progress.checkingSinceMicros === undefined) return progress.problem!;
-        const [step] = progress.openSteps;
+        const step = findHanging(progress);
         if (step === undefined) return undefined;
         const advice = findRetryLoop(view) ?? 'If its client has no timeout, give it one';
         return `the step '${step.name}' with ${step.id} never ends. ${advice}`;

@@ -4,7 +4,8 @@ import type { FileCall, Guest } from '@barksim/processes';
 export interface Effects {
   /** Writes to a connection, and datagrams. */
   sends: number;
-  fileChanges: number;
+  /** By path. */
+  readonly fileChanges: Map<string, number>;
 }
 
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'rename', 'link', 'unlink']);
@@ -12,10 +13,12 @@ const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'rename', '
 const effectsByMachine = new WeakMap<Guest['machine'], Effects>();
 
 export function effectsOf(machine: Guest['machine']): Effects {
-  if (!effectsByMachine.has(machine)) effectsByMachine.set(machine, { sends: 0, fileChanges: 0 });
+  if (!effectsByMachine.has(machine)) effectsByMachine.set(machine, { sends: 0, fileChanges: new Map() });
   return effectsByMachine.get(machine)!;
 }
 
 export function noteFileCall({ machine }: Guest, { syscall, path }: FileCall): void {
-  if (CHANGING.has(syscall) && !path.startsWith('/dev/')) effectsOf(machine).fileChanges += 1;
+  if (!CHANGING.has(syscall) || path.startsWith('/dev/')) return;
+  const { fileChanges } = effectsOf(machine);
+  fileChanges.set(path, (fileChanges.get(path) ?? 0) + 1);
 }

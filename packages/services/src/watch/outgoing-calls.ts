@@ -174,10 +174,12 @@ export class OutgoingCalls {
   }
 
   #onHead(open: CountedCall, position: number): void {
-    const { status, hasLength } = open.call.http!;
+    const { status, hasLength, outcome } = open.call.http!;
     open.status = status!;
     open.hasLength = hasLength;
-    open.settle(status === 101 ? 'connections' : `${Math.floor(status! / 100)}xx`);
+    // gRPC refuses a call with status 200.
+    const errors = status === 200 && outcome !== 'success' ? ' with errors' : '';
+    open.settle(status === 101 ? 'connections' : `${Math.floor(status! / 100)}xx${errors}`);
     if (open.protocol.isMultiplexed === true) this.#complete(position);
   }
 

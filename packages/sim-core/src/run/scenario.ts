@@ -227,6 +227,13 @@ export interface DeclaredFaults {
   readonly roles: readonly string[];
 }
 
+/** Returns the names by which written faults are waived, such as `crash #2` for the second crash. */
+export function namesOfWritten(written: readonly Fault[]): string[] {
+  return written.map(
+    ({ kind }, at) => `${kind} #${written.slice(0, at + 1).filter((each) => each.kind === kind).length}`,
+  );
+}
+
 /** The profile of a scenario, and the way to check it. Copies of a scenario share this object. */
 export interface Learning {
   /** Undefined until `learn` has needed it. Set it to the profile that another thread has learned. */

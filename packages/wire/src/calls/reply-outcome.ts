@@ -39,7 +39,7 @@ function hasErrors(body: string): boolean {
   if (!body.includes('"errors"')) return false;
   try {
     const { errors } = JSON.parse(body) as { errors?: unknown };
-    return typeof errors === 'object' && Object.keys(errors ?? {}).length > 0;
+    return Array.isArray(errors) && errors.length > 0;
   } catch {
     return false;
   }

@@ -12,7 +12,7 @@ it.each([
   [{ status: 302 }, 'redirect'],
   [{ status: 401 }, 'refusal'],
   [{ status: 200, body: '{"errors":[{"message":"unknown field"}]}' }, 'refusal'],
-  [{ status: 200, body: '{"errors":{"email":"is taken"}}' }, 'refusal'],
+  [{ status: 200, body: '{"orders":3,"errors":{"count":0}}' }, 'success'],
   [{ status: 200, grpcStatus: '12' }, 'refusal'],
   [{ status: 429 }, 'undecided'],
   [{ status: 503 }, 'undecided'],

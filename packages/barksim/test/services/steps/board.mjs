@@ -1,10 +1,11 @@
-// A board of notes. With SQLITE it has a database, and with FILE a file. It allows BURST requests in WINDOW_MILLIS.
+// A board of notes. With SQLITE it has a database, with FILE a file, and with LOG an access log.
+// It allows BURST requests in WINDOW_MILLIS.
 import fs from 'node:fs';
 import http from 'node:http';
 import http2 from 'node:http2';
 import { createRequire } from 'node:module';
 
-const { SQLITE, FILE, BURST = Infinity, WINDOW_MILLIS = Infinity } = process.env;
+const { SQLITE, FILE, LOG, BURST = Infinity, WINDOW_MILLIS = Infinity } = process.env;
 const db = SQLITE && new (createRequire(import.meta.url)(SQLITE))(':memory:');
 db?.exec('create table note (text)');
 const times = [];
@@ -34,6 +35,7 @@ const routes = {
 function handle({ method, url, headers }) {
   if (times.filter((time) => Date.now() - time < Number(WINDOW_MILLIS)).length >= Number(BURST)) return [429];
   times.push(Date.now());
+  if (LOG) fs.appendFileSync(LOG, `${method} ${url}\n`);
   return routes[`${method} ${url}`](headers);
 }
 

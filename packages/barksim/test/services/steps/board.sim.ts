@@ -33,6 +33,7 @@ async function call(): Promise<void> {
 
 export const empty = board('empty', { write, async rest() {} });
 export const loggedOut = board('logged-out', { submit: () => post('/form') }, SQLITE);
+export const loggedOutWithLog = board('logged-out-with-log', { submit: () => post('/form') }, { LOG: 'access.log' });
 export const lockedOut = board('locked-out', { write: () => post('/login').then(intrude) }, SQLITE);
 export const graphQl = board('graph-ql', { write: () => post('/graphql') });
 export const grpc = board('grpc', { call });
@@ -41,7 +42,7 @@ export const unchanged = board('unchanged', { read, search }, SQLITE);
 export const mixed = board('mixed', { use: ({ id }) => (id === 'id1' ? intrude() : read()) });
 
 export const formInDatabase = board('form-in-database', { submit }, SQLITE);
-export const formInFile = board('form-in-file', { submit }, { FILE: 'notes' });
+export const formInFile = board('form-in-file', { submit }, { FILE: 'notes', LOG: 'access.log' });
 export const guarded = board('guarded', { write, intrude });
 export const waived = board('waived', { search, intrude }, {}, ['steps/succeed:intrude']);
 export const throttled = board('throttled', { write }, { BURST: '1', WINDOW_MILLIS: '60000' });

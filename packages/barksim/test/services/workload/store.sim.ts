@@ -85,7 +85,7 @@ export const hangingAndWrong = store('hanging-and-wrong', {
   finalCheck: () => 'an item is missing',
 });
 const unansweredCheck = {
-  faults: [{ kind: 'pause', nodes: [0], at: 0, until: 1_000 }],
+  faults: [{ kind: 'pause', nodes: [0], at: 0, until: 100_000 }],
   finalCheck: () => call('/hang'),
 } as const;
 export const unanswered = store('unanswered', unansweredCheck);
@@ -178,4 +178,9 @@ export const earlyFaults = defineScenario({
     { kind: 'restart', nodes: ['store'], at: 2_000_000 },
   ],
   setup() {},
+});
+export const twoHangs = store('two-hangs', {
+  faults: unansweredCheck.faults,
+  workload: { first: () => new Promise(() => {}), second: () => new Promise(() => {}) },
+  rules: { accept: { 'steps/end: the step first never ends': 'known' } },
 });

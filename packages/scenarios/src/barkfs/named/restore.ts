@@ -117,7 +117,11 @@ export const barkfsRestore: Scenario = defineScenario({
     until: 12 * SECOND,
     draw(streams) {
       const consistency = streams.stream('plan').pick<BarkfsOptions['consistency']>(['paper', 'strict']);
-      return { settings: makeBarkfsOptions(TOPOLOGY, { consistency }), faults: drawFaults(streams.stream('faults')) };
+      return {
+        settings: makeBarkfsOptions(TOPOLOGY, { consistency }),
+        faults: drawFaults(streams.stream('faults')),
+        requiresFaults: true,
+      };
     },
   },
   rules: { expectedCoverage: ['barkfs/orphan-dropped', 'barkfs/fenced'] },
