@@ -50,6 +50,8 @@ describe('a scenario of state machines', () => {
   it('is not tested if a condition reads a field that never exists', async () => {
     const checks = [always('no error', (nodes: any) => !nodes.job.state.hasFailed)];
     expect(await gapsOf({ checks })).toEqual(['checks/fields-exist:hasFailed']);
+    const guarded = always('no error', (nodes: any) => !nodes.job.up || false);
+    expect(await gapsOf({ checks: [guarded] })).toEqual(['checks/fields-exist:up']);
   });
 
   it('may read a field that exists only for a while, and may clone a state', async () => {
