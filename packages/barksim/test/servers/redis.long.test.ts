@@ -58,3 +58,24 @@ it('refuses Valkey 9 by its name', async () => {
   expect(stderr.replaceAll(/\s+/g, ' ')).toContain('is not Redis 7 to 8, but Valkey 9.1.0');
   expect(status).toBe(2);
 });
+
+it.each([
+  ['gets no warning if it misses the data', ':0', false],
+  ['gets a warning if it cannot fail', ':9', true],
+])('a final check %s after a wipe of Redis', async (_what, wrongReply, isWarned) => {
+  const scenario = SCENARIO.replace(
+    /async finalCheck[^]*/,
+    `faults: [],
+    workload: { add: () => ask('SET dog Rex') },
+    finalCheck: async () => !(await ask('EXISTS dog')).startsWith('${wrongReply}'),
+  });
+  async function ask(command) {
+    const socket = net.connect(6379, 'cache');
+    socket.write(command + '\\r\\n');
+    return String(await once(socket, 'data').finally(() => socket.end()));
+  }`,
+  );
+  fs.writeFileSync(path.join(workingDirectory(), 'cache.sim.mjs'), scenario);
+  const { status, stdout } = await barksim(['fuzz', 'cache.sim.mjs', '--seeds', '1', '--workers', '1']);
+  expect([status, stdout.includes('checks/notice-loss')]).toEqual([0, isWarned]);
+});

@@ -37,5 +37,6 @@ function filesBehind(exchange: Exchange): ExternalFiles {
       const bytes = Buffer.from(outcomes).toString('latin1');
       exchange({ operation: 'lose-power', argument: seed, bytes, ...NO_CLOCK });
     },
+    wipe: () => void exchange({ operation: 'kill', restoresImage: true, ...NO_CLOCK }),
   };
 }

@@ -77,8 +77,7 @@ export class SupervisedServer {
 
   /** Kills the server, and restores its data directory. */
   reset(): void {
-    this.exchange({ operation: 'kill', ...NO_CLOCK });
-    inTemporaryFolder(() => restoreImage(this.#data, this.#image));
+    this.exchange({ operation: 'kill', restoresImage: true, ...NO_CLOCK });
   }
 
   captureImage(): Image {
@@ -102,6 +101,7 @@ export class SupervisedServer {
     }
     const reply = this.#readReply();
     if (this.#showsOutput) this.#addOutput(reply);
+    if (request.restoresImage === true) inTemporaryFolder(() => restoreImage(this.#data, this.#image));
     this.isUsable = true;
     return reply;
   }

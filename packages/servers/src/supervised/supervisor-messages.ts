@@ -52,6 +52,8 @@ export const NO_CLOCK: ServerClock = { monotonicMicros: 0, wallMicros: 0, syncMi
 
 export interface ServerRequest extends ServerClock {
   readonly operation: (typeof OPERATIONS)[number];
+  /** Only for `kill`: the data directory is restored afterward. */
+  readonly restoresImage?: true;
   /** Numbered from 0 in each boot. Without it, a signal is for the main process. */
   readonly connection?: number | undefined;
   /** The seed of `boot` or `lose-power`, or the number of a signal. */

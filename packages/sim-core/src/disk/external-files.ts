@@ -14,6 +14,8 @@ export interface ExternalFiles {
   listUnsynced(): readonly UnsyncedChange[];
   /** Gets one outcome for each of these changes. `seed` chooses the surviving sectors of a torn write. */
   losePower(outcomes: readonly Survival[], seed: number): void;
+  /** Stops the program, and restores the files with which it has first started. */
+  wipe(): void;
 }
 
 /** The effects of faults on the syncs of external files. */
@@ -51,6 +53,10 @@ export class ExternalDisk implements ExternalSyncs {
 
   drawLie(): boolean {
     return this.#disk.conditions !== null && drawLie(this.#disk.conditions, this.#owner);
+  }
+
+  wipe(): void {
+    this.#files.wipe();
   }
 
   /** Returns a summary of the lost changes. */

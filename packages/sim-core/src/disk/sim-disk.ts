@@ -299,6 +299,7 @@ export class SimDisk implements Disk {
     for (const log of this.#logs.values()) log.wipe();
     for (const cell of this.#cells.values()) cell.wipe();
     for (const file of this.#files.values()) file.wipe();
+    this.external?.wipe();
     this.#pending.clear();
     this.durableCount = this.writtenCount;
     this.#endedCount = this.writtenCount;
