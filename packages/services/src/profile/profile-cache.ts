@@ -33,8 +33,14 @@ export function findProfile(setup: ServiceSetup): ServiceProfile {
   const known = withoutGuards(() => readProfile(file));
   if (known !== undefined) return known;
   const [profile, inputs] = recordInputs(() => learnProfile(setup));
+  // The cause may be outside of the inputs, such as a broken installation. Such a profile would outlive the repair.
+  if (hasNoWorkingStep(setup, profile)) return profile;
   withoutGuards(() => writeProfile(file, { inputs, digest: digestInputs(inputs), profile }));
   return profile;
+}
+
+function hasNoWorkingStep({ plan }: ServiceSetup, { pace }: ServiceProfile): boolean {
+  return (plan.workload?.steps.length ?? 0) > 0 && Object.keys(pace?.stepMicros ?? {}).length === 0;
 }
 
 /** Learns the profile again. Removes a cached one that differs, so that it does not fail later campaigns too. */
