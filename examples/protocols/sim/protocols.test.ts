@@ -41,7 +41,8 @@ const PROTOCOLS = [
 ] as const;
 
 for (const [protocol, bugs] of PROTOCOLS) {
-  simTest(protocol.name, protocol, { seeds: 20 });
+  // Paxos is over within milliseconds, so few of its runs lose a message.
+  simTest(protocol.name, protocol, { seeds: protocol === paxos ? 200 : 20 });
   for (const [bug, violates] of Object.entries(bugs))
     simTest(`${protocol.name}: ${bug}`, protocol, { bug, violates, seeds: 500 });
 }

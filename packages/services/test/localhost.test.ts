@@ -1,5 +1,13 @@
 import { defineScenario, program } from '@barksim/authoring';
-import { callFromEventLoop, NO_FAULTS, runSeed, SECOND, type Fault, type RunReport } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  NO_FAULTS,
+  runSeed,
+  SeededStreams,
+  SECOND,
+  type Fault,
+  type RunReport,
+} from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { processOf } from './support/run-programs.ts';
 
@@ -61,7 +69,9 @@ async function run(
   const server = serverWith(transport);
   const scenario = defineScenario({
     name: 'cluster',
-    nodes: () => ({ n: [count, server] }),
+    // Other seeds have all three nodes.
+    settings: (random) => random.int(count, 3),
+    nodes: (size) => ({ n: [size, server] }),
     ...(localhost && { localhost }),
     faults,
     duration: '2s',
@@ -70,6 +80,7 @@ async function run(
   const printed: Record<string, string> = {};
   const report = await callFromEventLoop(() =>
     runSeed(scenario, NO_FAULTS, {
+      plan: { ...scenario.drawWithoutFaults!(new SeededStreams(NO_FAULTS)), settings: count },
       trace({ kind, type, node, data }) {
         if (kind === 'note' && type !== 'detail') printed[node!] = String(data).replace(/ \(.*/, '');
       },

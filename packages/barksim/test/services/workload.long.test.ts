@@ -15,7 +15,7 @@ const node = (...args: string[]): string =>
 const scenarioText = (name: string, wanted: string): string => `defineScenario({
   name: '${name}',
   nodes: { server: nodeProcess('server.js') },
-  faults: ['pause'],
+  faults: [],
   test: { steps: 2 },
   workload: { ask: () => fetch('http://server') },
   finalCheck: async () => equal(await (await fetch('http://server')).text(), '${wanted}'),

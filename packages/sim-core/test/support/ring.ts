@@ -90,7 +90,7 @@ export function ringScenario(setup: RingSetup = {}): Scenario {
   };
 }
 
-/** Returns the report that a replay of this one's plan has. That plan names nodes, so no role is found. */
+/** The plan of a report names nodes instead of roles, so its replay does not count those that were found. */
 export function withoutFoundRoles(report: RunReport): RunReport {
   const coverage = Object.entries(report.coverage).filter(([name]) => !name.startsWith(PLAYED_ROLE));
   return { ...report, coverage: Object.fromEntries(coverage) };

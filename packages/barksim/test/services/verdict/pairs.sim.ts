@@ -53,7 +53,7 @@ export const assertions = variants('assert', [
   reading(async ({ random }) => assert(!(await isLost(random.pick(saved))))),
   reading(async ({ random }) => {
     const id = random.pick(saved);
-    assert.notEqual((await fetch('http://ledger/ids/')).status, 200);
+    assert.notEqual(await (await fetch('http://ledger/ids/id0')).text(), 'true');
     assert(!(await isLost(id)));
   }),
 ]);

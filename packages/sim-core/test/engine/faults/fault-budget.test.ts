@@ -79,10 +79,12 @@ describe('a budget', () => {
         );
         // A replay of the report's plan skips the same faults.
         expect(
-          runSeed(ringScenario({ tokens: 4, faults: [], spec: { roles, budget } }), '1', {
-            untilMicros: 1_500_000,
-            plan: report.plan,
-          }),
+          withoutFoundRoles(
+            runSeed(ringScenario({ tokens: 4, faults: [], spec: { roles, budget } }), '1', {
+              untilMicros: 1_500_000,
+              plan: report.plan,
+            }),
+          ),
         ).toEqual(withoutFoundRoles(report));
       }),
       { numRuns: 60, seed: 20 },
