@@ -1,12 +1,14 @@
 /** The codes of system calls, and those with which undici reports a broken or silent connection. */
-const NETWORK_CODE =
-  /^(?:E(?!RR_)|ERR_HTTP2_|UND_ERR_(?:SOCKET|INFO|\w+_TIMEOUT|RES_CONTENT_LENGTH_MISMATCH)|HPE_INVALID_EOF)/;
+const NETWORK_CODE = /^(?:E(?!RR_)|ERR_HTTP2_|UND_ERR_(?:SOCKET|INFO|\w+_TIMEOUT|RES_CONTENT_LENGTH_MISMATCH))/;
 
 /** Whether a fault can cause this error of `fetch`. It cannot cause invalid arguments, corrupt gzip or endless redirects. */
 export function isNetworkError(error: unknown): boolean {
   // These are the reasons of `AbortSignal.timeout()` and `abort()`. Any other reason is an error of the caller.
   if (error instanceof DOMException) return error.name === 'TimeoutError' || error.name === 'AbortError';
-  return error instanceof TypeError && NETWORK_CODE.test(String((error.cause as NodeJS.ErrnoException)?.code));
+  if (!(error instanceof TypeError)) return false;
+  const { code, data } = (error.cause ?? {}) as { code?: string; data?: string };
+  // The parser of undici names the bytes that it refuses. There are none if the response has only ended too early.
+  return NETWORK_CODE.test(String(code)) || data === '';
 }
 
 /**
