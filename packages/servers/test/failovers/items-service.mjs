@@ -7,6 +7,7 @@ const pools = process.env.HOSTS.split(',').map((host) => new pg.Pool({ ...option
 let errors = 0;
 
 http
+  // oxlint-disable-next-line typescript/no-misused-promises -- the handler catches its errors
   .createServer(async (request, response) => {
     try {
       await pools[0].query('insert into item values ($1) on conflict do nothing', [request.url]);

@@ -57,6 +57,7 @@ const MODES = {
 };
 
 http
+  // oxlint-disable-next-line typescript/no-misused-promises -- a rejection is meant to end the process
   .createServer(async (request, response) => {
     const fails = request.url.endsWith('?fail');
     await MODES[MODE](request, fails);

@@ -35,6 +35,7 @@ export const readOnly = store('read-only', {
   finalCheck: () => list(),
 });
 export const unreadBody = store('unread-body', { finalCheck: async () => assert.ok((await list()).json()) });
+// oxlint-disable-next-line typescript/no-misused-promises -- the mistake under test
 export const asyncEvery = store('async-every', { finalCheck: async () => (await has('id1')) && added.every(has) });
 export const aborting = store('aborting', {
   async finalCheck() {
