@@ -14,7 +14,7 @@ import {
 const rule = 'faults/take-effect';
 const WHY_UNFIRED = 'Check its time, its role, and the limits in `atMost`.';
 
-/** Returns the coverage that says what has become of the written faults of a run, such as `faults[0]/idle`. */
+/** Returns the outcomes of the written faults of a run as coverage, such as `faults[0]/idle`. */
 export function coverageOfWritten({ faultOutcomes }: RunReport): Counts {
   return Object.fromEntries(faultOutcomes.map((outcome, position) => [`faults[${position}]/${outcome}`, 1]));
 }

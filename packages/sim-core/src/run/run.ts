@@ -110,7 +110,7 @@ export interface RunReport {
   /** Set if the plan has tapes, but the run has needed the installed servers. */
   readonly hasLeftTapes?: boolean;
   readonly faultsFired: readonly Fault[];
-  /** What has become of each fault that the scenario has written out. */
+  /** The outcome of each fault that the scenario has written out. */
   readonly faultOutcomes: readonly FaultOutcome[];
   /** The calls that faults of the kind `call-fault` have affected, in order. */
   readonly affectedCalls: readonly AffectedCall[];

@@ -216,7 +216,7 @@ export interface Scenario extends FindingPolicy {
   readonly createMask?: CreateMask;
 }
 
-/** What a scenario says about its faults. A campaign must test each entry. */
+/** The faults that a scenario declares. A campaign must test each entry. */
 export interface DeclaredFaults {
   /** Whether barksim draws faults for it. Faults that the scenario draws itself do not count. */
   readonly isDrawn: boolean;
