@@ -30,7 +30,7 @@ class Message {
   }
 
   get content(): CallContent {
-    const encoding = readHeader(this.head, 'content-encoding');
+    const encoding = this.#body === '' ? undefined : readHeader(this.head, 'content-encoding');
     const decoded = encoding === undefined ? undefined : this.#options.decompress?.(this.#body, encoding);
     const head = this.head.split('\r\n').slice(1).join('\n');
     const protobuf = showProtobuf(readHeader(this.head, 'content-type') ?? '', this.#body);
