@@ -108,7 +108,7 @@ export function serviceScenario(tools) {
     export default defineScenario({
       name: 'service',
       nodes: { server: nodeProcess('./src/server.${extension}'), client: nodeProcess('./src/client.${extension}') },
-      faults: ['pause', 'slow-link'],
+      faults: [{ kind: 'pause', nodes: ['server'], at: 50_000, until: 500_000 }],
     });`;
 }
 

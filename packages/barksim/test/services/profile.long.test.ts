@@ -69,7 +69,7 @@ describe('the cached profile', () => {
       () => write('greeting.js', `module.exports = 'howdy';`),
       // This file comes first for the same `require`.
       () => write('greeting', `module.exports = 'howdy';`),
-      () => write('port.txt', '81'),
+      () => write('port.txt', '080'),
     ]) {
       change();
       const next = await run();
@@ -77,6 +77,11 @@ describe('the cached profile', () => {
       expect(next.inodes).not.toEqual(inodes);
       ({ inodes } = next);
     }
+  });
+
+  it('is not written if no step works, because the cause may be outside of the project', async () => {
+    expect((await run()).inodes).toHaveLength(1);
+    expect((await run({ STEP: '81/' })).inodes).toHaveLength(1);
   });
 
   it('is another one for other options or another scenario, and is not needed', async () => {
