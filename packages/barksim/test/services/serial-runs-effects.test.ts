@@ -40,3 +40,13 @@ it('does not take a heartbeat for the effect of a request', SLOW, async () => {
   const { planned, problems } = (await run(plans.beating)).tested.serialRuns!;
   expect([planned!['pairs'], problems]).toEqual([{ 1: 1 }, {}]);
 });
+
+it('has not tested a route that moves a time by less than the tolerance', SLOW, async () => {
+  expect((await fuzz(plans.minutes, 1)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /minutes' }]);
+});
+
+it('has not tested a route that sets only a key which expires, unless that key is waived', SLOW, async (context) => {
+  needRedis(context);
+  expect((await fuzz(plans.expiring, 1)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'GET /offer' }]);
+  expect(verdictOf(await fuzz(plans.waivingKey, 1))).toBe('pass');
+});

@@ -11,8 +11,9 @@ const AUTH = /(?<=^|\r\n)\*(?:2\r\n\$4\r\nauth|3\r\n\$4\r\nauth\r\n\$\d+\r\n.*)\
 const HELLO_USER = /(?<=(?:^|\r\n)\*[57]\r\n\$5\r\nhello\r\n\$1\r\n\d\r\n\$4\r\nauth\r\n)\$\d+\r\n.*\r\n/gi;
 const DEFAULT_USER = '$7\r\ndefault\r\n';
 
-/** Returns the database, the name, the type and the words of each key that does not expire. */
-const READ_KEYS = `
+/** Returns the database, the name, the type and the words of each key that expires, or of each other one. */
+const readKeys = (isExpiring: boolean): string =>
+  `
   local reads = { string = { 'MGET' }, list = { 'LRANGE', 0, -1 }, set = { 'SMEMBERS' }, hash = { 'HGETALL' },
     zset = { 'ZRANGE', 0, -1, 'WITHSCORES' }, stream = { 'XRANGE', '-', '+' } }
   local found = {}
@@ -20,7 +21,7 @@ const READ_KEYS = `
     redis.call('SELECT', database)
     for _, key in ipairs(redis.call('KEYS', '*')) do
       local kind = redis.call('TYPE', key).ok
-      if redis.call('PTTL', key) == -1 then
+      if redis.call('PTTL', key) ${isExpiring ? '>' : '=='} -1 then
         table.insert(found, { database, key, kind, redis.call(reads[kind][1], key, unpack(reads[kind], 2)) })
       end
     end
@@ -36,7 +37,8 @@ export function createProtocol(link: ServerLink): Protocol {
     waitsForClient: true,
     openSession: () => ({ adaptInput: withDefaultUser }),
     query,
-    readTables: () => readTables(link),
+    readTables: () => readTables(link, false),
+    readExpiring: () => readTables(link, true),
   };
 }
 
@@ -45,8 +47,8 @@ export function withDefaultUser(bytes: string): string {
   return bytes.replace(AUTH, () => `*3\r\n$4\r\nAUTH\r\n${DEFAULT_USER}`).replace(HELLO_USER, () => DEFAULT_USER);
 }
 
-function readTables(link: ServerLink): Tables | string {
-  const [reply] = ask(link, `EVAL "${READ_KEYS}" 0\r\nQUIT`);
+function readTables(link: ServerLink, isExpiring: boolean): Tables | string {
+  const [reply] = ask(link, `EVAL "${readKeys(isExpiring)}" 0\r\nQUIT`);
   if (reply?.items === undefined) return reply?.text ?? NO_REPLY;
   const keys = reply.items.map(({ items }) => {
     const [database, key, type, value] = items as [RedisValue, RedisValue, RedisValue, RedisValue];

@@ -1,5 +1,5 @@
 /**
- * The keys of Redis as tables, one for each pattern such as `cart:*`. The caller leaves out keys that expire: caches, locks
+ * The keys of Redis as tables, one for each pattern such as `cart:*`. Keys that expire are read apart: caches, locks
  * and rate limits depend on timing in a correct program too.
  */
 import type { Row, Tables } from '@barksim/services/internal';

@@ -120,6 +120,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return this.protocol.readTables?.(variant) ?? {};
   }
 
+  readExpiring(): Tables | string {
+    return this.protocol.readExpiring?.() ?? {};
+  }
+
   shiftIds(variant: IdVariant): void {
     this.#isShiftingIds = true;
     this.protocol.shiftIds?.(variant);

@@ -21,7 +21,7 @@ import {
   type Sending,
   type SurveyedRequest,
 } from './script.ts';
-import { noteFailedRace, prepareSnapshots, readSnapshot } from './snapshots/read-snapshot.ts';
+import { noteFailedRace, prepareSnapshots, readSnapshot, readWithExpiring } from './snapshots/read-snapshot.ts';
 import { findSecretCells, restoreCells } from './snapshots/secret-cells.ts';
 import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
 
@@ -127,7 +127,7 @@ export class ScriptPlayer {
   /** Reads the data between the requests of a step, and after it. `earlier` is the data before the step. */
   async #surveyStep(step: PlannedStep, earlier: Snapshot): Promise<SurveyedRequest[]> {
     const starts = new Map<HttpState, Snapshot>();
-    this.#gate.onBegin = (http) => void starts.set(http, starts.size === 0 ? earlier : readSnapshot(this.#guest));
+    this.#gate.onBegin = (http) => void starts.set(http, starts.size === 0 ? earlier : this.#read());
     const written = await this.#runStep(step);
     this.#gate.onBegin = undefined;
     if (written.length === 0) return [];
@@ -146,7 +146,7 @@ export class ScriptPlayer {
   async #try(sending: Sending): Promise<ScriptResult> {
     const { mode, order, waitMicros, leadMicros = waitMicros } = sending;
     // All modes read it, because the queries are a part of the run.
-    const initial = readSnapshot(this.#guest);
+    const initial = this.#read();
     const { requests, reads } = await this.#prepare(sending);
     const startMicros = Math.ceil((this.#nowMicros + SETTLE_MICROS) / SECOND) * SECOND;
     const until = (micros: Micros): Promise<void> => this.#steps.sleep(startMicros + micros - this.#nowMicros);
@@ -258,13 +258,17 @@ export class ScriptPlayer {
   /** Does not mask. Runs learn different credentials, and a verdict must not depend on that. */
   async #readNodes(): Promise<Snapshot> {
     for (let retries = 0; ; retries += 1) {
-      const state = readSnapshot(this.#guest);
+      const state = this.#read();
       const [unreadable] = Object.entries(state.unreadable);
       if (unreadable === undefined) return state;
       if (retries === READ_RETRIES)
         throw new ScriptError({ reason: `cannot read the data of ${unreadable.join(': ')}` });
       await this.#steps.sleep(SECOND);
     }
+  }
+
+  #read(): Snapshot {
+    return this.#script.sending === undefined ? readWithExpiring(this.#guest) : readSnapshot(this.#guest);
   }
 
   get #nowMicros(): Micros {

@@ -12,6 +12,8 @@ import type { Snapshot } from './snapshots/snapshot.ts';
 
 /** The background work of a request gets this much time. */
 export const SETTLE_MICROS: Micros = 3 * SECOND;
+/** A difference counts only if it lasts with this wait. A lease or a sweeper may repair it. */
+export const CONFIRM_MICROS: Micros = 64 * SECOND;
 
 /** The name of the node in `Outcome.bodies`. */
 export const BODIES = 'reply';

@@ -83,7 +83,11 @@ export class SerialTrials implements NamedSeeds {
     const faults = trials.filter(({ fault }) => fault !== undefined).length;
     const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
     const leftOut = Object.fromEntries(
-      survey.findLeftOut().map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
+      survey
+        .findLeftOut()
+        // One waiver covers all routes that only touch a session or a rate limit.
+        .filter(([, names]) => names.some((name) => isRuleOn(scenario.disabledRules, 'data/compared', name)))
+        .map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
     );
     if (trials.length === 0) return planWith(survey.report, { planned, problems: leftOut });
     const trial = trials[Number(BigInt(seedOfTrial(seed)) % BigInt(trials.length))]!;

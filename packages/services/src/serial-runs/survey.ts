@@ -19,17 +19,9 @@ import {
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import { SETTLE_MICROS, type Example, type SurveyedRequest } from './script.ts';
-import {
-  changedTables,
-  compareSnapshots,
-  findReferences,
-  NO_NOISE,
-  unusedIgnores,
-  type Noise,
-} from './snapshots/compare.ts';
-import { namesOf } from './snapshots/describe-difference.ts';
-import { effectOf, type Effect } from './snapshots/effect.ts';
+import { CONFIRM_MICROS, SETTLE_MICROS, type Example, type SurveyedRequest } from './script.ts';
+import { changedTables, findReferences, unusedIgnores, type Noise } from './snapshots/compare.ts';
+import { effectOf, listChanges, type Effect } from './snapshots/effect.ts';
 
 const MAX_LATER_READS = 8;
 
@@ -71,8 +63,9 @@ export class Survey {
     this.shiftsIds = shifted !== undefined;
     this.variations = findVariations(run, () => play(1, this.shiftsIds));
     this.references = findReferences(run.state, this.variations.fault.generated);
-    const noise = noiseOf(stage, run, this.variations.race);
-    const restless = namesOf(compareSnapshots(run.afterIdling!, run.state, NO_NOISE));
+    // Times have the tolerance of the longest trial, which waits after each of its two requests.
+    const noise = noiseOf(stage, { ...run, endMicros: run.endMicros + 2 * CONFIRM_MICROS }, this.variations.race);
+    const restless = listChanges(run.state, run.afterIdling!);
     const effects = run.surveyed.map((each) => effectOfRequest(each, noise, restless));
     this.usesReads = effects.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),

@@ -23,7 +23,7 @@ import {
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import { mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
+import { CONFIRM_MICROS, mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
 import type { Variation } from './snapshots/compare.ts';
 import { describeLeftOut, effectOf } from './snapshots/effect.ts';
 import { maskCells } from './snapshots/secret-cells.ts';
@@ -32,8 +32,6 @@ const HOLD_MICROS: Micros = 400 * MILLISECOND;
 /** A request with more writes is held only at this many at each end. */
 const HOLDS_PER_END = 3;
 const RECOVER_MICROS: Micros = 8 * SECOND;
-/** A difference counts only if it lasts with this wait. A lease or a sweeper may repair it. */
-const CONFIRM_MICROS: Micros = 64 * SECOND;
 const MAX_CACHED_RUNS = 64;
 
 /** What all runs of a trial share. */

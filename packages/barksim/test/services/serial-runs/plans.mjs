@@ -39,6 +39,8 @@ function redis(...words) {
 
 const ROUTES = {
   'POST /renewals': () => add('ends', MONTH_MILLIS),
+  'POST /minutes': () => add('ends', 60_000),
+  'GET /offer': async () => void (await redis('SET', 'offer', 'cheap', 'EX', '600')),
   'POST /logins': () => add('attempts', 1, 401),
   'PUT /salt': () => void write('salt', randomUUID()),
   'GET /health': () => {},

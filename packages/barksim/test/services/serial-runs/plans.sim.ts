@@ -42,3 +42,11 @@ export const ignoringDate = plans('ignoring-date', { saltAndRenew }, FIXED, {
   serialRuns: { ignore: ['plan.ends'] },
 } as object);
 export const beating = plans('beating', { renew, health }, { ...FIXED, HAS_HEARTBEAT: 'yes' });
+export const minutes = plans('minutes', { extend: send('POST', '/minutes') });
+
+const OFFERS = { look: send('GET', '/offer'), renew };
+export const expiring = plans('expiring', OFFERS, FIXED, WITH_REDIS);
+export const waivingKey = plans('waiving-key', OFFERS, FIXED, {
+  ...WITH_REDIS,
+  rules: { disable: ['data/compared:redis.offer'] },
+} as object);

@@ -12,15 +12,24 @@ export interface Effect {
 
 /**
  * `restless` names what also changes without a request, such as a heartbeat. Such a change only counts if the comparison
- * shows it. A new timestamp is an effect, but neither shows nor is left out.
+ * shows it.
  */
 export function effectOf(before: Snapshot, after: Snapshot, noise: Noise, restless: readonly string[] = []): Effect {
   const { tables } = compareSnapshots(after, before, { ...NO_NOISE, ignore: [...noise.ignore, ...restless] });
   const shown = compareSnapshots(after, before, noise).tables;
   if (shown.length > 0) return { tables: [...new Set([...tables, ...shown])], leftOut: [] };
-  return { tables, leftOut: namesOf(compareSnapshots(after, before, { ...noise, generated: [], ignore: restless })) };
+  return { tables, leftOut: listChanges(before, after, restless) };
+}
+
+/** Returns all fields and tables that have changed. A row that has only expired is no change. */
+export function listChanges(before: Snapshot, after: Snapshot, ignore: readonly string[] = []): string[] {
+  const noise = { ...NO_NOISE, ignore };
+  const expiringOf = ({ expiring = {} }: Snapshot): Snapshot => ({ nodes: expiring, unreadable: {} });
+  const { rows } = compareSnapshots(expiringOf(after), expiringOf(before), noise);
+  const written = rows.flatMap(({ kind, table }) => (kind === 'missing' ? [] : table));
+  return [...new Set([...namesOf(compareSnapshots(after, before, noise)), ...written])];
 }
 
 export function describeLeftOut(names: readonly string[]): string {
-  return `all that it changes is generated or in \`ignore\`, so its loss cannot show (${names.join(', ')})`;
+  return `it changes only ${names.join(', ')}. The comparison leaves out what is generated, expires, is in \`ignore\`, or moves by less than a few minutes, so a lost change cannot show`;
 }

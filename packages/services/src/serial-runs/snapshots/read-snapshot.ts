@@ -48,6 +48,18 @@ export function readSnapshot(tester: Guest): Snapshot {
   return { nodes, unreadable };
 }
 
+/** Returns a snapshot with `expiring`. */
+export function readWithExpiring(tester: Guest): Snapshot {
+  const expiring: Record<string, Tables> = {};
+  for (const [, machine] of listMachines(tester)) {
+    const found = machine && asHarness(tester, () => findSource(machine)?.readExpiring?.());
+    if (typeof found !== 'object') continue;
+    const group = watchedOf(tester).groupOf(machine!.main.guest.nodeId);
+    expiring[group] = joinTables(expiring[group], found);
+  }
+  return { ...readSnapshot(tester), expiring };
+}
+
 /** See `DataSource.noteFailedRace`. */
 export function noteFailedRace(tester: Guest): void {
   for (const [, machine] of listMachines(tester))

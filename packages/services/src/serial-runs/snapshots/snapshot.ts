@@ -8,6 +8,8 @@ export type Tables = Readonly<Record<string, readonly Row[]>>;
 export interface Snapshot {
   /** By group. Only the nodes that keep data. */
   readonly nodes: Readonly<Record<string, Tables>>;
+  /** The data that expires, by group. It depends on timing, so runs are not compared by it. Only a survey reads it. */
+  readonly expiring?: Snapshot['nodes'];
   /** The reason for each node whose data is unknown. A snapshot with such a node cannot be compared. */
   readonly unreadable: Readonly<Record<string, string>>;
 }
@@ -19,6 +21,8 @@ export type IdVariant = 0 | 1;
 export interface DataSource {
   /** Returns the committed data, or the reason why it cannot be read now. JSON may stay text. */
   readTables(variant: IdVariant): Tables | string;
+  /** The same for the data that `readTables` leaves out because it expires. */
+  readExpiring?(): Tables | string;
   /** Gives each sequence its own range, so that an id names one row. */
   shiftIds?(variant: IdVariant): void;
   /** One of two requests at once has got a 5xx. The server reports the causes that it knows. */
