@@ -7,7 +7,7 @@ import { SLOW } from '../../../../test-kit.ts';
 import { etcdServer, natsServer, postgresServer, redisSentinel, redisServer } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { bank, client, run } from '../postgres/run-sql.ts';
-import { failingOver, oneAddress, stubborn, stubbornByDesign } from './lost-primary.sim.ts';
+import { failingOver, oneAddress, slow, stuck } from './lost-primary.sim.ts';
 
 const replicas = (settings = {}) => redisServer({ replication: true, settings });
 
@@ -71,23 +71,19 @@ describe('when PostgreSQL loses its primary', SLOW, () => {
     expect(await lose(failingOver)).toMatchObject({ verdict: 'pass', remarks: [], coverage });
   });
 
-  it('a route that needs the lost member is a warning', async () => {
-    const { verdict, remarks } = await lose(oneAddress);
-    expect(verdict).toBe('pass');
-    expect(remarks.map(({ title }) => title)).toEqual([
-      'process/recovers: app keeps failing POST /* without a lost member',
+  it('a route that needs the lost member is a violation', async () => {
+    expect((await lose(oneAddress)).violations).toMatchObject([
+      { title: 'process/recovers: app keeps failing POST /* without a lost member' },
     ]);
   });
 
-  it('the final check does not wait for a service that keeps trying the lost member', async () => {
-    const [violation] = (await lose(stubborn)).violations;
+  it('a final check that fails names the lost member, and the waiver', async () => {
+    const [violation] = (await lose(stuck)).violations;
     expect(violation).toMatchObject({ property: 'finalCheck' });
-    expect(violation!.seen).toMatch(
-      /db1 will not return, but app still tries no other member.*except: \['lost-member'\]/s,
-    );
+    expect(violation!.seen).toMatch(/db1 will not return, but app still calls it.*except: \['lost-member'\]/s);
   });
 
-  it('`recoversWithin` gives such a service its time', async () => {
-    expect((await lose(stubbornByDesign)).verdict).toBe('pass');
+  it('a service that tries the lost member many times before it fails over passes', async () => {
+    expect((await lose(slow)).verdict).toBe('pass');
   });
 });

@@ -31,7 +31,7 @@ export const END_RULES: readonly EndRule[] = [
   endRule('process/answers', 'when all faults are over, each HTTP request gets a complete response', findUnanswered),
   endRule('process/no-leak', 'files, sockets, timers and write queues do not pile up', findLeaks),
   endRule('process/retries-subside', 'when all faults are over, calls return to their usual rate', findLastingRetries),
-  onlyWarningAfterLoss(recoveryRule()),
+  namingLoss(recoveryRule()),
 ];
 
 /** A node that is down has no process to suspect, so this rule also looks at nodes. */
@@ -54,12 +54,12 @@ function recoveryRule(): EndRule {
   };
 }
 
-/** Nothing says that a route is meant to work without a lost member. Its client may have only that address. */
-function onlyWarningAfterLoss(strict: EndRule): EndRule {
+/** A service that does not fail over has another defect than one that does not recover, and so another title. */
+function namingLoss(plain: EndRule): EndRule {
   return {
-    ...strict,
+    ...plain,
     suspect(group, node, view, run) {
-      const suspicions = strict.suspect(group, node, view, run);
+      const suspicions = plain.suspect(group, node, view, run);
       const loss = suspicions.length === 0 ? undefined : explainLoss(view);
       if (loss === undefined) return suspicions;
       return suspicions.map((each) => ({
@@ -67,8 +67,6 @@ function onlyWarningAfterLoss(strict: EndRule): EndRule {
         subject: `${each.subject} without a lost member`,
         expected: 'each route works again once the other members have taken over',
         seen: `${view.nameOf(node)}${each.subject.slice(group.length)}. ${loss}`,
-        isWarning: true,
-        dueMicros: run.durationMicros + WARNING_MICROS,
       }));
     },
   };

@@ -1,6 +1,7 @@
 /** Records the outgoing calls of a process for the built-in rules. */
 import type { Timeout } from '@barksim/processes';
 import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/sim-core';
+import { outcomeOfReply } from '@barksim/wire';
 import type { OpenCall } from './outgoing-calls.ts';
 import { IDLE, type Resource } from './resources.ts';
 import type { WatchedProcess } from './watched-process.ts';
@@ -33,8 +34,8 @@ export class CallHistory {
   readonly #promptReplies = new Map<string, number>();
   readonly #failureTimes: Micros[] = [];
   readonly #expiredTimerStarts: Micros[] = [];
-  /** By group: the last node that the process has turned to, and when it has opened connections to it since then. */
-  readonly #lastPeers = new Map<string, { readonly peer: NodeId; readonly attemptTimes: Micros[] }>();
+  /** By group. */
+  readonly #lastPeers = new Map<string, NodeId>();
   /** The calls within `CALL_RATE_WINDOW`, and some older ones. */
   #recent: { readonly kind: string; readonly socket: Resource; readonly atMicros: Micros }[] = [];
 
@@ -70,16 +71,14 @@ export class CallHistory {
     return this.#failureTimes.some((each) => Math.abs(each - micros) <= MILLISECOND);
   }
 
-  /** Counts the connections that the process has opened to a node, since this time and its last use of the node's peers. */
-  countLoneAttempts(peer: NodeId, sinceMicros: Micros): number {
-    const last = this.#lastPeers.get(this.#watched.groupOf(peer));
-    return last?.peer === peer ? last.attemptTimes.filter((micros) => micros >= sinceMicros).length : 0;
+  /** Whether the process has used this node later than all others of its group. */
+  isLastPeer(peer: NodeId): boolean {
+    return this.#lastPeers.get(this.#watched.groupOf(peer)) === peer;
   }
 
   /** Call this when the process opens a connection to a node of `group`, or writes to one. */
-  notePeer(group: string, peer: NodeId, isAttempt: boolean): void {
-    if (this.#lastPeers.get(group)?.peer !== peer) this.#lastPeers.set(group, { peer, attemptTimes: [] });
-    if (isAttempt) this.#lastPeers.get(group)!.attemptTimes.push(this.#nowMicros);
+  notePeer(group: string, peer: NodeId): void {
+    this.#lastPeers.set(group, peer);
   }
 
   /** Call this when a timer fires. */
@@ -102,7 +101,7 @@ export class CallHistory {
     if (status > 0) this.onResponse?.(kind, status);
     if (status === 101) socket.isWebSocket = true;
     this.#watched.rules.onReply(call);
-    if (status >= 500 || status === 429) this.#noteFailure(socket, `status ${status}`);
+    if (outcomeOfReply({ status }) === 'undecided') this.#noteFailure(socket, `status ${status}`);
     else this.#noteSuccess(socket);
   }
 

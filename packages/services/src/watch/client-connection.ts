@@ -35,7 +35,7 @@ export class ClientConnection {
     });
     this.#record = record;
     this.#watched = watched;
-    callHistory.notePeer(server, peer, true);
+    callHistory.notePeer(server, peer);
     rules.onAttempt(record);
   }
 
@@ -61,7 +61,7 @@ export class ClientConnection {
     const name = watched.guest.options.hostNames[peer];
     const group = watched.groupOf(peer);
     const receiver = name === group ? undefined : name;
-    watched.callHistory.notePeer(group, peer, false);
+    watched.callHistory.notePeer(group, peer);
     for (const call of calls) {
       watched.callHistory.noteCall(this.#record, call.kind);
       onCall({ ...call, receiver, callee: peer });
