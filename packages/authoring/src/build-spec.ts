@@ -66,7 +66,8 @@ export class SpecBuilder {
     };
     const hasExposed = checks.checkers.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
     const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, definition.locate) : undefined;
-    const listed = plan.watchesFields === true ? watchFields(checks.checkers) : checks.checkers;
+    const listed =
+      plan.watchesFields === true ? watchFields(checks.checkers, (node) => cluster.groupOf(node)) : checks.checkers;
     const checkers: Checker[] = [
       ...[...listed, ...definition.builtInChecksOf(cluster).checkers].filter(
         ({ harms = {} }) => plan.onlyHarm !== true || Object.keys(harms).length > 0,

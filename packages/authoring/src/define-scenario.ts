@@ -102,8 +102,7 @@ function describe(definition: Definition): Scenario {
       return checks.checkers.length + cluster.builtInChecks.length > 0 || extension !== undefined;
     },
     get readsStates() {
-      const { checks, extension } = sample();
-      return extension === undefined && checks.checkers.some(({ condition }) => condition !== undefined);
+      return sample().checks.checkers.some(({ condition }) => condition !== undefined);
     },
     get extension() {
       return sample().extension;

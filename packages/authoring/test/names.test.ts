@@ -24,6 +24,7 @@ function errorOf(call: () => unknown): string {
 describe('before any run, a scenario refuses', () => {
   it.each<[string, object]>([
     ["unknown node or role 'clients' in faults[0]; did you mean client?", { faults: [crash('clients')] }],
+    ['expected microseconds, not seconds', { faults: [{ ...crash('client'), at: 3, until: 4 }] }],
     ['unknown node 3 in faults[0]: expected 0 to 2', { faults: [crash(3)] }],
     ["unknown node or role 'x' in faults.draw()[0]", { faults: { draw: () => [crash('x')] } }],
     ["unknown group 'servers' in `faults.on`", { nodes: () => nodes, faults: { on: ['servers'] } }],

@@ -1,14 +1,24 @@
 /**
  * Notices a condition that reads a field which nothing ever has, such as `!state.wentback` or `!node.up`. Only a plan with
- * `watchesFields` pays for this. Its conditions get proxies, so nothing else of that run counts.
+ * `watchesFields` pays for this. Its conditions run twice, first with proxies, so nothing else of that run counts.
  */
 import { MISSING_FIELD, type NodeId, type ObserverFactory, type WorldView } from '@barksim/sim-core';
 import { PROBED_MEMBERS, type NodeView } from '../node-view.ts';
-import type { CheckedRun, Checker } from './check.ts';
+import type { CheckedCluster, CheckedRun, Checker } from './check.ts';
+import type { Property } from './property.ts';
+
+type GroupOf = (node: NodeId) => string;
+
+interface GroupFields {
+  /** The fields that were missing when a condition read them. */
+  readonly read: Set<string>;
+  /** The fields that any node of the group has had after any event. */
+  readonly known: Set<string>;
+}
 
 /** Returns the checks for one world, with conditions whose reads are recorded. */
-export function watchFields(checkers: readonly Checker[]): Checker[] {
-  const fields = new StateFields();
+export function watchFields(checkers: readonly Checker[], groupOf: GroupOf): Checker[] {
+  const fields = new StateFields(groupOf);
   const watch = ({ observe, deadline, ...checker }: Checker): Checker => ({
     ...checker,
     ...(observe && { observe: (view, report, run) => observe(view, report, fields.watch(run)) }),
@@ -18,18 +28,30 @@ export function watchFields(checkers: readonly Checker[]): Checker[] {
 }
 
 class StateFields {
-  readonly #read = new Set<string>();
+  readonly #groupOf: GroupOf;
+  readonly #groups = new Map<string, GroupFields>();
   /** The members that conditions have read from a node itself, and that no node has. */
   readonly #readOfNodes = new Set<string>();
-  /** The fields that any node has had after any event. */
-  readonly #known = new Set<string>();
 
-  /** Returns the run with nodes whose states record reads. */
+  constructor(groupOf: GroupOf) {
+    this.#groupOf = groupOf;
+  }
+
+  /** Returns the run with properties that record their reads. */
   watch(run: CheckedRun): CheckedRun {
-    const { roster, nodeKinds } = run.cluster;
-    return {
-      ...run,
-      cluster: { roster, nodeKinds, view: (view) => this.#watchNodes(run.cluster.view(this.#watchView(view))) },
+    return { ...run, watch: (property) => ({ ...property, check: this.#watchCheck(property.check, run.cluster) }) };
+  }
+
+  #watchCheck(check: Property['check'], cluster: CheckedCluster): Property['check'] {
+    const memory = new Map<unknown, unknown>();
+    return (groups, moment, facts) => {
+      const watched = this.#watchNodes(cluster.view(this.#watchView(moment.view)));
+      const node = Object.values(watched)
+        .flat()
+        .find(({ id }) => id === moment.node?.id);
+      // A condition may fail only because it gets proxies, for example if it clones a state.
+      check(watched, { ...moment, node, memory }, facts);
+      return check(groups, moment, facts);
     };
   }
 
@@ -42,14 +64,16 @@ class StateFields {
 
   readonly observe: ObserverFactory = (view, report) => {
     const learn = (node: NodeId): void => {
-      if (node >= 0) for (const field of Object.keys(view.stateOf(node) ?? {})) this.#known.add(field);
+      if (node >= 0) for (const field of Object.keys(view.stateOf(node) ?? {})) this.#fieldsOf(node).known.add(field);
     };
     return {
       onBoot: learn,
       afterEvent: learn,
       atTheEnd: () => {
-        for (const field of this.#read) if (!this.#known.has(field)) report.sometimes(MISSING_FIELD + field);
-        for (const member of this.#readOfNodes) report.sometimes(MISSING_FIELD + member);
+        const unknown = [...this.#groups.values()].flatMap(({ read, known }) =>
+          [...read].filter((field) => !known.has(field)),
+        );
+        for (const field of [...unknown, ...this.#readOfNodes]) report.sometimes(MISSING_FIELD + field);
       },
       save() {},
       load() {},
@@ -57,7 +81,10 @@ class StateFields {
   };
 
   #watchView(view: WorldView): WorldView {
-    const stateOf = (node: NodeId): unknown => this.#watchState(view.stateOf(node));
+    const stateOf = (node: NodeId): unknown => {
+      const state = view.stateOf(node);
+      return state?.constructor === Object ? recording(state, this.#fieldsOf(node).read) : state;
+    };
     return new Proxy(view, {
       get(target, key: keyof WorldView) {
         const member: unknown = target[key];
@@ -66,8 +93,10 @@ class StateFields {
     });
   }
 
-  #watchState(state: any): unknown {
-    return state?.constructor === Object ? recording(state, this.#read) : state;
+  #fieldsOf(node: NodeId): GroupFields {
+    const group = this.#groupOf(node);
+    if (!this.#groups.has(group)) this.#groups.set(group, { read: new Set(), known: new Set() });
+    return this.#groups.get(group)!;
   }
 }
 

@@ -20,7 +20,7 @@ export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, r
     .map((field) => ({
       rule: 'checks/fields-exist',
       subject: field,
-      missing: `A condition reads the field '${field}', which is never there. Correct its name, or give it a first value in start(). A node has the fields id, name, state, isUp, disk and clockMicros.`,
+      missing: `A condition reads the field '${field}', which is never there. Correct its name, or give it a first value in start(). A node has the fields id, name, state, isUp, disk and clockMicros. The values of a process are in state.exposed.`,
     }));
 }
 

@@ -172,7 +172,7 @@ export interface Scenario extends FindingPolicy {
   readonly hasClients?: boolean;
   /** False if it lists no check, and its nodes bring none. Their handlers may still have some. Default: true. */
   readonly hasChecks?: boolean;
-  /** Whether it has only state machines, and conditions that get their states. */
+  /** Whether it has conditions, which get the states of its nodes. */
   readonly readsStates?: boolean;
   /** Built-in rules that do not apply. */
   readonly disabledRules?: readonly DisabledRule[];
@@ -292,7 +292,7 @@ export interface SearchInCampaign {
 
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
-/** The sources of obligations. Each lists one for every declared thing of its sort. */
+/** The sources of obligations. A source may leave out those that are met. */
 export interface Obligations {
   /** Judge the run without faults. The first source with a gap decides, because later ones would repeat its consequences. */
   readonly ofFirstRun: readonly RunObligations[];
