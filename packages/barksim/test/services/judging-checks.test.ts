@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { always, at, defineScenario, program, type ScenarioOptions } from '@barksim/authoring';
 import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
+import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
 import { SLOW } from '../../../../test-kit.ts';
 import * as scenarios from './workload/final-checks.sim.ts';
@@ -54,12 +55,31 @@ describe('a scenario of state machines', () => {
     expect(await gapsOf({ checks: [guarded] })).toEqual(['checks/fields-exist:up']);
   });
 
+  it('notices such a field if another group has it, or if another condition clones a state', async () => {
+    const other = program({ start: () => ({ hasFailed: false }) });
+    const checks = [
+      always('is plain', (nodes: any) => structuredClone(nodes.job.state) !== null),
+      always('no error', (nodes: any) => !nodes.job.state.hasFailed),
+    ];
+    expect(await gapsOf({ nodes: { job, other }, checks })).toEqual(['checks/fields-exist:hasFailed']);
+  });
+
   it('may read a field that exists only for a while, and may clone a state', async () => {
     expect(await gapsOf({ checks: [at('5s', 'is idle', (nodes: any) => !nodes.job.state.isBusy)] })).toEqual([]);
     expect(
       await gapsOf({ checks: [at('5s', 'done', (nodes: any) => structuredClone(nodes.job.state).isDone)] }),
     ).toEqual([]);
   });
+});
+
+it('a condition that forgets `exposed` is not tested', SLOW, async () => {
+  const scenario = defineScenario({
+    name: 'store',
+    nodes: { store: nodeProcess('test/services/workload/store.mjs') },
+    faults: [],
+    checks: [always('no debt', (nodes: any) => !nodes.store.state.debt)],
+  });
+  expect((await fuzz(scenario)).gaps).toMatchObject([{ rule: 'checks/fields-exist', subject: 'debt' }]);
 });
 
 describe('a final check', () => {
@@ -90,6 +110,7 @@ describe('a final check', () => {
 
   it.each([
     ['it has aborted', scenarios.aborting],
+    ['a failed try has left behind', scenarios.failingOnce],
     ['other code has sent', scenarios.besidePoller],
   ])('need not await a request that %s', SLOW, async (_what, scenario) => {
     expect((await runWithoutFaults(scenario)).verdict).toBe('pass');

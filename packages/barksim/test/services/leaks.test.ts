@@ -23,6 +23,12 @@ it('a connection that a pool passes over is only a warning if the pool never shr
   });
 });
 
+it('a file that only failed requests open, each its own, is a warning', SLOW, async () => {
+  expect((await run(scenarios.leakyErrorLog)).remarks).toMatchObject([
+    { title: expect.stringMatching(/may leak files/) },
+  ]);
+});
+
 it.each([
   ['a pool that shrinks', scenarios.shrinkingPool, 20],
   ['a pool that never shrinks', scenarios.lastingPool, 20],

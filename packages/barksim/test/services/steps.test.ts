@@ -22,7 +22,9 @@ const UNTESTED = [
   ['each call of gRPC fails in its trailers', scenarios.grpc, 'never succeeds (status 200 with errors)'],
   ['a rate limit never ends', scenarios.limited, 'POST board/notes gets no real answer any more'],
   ['its database never changes', scenarios.unchanged, 'No step changes any data in board. POST board/search gets'],
-  ['a step succeeds only when it reads', scenarios.mixed, 'No write succeeds. POST board/notes gets status 401'],
+  ['a step succeeds only when it reads', scenarios.mixed, 'POST board/notes, which never succeeds (status 401)'],
+  ['a step hides that it gets no reply', scenarios.dropped, 'POST board/drop, which never succeeds (no reply)'],
+  ['only a stub gets a write, and not its database', scenarios.onlyStub, 'No step changes any data in board.'],
 ] as const;
 
 const TESTED = [
@@ -30,6 +32,7 @@ const TESTED = [
   ['a form redirects after it has changed a file', scenarios.formInFile],
   ['a step checks a refusal on a route that works', scenarios.guarded],
   ['a step that is always refused is waived', scenarios.waived],
+  ['a route fails during a written fault without an end', scenarios.lastingOutage],
   ['a rate limit ends', scenarios.throttled],
   ['it only reads, and there is no database', scenarios.reading],
   ['a search by POST is declared', scenarios.declared],
@@ -46,4 +49,8 @@ it.each(sampled(TESTED, 2))('a workload is tested if %s', async (_what, scenario
 it('warns of a write that changes no data, beside one that does', async () => {
   const { gaps, warnings } = await firstRun(scenarios.searching);
   expect([gaps, warnings]).toEqual([[], ['writes/succeed: the step search changes no data']]);
+});
+
+it('warns if each write is redirected, and no table has what it has sent', async () => {
+  expect((await firstRun(scenarios.onlySession)).warnings).toEqual(['writes/succeed: each write is redirected']);
 });

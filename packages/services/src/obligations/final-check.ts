@@ -13,6 +13,7 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
+import { hasWritten } from './steps.ts';
 
 /** The final check receives data while it runs. */
 export function finalCheckReads({ checks, finalCheckReads: reads = 0 }: Tested): Obligation[] {
@@ -38,7 +39,7 @@ export function findBlindChecks(
   const rule = 'checks/notice-loss';
   // Without a read, `checks/read` says more.
   if (!isRuleOn(disabledRules, rule) || report.tested.finalCheckReads === undefined) return [];
-  if (onlyReads(report.tested)) return [];
+  if (onlyReads(report)) return [];
   const plan = withWipe(report);
   const untilMicros = plan.faultsEndMicros! + RESTART_MICROS;
   const { violations, tested } = runAgain({ plan, untilMicros, maxEvents: EVENT_FACTOR * report.events });
@@ -54,9 +55,10 @@ export function findBlindChecks(
 }
 
 /** Such steps leave nothing to lose. A wrong guess costs only the warning. */
-function onlyReads({ steps = {} }: Tested): boolean {
-  const routes = Object.values(steps).flatMap(({ responses = {} }) => Object.keys(responses));
-  return routes.length > 0 && !routes.some(isWriteRoute);
+function onlyReads(report: RunReport): boolean {
+  const routesOfSteps = Object.values(report.tested.steps ?? {}).map(({ responses = {} }) => Object.keys(responses));
+  const isReading = (routes: readonly string[]): boolean => routes.length > 0 && !routes.some(isWriteRoute);
+  return routesOfSteps.length > 0 && routesOfSteps.every(isReading) && !hasWritten(report);
 }
 
 /** The steps come before the wipe, so that their assertions do not speak for the final check. */

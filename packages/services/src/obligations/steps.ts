@@ -1,7 +1,7 @@
 /** The obligations of the steps of a workload, of its recorded routes, and of its writes. `StepWatch` counts their facts. */
 import { describeOutcomes, type Obligation, type RunReport } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
-import { TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
+import { NO_REPLY, TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
 
 const SHOWN_ROUTES = 3;
 
@@ -59,7 +59,7 @@ function describeStalled(step: string, activity: StepActivity): string | undefin
   const [route] = Object.keys(activity.stalled ?? {});
   if (route === undefined) return undefined;
   const counts = describeOutcomes(activity.responses![route]!);
-  return `The step '${step}' stops working without any fault: ${route} gets no real answer any more, even after a long wait (${counts}). Repair the service, or raise its rate limit in the scenario.`;
+  return `The step '${step}' stops working, although no fault is in effect: ${route} gets no real answer any more, even after a long wait (${counts}). Repair the service, or raise its rate limit in the scenario.`;
 }
 
 function describeUnwritten(report: RunReport): string | undefined {
@@ -79,5 +79,6 @@ function describeUnwritten(report: RunReport): string | undefined {
 }
 
 function statusesOf({ responses = {} }: StepActivity, route: string): string {
-  return `status ${Object.keys(responses[route]!).join(', ')}`;
+  const statuses = Object.keys(responses[route]!).filter((status) => status !== NO_REPLY);
+  return statuses.length === 0 ? NO_REPLY : `status ${statuses.join(', ')}`;
 }

@@ -1,5 +1,5 @@
 /**
- * The part of the rule `process/retries-subside` that finds retries with neither a limit nor a backoff, for which a client
+ * The part of the rule `process/retries-subside` that finds a minute of retries without a backoff, while a client
  * waits. Such retries in the background may be meant, as may a long wait with few retries.
  */
 import { formatMicros, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
@@ -45,7 +45,7 @@ export class EndlessRetries {
     const waited = formatMicros(clock.eventMicros - request.receivedMicros);
     this.#watched.report({
       rule: 'process/retries-subside',
-      subject: `retries without a limit${inFile(site.place)}`,
+      subject: `retries without a backoff while a client waits${inFile(site.place)}`,
       expected: 'a process limits the retries for which a client waits, or waits longer between them',
       seen: `${hostName} has not answered ${request.name} for ${waited}. ${describeLoop(failures, request)}`,
       about: aboutRequest(request.name),

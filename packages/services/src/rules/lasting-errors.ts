@@ -30,7 +30,7 @@ export function routesToRecover(run: RuleFacts): Plan['usualRoutes'] {
 }
 
 /** Whether all faults of a run end in time, and leave no damaged data behind. */
-function canRecover({ plan, faultsEnd, faultsEndMicros }: RuleFacts): boolean {
+export function canRecover({ plan, faultsEnd, faultsEndMicros }: RuleFacts): boolean {
   return (
     faultsEnd &&
     plan.faults.every((fault) => {

@@ -59,6 +59,9 @@ export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): Left
       findLeftover(watched, other) === undefined,
   );
   if (!keepsOthers && closed.some((other) => provesLoss(watched, other, leftover))) return 'lost';
+  // Code that runs only after a failure has no other request to compare with. A singleton would have been used again.
+  if (resource.site.kind !== 'socket' && open.some((other) => other.openedMicros > endMicros + IDLE) && !keepsOthers)
+    return 'suspect';
   // A pool would have used this one, and a cache would have evicted it first.
   const successors = resource.site.kind === 'socket' ? [...open, ...closed] : closed;
   if (successors.some(({ openedMicros }) => openedMicros > endMicros + IDLE)) return 'suspect';

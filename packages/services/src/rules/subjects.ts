@@ -2,7 +2,13 @@
 import type { NamedSubject } from '@barksim/authoring/internal';
 import type { Rule } from '@barksim/sim-core';
 
-const WITHOUT_SUBJECT: readonly Rule[] = ['checks/read', 'checks/notice-loss', 'trials/run'];
+const WITHOUT_SUBJECT: readonly Rule[] = [
+  'checks/read',
+  'checks/notice-loss',
+  'data/atomic',
+  'data/serializable',
+  'trials/run',
+];
 
 /** The names that a scenario declares. */
 interface Declared {

@@ -10,9 +10,9 @@ import { isSuccess, isWriteRoute, type Call } from '@barksim/wire';
 import { prepareSnapshots } from '../serial-runs/snapshots/read-snapshot.ts';
 import { effectsOf } from '../watch/effects.ts';
 import { watchedOf } from '../watch/watched-process.ts';
-import type { StepActivity } from '../workload/planned-steps.ts';
+import { NO_REPLY, type StepActivity } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
-import { changesBetween, listDatabases, readData, type StoredData } from './stored-data.ts';
+import { changesBetween, hasValueOf, listDatabases, readData, type StoredData } from './stored-data.ts';
 
 /** One call of a step. */
 interface Turn {
@@ -37,9 +37,10 @@ export class StepWatch {
   #routineChanges: string[] | undefined = undefined;
   /** The steps that have sent anything, or have changed a file. */
   readonly #active = new Set<string>();
-  /** The steps that have changed a table. */
+  /** The steps that have changed a database. */
   readonly #writers = new Set<string>();
-  readonly #fileWriters = new Set<string>();
+  /** The steps that have changed a file, sent a mail, or written to a stub. */
+  readonly #otherWriters = new Set<string>();
 
   /** Call this before the setup, which may open the connections of the steps. */
   constructor(guest: Guest, options: TesterOptions) {
@@ -92,12 +93,31 @@ export class StepWatch {
       });
       if (databases.length > 0) this.#warnIfNothingStored(step, succeeded.find(isWriteRoute));
     }
+    this.#warnIfOnlyRedirects();
+  }
+
+  /** A redirect to a login may also change data, such as a session. What a form has sent is seldom in that data. */
+  #warnIfOnlyRedirects(): void {
+    const writes = this.#options.mustWrite
+      .flatMap((step) => this.#requestsOf(step))
+      .filter((request) => isWriteRoute(request.kind) && this.#isSuccess(request));
+    if (writes.length === 0 || writes.some(({ http }) => http!.outcome === 'success')) return;
+    const bodies = writes.map((request) => request.describe().request.body);
+    if (hasValueOf(bodies, readData(this.#guest))) return;
+    const changed = this.#withoutRoutine(writes.flatMap(({ kind }) => this.#redirectChanges.get(kind)!));
+    this.#guest.probe.report({
+      rule: 'writes/succeed',
+      subject: 'each write is redirected',
+      expected: 'a write stores what it has sent',
+      seen: `${writes[0]!.kind} and all other writes get a redirect, and change only ${changed.join(', ')}. If that is a session or a log, the steps may not be logged in. Otherwise, accept this warning`,
+      isWarning: true,
+    });
   }
 
   /** Only the user knows whether the request is a search, or its data is in memory. A recording has shown its real reply. */
   #warnIfNothingStored(step: string, route: string | undefined): void {
     if (route === undefined || this.#recorded.has(step) || !this.#options.mustWrite.includes(step)) return;
-    if (this.#writers.size === 0 || this.#writers.has(step) || this.#fileWriters.has(step)) return;
+    if (this.#writers.size === 0 || this.#writers.has(step) || this.#otherWriters.has(step)) return;
     this.#guest.probe.report({
       rule: 'writes/succeed',
       subject: `the step ${step} changes no data`,
@@ -116,9 +136,10 @@ export class StepWatch {
     if (this.#effectCount > turn.effectsBefore) this.#active.add(turn.step);
     if (turn.dataBefore === undefined) return undefined;
     const data = readData(this.#guest);
-    const { tables, files } = changesBetween(turn.dataBefore, data);
-    if (tables.length > 0) this.#writers.add(turn.step);
-    if (files.some((file) => this.#routineChanges?.includes(file) !== true)) this.#fileWriters.add(turn.step);
+    const databases = [turn.dataBefore, data].flatMap((each) => listDatabases(this.#guest, each));
+    const changed = changesBetween(turn.dataBefore, data);
+    if (changed.some((name) => databases.some((group) => name.startsWith(`${group}.`)))) this.#writers.add(turn.step);
+    else if (this.#withoutRoutine(changed).length > 0) this.#otherWriters.add(turn.step);
     return data;
   }
 
@@ -139,14 +160,18 @@ export class StepWatch {
     const { kind, http } = request;
     const isRoutine = http!.outcome === 'refusal' || (http!.outcome === 'success' && !isWriteRoute(kind));
     if (!isRoutine && http!.outcome !== 'redirect') return;
-    const changed = Object.values(changesBetween(dataBefore!, readData(this.#guest))).flat();
+    const changed = changesBetween(dataBefore!, readData(this.#guest));
     if (isRoutine) this.#routineChanges = changed.filter((name) => this.#routineChanges?.includes(name) ?? true);
     else this.#redirectChanges.set(kind, [...(this.#redirectChanges.get(kind) ?? []), ...changed]);
   }
 
   /** Whether a redirect on this route has changed data. */
   #stores(route: string): boolean {
-    return this.#redirectChanges.get(route)?.some((name) => this.#routineChanges?.includes(name) !== true) === true;
+    return this.#withoutRoutine(this.#redirectChanges.get(route) ?? []).length > 0;
+  }
+
+  #withoutRoutine(changes: readonly string[]): string[] {
+    return [...new Set(changes)].filter((name) => this.#routineChanges?.includes(name) !== true);
   }
 
   #isSuccess({ kind, http }: Call): boolean {
@@ -158,21 +183,27 @@ export class StepWatch {
     return this.#turns.some(({ requests }) => requests.some((each) => each.kind === route && this.#isSuccess(each)));
   }
 
-  /** Returns nothing if one call of the step has only used routes that work. Otherwise, it returns those that do not. */
+  /**
+   * Returns the routes of the step that never work. A name in a path makes a route of its own, as in `GET /users/bob`. So
+   * a call of the step in which all routes work speaks for the others with their methods.
+   */
   #failingOf(step: string): string[] {
     if (this.#recorded.has(step)) return [];
-    const failing = this.#answersOf(step).map((requests) =>
-      requests.map(({ kind }) => kind).filter((route) => !this.#works(route)),
+    const calls = this.#callsOf(step).map((requests) => requests.map(({ kind }) => kind));
+    const methodOf = (route: string): string => route.split(' ')[0]!;
+    const working = calls.flatMap((routes) =>
+      routes.every((route) => this.#works(route)) ? routes.map(methodOf) : [],
     );
-    return failing.some((routes) => routes.length === 0) ? [] : [...new Set(failing.flat())];
+    return [...new Set(calls.flat())].filter((route) => !this.#works(route) && !working.includes(methodOf(route)));
   }
 
   /** Returns the routes on which the step has last got no decision. A recorded write may fail when it is repeated. */
   #stalledOf(step: string): string[] {
+    if (!this.#options.canRecover) return [];
     const isDecided = ({ http }: Call): boolean =>
       http!.outcome !== 'undecided' || (this.#recorded.has(step) && http!.status! >= 500);
     const stalled = new Set<string>();
-    for (const requests of this.#answersOf(step)) {
+    for (const requests of this.#callsOf(step)) {
       for (const { kind } of requests) stalled.add(kind);
       for (const { kind } of requests.filter(isDecided)) stalled.delete(kind);
     }
@@ -182,6 +213,7 @@ export class StepWatch {
   /** Returns such as `404` or `200 with errors`. */
   #describe(request: Call): string {
     const { status = 0, outcome } = request.http!;
+    if (outcome === undefined) return NO_REPLY;
     if (this.#isSuccess(request)) return String(status);
     if (outcome === 'redirect') return `${status} without a change of data`;
     return isSuccess({ status }) ? `${status} with errors` : String(status);
@@ -192,16 +224,13 @@ export class StepWatch {
     return !this.#recorded.has(step) && (isNew || this.#requestsOf(step).some(({ kind }) => isWriteRoute(kind)));
   }
 
-  /** Returns the requests with a reply, for each call of the step that has any. */
-  #answersOf(step: string): Call[][] {
-    return this.#turns
-      .filter((turn) => turn.step === step)
-      .map(({ requests }) => requests.filter(({ http }) => http!.outcome !== undefined))
-      .filter((requests) => requests.length > 0);
+  /** Returns the requests of each call of the step. */
+  #callsOf(step: string): Call[][] {
+    return this.#turns.filter((turn) => turn.step === step).map(({ requests }) => requests);
   }
 
   #requestsOf(step: string): Call[] {
-    return this.#answersOf(step).flat();
+    return this.#callsOf(step).flat();
   }
 
   get #effectCount(): number {

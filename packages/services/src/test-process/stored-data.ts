@@ -1,21 +1,19 @@
 /** Tells whether the data of the other nodes changes: databases, files, mails, and the calls that stubs have got. */
 import type { Guest } from '@barksim/processes';
 import { changedTables } from '../serial-runs/snapshots/compare.ts';
+import { listFields, listRows } from '../serial-runs/snapshots/fields.ts';
 import { listMachines, readSnapshot } from '../serial-runs/snapshots/read-snapshot.ts';
 import type { Snapshot } from '../serial-runs/snapshots/snapshot.ts';
 import { effectsOf } from '../watch/effects.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 
+/** Shorter strings are equal by chance. */
+const SHORTEST_VALUE = 3;
+
 export interface StoredData {
   readonly snapshot: Snapshot;
   /** By node and path. */
   readonly fileChanges: ReadonlyMap<string, number>;
-}
-
-/** The names of what has changed. */
-export interface Changes {
-  readonly tables: readonly string[];
-  readonly files: readonly string[];
 }
 
 /** Call `prepareSnapshots` first. */
@@ -26,9 +24,18 @@ export function readData(tester: Guest): StoredData {
   return { snapshot: readSnapshot(tester), fileChanges: new Map(fileChanges) };
 }
 
-export function changesBetween(before: StoredData, after: StoredData): Changes {
+/** Returns the tables and files that have changed, such as `db.users` and `shop:/app/access.log`. */
+export function changesBetween(before: StoredData, after: StoredData): string[] {
   const files = [...after.fileChanges].flatMap(([file, count]) => (count === before.fileChanges.get(file) ? [] : file));
-  return { tables: changedTables(before.snapshot, after.snapshot), files };
+  return [...changedTables(before.snapshot, after.snapshot), ...files];
+}
+
+/** Whether a table has a string that is also in one of these forms or JSON texts. */
+export function hasValueOf(bodies: readonly string[], { snapshot }: StoredData): boolean {
+  const sent = bodies.flatMap((body) => [body, ...new URLSearchParams(body).values()]).join('\n');
+  return listRows(snapshot)
+    .flatMap(listFields)
+    .some(({ cell }) => typeof cell === 'string' && cell.length >= SHORTEST_VALUE && sent.includes(cell));
 }
 
 /** Returns the groups whose real server or SQLite has a table, a collection or a key. */

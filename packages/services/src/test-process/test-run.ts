@@ -399,15 +399,16 @@ export class TestRun {
       if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
       return this.#explain(error);
     }
-    if (unawaited !== undefined)
-      return this.#refuse(`finalCheck returns while ${unawaited} is in progress: ${MISSING_AWAIT}`);
     if (machine.inputCount > inputsBefore) probe.count({ finalCheckReads: 1 });
     try {
       const text = readFinalResult(result);
-      return text === undefined ? null : { text };
+      if (text !== undefined) return { text };
     } catch (error) {
       return this.#refuse((error as ScenarioError).problem);
     }
+    // A try that fails may leave requests behind, as `Promise.all` does.
+    if (unawaited === undefined) return null;
+    return this.#refuse(`finalCheck returns while ${unawaited} is in progress: ${MISSING_AWAIT}`);
   }
 
   #onUncaught(error: unknown): void {

@@ -32,7 +32,7 @@ import { afterRecordings, namesToDraw } from '../recorded-requests/plan-steps.ts
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
 import { findRetryLoop } from '../rules/end-rules.ts';
 import { withoutLostMember } from '../rules/failing-over.ts';
-import { routesToRecover } from '../rules/lasting-errors.ts';
+import { canRecover, routesToRecover } from '../rules/lasting-errors.ts';
 import { STEPS_END } from '../rules/rule-names.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
 import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
@@ -175,6 +175,7 @@ export class WorkloadTest implements Driver {
       watchesSteps: plan.drawsNoFaults === true && !workload.isSelfPaced && plan.script === undefined,
       watchesAwaits: plan.drawsNoFaults === true,
       faultsEndMicros,
+      canRecover: canRecover(run),
       patienceMicros: patience.limitMicros,
       repeatsFailedSteps: routesToRecover(run) !== undefined,
       ...(plan.script && { script: this.#completeScript(plan.script, cluster, run) }),

@@ -99,3 +99,6 @@ export const checkPlannedWorkload = fields(
   { ports: anything, stepLimitMicros: count, steps: listOf(checkPlannedStep) },
   { unreachedTimers: listOf(text), unreplayed: recordOf(listOf(count)), overlapsRequests: trueOrFalse },
 );
+
+/** Stands in `StepActivity.responses` for a request without a status. */
+export const NO_REPLY = 'no reply';

@@ -17,6 +17,8 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
   /** Whether to look for a forgotten `await` in the final check. */
   readonly watchesAwaits: boolean;
   readonly faultsEndMicros: Micros;
+  /** False if a fault of the plan has no end or damages data, so that a route may rightly keep failing. */
+  readonly canRecover: boolean;
   /** The time within which the final check must pass. */
   readonly patienceMicros: Micros;
   /** Whether the rule `process/recovers` needs requests after the workload. */

@@ -112,3 +112,21 @@ it('seed 30 finds a scheduler that skips a run after an early timer and a stall'
   expect(await violatedBy(30, scheduling('Date.now()'))).toEqual(['no run is skipped']);
   expect(await violatedBy(30, scheduling('now'))).toEqual([]);
 });
+
+it('seed 45 finds a client that takes an accepted connection for a success', async () => {
+  const sending = (success: string): Scenario =>
+    scenarioOf({
+      mail: `(await import('node:net')).createServer((socket) => socket.on('error', () => {}).resume().end('ok')).listen(25);`,
+      app: `const { connect } = await import('node:net');
+        for (let mails = 0; mails < 20; mails += 1) {
+          await sleep(200);
+          const socket = connect(25, 'mail').on('error', () => {}).resume();
+          let isSent = false;
+          socket.on('${success}', () => (isSent = true)).write('mail');
+          await new Promise((resolve) => socket.on('close', resolve));
+          always(!isSent || socket.bytesRead > 0, 'a sent mail has arrived');
+        }`,
+    });
+  expect(await violatedBy(45, sending('connect'))).toEqual(['a sent mail has arrived']);
+  expect(await violatedBy(45, sending('data'))).toEqual([]);
+});

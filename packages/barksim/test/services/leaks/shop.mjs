@@ -41,6 +41,7 @@ const MODES = {
     else if (!(fails && LEAK)) release(entry);
   },
   async log(_request, fails) {
+    if (LEAK) log = undefined;
     if (fails) (log ??= fs.createWriteStream('errors')).write('failed\n');
     await fs.promises.writeFile('order', 'paid');
   },

@@ -32,6 +32,11 @@ export const leakyPool = shop('leaky-pool', { ...SHRINKING, LEAK: '1' });
 export const leakyLastingPool = shop('leaky-lasting-pool', { MODE: 'pool', LEAK: '1' }, () => work('?fail'));
 export const leakyInterval = shop('leaky-interval', { MODE: 'interval', LEAK: '1' });
 export const leakyUpload = shop('leaky-upload', { MODE: 'upload', LEAK: '1' }, leave);
+export const leakyErrorLog = shop('leaky-error-log', { MODE: 'log', LEAK: '1' }, async () => {
+  await work('?fail');
+  await sleep(2000);
+  await work('?fail');
+});
 
 export const shrinkingPool = shop('shrinking-pool', SHRINKING);
 export const lastingPool = shop('lasting-pool', { MODE: 'pool' });

@@ -1,13 +1,13 @@
 // A board of notes. With SQLITE it has a database, with FILE a file, and with LOG an access log.
-// It allows BURST requests in WINDOW_MILLIS.
+// With SESSIONS it remembers where a stranger has come from. It allows BURST requests in WINDOW_MILLIS.
 import fs from 'node:fs';
 import http from 'node:http';
 import http2 from 'node:http2';
 import { createRequire } from 'node:module';
 
-const { SQLITE, FILE, LOG, BURST = Infinity, WINDOW_MILLIS = Infinity } = process.env;
+const { SQLITE, FILE, LOG, SESSIONS, BURST = Infinity, WINDOW_MILLIS = Infinity } = process.env;
 const db = SQLITE && new (createRequire(import.meta.url)(SQLITE))(':memory:');
-db?.exec('create table note (text)');
+db?.exec('create table note (text); create table session (return_to)');
 const times = [];
 
 function store() {
@@ -27,6 +27,7 @@ const routes = {
   },
   'POST /form'({ cookie }) {
     if (cookie) store();
+    else if (SESSIONS) db.exec("insert into session values ('/form')");
     return [302, { location: cookie ? '/notes' : '/login' }];
   },
   'POST /graphql': () => [200, {}, '{"errors":[{"message":"unknown field"}]}'],
@@ -41,6 +42,12 @@ function handle({ method, url, headers }) {
 
 http
   .createServer((request, response) => {
+    if (request.url === '/drop') return void request.socket.destroy();
+    if (request.url === '/verify')
+      return void fetch('http://auth/login', { method: 'POST' }).then(
+        () => response.end(),
+        () => response.writeHead(503).end(),
+      );
     const [status, headers, body] = handle(request);
     response.writeHead(status, headers).end(body);
   })

@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import http2 from 'node:http2';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
-import { nodeProcess, type StepContext } from '@barksim/services';
+import { nodeProcess, stub, type StepContext } from '@barksim/services';
+import type { Fault } from '@barksim/sim-core';
 
 type Workload = Record<string, (context: StepContext) => unknown>;
 type Waiver = `${'steps' | 'writes'}/succeed:${string}`;
@@ -17,7 +18,19 @@ const board = (name: string, workload: Workload, env: Record<string, string> = {
     workload,
   });
 
-const post = (route: string, headers = {}) => fetch(`http://board${route}`, { method: 'POST', headers });
+const withStub = (name: string, env: Record<string, string>, faults: Fault[]) =>
+  defineScenario({
+    name,
+    nodes: {
+      board: nodeProcess('test/services/steps/board.mjs', { env }),
+      auth: stub('test/services/steps/board.mjs'),
+    },
+    faults,
+    workload: { verify: () => post('/verify') },
+  });
+
+const post = (route: string, headers = {}) =>
+  fetch(`http://board${route}`, { method: 'POST', headers, body: 'text=hello' });
 const read = () => fetch('http://board/notes');
 const write = () => post('/notes', { authorization: 'ann' });
 const search = () => post('/search');
@@ -39,10 +52,16 @@ export const graphQl = board('graph-ql', { write: () => post('/graphql') });
 export const grpc = board('grpc', { call });
 export const limited = board('limited', { write }, { BURST: '1' });
 export const unchanged = board('unchanged', { read, search }, SQLITE);
-export const mixed = board('mixed', { use: ({ id }) => (id === 'id1' ? intrude() : read()) });
+export const mixed = board('mixed', { use: ({ id }) => (id === 'id1' ? intrude() : read()), search });
+export const dropped = board('dropped', { write, drop: () => post('/drop').catch(() => {}) });
+export const onlyStub = withStub('only-stub', SQLITE, []);
 
+export const lastingOutage = withStub('lasting-outage', {}, [
+  { kind: 'refused-connections', nodes: ['auth'], at: 3e6 },
+]);
+export const onlySession = board('only-session', { submit: () => post('/form') }, { ...SQLITE, SESSIONS: 'yes' });
 export const formInDatabase = board('form-in-database', { submit }, SQLITE);
-export const formInFile = board('form-in-file', { submit }, { FILE: 'notes', LOG: 'access.log' });
+export const formInFile = board('form-in-file', { submit, search }, { FILE: 'notes', LOG: 'access.log' });
 export const guarded = board('guarded', { write, intrude });
 export const waived = board('waived', { search, intrude }, {}, ['steps/succeed:intrude']);
 export const throttled = board('throttled', { write }, { BURST: '1', WINDOW_MILLIS: '60000' });

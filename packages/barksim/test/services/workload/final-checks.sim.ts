@@ -46,6 +46,14 @@ export const aborting = store('aborting', {
   },
 });
 
+let tries = 0;
+export const failingOnce = store('failing-once', {
+  finalCheck() {
+    tries += 1;
+    return Promise.all([has('id1'), tries > 1 || Promise.reject(new Error('not yet'))]).catch(() => false);
+  },
+});
+
 let isPolling = false;
 export const besidePoller = store('beside-poller', {
   setup: () => void setInterval(() => void (isPolling && list()), 50),

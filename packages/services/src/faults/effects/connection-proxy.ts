@@ -65,9 +65,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break('', 'reset'));
       case 'answer': {
-        const refusal = this.#client.protocol!.refuse!(
-          ...this.#guest.use(() => PROXY_ANSWERS.get(interference.code!)!),
-        );
+        const refusal = this.#client.protocol!.refuse!(...PROXY_ANSWERS.get(interference.code!)!);
         connection.holdSending(true);
         return this.#after(REFUSAL_MICROS, () => this.#break(refusal, 'close'));
       }
