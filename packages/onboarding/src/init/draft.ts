@@ -17,6 +17,7 @@ import {
   isNamedIn,
   LACKING,
   mainDatabaseOf,
+  nodeNameOf,
   type Address,
   type Server,
 } from './find-servers.ts';
@@ -79,7 +80,7 @@ export function amend(draft: Draft, dryRun: DryRun): Draft {
   );
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
   const main = mainDatabaseOf(draft.servers);
-  const lacksLogin = main !== undefined && findLogin(main, dryRun) === undefined;
+  const lacksLogin = main !== undefined && findLogin(draft, main, dryRun) === undefined;
   const hasRandomPort = dryRun.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
   // Few dry runs send a mail, so the default port of the service stays unknown.
   const hasIdleMail = connected.servers.some(({ kind, isCalled }) => kind === SMTP && isCalled !== true);
@@ -188,7 +189,7 @@ export function lackingFor({ port, packages }: Connection): (typeof LACKING)[num
 function withConnection(draft: Draft, connection: Connection, dryRun: DryRun): Draft {
   const { host, port, packages } = connection;
   const isSame = (other: Address): boolean => isSameAddress(connection, other);
-  const known = draft.servers.find(isSame);
+  const known = draft.servers.find((server) => leadsTo(connection, server, draft));
   if (known !== undefined) return withServer(draft, known, { ...known, isCalled: true });
   // A node has a name, and no address of its choice.
   const isOutOfReach = isLocal(host) ? dryRun.ports.includes(port) : isIP(host) !== 0 || !/^[\w.-]+$/.test(host);
@@ -214,10 +215,15 @@ function isSameAddress(left: Address, right: Address): boolean {
   return left.port === right.port && (left.host === right.host || (isLocal(left.host) && isLocal(right.host)));
 }
 
+/** A server may tell its clients the name of its node, as a replica set does. */
+function leadsTo(address: Address, server: Server, { servers }: Draft): boolean {
+  return [server.host, nodeNameOf(servers, server)].some((host) => isSameAddress(address, { ...server, host }));
+}
+
 /** Prefers a login to a database of the service. One that lacks a user does not count, if the server needs one. */
-function findLogin(server: Server<DatabaseKind>, { logins }: DryRun): Login | undefined {
+function findLogin(draft: Draft, server: Server<DatabaseKind>, { logins }: DryRun): Login | undefined {
   const usual = server.kind.login;
-  const own = logins.filter((login) => isSameAddress(login, server) && (login.user || usual.user === undefined));
+  const own = logins.filter((login) => leadsTo(login, server, draft) && (login.user || usual.user === undefined));
   return own.find(({ database = usual.database }) => database !== usual.database) ?? own[0];
 }
 
@@ -227,10 +233,10 @@ function withLogins(draft: Draft, dryRun: DryRun): Draft {
 
 function withLogin(draft: Draft, server: Server<DatabaseKind>, dryRun: DryRun): Draft {
   const { kind } = server;
-  const login = findLogin(server, dryRun);
+  const login = findLogin(draft, server, dryRun);
   if (login === undefined) {
     // Without a user, the client takes that of the operating system, which a simulated process does not have.
-    const lacksUser = dryRun.logins.some((each) => isSameAddress(each, server));
+    const lacksUser = dryRun.logins.some((each) => leadsTo(each, server, draft));
     const hasOwnVariable = dryRun.unset.some((name) => kindOfVariable(name, kind) === kind);
     return kind.userVariable && lacksUser && !hasOwnVariable ? withSamples(draft, [kind.userVariable]) : draft;
   }

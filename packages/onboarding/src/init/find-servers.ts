@@ -126,6 +126,15 @@ export function isLocal(host: string): boolean {
   return /^(?:localhost|127\.[\d.]+|\[?::1?]?|0\.0\.0\.0)$/.test(host);
 }
 
+/** Returns the name of one of the servers in the scenario. */
+export function nodeNameOf(servers: readonly Server[], server: Server): string {
+  const { kind, host, port } = server;
+  if (!isLocal(host)) return host;
+  return servers.some((other) => other !== server && other.kind.node === kind.node)
+    ? `${kind.node}-${port}`
+    : kind.node;
+}
+
 /** Guesses the address of a server from the names of variables. A dry run corrects it, once the service connects. */
 export function expectServer(kind: ServerKind, env: Variables, database: DatabaseKind = POSTGRES): Server {
   const entries = Object.entries(env).filter(

@@ -7,7 +7,7 @@ import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from './templates.ts';
 import { checksumOf } from './consent.ts';
 import type { Draft } from './draft.ts';
-import { isLocal, mainDatabaseOf, type Address, type Server } from './find-servers.ts';
+import { isLocal, mainDatabaseOf, nodeNameOf, type Address, type Server } from './find-servers.ts';
 import type { Files } from './project-files.ts';
 import { RECORDED_REQUESTS, type Recording } from './recording.ts';
 import { SMTP } from './server-kinds.ts';
@@ -116,14 +116,6 @@ function stubNameOf({ host, port }: Address): string {
   return isLocal(host) ? `port-${port}` : host;
 }
 
-function nodeNameOf({ servers }: Draft, server: Server): string {
-  const { kind, host, port } = server;
-  if (!isLocal(host)) return host;
-  return servers.some((other) => other !== server && other.kind.node === kind.node)
-    ? `${kind.node}-${port}`
-    : kind.node;
-}
-
 function serverLines(draft: Draft, server: Server, workload: Workload | undefined): string[] {
   const { kind, port, user, password, database, replicaSet } = server;
   const isMain = server === mainDatabaseOf(draft.servers);
@@ -136,7 +128,7 @@ function serverLines(draft: Draft, server: Server, workload: Workload | undefine
     replicaSet,
     ...(isMain && rowFilesOf(draft, workload?.recording)),
   });
-  const start = `${key(nodeNameOf(draft, server))}: ${kind.create}(`;
+  const start = `${key(nodeNameOf(draft.servers, server))}: ${kind.create}(`;
   if (migrate === undefined)
     return [`${start}${options.length === 0 ? '' : `{ ${options.join(' ').slice(0, -1)} }`}),`];
   return [
@@ -183,7 +175,7 @@ function serviceLines(draft: Draft, given: TextOptions): string[] {
 
 function addressesOf(draft: Draft): (Address & { node: string })[] {
   return [
-    ...draft.servers.map((server) => ({ ...server, node: nodeNameOf(draft, server) })),
+    ...draft.servers.map((server) => ({ ...server, node: nodeNameOf(draft.servers, server) })),
     ...draft.stubs.map((stub) => ({ ...stub, node: stubNameOf(stub) })),
   ];
 }
@@ -201,7 +193,7 @@ function rulesLines(draft: Draft, { waivers }: Workload): string[] {
   const idle = draft.servers.filter((server) => server.isCalled !== true && server !== mainDatabaseOf(draft.servers));
   const entries = [
     ...only(idle[0], '// No request has made the service use these servers yet.'),
-    ...idle.map((server) => `${literal(`process/takes-part:${nodeNameOf(draft, server)}`)},`),
+    ...idle.map((server) => `${literal(`process/takes-part:${nodeNameOf(draft.servers, server)}`)},`),
     ...waivers.flatMap(({ rule, subject, text }) => [...commentOf(text), `${literal(`${rule}:${subject}`)},`]),
   ];
   return only(entries[0], 'rules: {', ...indented(['disable: [', ...indented(entries), '],']), '},');
@@ -217,7 +209,7 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
   const { port, recording, routes, openWrite, openApi, startsLate } = workload;
   const baseUrl = `http://service:${port}`;
   const mail = draft.servers.find(({ kind }) => kind === SMTP);
-  const mails = mail && recording?.hasMails ? `http://${nodeNameOf(draft, mail)}:8025/mails` : undefined;
+  const mails = mail && recording?.hasMails ? `http://${nodeNameOf(draft.servers, mail)}:8025/mails` : undefined;
   const steps = recording
     ? [
         `...recordedRequests(${literal(RECORDED_REQUESTS)}, {`,

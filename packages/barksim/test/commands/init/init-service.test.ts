@@ -202,7 +202,7 @@ it('tests a service on MongoDB without a schema, and installs the server in its 
     ['mongodb', 'express'],
   );
   await init(0);
-  expect(read(SCENARIO)).toContain("mongoServer({ database: 'shop' })");
+  expect(read(SCENARIO).match(/\S+ mongoServer\(.*/g)).toEqual(["mongo: mongoServer({ database: 'shop' }),"]);
   expect(read('.github/workflows/barksim.yml')).toContain('-p ~/.barksim/mongodb mongodb');
 });
 
