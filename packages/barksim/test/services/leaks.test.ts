@@ -34,6 +34,7 @@ it.each([
   ['a pool that never shrinks', scenarios.lastingPool, 20],
   ['a pool with a minimum', scenarios.poolWithMinimum, 25],
   ['a pool that gets its connection back a minute after the failure', scenarios.lateRelease, 140],
+  ['a shared connection that is replaced twice after the failure', scenarios.reconnecting, 20],
   ['a log file that the failed request has opened', scenarios.errorLog, 15],
   ['an upload that closes its file', scenarios.upload, 10],
   ['a run without a failed request', scenarios.noFailure, 10],

@@ -98,7 +98,7 @@ function provesLoss({ requests }: WatchedProcess, other: ClosedResource, leftove
   );
   if (hasFailed) return false;
   // An earlier one may have been the predecessor of a shared one, unless this code never keeps a file.
-  if (other.openedMicros <= endMicros)
+  if (other.openedMicros <= Math.max(endMicros, openedMicros))
     return site.kind === 'file' && site.closed.every(({ closing }) => closing === 'with its request');
   // A package starts the intervals of all its clients alike, also of a shared one.
   return site.kind !== 'interval' || isOwnCode(site);

@@ -10,7 +10,7 @@ const { MODE, MIN = '0', IDLE_MILLIS, HOLD_MILLIS, LEAK } = process.env;
 
 const idle = [];
 let size = 0;
-let log;
+let log, listener, hasFailed;
 let uploads = 0;
 
 function take() {
@@ -31,6 +31,12 @@ function release(entry) {
   }, Number(IDLE_MILLIS));
 }
 
+function listen() {
+  listener?.destroy();
+  listener = net.connect(90, 'backend').resume();
+  listener.write('subscribe\n');
+}
+
 const MODES = {
   async pool(_request, fails) {
     const entry = take();
@@ -44,6 +50,12 @@ const MODES = {
     if (LEAK) log = undefined;
     if (fails) (log ??= fs.createWriteStream('errors')).write('failed\n');
     await fs.promises.writeFile('order', 'paid');
+  },
+  /** One shared connection, which is replaced during the request after a failure, and once more after that. */
+  async listener(_request, fails) {
+    if (hasFailed) for (const millis of [10, 300]) setTimeout(listen, millis);
+    hasFailed = fails;
+    await sleep(100);
   },
   async interval(_request, fails) {
     const timer = setInterval(() => {}, 5000);

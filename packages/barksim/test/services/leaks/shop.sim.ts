@@ -42,6 +42,7 @@ export const shrinkingPool = shop('shrinking-pool', SHRINKING);
 export const lastingPool = shop('lasting-pool', { MODE: 'pool' });
 export const poolWithMinimum = shop('pool-with-minimum', { ...SHRINKING, MIN: '2' });
 export const lateRelease = shop('late-release', { ...SHRINKING, MIN: '1', HOLD_MILLIS: '60000' });
+export const reconnecting = shop('reconnecting', { MODE: 'listener' }, () => work('?fail').then(() => work()));
 export const errorLog = shop('error-log', { MODE: 'log' });
 export const upload = shop('upload', { MODE: 'upload' }, leave);
 export const noFailure = shop('no-failure', { MODE: 'pool' }, () => work());
