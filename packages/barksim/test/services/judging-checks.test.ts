@@ -97,6 +97,16 @@ describe('a final check', () => {
     expect([verdictOf(result), result.faults, result.tested.checks['finalCheck']]).toEqual(['pass', {}, 1]);
   });
 
+  it('that passes after a wipe is not tested with `failOnWarnings`', SLOW, async () => {
+    expect(await fuzz(scenarios.strictlyBlind)).toMatchObject({ gaps: [{ rule: 'checks/notice-loss' }], remarks: [] });
+  });
+
+  it('that uses up its list gets that warning too', SLOW, async () => {
+    expect((await fuzz(scenarios.draining)).remarks).toMatchObject([
+      { seen: expect.stringContaining('use up its list') },
+    ]);
+  });
+
   it('need not notice a wipe if the steps only read', SLOW, async () => {
     expect(await fuzz(scenarios.readOnly)).toMatchObject({ gaps: [], remarks: [] });
   });

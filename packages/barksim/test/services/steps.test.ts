@@ -16,7 +16,11 @@ const firstRun = (scenario: Scenario) =>
 const UNTESTED = [
   ['a step does nothing', scenarios.empty, "The step 'rest' does nothing"],
   ['a form redirects to its login', scenarios.loggedOut, 'POST board/form, which never succeeds (status 302 without'],
-  ['only a log changes at a redirect', scenarios.loggedOutWithLog, 'never succeeds (status 302 without'],
+  [
+    'only a log changes at a redirect',
+    scenarios.loggedOutWithLog,
+    'without a change of data). Its last reply has "/login".',
+  ],
   ['only the login of a step works', scenarios.lockedOut, 'POST board/notes, which never succeeds (status 401)'],
   ['each body has errors', scenarios.graphQl, 'POST board/graphql gets status 200 with errors'],
   ['each call of gRPC fails in its trailers', scenarios.grpc, 'never succeeds (status 200 with errors)'],

@@ -3,6 +3,7 @@ import {
   coversTitle,
   MISSING_FIELD,
   titleOfFinding,
+  type Gap,
   type Obligation,
   type Remark,
   type RunObligations,
@@ -24,17 +25,25 @@ export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, r
     }));
 }
 
-/** Returns the warnings of the scenario's extension. They fail no campaign, not even with `failOnWarnings`. */
-export function warnOfBlindChecks(scenario: Scenario, report: RunReport, runAgain: RunAgain): Remark[] {
+/** Returns the warnings of the scenario's extension. With `failOnWarnings` they are gaps, because no run has failed. */
+export function judgeBlindChecks(
+  scenario: Scenario,
+  report: RunReport,
+  runAgain: RunAgain,
+): { remarks: Remark[]; gaps: Gap[] } {
+  const [remarks, gaps]: [Remark[], Gap[]] = [[], []];
   try {
-    return (scenario.extension?.findBlindChecks?.(scenario, report, runAgain) ?? []).map((finding) => {
-      const title = titleOfFinding(finding);
+    for (const finding of scenario.extension?.findBlindChecks?.(scenario, report, runAgain) ?? []) {
+      const [title, { rule, seen }] = [titleOfFinding(finding), finding];
       const entry = Object.keys(scenario.accept ?? {}).find((each) => coversTitle(each, title));
-      return { kind: entry === undefined ? 'warning' : 'accepted', title: entry ?? title, seen: finding.seen };
-    });
+      if (entry !== undefined) remarks.push({ kind: 'accepted', title: entry, seen });
+      else if (scenario.failOnWarnings === true) gaps.push({ rule, text: `${seen}.` });
+      else remarks.push({ kind: 'warning', title, seen });
+    }
   } catch (error) {
     // The scenario has not asked for these runs, and need not survive them.
     const seen = `An extra run has ended with an error, so nothing shows that the checks can fail: ${String(error)}`;
-    return [{ kind: 'warning', title: 'the checks were not put to the test', seen }];
+    remarks.push({ kind: 'warning', title: 'the checks were not put to the test', seen });
   }
+  return { remarks, gaps };
 }

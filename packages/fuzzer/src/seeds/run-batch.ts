@@ -24,7 +24,7 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
-import { warnOfBlindChecks } from '../obligations/extra-runs.ts';
+import { judgeBlindChecks } from '../obligations/extra-runs.ts';
 import { coverageOfWritten } from '../obligations/faults.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
@@ -330,7 +330,8 @@ class Batch {
     const runAgain = (more: RunOptions): RunReport => this.#run(first, { ...options, ...more });
     if (!isMismatch) this.#gaps = findGapsWithoutFaults(scenario, report, runAgain);
     if (!isMismatch && this.#gaps.length === 0) {
-      const remarks = warnOfBlindChecks(scenario, report, runAgain);
+      const { remarks, gaps } = judgeBlindChecks(scenario, report, runAgain);
+      this.#gaps = gaps;
       this.#remarks = addRemarks(this.#remarks, remarksOf({ ...report, remarks }));
     }
     // This seed may not have needed the profile, and each worker would then learn it on its own.

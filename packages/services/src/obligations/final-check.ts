@@ -48,7 +48,7 @@ export function findBlindChecks(
   if (isNoticed) return [];
   const seen =
     'In an extra run, all nodes have lost their memory and their disks, and the final check has still passed. ' +
-    `Compare what the system returns with what it has confirmed, and await each call. If the check rightly holds without data, disable the rule "${rule}"`;
+    `Compare what the system returns with what it has confirmed, and await each call. A failed check is tried again, so it must not use up its list. If the check rightly holds without data, disable the rule "${rule}"`;
   return [
     { rule, subject: 'the final check passes when all data is lost', expected: 'a check fails', seen, isWarning: true },
   ];
@@ -67,5 +67,5 @@ function withWipe({ plan, tested }: RunReport): Plan {
   const nodes = [...Object.values(tested.nodes).flatMap(Object.keys).keys()].slice(0, -1);
   const at = Math.max(0, plan.faultsEndMicros! - 2 * MILLISECOND);
   const wipe = { kind: 'crash-and-wipe', nodes, at, until: at + MILLISECOND } as const;
-  return { ...plan, drawsNoFaults: false, faults: [wipe], workload: { ...plan.workload!, ignoresBudget: true } };
+  return { ...plan, drawsNoFaults: false, faults: [wipe], workload: { ...plan.workload!, isWiped: true } };
 }

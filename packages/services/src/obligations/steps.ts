@@ -12,7 +12,8 @@ export function listSteps(report: RunReport): Obligation[] {
     rule: 'steps/succeed',
     subject: step,
     missing: describeUntested(step, activity, report),
-    nodes: [TEST_NODE],
+    // The output of the test has the errors of its steps, but not their replies.
+    nodes: activity.failing === undefined ? [TEST_NODE] : [],
   }));
 }
 
@@ -52,7 +53,9 @@ function describeUntested(step: string, activity: StepActivity, { inconclusive }
   if (effects?.sends === 0) return `The step '${step}' does nothing: it sends no request, and makes no call.`;
   const [route] = Object.keys(failing);
   if (route === undefined) return describeStalled(step, activity);
-  return `The step '${step}' requests ${route}, which never succeeds (${statusesOf(activity, route)}).`;
+  const [gist] = Object.keys(failing[route]!);
+  const reply = gist === '' ? '' : ` Its last reply has "${gist}".`;
+  return `The step '${step}' requests ${route}, which never succeeds (${statusesOf(activity, route)}).${reply} If the step tests a refusal, add one that succeeds on that route.`;
 }
 
 function describeStalled(step: string, activity: StepActivity): string | undefined {

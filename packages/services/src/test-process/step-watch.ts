@@ -14,6 +14,8 @@ import { NO_REPLY, type StepActivity } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import { changesBetween, hasValueOf, listDatabases, readData, type StoredData } from './stored-data.ts';
 
+const MAX_GIST_LENGTH = 160;
+
 /** One call of a step. */
 interface Turn {
   readonly step: string;
@@ -88,9 +90,12 @@ export class StepWatch {
       count({
         effects: { sends: Number(this.#active.has(step)), changes: Number(this.#writers.has(step)) },
         succeeded: ones(succeeded),
-        failing: ones(this.#failingOf(step)),
         stalled: ones(this.#stalledOf(step)),
       });
+      for (const route of this.#failingOf(step)) {
+        const gist = this.#guest.mask(requests.findLast(({ kind }) => kind === route)!.http!.gist);
+        count({ failing: { [route]: ones([gist.replaceAll(/\s+/g, ' ').trim().slice(0, MAX_GIST_LENGTH)]) } });
+      }
       if (databases.length > 0) this.#warnIfNothingStored(step, succeeded.find(isWriteRoute));
     }
     this.#warnIfOnlyRedirects();

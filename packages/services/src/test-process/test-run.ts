@@ -138,6 +138,12 @@ export class TestRun {
     if (this.#watch !== undefined) await this.#repeatUnproven(this.#watch, workload);
     if (this.#progress.replayedMicros !== undefined && (this.#watch !== undefined || this.#options.isSelfPaced))
       await this.#replay.report(this.#responses.filter(mayBeSuccess).map(({ route }) => route));
+    // A check that uses up its list would pass on a retry. After this try, it also passes after the wipe.
+    if (this.#options.isWiped)
+      await this.#waitAtMost(
+        this.#try(() => finalCheck!(this.#context)),
+        TRY_LIMIT_MICROS,
+      );
     await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
     this.#watch?.finish();
     if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();

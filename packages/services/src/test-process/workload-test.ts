@@ -186,7 +186,7 @@ export class WorkloadTest implements Driver {
     };
     const usual = [...this.#deadlinesOf(plan, options, patience), ...(spec.deadlines ?? [])];
     const deadlines = plan.faults.some(({ kind }) => kind === 'lost-member') ? usual.map(withoutLostMember) : usual;
-    const budget = workload.ignoresBudget === true ? undefined : spec.budget;
+    const budget = workload.isWiped === true ? undefined : spec.budget;
     return {
       ...spec,
       nodes: spec.nodes.map((node) => (node.name === TEST_NODE ? { ...node, options } : node)),

@@ -21,8 +21,8 @@ export interface Workload {
   readonly overlapsRequests?: true;
   /** Only for the rehearsal: all times are delayed by as long as the start, the setup and the earlier steps have taken. */
   readonly isSelfPaced?: true;
-  /** Only for the run that wipes all nodes: its faults start whatever the limits of the scenario are. */
-  readonly ignoresBudget?: true;
+  /** Only for the run that wipes all nodes. Its faults start whatever the limits of the scenario are. */
+  readonly isWiped?: true;
 }
 
 /** A call of a step. It does not depend on the other calls, so the shrinker can remove them. */
@@ -60,8 +60,8 @@ export interface StepActivity {
   readonly effects?: { readonly sends: number; readonly changes: number };
   /** The routes on which it has succeeded. */
   readonly succeeded?: Counts;
-  /** The routes that keep each of its calls from succeeding. */
-  readonly failing?: Counts;
+  /** Its routes that never work, each with the start of `HttpState.gist` of its last reply. */
+  readonly failing?: Readonly<Record<string, Counts>>;
   /** The routes that have stopped giving it a real answer. */
   readonly stalled?: Counts;
   /** Only for a recorded route of which no request succeeds: a sentence for each reason. */

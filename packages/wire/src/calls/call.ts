@@ -36,6 +36,8 @@ export interface HttpState {
   readonly status: number | undefined;
   /** Undefined until then too. It judges the body only if the reader keeps it. */
   readonly outcome: ReplyOutcome | undefined;
+  /** The `Location` of the response, or else its body if the reader keeps it. Empty without a response. */
+  readonly gist: string;
   /** Whether the response has a `Content-Length`. */
   readonly hasLength: boolean;
   /** Whether only the end of the connection marks the end of the response. */

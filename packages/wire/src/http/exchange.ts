@@ -85,6 +85,10 @@ export class Exchange implements Call, HttpState {
     return outcomeOfReply({ status: this.status!, body: content.body, grpcStatus: readHeader(head, 'grpc-status') });
   }
 
+  get gist(): string {
+    return readHeader(this.#response?.head ?? '', 'location') ?? this.#response?.content.body ?? '';
+  }
+
   get hasLength(): boolean {
     return /\r\ncontent-length: *\d/i.test(this.#response?.head ?? '');
   }

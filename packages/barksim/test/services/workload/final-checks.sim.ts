@@ -29,7 +29,15 @@ async function allAreKept(): Promise<void> {
 
 export const strict = store('strict', { finalCheck: allAreKept });
 export const withoutReads = store('without-reads', { finalCheck: () => assert.ok(added.length > 0) });
-export const blind = store('blind', { finalCheck: () => has('id1').then(() => {}), rules: { failOnWarnings: true } });
+const blindCheck = (): Promise<void> => has('id1').then(() => {});
+export const blind = store('blind', { finalCheck: blindCheck });
+export const strictlyBlind = store('strictly-blind', { finalCheck: blindCheck, rules: { failOnWarnings: true } });
+export const draining = store('draining', {
+  test: { steps: 60 },
+  async finalCheck() {
+    while (added.length > 0) assert.ok(await has(added.pop()!));
+  },
+});
 export const readOnly = store('read-only', {
   workload: { read: () => has('id1').then(() => {}) },
   finalCheck: () => list(),
