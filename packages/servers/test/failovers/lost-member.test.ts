@@ -7,7 +7,7 @@ import { SLOW } from '../../../../test-kit.ts';
 import { etcdServer, natsServer, postgresServer, redisSentinel, redisServer } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { bank, client, run } from '../postgres/run-sql.ts';
-import { failingOver, oneAddress, slow, stuck } from './lost-primary.sim.ts';
+import { failingOver, oneAddress, stubborn, stubbornByDesign } from './lost-primary.sim.ts';
 
 const replicas = (settings = {}) => redisServer({ replication: true, settings });
 
@@ -77,13 +77,15 @@ describe('when PostgreSQL loses its primary', SLOW, () => {
     ]);
   });
 
-  it('a final check that fails names the lost member, and the waiver', async () => {
-    const [violation] = (await lose(stuck)).violations;
+  it('the final check does not wait for a service that keeps trying the lost member', async () => {
+    const [violation] = (await lose(stubborn)).violations;
     expect(violation).toMatchObject({ property: 'finalCheck' });
-    expect(violation!.seen).toMatch(/db1 will not return, but app still calls it.*except: \['lost-member'\]/s);
+    expect(violation!.seen).toMatch(
+      /db1 will not return, but app still tries no other member.*except: \['lost-member'\]/s,
+    );
   });
 
-  it('a service that tries the lost member many times before it fails over passes', async () => {
-    expect((await lose(slow)).verdict).toBe('pass');
+  it('`recoversWithin` gives such a service its time', async () => {
+    expect((await lose(stubbornByDesign)).verdict).toBe('pass');
   });
 });

@@ -23,5 +23,9 @@ function scenarioOf(name: string, env: Record<string, string>, options: Partial<
 
 export const failingOver = scenarioOf('failing-over', { HOSTS: 'db1,db2' }, { finalCheck });
 export const oneAddress = scenarioOf('one-address', { HOSTS: 'db1' }, { test: { steps: 20 } });
-export const stuck = scenarioOf('stuck', { HOSTS: 'db1' }, { finalCheck, recoversWithin: '30s' });
-export const slow = scenarioOf('slow', { HOSTS: 'db1,db2', PATIENCE: '18' }, { finalCheck });
+export const stubborn = scenarioOf('stubborn', { HOSTS: 'db1,db2', PATIENCE: '18' }, { finalCheck });
+export const stubbornByDesign = scenarioOf(
+  'stubborn-by-design',
+  { HOSTS: 'db1,db2', PATIENCE: '18' },
+  { finalCheck, recoversWithin: '5m' },
+);

@@ -34,8 +34,8 @@ export class CallHistory {
   readonly #promptReplies = new Map<string, number>();
   readonly #failureTimes: Micros[] = [];
   readonly #expiredTimerStarts: Micros[] = [];
-  /** By group. */
-  readonly #lastPeers = new Map<string, NodeId>();
+  /** By group: the last node that the process has turned to, and when it has opened connections to it since then. */
+  readonly #lastPeers = new Map<string, { readonly peer: NodeId; readonly attemptTimes: Micros[] }>();
   /** The calls within `CALL_RATE_WINDOW`, and some older ones. */
   #recent: { readonly kind: string; readonly socket: Resource; readonly atMicros: Micros }[] = [];
 
@@ -71,14 +71,16 @@ export class CallHistory {
     return this.#failureTimes.some((each) => Math.abs(each - micros) <= MILLISECOND);
   }
 
-  /** Whether the process has used this node later than all others of its group. */
-  isLastPeer(peer: NodeId): boolean {
-    return this.#lastPeers.get(this.#watched.groupOf(peer)) === peer;
+  /** Counts the connections that the process has opened to a node, since this time and its last use of the node's peers. */
+  countLoneAttempts(peer: NodeId, sinceMicros: Micros): number {
+    const last = this.#lastPeers.get(this.#watched.groupOf(peer));
+    return last?.peer === peer ? last.attemptTimes.filter((micros) => micros >= sinceMicros).length : 0;
   }
 
   /** Call this when the process opens a connection to a node of `group`, or writes to one. */
-  notePeer(group: string, peer: NodeId): void {
-    this.#lastPeers.set(group, peer);
+  notePeer(group: string, peer: NodeId, isAttempt: boolean): void {
+    if (this.#lastPeers.get(group)?.peer !== peer) this.#lastPeers.set(group, { peer, attemptTimes: [] });
+    if (isAttempt) this.#lastPeers.get(group)!.attemptTimes.push(this.#nowMicros);
   }
 
   /** Call this when a timer fires. */

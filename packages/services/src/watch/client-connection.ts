@@ -35,7 +35,7 @@ export class ClientConnection {
     });
     this.#record = record;
     this.#watched = watched;
-    callHistory.notePeer(server, peer);
+    callHistory.notePeer(server, peer, true);
     rules.onAttempt(record);
   }
 
@@ -61,7 +61,7 @@ export class ClientConnection {
     const name = watched.guest.options.hostNames[peer];
     const group = watched.groupOf(peer);
     const receiver = name === group ? undefined : name;
-    watched.callHistory.notePeer(group, peer);
+    watched.callHistory.notePeer(group, peer, false);
     for (const call of calls) {
       watched.callHistory.noteCall(this.#record, call.kind);
       onCall({ ...call, receiver, callee: peer });
