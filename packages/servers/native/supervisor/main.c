@@ -13,10 +13,12 @@
 #include "core/tracee.h"
 #include "files/disk.h"
 #include "files/journal.h"
+#include "files/mapped-files.h"
 #include "files/paths.h"
 #include "files/power-loss.h"
 #include "files/status.h"
 #include "network/sockets.h"
+#include "network/udp.h"
 #include "tasks/launch.h"
 #include "tasks/memory.h"
 #include "tasks/scheduler.h"
@@ -40,6 +42,7 @@ static void read_exactly(void *bytes, size_t length) {
 static void crash(void) {
   forget_connections();
   kill_server();
+  release_mapped_files();
   leave_processor();
   note_rest();
 }
@@ -78,6 +81,7 @@ static void carry_out(const struct request *request, const char *bytes) {
       crash();
       return list_unsynced();
     case REQUEST_LOSE_POWER: return lose_power(bytes, request->length, request->argument);
+    case REQUEST_DATAGRAM: return receive_datagram(request->argument, bytes, request->length);
     default: fail(RECORD_FAILED, 0, "the supervisor does not know the request %d", request->operation);
   }
 }

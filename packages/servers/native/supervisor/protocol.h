@@ -42,6 +42,8 @@ enum operation {
   REQUEST_LIST_UNSYNCED,
   /* Follows REQUEST_LIST_UNSYNCED, with a byte of `enum survival` for each change. `argument` seeds torn writes. */
   REQUEST_LOSE_POWER,
+  /* `argument` is a UDP port. The bytes are "PEER_ADDRESS PEER_PORT\n" and the payload. */
+  REQUEST_DATAGRAM,
 };
 
 /* Only a write can be torn. A change of a name can only be kept if all earlier changes of names are. */
@@ -103,6 +105,12 @@ enum record_kind {
    * or the new length of the file. A creation has an empty old name, and a removal an empty new one.
    */
   RECORD_UNSYNCED,
+  /* Like RECORD_LISTENS, for a socket that is bound to a UDP port. */
+  RECORD_RECEIVES,
+  /* Like these two, for a socket that only the node itself can reach. */
+  RECORD_LISTENS_LOCALLY,
+  /* The server sends a datagram from the port `value`. The bytes are as for REQUEST_DATAGRAM. */
+  RECORD_DATAGRAM,
 };
 
 /* `length` bytes follow it. */

@@ -20,7 +20,7 @@ import { realServer } from './real-server.ts';
 export interface LinuxServerOptions extends Pick<ProcessOptions, 'onError'> {
   /** The program: a name on the PATH, or a path. A relative path starts at the package of the scenario. */
   readonly command: string;
-  /** The TCP port for clients. The boot has ended once the program listens on it. Its other ports work too. */
+  /** The port for clients. The boot has ended once the program listens on it. Its other ports work too. */
   readonly port: number;
   /** Command-line arguments. The program runs in `/data`, so a file of the project needs an absolute path. */
   readonly args?: readonly string[] | ((place: ServerPlace) => readonly string[]);
@@ -40,7 +40,7 @@ const OPTION_NAMES: OptionNames<LinuxServerOptions> = {
 };
 const REQUIRED_TYPES: OptionTypes = {
   command: [(value) => isText(value) && value !== '', "a program, such as 'memcached'. Its arguments go into `args`"],
-  port: [(value) => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536, 'a TCP port'],
+  port: [(value) => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536, 'a port'],
 };
 const NODE_TYPES: OptionTypes = {
   args: [(value) => Array.isArray(value) && value.every(isText), "a list of strings, such as ['--port', '80']"],
@@ -55,7 +55,7 @@ const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin'];
 
 /**
  * Experimental: runs an installed Linux program unchanged, on virtual time and on the simulated network. The program must
- * stay in the foreground and use TCP over IPv4. It may need a system call that barksim refuses.
+ * stay in the foreground and use TCP or UDP over IPv4. It may need a system call that barksim refuses.
  *
  * Throws ScenarioError if an option is invalid. A missing program is an error of the first run.
  *
@@ -88,7 +88,12 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
       }),
       forNode: (place) => checkArguments(locate, () => launchAt(place, options, base)),
     });
-    return realServer({ listening: { port }, describe, ...(onError && { onError }) });
+    return realServer({
+      listening: { port },
+      describe,
+      createProtocol: () => ({ retriesJoin: true }),
+      ...(onError && { onError }),
+    });
   });
 }
 

@@ -1,4 +1,5 @@
-/** The simulated process of a real server. It has the TCP connections, and passes their bytes to its device, the relay. */
+/** The simulated process of a real server. It has the sockets, and passes their bytes to its device, the relay. */
+import type dgram from 'node:dgram';
 import net from 'node:net';
 import { Connection, feedSession, listen, type ListenOptions, type Session } from '../process/listen.ts';
 import { readSettings } from '../process/settings.ts';
@@ -7,6 +8,7 @@ import { TERMINATE_SESSIONS, type Endpoint, type RelayAction, type RelayInput } 
 const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: RelayInput) => RelayAction[];
 const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
+const udpSockets = new Map<number, dgram.Socket>();
 /** The times of the pending ticks. Timers are never cleared: barksim would take them for timeouts. */
 const ticks = new Set<number>();
 let acceptedCount = 0;
@@ -19,6 +21,10 @@ function carryOut(action: RelayAction): void {
   switch (action.type) {
     case 'listen':
       return acceptAt(action.port);
+    case 'receive':
+      return void udpSocketAt(action.port);
+    case 'datagram':
+      return udpSocketAt(action.port).send(Buffer.from(action.bytes, 'latin1'), action.peer.port, action.peer.address);
     case 'connect':
       return connect(action.socket, action.peer);
     case 'send':
@@ -42,6 +48,23 @@ function acceptAt(port: number): void {
     pass({ type: 'accept', socket, port, peer: connection.peer });
     return session;
   });
+}
+
+/** A port stays open until the node ends. The supervisor drops what no socket of the server receives. */
+function udpSocketAt(port: number): dgram.Socket {
+  if (!udpSockets.has(port)) {
+    // Most servers have no use for this module, and each boot would load it.
+    const socket = process.getBuiltinModule('node:dgram').createSocket('udp4', (bytes, from) => {
+      pass({
+        type: 'datagram',
+        port,
+        peer: { address: from.address, port: from.port },
+        bytes: bytes.toString('latin1'),
+      });
+    });
+    udpSockets.set(port, socket.on('error', () => {}).bind(port));
+  }
+  return udpSockets.get(port)!;
 }
 
 function connect(socket: number, { address, port }: Endpoint): void {

@@ -37,19 +37,20 @@ const LINKERS: Readonly<Record<string, string>> = {
 };
 /** The exit code of the supervisor without arguments. */
 const USAGE_CODE = 2;
-const SUPERVISOR_OPTIONS = ['-O1', '-iquote.', '-D_GNU_SOURCE', '-Wl,-z,now', '-s'];
+const SUPERVISOR_OPTIONS = ['-O1', '-iquote.', '-D_GNU_SOURCE', '-Wl,-z,now'];
 const VDSO_OPTIONS = ['-O2', '-iquote.', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-s'];
 const VDSO_LINKING = '-Wl,-T,vdso/vdso.ld,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1';
 
-const SUPERVISOR: Part = {
+const supervisorWith = (options: readonly string[]): Part => ({
   folder: 'supervisor',
   listSteps: (units, output) => [
     [...VDSO_OPTIONS, VDSO_LINKING, '-o', path.join(path.dirname(output), 'vdso.so'), 'vdso/vdso.c'],
-    [...SUPERVISOR_OPTIONS, '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
+    [...SUPERVISOR_OPTIONS, ...options, '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
   ],
   // It needs glibc too. The linker runs a file that is not executable, such as one from a package.
   isUsable: (file) => spawnSync(LINKERS[process.arch]!, [file], { env: {} }).status === USAGE_CODE,
-};
+});
+const SUPERVISOR = supervisorWith(['-s']);
 
 const CONFINE: Part = {
   folder: 'confine',
@@ -68,6 +69,11 @@ export function findSupervisor(): Buffer {
   if (process.platform === 'linux' && process.arch in LINKERS) return find(SUPERVISOR);
   const remedy = 'Use a dev container: `npx barksim init --devcontainer` writes its file';
   throw new ScenarioError(`real servers run only on Linux, on x86-64 and arm64. ${remedy}`, undefined);
+}
+
+/** Returns the program with further options of the compiler, such as those of sanitizers. */
+export function compileSupervisor(options: readonly string[]): Buffer {
+  return compile(supervisorWith(options), ownTarget());
 }
 
 /** Returns a name that changes with the sources. */

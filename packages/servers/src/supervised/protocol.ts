@@ -32,6 +32,8 @@ export interface Protocol extends Partial<DataSource> {
    * Several of them then share one event.
    */
   readonly timerSlackMicros?: Micros;
+  /** Whether the server starts again if it exits while its peers start. The protocol must have no state of a boot. */
+  readonly retriesJoin?: boolean;
   /** The error that a new connection gets from a server without a free slot. */
   readonly refusal?: string;
   /**

@@ -13,14 +13,23 @@ export interface Endpoint {
   readonly port: number;
 }
 
+/** In either direction. `port` is that of the server. */
+export interface Datagram {
+  readonly port: number;
+  readonly peer: Endpoint;
+  readonly bytes: string;
+}
+
 export type RelayInput =
+  | ({ readonly type: 'datagram' } & Datagram)
   | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' }
   | { readonly type: 'accept'; readonly socket: number; readonly port: number; readonly peer: Endpoint }
   | { readonly type: 'data'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'connected' | 'close'; readonly socket: number };
 
 export type RelayAction =
-  | { readonly type: 'listen'; readonly port: number }
+  | ({ readonly type: 'datagram' } & Datagram)
+  | { readonly type: 'listen' | 'receive'; readonly port: number }
   | { readonly type: 'connect'; readonly socket: number; readonly peer: Endpoint }
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'close'; readonly socket: number }

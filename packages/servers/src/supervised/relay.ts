@@ -8,11 +8,12 @@ import {
   type Tables,
 } from '@barksim/services/internal';
 import { MILLISECOND, SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
+import { JOIN_PAUSE_MICROS, JoinRetries } from './join-retries.ts';
 import type { ServerSetup } from './launch.ts';
 import type { CreateProtocol, Protocol, Session } from './protocol.ts';
 import type { Endpoint, RelayAction, RelayInput } from './relay-contract.ts';
 import { ServerDisk } from './server-disk.ts';
-import { failureOf, startFailureOf } from './server-error.ts';
+import { onlyLoopback, startFailureOf } from './server-error.ts';
 import { ServerLink, type Receiver } from './server-link.ts';
 import { ServerTape } from './server-tape.ts';
 import type { ServerClock, ServerExit, ServerReply, ServerRequest } from './supervisor-messages.ts';
@@ -50,7 +51,12 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #silentClients = new Map<number, Endpoint>();
   readonly #openPorts = new Set<number>();
   readonly #actions: RelayAction[] = [];
+  readonly #joins = new JoinRetries();
+  /** Set while a member that could not join waits for its next boot. */
+  #rebootMicros: Micros | undefined = undefined;
   #outboundCount = 0;
+  /** Whether the server has opened its main port at 127.0.0.1. */
+  #listensLocally = false;
   #isReady = false;
   /** Syncs take no time meanwhile, so that the changes are complete before the first step. */
   #isShiftingIds = false;
@@ -93,14 +99,17 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   /** The main port, unless the server has listened on it in this run. */
   get missingPort(): number | undefined {
-    return this.#hasListenedBefore || this.#link.isListening ? undefined : this.#port;
+    const isListening = this.#link.isListening && this.#rebootMicros === undefined;
+    return this.#hasListenedBefore || isListening ? undefined : this.#port;
   }
 
   handle(input: RelayInput): RelayAction[] {
     if (this.#hasExited) return [];
+    if (this.#rebootMicros !== undefined) return this.#waitForReboot(input, this.#rebootMicros);
     this.#host.probe.countWork(EVENTS_PER_INPUT);
     if (input.type !== 'tick' || !this.#isReady) this.#endSilence();
     this.#carryOut(input);
+    if (this.#listensLocally && !this.#link.isListening) throw onlyLoopback(this.#serverName, this.#port);
     const isReady = this.#checkReady();
     const protocolMicros = isReady ? this.protocol.afterInput?.(input.type === 'tick') : undefined;
     this.#countSlowCommit();
@@ -153,7 +162,9 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       case 'accept':
         return this.#accept(input.socket, input.port, input.peer);
       case 'connected':
-        return link.establish(this.#sockets.get(input.socket)!.connection);
+        return this.#establish(input.socket);
+      case 'datagram':
+        return link.deliver(input);
       case 'data':
         return this.#passBytes(input.socket, input.bytes);
       case 'close':
@@ -210,15 +221,39 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#actions.push({ type: 'tick', delayMicros: Math.max(1, micros - this.#host.monotonicMicros()) });
   }
 
-  /** The node ends like any process, unless its setup or the supervisor may be the cause. */
+  /** The ports of the node stay open meanwhile. */
+  #waitForReboot(input: RelayInput, rebootMicros: Micros): RelayAction[] {
+    if (input.type === 'stop') return [{ type: 'exit', code: 0 }];
+    if (input.type === 'accept') return [{ type: 'close', socket: input.socket }];
+    if (input.type !== 'tick') return [];
+    const delayMicros = rebootMicros - this.#host.monotonicMicros();
+    if (delayMicros > 0) return [{ type: 'tick', delayMicros }];
+    this.#rebootMicros = undefined;
+    return this.handle({ type: 'boot' });
+  }
+
+  #planReboot({ code }: ServerExit): void {
+    this.#host.probe.note(`exits with code ${code} while its peers start, and is started again`);
+    this.#isReady = this.#listensLocally = false;
+    this.#sockets.clear();
+    this.#rebootMicros = this.#host.monotonicMicros() + JOIN_PAUSE_MICROS;
+    this.#tickAt(this.#rebootMicros);
+  }
+
+  /** The node ends like any process, unless its setup or the start of its peers may be the cause. */
   #exit(exit: ServerExit): void {
-    const { refusedCalls } = this.#link;
-    const name = `${this.#host.name}: ${this.#tape.serverName}`;
-    if (!this.#isReady && this.#host.probe.isUndisturbed()) throw startFailureOf(name, exit, refusedCalls);
-    if (exit.code !== 0 && refusedCalls.size > 0) throw failureOf(`${name} has failed`, exit.log, refusedCalls);
+    if (this.#host.probe.isUndisturbed()) {
+      if (this.protocol.retriesJoin === true && exit.code !== 0 && this.#joins.retry(this.#isReady))
+        return this.#planReboot(exit);
+      if (!this.#isReady) throw startFailureOf(this.#serverName, exit, this.#link.refusedCalls);
+    }
     this.#hasExited = true;
     if (exit.code !== 0 && !this.#hasPrinted) this.#print(exit.log);
     this.#actions.push({ type: 'exit', code: exit.code });
+  }
+
+  get #serverName(): string {
+    return `${this.#host.name}: ${this.#tape.serverName}`;
   }
 
   /** Reports keep the last writes of a process, and only the start of each. */
@@ -268,8 +303,15 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#outboundCount += 1;
     const socket = -this.#outboundCount;
     this.#sockets.set(socket, { connection, isClient: false });
+    this.#joins.noteConnecting(socket);
     this.#actions.push({ type: 'connect', socket, peer });
     return this.#receiverOf(socket);
+  }
+
+  #establish(socket: number): void {
+    const known = this.#sockets.get(socket);
+    this.#joins.noteResult(socket, 'connected');
+    if (known !== undefined) this.#link.establish(known.connection);
   }
 
   #receiverOf(socket: number, session?: Session): Receiver {
@@ -290,6 +332,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (this.#silentClients.delete(socket)) this.#openSession(socket, peer!);
     const known = this.#sockets.get(socket);
     if (known === undefined) return;
+    if (known.isClient) this.#joins.noteClient();
     known.session?.onInput?.(bytes);
     this.#link.send(known.connection, known.session?.adaptInput?.(bytes) ?? bytes);
   }
@@ -298,6 +341,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const known = this.#sockets.get(socket);
     this.#sockets.delete(socket);
     this.#silentClients.delete(socket);
+    this.#joins.noteResult(socket, 'refused');
     if (known !== undefined) this.#link.close(known.connection);
   }
 
@@ -305,6 +349,9 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const { probe } = this.#host;
     const reply = this.#disk.exchange(request);
     if (reply.printed !== undefined) this.#print(reply.printed);
+    for (const port of reply.receives ?? []) this.#actions.push({ type: 'receive', port });
+    for (const datagram of reply.datagrams ?? []) this.#actions.push({ ...datagram, type: 'datagram' });
+    this.#listensLocally ||= reply.listensLocally?.includes(this.#port) === true;
     for (const name of reply.refusedCalls ?? []) this.#warnOfRefusal(name);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;

@@ -50,6 +50,11 @@ export function startFailureOf(name: string, { code, log }: ServerExit, refusedC
   );
 }
 
+export function onlyLoopback(name: string, port: number): ScenarioError {
+  const problem = `${name} listens on 127.0.0.1:${port}, which no other node can reach, because each is a machine of its own`;
+  return new ScenarioError(`${problem}. Let it listen on 0.0.0.0, and give it the names of its peers`, undefined);
+}
+
 function adviseExit(code: number, refusedCalls: ReadonlySet<string>): string {
   if (code === 0) return 'It must stay in the foreground';
   if (code === NOT_LOADED_CODE)

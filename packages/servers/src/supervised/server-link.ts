@@ -1,8 +1,9 @@
-/** The connections of one boot of a real server. */
+/** The connections of a real server, in one life of its node. */
 import os from 'node:os';
 import type { Micros } from '@barksim/sim-core';
-import type { Endpoint } from './relay-contract.ts';
+import type { Datagram, Endpoint } from './relay-contract.ts';
 import {
+  encodeDatagram,
   encodeIdentity,
   encodeOpening,
   type Identity,
@@ -41,6 +42,8 @@ export class ServerLink {
   exit: ServerExit | undefined = undefined;
   /** Those on which the server has begun to listen. */
   readonly ports = new Set<number>();
+  /** The same for UDP. */
+  readonly udpPorts = new Set<number>();
   /** The system calls of the server that the supervisor does not know. */
   readonly refusedCalls = new Set<string>();
   readonly #options: LinkOptions;
@@ -59,7 +62,7 @@ export class ServerLink {
 
   /** Whether the server has begun to listen on its main port. */
   get isListening(): boolean {
-    return this.ports.has(this.#options.port);
+    return this.ports.has(this.#options.port) || this.udpPorts.has(this.#options.port);
   }
 
   /** The monotonic time of the last request. */
@@ -67,7 +70,10 @@ export class ServerLink {
     return this.#clock!.monotonicMicros;
   }
 
+  /** Also starts a server again that has exited. */
   boot(seed: number): void {
+    this.exit = undefined;
+    for (const each of [this.ports, this.udpPorts, this.#receivers]) each.clear();
     this.#request({ operation: 'boot', argument: seed, bytes: encodeIdentity(this.#options.identity) });
   }
 
@@ -103,6 +109,10 @@ export class ServerLink {
   /** The receiver has the reply when this returns, unless the server sleeps before it. */
   send(connection: number, bytes: string): void {
     this.#request({ operation: 'send', connection, bytes });
+  }
+
+  deliver(datagram: Datagram): void {
+    this.#request({ operation: 'datagram', argument: datagram.port, bytes: encodeDatagram(datagram) });
   }
 
   /** Ends the input, or refuses a `connect` of the server. The server may still reply, and then closes its end. */
@@ -143,10 +153,12 @@ export class ServerLink {
     return this.#clock;
   }
 
-  #apply({ outputs, wakeMicros, exit, listens = [], connects = [], refusedCalls = [] }: ServerReply): void {
+  #apply(reply: ServerReply): void {
+    const { outputs, wakeMicros, exit, listens = [], receives = [], connects = [], refusedCalls = [] } = reply;
     this.wakeMicros = exit === undefined ? wakeMicros : null;
     this.exit = exit;
     for (const port of listens) this.ports.add(port);
+    for (const port of receives) this.udpPorts.add(port);
     for (const name of refusedCalls) this.refusedCalls.add(name);
     for (const { connection, peer } of connects) this.#receivers.set(connection, this.#connectOut(connection, peer));
     for (const { connection, bytes, isClosed } of outputs) {

@@ -1,6 +1,6 @@
 /** The requests to the supervisor, and its replies. `native/supervisor/protocol.h` is the other end. */
 import { MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
-import type { Endpoint } from './relay-contract.ts';
+import type { Datagram, Endpoint } from './relay-contract.ts';
 
 /** In the order of `enum operation`. `boot` first kills a server that still runs. */
 const OPERATIONS = [
@@ -14,6 +14,7 @@ const OPERATIONS = [
   'connected',
   'list-unsynced',
   'lose-power',
+  'datagram',
 ] as const;
 /** In the order of `enum record_kind`. */
 const RECORD_KINDS = [
@@ -33,6 +34,9 @@ const RECORD_KINDS = [
   'failed',
   'crashed',
   'unsynced',
+  'receives',
+  'listens-locally',
+  'datagram',
 ] as const;
 const REQUEST_BYTES = 40;
 const RECORD_BYTES = 16;
@@ -56,7 +60,7 @@ export interface ServerRequest extends ServerClock {
   readonly restoresImage?: true;
   /** Numbered from 0 in each boot. Without it, a signal is for the main process. */
   readonly connection?: number | undefined;
-  /** The seed of `boot` or `lose-power`, or the number of a signal. */
+  /** The seed of `boot` or `lose-power`, the number of a signal, or the port of a `datagram`. */
   readonly argument?: number;
   /** One character for each byte. */
   readonly bytes?: string;
@@ -88,6 +92,12 @@ export interface ServerReply {
   hasSynced?: true;
   /** The ports on which it has begun to listen. */
   listens?: number[];
+  /** The same for UDP. */
+  receives?: number[];
+  /** The ports that it has opened only at 127.0.0.1. */
+  listensLocally?: number[];
+  /** Those that it has sent to other nodes. */
+  datagrams?: Datagram[];
   /** The connections that it has begun to open. */
   connects?: { readonly connection: number; readonly peer: Endpoint }[];
   /** The unsupported system calls that it has made for the first time in this boot. */
@@ -122,6 +132,11 @@ export function encodeIdentity({ name, addresses }: Identity): string {
 /** Returns the bytes of `open`. */
 export function encodeOpening(peer: Endpoint, port: number): string {
   return `${peer.address} ${peer.port} ${port}`;
+}
+
+/** Returns the bytes of `datagram`. */
+export function encodeDatagram({ peer, bytes }: Datagram): string {
+  return `${peer.address} ${peer.port}\n${bytes}`;
 }
 
 export function encodeRequest(request: ServerRequest): Buffer {
@@ -163,6 +178,9 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'done') reply.wakeMicros = value < 0 ? null : value - UPTIME_MICROS;
   else if (kind === 'synced') reply.hasSynced = true;
   else if (kind === 'listens') (reply.listens ??= []).push(value);
+  else if (kind === 'receives') (reply.receives ??= []).push(value);
+  else if (kind === 'listens-locally') (reply.listensLocally ??= []).push(value);
+  else if (kind === 'datagram') (reply.datagrams ??= []).push(decodeDatagram(bytes, value));
   else if (kind === 'connects') (reply.connects ??= []).push({ connection: value, peer: decodeEndpoint(bytes) });
   else if (kind === 'refused') (reply.refusedCalls ??= []).push(bytes);
   else if (kind === 'unsynced') (reply.unsynced ??= []).push(decodeChange(bytes, value));
@@ -172,8 +190,10 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
 /** Checks a reply from a failure file. Throws TypeError if it lacks a list or an object. */
 export function hasShapeOfReply(reply: ServerReply): boolean {
   const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], unsynced = [], exit } = reply;
+  const { receives = [], listensLocally = [], datagrams = [] } = reply;
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
+  const isEndpoint = ({ address, port }: Endpoint): boolean => isText(address) && isPort(port);
   const isChange = (change: UnsyncedChange): boolean =>
     change.type === 'entry'
       ? [change.from, change.to].every((name) => name === null || isText(name)) && change.from !== change.to
@@ -181,10 +201,9 @@ export function hasShapeOfReply(reply: ServerReply): boolean {
   return (
     outputs.every(({ connection, bytes }) => Number.isInteger(connection) && isText(bytes)) &&
     (wakeMicros === null || Number.isSafeInteger(wakeMicros)) &&
-    listens.every(isPort) &&
-    connects.every(
-      ({ connection, peer }) => Number.isInteger(connection) && isText(peer.address) && isPort(peer.port),
-    ) &&
+    [listens, receives, listensLocally].every((ports) => ports.every(isPort)) &&
+    datagrams.every(({ port, peer, bytes }) => isPort(port) && isEndpoint(peer) && isText(bytes)) &&
+    connects.every(({ connection, peer }) => Number.isInteger(connection) && isEndpoint(peer)) &&
     refusedCalls.every(isText) &&
     isText(reply.printed ?? '') &&
     unsynced.every(isChange) &&
@@ -201,6 +220,11 @@ function outputOf({ outputs }: ServerReply, connection: number): ServerOutput {
 function decodeEndpoint(text: string): Endpoint {
   const [address, port] = text.split(' ');
   return { address: address!, port: Number(port) };
+}
+
+function decodeDatagram(text: string, port: number): Datagram {
+  const lineEnd = text.indexOf('\n');
+  return { port, peer: decodeEndpoint(text.slice(0, lineEnd)), bytes: text.slice(lineEnd + 1) };
 }
 
 function decodeChange(fields: string, bytes: number): UnsyncedChange {

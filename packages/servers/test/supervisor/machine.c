@@ -83,7 +83,8 @@ CASE(escapes) {
   SHOW(open("/proc/self/mem", O_RDONLY));
   SHOW(open("/etc/hosts", O_WRONLY));
   struct sockaddr_in resolver = {AF_INET, htons(53), {htonl(INADDR_LOOPBACK)}};
-  SHOW(sendto(socket(AF_INET, SOCK_DGRAM, 0), "a", 1, 0, &resolver, sizeof resolver));
+  int udp = socket(AF_INET, SOCK_DGRAM, 0);
+  SHOW(connect(udp, &resolver, sizeof resolver), write(udp, "a", 1), read(udp, text, 1));
   SHOW(kill(atoi(arguments[1]), 0));
   SHOW(kill(-1, 0));
   SHOW(fcntl(file, F_SETOWN, atoi(arguments[1])));
@@ -97,7 +98,8 @@ CASE(mapping) { mmap(NULL, 1, PROT_READ | PROT_WRITE, MAP_SHARED, open("file", O
 CASE(refusals) {
   for (int i = 0; i < 2; i += 1) SHOW(chroot("/"));
   SHOW(syscall(999));
-  SHOW(bind(socket(AF_INET, SOCK_DGRAM, 0), &(struct sockaddr){AF_INET}, sizeof(struct sockaddr)));
+  struct sockaddr_in everyone = {AF_INET, htons(9), {INADDR_BROADCAST}};
+  SHOW(sendto(socket(AF_INET, SOCK_DGRAM, 0), "a", 1, 0, &everyone, sizeof everyone));
   SHOW(send(socket(AF_UNIX, SOCK_DGRAM, 0), "a", 1, 0));
   SHOW(socket(AF_PACKET, SOCK_RAW, 0));
   int fd = socket(AF_INET, SOCK_STREAM, 0);

@@ -83,7 +83,7 @@ it('refuses unsupported calls, and names each once', () => {
   expect(refusals.boot().refusedCalls).toEqual([
     'chroot',
     'number 999',
-    'bind for UDP',
+    'sendto for broadcast or multicast',
     'sendto for Unix datagrams',
     'socket of the family 17',
     'setsockopt with the option 18 of the level 1',

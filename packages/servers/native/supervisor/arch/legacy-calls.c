@@ -51,6 +51,11 @@ long on_select(int count, address_t readable, address_t writable, address_t urge
   if (timeout != 0) {
     struct timeval left;
     TRY(READ(timeout, left));
+    /* Unlike other calls, it takes more than a second of microseconds. */
+    ldiv_t seconds = ldiv(left.tv_usec, SECOND / MICROSECOND);
+    if (__builtin_add_overflow(left.tv_sec, seconds.quot, &left.tv_sec)) return -EINVAL;
+    left.tv_usec = seconds.rem;
+    TRY(nanos_of_timeval(left));
     set_timeout(nanos_of_timeval(left));
     left = timeval_of(nanos_until(current->call.deadline_nanos));
     WRITE(timeout, left);

@@ -80,7 +80,7 @@ static const struct fate FATES[] = {
   HANDLED(clone), HANDLED(execve), HANDLED_BY(exit, on_exit_thread), HANDLED(exit_group), HANDLED(wait4),
   HANDLED(waitid), HANDLED(futex), HANDLED(set_tid_address), HANDLED(getpid), HANDLED(gettid), HANDLED(getppid),
   HANDLED(getpgid), HANDLED(setpgid), HANDLED(getsid), HANDLED(setsid), HANDLED(prctl),
-  IGNORED(set_robust_list),
+  KERNEL(set_robust_list),
   FAILS(clone3, ENOSYS), FAILS(rseq, ENOSYS), FAILS(pidfd_open, ENOSYS), FAILS(personality, EPERM),
   REFUSED(execveat), REFUSED(ptrace), REFUSED(seccomp), REFUSED(unshare), REFUSED(setns), REFUSED(semget),
   REFUSED(msgget), REFUSED(mq_open), REFUSED(get_robust_list),

@@ -5,9 +5,10 @@
 
 #include "core/tracee.h"
 #include "files/journal.h"
+#include "files/mapped-files.h"
 #include "time/clock.h"
 
-enum { LOCK_RETRY_NANOS = 10 * MILLISECOND, MAX_WRITE_BYTES = 1 << 30 };
+enum { LOCK_RETRY_NANOS = 10 * MILLISECOND };
 
 int64_t sync_nanos;
 bool sync_lies;
@@ -27,7 +28,10 @@ static long await_sync(const struct disk_file *file) {
   if (!call->is_retry) {
     call->sync_end_nanos = request_nanos + sync_nanos;
     bool has_effect = !sync_lies && (file == NULL || file->area == AREA_DATA);
-    if (has_effect) call->sync_scope = scope_of_sync(file == NULL ? NULL : &file->status);
+    if (has_effect) {
+      collect_stores(file == NULL ? 0 : file->status.st_ino, 0, MAX_OFFSET);
+      call->sync_scope = scope_of_sync(file == NULL ? NULL : &file->status);
+    }
     reply(RECORD_SYNCED, 0);
   }
   if (call->sync_end_nanos > request_nanos) return park(NULL, UNINTERRUPTIBLE);
@@ -61,32 +65,58 @@ static struct disk_file *journaled_file(int fd) {
   return file != NULL && file->area == AREA_DATA && (file->file.flags & O_ACCMODE) != O_RDONLY ? file : NULL;
 }
 
-static void note_write(int fd, size_t length, off_t offset) {
+static off_t read_length(int fd) {
+  struct stat status;
+  require(stat(real_descriptor_path(fd), &status) == 0, "read the length of a file");
+  return status.st_size;
+}
+
+static long write_with_journal(int fd, size_t length, off_t offset) {
   struct disk_file *file = journaled_file(fd);
-  if (file == NULL || length == 0) return;
-  if (file->file.flags & O_APPEND) offset = AT_END;
+  if (file == NULL || length == 0) return check_space(run_call());
+  if (file->file.flags & O_APPEND) offset = read_length(fd);
   else if (offset == AT_POSITION) offset = read_position(fd);
-  journal_write(real_descriptor_path(fd), file->status.st_ino, offset, length);
+  ino_t inode = file->status.st_ino;
+  off_t end = offset + MIN(length, (size_t)(MAX_OFFSET - offset));
+  collect_stores(inode, offset, end);
+  journal_write(real_descriptor_path(fd), inode, offset, end - offset);
+  long count = confirm_change(check_space(run_call()));
+  if (count > 0) copy_written(inode, offset, offset + count);
+  return count;
 }
 
-void note_resize(const struct path *path, off_t length) {
-  if (path->area != AREA_DATA || !S_ISREG(path->status.st_mode) || !(path->status.st_mode & S_IWUSR)) return;
-  if (length >= 0 && length != path->status.st_size) journal_resize(path->real, path->status.st_ino, length);
+static struct resize journal_length(const char *real, ino_t inode, off_t length) {
+  collect_stores(inode, length, MAX_OFFSET);
+  journal_resize(real, inode, length);
+  return (struct resize){inode, length};
 }
 
+struct resize begin_resize(const struct path *path, off_t length) {
+  const struct stat *status = &path->status;
+  if (path->area != AREA_DATA || !S_ISREG(status->st_mode) || !(status->st_mode & S_IWUSR)) return NO_RESIZE;
+  return length < 0 || length == status->st_size ? NO_RESIZE : journal_length(path->real, status->st_ino, length);
+}
+
+long end_resize(struct resize resize, long result) {
+  if (resize.inode != 0 && confirm_change(result) >= 0) copy_length(resize.inode, resize.length);
+  return check_space(result);
+}
+
+/* A read-only mapping counts too, because mprotect makes no stop. */
 void note_shared_mapping(int fd) {
-  if (journaled_file(fd) != NULL) require(utimensat(AT_FDCWD, real_descriptor_path(fd), NULL, 0) == 0, "touch a file");
+  struct disk_file *file = journaled_file(fd);
+  if (file == NULL) return;
+  watch_mapped_file(real_descriptor_path(fd), file->status.st_ino);
+  /* barksim restores only files with a new modification time. On tmpfs, a store may leave the old one. */
+  require(utimensat(AT_FDCWD, real_descriptor_path(fd), NULL, 0) == 0, "touch a file");
 }
 
 long write_to_disk(int fd, size_t length, off_t offset) {
   struct call *call = &current->call;
   if (!call->is_retry) {
     if (file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, ESPIPE);
-    note_write(fd, length, offset);
-    long count = check_space(run_call());
+    long count = write_with_journal(fd, length, offset);
     TRY(count);
-    /* A write that fills the disk succeeds, with fewer bytes. */
-    if ((size_t)count < MIN(length, MAX_WRITE_BYTES)) check_space(-ENOSPC);
     if (!(file_of(fd)->flags & O_DSYNC)) return count;
     call->progress = count;
   }
@@ -96,8 +126,9 @@ long write_to_disk(int fd, size_t length, off_t offset) {
 
 long on_ftruncate(int fd, off_t length) {
   struct disk_file *file = journaled_file(fd);
-  if (file != NULL && length >= 0) journal_resize(real_descriptor_path(fd), file->status.st_ino, length);
-  return check_space(INJECT(SYS_ftruncate, fd, length));
+  struct resize resize = NO_RESIZE;
+  if (file != NULL && length >= 0) resize = journal_length(real_descriptor_path(fd), file->status.st_ino, length);
+  return end_resize(resize, INJECT(SYS_ftruncate, fd, length));
 }
 
 /* Servers reserve hundreds of megabytes for their logs. A hole costs nothing. */
@@ -106,6 +137,7 @@ long on_fallocate(int fd, int mode, off_t offset, off_t length) {
   TRY(resolve(fd, 0, AT_EMPTY_PATH, &path));
   if (path.file != NULL) return -ESPIPE;
   if (offset < 0 || length <= 0) return -EINVAL;
+  if (length > MAX_OFFSET - offset) return -EFBIG;
   if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
   return offset + length > path.status.st_size ? on_ftruncate(fd, offset + length) : 0;
 }

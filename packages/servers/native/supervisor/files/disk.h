@@ -26,10 +26,19 @@ enum { AT_POSITION = -1 };
 /* Makes the current call, which writes this many bytes. */
 long write_to_disk(int fd, size_t length, off_t offset);
 
-/* Call this before an existing path gets a new length. */
-void note_resize(const struct path *path, off_t length);
+/* A new length that the journal has. */
+struct resize {
+  ino_t inode;
+  off_t length;
+};
 
-/* barksim restores only files with a new modification time. On tmpfs, a store into a mapping may leave the old one. */
+#define NO_RESIZE ((struct resize){0})
+
+/* Call these before and after an existing path gets a new length. The second returns the result of that call. */
+struct resize begin_resize(const struct path *path, off_t length);
+long end_resize(struct resize resize, long result);
+
+/* Call this before the server maps the descriptor with MAP_SHARED. */
 void note_shared_mapping(int fd);
 
 /* These carry out the commands of fcntl for locks. `command` is one that does not wait. */

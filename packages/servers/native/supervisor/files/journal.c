@@ -20,8 +20,13 @@ static struct change *add_change(enum change_kind kind, ino_t inode) {
 
 /* ---- Bytes and lengths ---- */
 
-/* A server may write to a file that it has created without the permission to. */
-static int open_despite_mode(const char *real, int access) {
+const char *own_descriptor_path(int fd) {
+  static char text[32];
+  snprintf(text, sizeof text, "/proc/self/fd/%d", fd);
+  return text;
+}
+
+int open_despite_mode(const char *real, int access) {
   struct stat status;
   int fd = open(real, access | O_CLOEXEC);
   if (fd >= 0 || errno != EACCES || stat(real, &status) != 0) return fd;
@@ -43,9 +48,7 @@ static struct dirty_file *find_dirty_file(const char *real, ino_t inode) {
 
 void open_dirty_files_for_writing(void) {
   FOR_EACH(file, dirty_files) {
-    char real[32];
-    snprintf(real, sizeof real, "/proc/self/fd/%d", file->fd);
-    int fd = open_despite_mode(real, O_RDWR);
+    int fd = open_despite_mode(own_descriptor_path(file->fd), O_RDWR);
     require(fd >= 0, "open a file with unsynced writes");
     close(file->fd);
     file->fd = fd;
@@ -71,8 +74,12 @@ struct extent read_extent(int fd, off_t offset, off_t end) {
 
 void journal_write(const char *real, ino_t inode, off_t offset, size_t length) {
   struct change *change = add_file_change(CHANGE_WRITE, real, inode, length);
-  if (offset == AT_END) offset = change->old_length;
   change->overwritten = read_extent(change->file->fd, offset, MIN(offset + change->length, change->old_length));
+}
+
+void journal_store(const char *real, ino_t inode, struct extent overwritten) {
+  overwritten.bytes = memcpy(reallocate(NULL, overwritten.length), overwritten.bytes, overwritten.length);
+  add_file_change(CHANGE_WRITE, real, inode, overwritten.length)->overwritten = overwritten;
 }
 
 /* A preallocated log ends with a large hole, which needs no copy. */
@@ -130,9 +137,9 @@ static void free_change(struct change *change) {
   free(file);
 }
 
-/* Takes the last change back if its call has failed. */
-static long confirm_change(long result) {
+long confirm_change(long result) {
   if (result < 0) free_change(&changes[--change_count]);
+  else if (changes[change_count - 1].kind == CHANGE_WRITE) changes[change_count - 1].length = result;
   return result;
 }
 

@@ -9,7 +9,7 @@
  * - A sync of a directory covers all names.
  * - sync, syncfs and msync cover everything.
  *
- * It leaves out permissions, and stores into shared mappings, which make no call.
+ * It leaves out permissions. files/mapped-files.h finds the stores into shared mappings.
  */
 #pragma once
 
@@ -51,12 +51,17 @@ struct change {
 extern struct change *changes;
 extern size_t change_count;
 
+#define MAX_OFFSET INT64_MAX
+
 /* Call these before the change. `real` is a path of a regular file in AREA_DATA. */
 void journal_write(const char *real, ino_t inode, off_t offset, size_t length);
 void journal_resize(const char *real, ino_t inode, off_t length);
 
-/* The offset of a write that goes to the end of its file. */
-enum { AT_END = -2 };
+/* Call this after it, with the result of its call, which it returns. A failed change leaves the journal. */
+long confirm_change(long result);
+
+/* Adds a write that has happened already. It copies the bytes. */
+void journal_store(const char *real, ino_t inode, struct extent overwritten);
 
 /* Call this after the creation. It ignores other areas than AREA_DATA, as do the next two. */
 void journal_creation(const struct path *path);
@@ -83,3 +88,9 @@ struct extent read_extent(int fd, off_t offset, off_t end);
 
 /* Returns the real path of the hard link that keeps a removed file, in a buffer that its next use overwrites. */
 const char *backup_path(uint64_t change_number);
+
+/* Likewise for a descriptor of the supervisor. */
+const char *own_descriptor_path(int fd);
+
+/* A server may write to a file that it has created without the permission to. */
+int open_despite_mode(const char *real, int access);

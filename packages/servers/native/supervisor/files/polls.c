@@ -78,7 +78,9 @@ long on_pselect6(int count, address_t readable, address_t writable, address_t ur
                  address_t mask_pointer) {
   address_t sets[SET_COUNT] = {readable, writable, urgent};
   address_t mask = 0;
-  if (count < 0 || count > MAX_DESCRIPTORS) return -EINVAL;
+  if (count < 0) return -EINVAL;
+  /* The kernel ignores the bits beyond its table, so programs pass their limit with a smaller set. */
+  count = MIN(count, MIN(roundup(current->process->descriptor_count, LONG_BIT), MAX_DESCRIPTORS));
   if (mask_pointer != 0) TRY(READ(mask_pointer, mask));
   for (int i = 0; i < SET_COUNT && !current->call.is_retry; i += 1)
     if (sets[i] != 0) TRY(read_set(sets[i], count, EVENTS_OF_SETS[i]));

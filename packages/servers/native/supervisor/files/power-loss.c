@@ -20,9 +20,8 @@ static void reply_with_change(const char *type, const char *first, const char *s
 }
 
 static void list_file_change(const struct change *change) {
-  char descriptor[32], real[PATH_MAX] = "";
-  snprintf(descriptor, sizeof descriptor, "/proc/self/fd/%d", change->file->fd);
-  require(readlink(descriptor, real, sizeof real - 1) > 0, "find the name of a file");
+  char real[PATH_MAX] = "";
+  require(readlink(own_descriptor_path(change->file->fd), real, sizeof real - 1) > 0, "find the name of a file");
   reply_with_change(change->kind == CHANGE_WRITE ? "write" : "resize", real, NULL, change->length);
 }
 
@@ -85,7 +84,7 @@ void lose_power(const char *survivals, size_t count, uint32_t seed) {
   }
   for (size_t i = 0; i < count; i += 1) {
     if (changes[i].kind == CHANGE_ENTRY || survivals[i] == SURVIVAL_LOST) continue;
-    redo_file_change(&changes[i], sectors[i], survivals[i] == SURVIVAL_TORN, seed);
+    redo_file_change(&changes[i], sectors[i], survivals[i] == SURVIVAL_TORN, seed + i);
     free(sectors[i].bytes);
   }
   free(sectors);

@@ -8,7 +8,11 @@
 #include "files/disk.h"
 #include "files/paths.h"
 #include "network/sockets.h"
+#include "network/udp.h"
 #include "tasks/signals.h"
+
+/* The kernel may cut a longer write. */
+enum { MAX_WRITE_BYTES = 1 << 30 };
 
 /* The server's buffers for the current call. */
 static struct iovec buffers[IOV_MAX];
@@ -40,11 +44,21 @@ static void skip_bytes(size_t length) {
   }
 }
 
-static long read_chunk(struct file *file, int flags) {
-  long count = file->type->read(file, chunk, MIN(total_length, sizeof chunk), flags);
-  if (count <= 0) return count;
+/* Copies the start of the buffers to `chunk`. Returns the number of bytes, or an error. */
+static long gather(void) {
+  long length = process_vm_readv(current->tid, &(struct iovec){chunk, sizeof chunk}, 1, buffers, buffer_count, 0);
+  return length < 0 ? -EFAULT : length;
+}
+
+/* Copies `chunk` to the buffers. */
+static long scatter(long count) {
   struct iovec local = {chunk, count};
   return process_vm_writev(current->tid, &local, 1, buffers, buffer_count, 0) == count ? count : -EFAULT;
+}
+
+static long read_chunk(struct file *file, int flags) {
+  long count = file->type->read(file, chunk, MIN(total_length, sizeof chunk), flags);
+  return count <= 0 ? count : scatter(count);
 }
 
 static long send_chunk(struct file *file, size_t length, int flags) {
@@ -54,8 +68,8 @@ static long send_chunk(struct file *file, size_t length, int flags) {
 }
 
 static long write_chunk(struct file *file, int flags) {
-  long length = process_vm_readv(current->tid, &(struct iovec){chunk, sizeof chunk}, 1, buffers, buffer_count, 0);
-  return length < 0 ? -EFAULT : send_chunk(file, length, flags);
+  long length = gather();
+  return length < 0 ? length : send_chunk(file, length, flags);
 }
 
 /* `event` is POLLIN or POLLOUT. With MSG_WAITALL, it goes on until the end of the buffers. */
@@ -72,6 +86,34 @@ static long transfer(struct file *file, int event, int flags) {
   return count == PARK || *progress == 0 ? count : (long)*progress;
 }
 
+/* Returns the length of the datagram, which may exceed that of the buffers. */
+static long receive_from(struct file *file, int flags) {
+  long length = read_datagram(file, chunk, sizeof chunk, flags);
+  if (length == -EAGAIN && !(flags & MSG_DONTWAIT)) return block_on_file(file, POLLIN);
+  TRY(length);
+  TRY(scatter(MIN((size_t)length, total_length)));
+  return length;
+}
+
+static long without_excess(long length, int flags) {
+  return length < 0 || flags & MSG_TRUNC ? length : (long)MIN((size_t)length, total_length);
+}
+
+static long send_to(struct file *file, int flags, address_t target, unsigned target_length) {
+  if (flags & MSG_MORE) return refuse(EOPNOTSUPP, "%s with MSG_MORE for UDP", name_of_call(current->call.number));
+  if (total_length <= MAX_DATAGRAM_BYTES && gather() != (long)total_length) return -EFAULT;
+  return write_datagram(file, chunk, total_length, target, target_length);
+}
+
+/* A write that fills the real disk succeeds with fewer bytes. So does one whose buffers are only partly mapped. */
+static long write_buffers_to_disk(int fd, off_t offset) {
+  long count = write_to_disk(fd, total_length, offset);
+  if (count < 0 || (size_t)count >= MIN(total_length, MAX_WRITE_BYTES)) return count;
+  for (long length; total_length > 0; skip_bytes(length))
+    if ((length = gather()) <= 0) return count;
+  return check_space(-ENOSPC);
+}
+
 /* A parked call keeps its file, also if another thread closes the descriptor. */
 static struct file *file_of_call(int fd) { return current->call.file != NULL ? current->call.file : file_of(fd); }
 
@@ -79,13 +121,15 @@ static long read_file(int fd, int flags) {
   struct file *file = file_of_call(fd);
   if (file == NULL || (file->flags & O_ACCMODE) == O_WRONLY) return -EBADF;
   if (file->type == &DISK_FILE) return PASS;
+  if (is_udp(file)) return without_excess(receive_from(file, flags), flags);
   return file->type->read == NULL ? -EINVAL : transfer(file, POLLIN, flags);
 }
 
 static long write_file(int fd, int flags) {
   struct file *file = file_of_call(fd);
   if (file == NULL || (file->flags & O_ACCMODE) == O_RDONLY) return -EBADF;
-  if (file->type == &DISK_FILE) return write_to_disk(fd, total_length, AT_POSITION);
+  if (file->type == &DISK_FILE) return write_buffers_to_disk(fd, AT_POSITION);
+  if (is_udp(file)) return send_to(file, flags, 0, 0);
   return file->type->write == NULL ? -EINVAL : transfer(file, POLLOUT, flags | MSG_WAITALL);
 }
 
@@ -119,12 +163,14 @@ long on_recvmsg(int fd, address_t message, int flags) {
   TRY(check_socket(fd, flags));
   TRY(READ(message, header));
   TRY(use_buffers((address_t)header.msg_iov, header.msg_iovlen));
-  long count = read_file(fd, flags);
+  bool is_datagram = is_udp(file_of_call(fd));
+  long count = is_datagram ? receive_from(file_of_call(fd), flags) : read_file(fd, flags);
   TRY(count);
-  header.msg_controllen = header.msg_flags = 0;
+  header.msg_controllen = 0;
+  header.msg_flags = is_datagram && (size_t)count > total_length ? MSG_TRUNC : 0;
   TRY(WRITE(message, header));
   TRY(write_sender(fd, (address_t)header.msg_name, message + offsetof(struct msghdr, msg_namelen)));
-  return count;
+  return is_datagram ? without_excess(count, flags) : count;
 }
 
 long on_write(int fd, address_t buffer, size_t length) {
@@ -138,18 +184,25 @@ long on_writev(int fd, address_t parts, int count) {
 }
 
 long on_pwrite64(int fd, address_t buffer, size_t length, off_t offset) {
-  return offset < 0 ? -EINVAL : write_to_disk(fd, length, offset);
+  use_buffer(buffer, length);
+  return offset < 0 ? -EINVAL : write_buffers_to_disk(fd, offset);
 }
 
 long on_pwritev(int fd, address_t parts, int count, off_t offset) {
   TRY(use_buffers(parts, count));
-  return offset < 0 ? -EINVAL : write_to_disk(fd, total_length, offset);
+  return offset < 0 ? -EINVAL : write_buffers_to_disk(fd, offset);
 }
 
-long on_sendto(int fd, address_t buffer, size_t length, int flags) {
+/* A stream ignores the target. */
+static long send_buffers(int fd, int flags, address_t target, unsigned target_length) {
+  struct file *file = file_of_call(fd);
+  return is_udp(file) ? send_to(file, flags, target, target_length) : write_file(fd, flags);
+}
+
+long on_sendto(int fd, address_t buffer, size_t length, int flags, address_t target, unsigned target_length) {
   TRY(check_socket(fd, flags));
   use_buffer(buffer, length);
-  return write_file(fd, flags);
+  return send_buffers(fd, flags, target, target_length);
 }
 
 long on_sendmsg(int fd, address_t message, int flags) {
@@ -158,7 +211,7 @@ long on_sendmsg(int fd, address_t message, int flags) {
   TRY(READ(message, header));
   if (header.msg_controllen != 0) return refuse(ENOSYS, "sendmsg with ancillary data");
   TRY(use_buffers((address_t)header.msg_iov, header.msg_iovlen));
-  return write_file(fd, flags);
+  return send_buffers(fd, flags, header.msg_namelen == 0 ? 0 : (address_t)header.msg_name, header.msg_namelen);
 }
 
 static long read_chunk_from_disk(int fd, off_t offset, size_t length) {

@@ -11,6 +11,6 @@ long on_write(int fd, address_t buffer, size_t length);
 long on_writev(int fd, address_t parts, int count);
 long on_pwrite64(int fd, address_t buffer, size_t length, off_t offset);
 long on_pwritev(int fd, address_t parts, int count, off_t offset);
-long on_sendto(int fd, address_t buffer, size_t length, int flags);
+long on_sendto(int fd, address_t buffer, size_t length, int flags, address_t target, unsigned target_length);
 long on_sendmsg(int fd, address_t message, int flags);
 long on_sendfile(int fd, int source, address_t offset, size_t length);

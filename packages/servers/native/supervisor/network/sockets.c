@@ -1,28 +1,26 @@
 #include "network/sockets.h"
 
-#include <arpa/inet.h>
-#include <linux/netlink.h>
 #include <netinet/tcp.h>
-#include <sys/un.h>
 
 #include "core/call-table.h"
 #include "core/machine.h"
 #include "core/tracee.h"
 #include "files/path-calls.h"
 #include "files/status.h"
-#include "files/streams.h"
 #include "network/netlink.h"
+#include "network/socket.h"
+#include "network/udp.h"
 #include "time/clock.h"
 
-enum { NO_CONNECTION = -1, FIRST_PORT = 32768, PORT_COUNT = 28000 };
+enum { NO_CONNECTION = -1 };
 enum { TYPE_FLAGS = SOCK_NONBLOCK | SOCK_CLOEXEC };
-/* IPPROTO_MPTCP, which older headers lack. */
-enum { MULTIPATH_TCP = 262 };
+/* IPPROTO_MPTCP and SO_INCOMING_NAPI_ID, which older headers lack. */
+enum { MULTIPATH_TCP = 262, INCOMING_NAPI_ID = 56 };
 
-/* These options tune a real network. A socket keeps their values, and they have no effect. */
+/* A socket keeps the values of these. Only those for sharing a port have an effect. The others tune a real network. */
 static const struct {
   int level, name;
-} IGNORED_OPTIONS[] = {
+} KEPT_OPTIONS[] = {
   {SOL_SOCKET, SO_BROADCAST}, {SOL_SOCKET, SO_KEEPALIVE}, {SOL_SOCKET, SO_LINGER}, {SOL_SOCKET, SO_RCVBUF},
   {SOL_SOCKET, SO_REUSEADDR}, {SOL_SOCKET, SO_REUSEPORT}, {SOL_SOCKET, SO_SNDBUF},
   {SOL_IP, IP_FREEBIND}, {SOL_IP, IP_TOS},
@@ -30,65 +28,26 @@ static const struct {
   {SOL_TCP, TCP_KEEPCNT}, {SOL_TCP, TCP_KEEPIDLE}, {SOL_TCP, TCP_KEEPINTVL}, {SOL_TCP, TCP_NODELAY},
   {SOL_TCP, TCP_QUICKACK}, {SOL_TCP, TCP_USER_TIMEOUT},
 };
+_Static_assert(COUNT_OF(KEPT_OPTIONS) <= MAX_KEPT_OPTIONS, "a socket has room for all options");
 
-struct name {
-  union {
-    sa_family_t family;
-    struct sockaddr_in ip;
-    struct sockaddr_un local;
-    struct sockaddr_nl netlink;
-    /* Leaves room for a zero after the longest path. */
-    struct sockaddr_storage storage;
-  };
-  socklen_t length;
-  /* For a path: the number of its file. */
-  ino_t inode;
-};
+static int outbound_count;
 
-struct socket {
-  struct stream stream;
-  struct socket *next;
-  enum { FRESH, LISTENING, CONNECTING, CONNECTED, REFUSED } state;
-  struct name name, peer_name;
-  /* It can neither send nor receive. Programs also open one to ask about the network, or to look for syslog. */
-  bool is_datagram;
-  bool is_bound;
-  /* No connect has returned the result of the last attempt yet. */
-  bool owes_result;
-  /* The next call returns this error. */
-  int error;
-  /* Its number in the protocol, if the other end is in barksim. */
-  int connection;
-  int reader_id;
-  /* The listener that holds this connection until it is accepted, and for a listener the number of those. */
-  struct socket *listener;
-  int waiting_count;
-  unsigned ignored_options[COUNT_OF(IGNORED_OPTIONS)];
-};
+void reset_ports(void) {
+  outbound_count = 0;
+  reset_chosen_ports();
+}
 
-static struct socket *sockets;
-static int used_ports, outbound_count;
-
-void reset_ports(void) { used_ports = outbound_count = 0; }
-
-/* Returns an index of IGNORED_OPTIONS, or refuses the call. */
-static long find_ignored_option(int level, int name) {
-  for (size_t i = 0; i < COUNT_OF(IGNORED_OPTIONS); i += 1)
-    if (IGNORED_OPTIONS[i].level == level && IGNORED_OPTIONS[i].name == name) return i;
+/* Returns an index of KEPT_OPTIONS, or refuses the call. */
+static long find_kept_option(int level, int name) {
+  for (size_t i = 0; i < COUNT_OF(KEPT_OPTIONS); i += 1)
+    if (KEPT_OPTIONS[i].level == level && KEPT_OPTIONS[i].name == name) return i;
   return refuse(ENOPROTOOPT, "%s with the option %d of the level %d", name_of_call(current->call.number), name, level);
 }
 
 /* ---- The file ---- */
 
-static int take_error(struct socket *socket) {
-  int error = socket->error;
-  socket->error = 0;
-  return error;
-}
-
-static long refuse_datagrams(const struct socket *socket) {
-  const char *kind = socket->name.family == AF_INET ? "UDP" : "Unix datagrams";
-  return refuse(EOPNOTSUPP, "%s for %s", name_of_call(current->call.number), kind);
+static long refuse_unix_datagrams(void) {
+  return refuse(EOPNOTSUPP, "%s for Unix datagrams", name_of_call(current->call.number));
 }
 
 static long read_socket(struct file *file, void *bytes, size_t length, int flags) {
@@ -103,7 +62,7 @@ static long read_socket(struct file *file, void *bytes, size_t length, int flags
 static long write_socket(struct file *file, const void *bytes, size_t length) {
   struct socket *socket = (struct socket *)file;
   if (socket->name.family == AF_NETLINK) return answer_netlink(&socket->stream, bytes, length);
-  if (socket->is_datagram) return refuse_datagrams(socket);
+  if (socket->is_datagram) return is_udp(file) ? write_datagram(file, bytes, length, 0, 0) : refuse_unix_datagrams();
   if (socket->error != 0) return -take_error(socket);
   if (socket->state == CONNECTING) return -EAGAIN;
   if (socket->connection == NO_CONNECTION || socket->stream.has_output_ended) return write_stream(file, bytes, length);
@@ -114,7 +73,7 @@ static long write_socket(struct file *file, const void *bytes, size_t length) {
 static int events_of_socket(struct file *file, struct thread *thread) {
   struct socket *socket = (struct socket *)file;
   struct stream *stream = &socket->stream;
-  if (socket->is_datagram) return POLLOUT;
+  if (socket->is_datagram) return POLLOUT | (socket->datagrams ? POLLIN : 0) | (socket->error ? POLLERR : 0);
   if (socket->state == FRESH) return POLLOUT | POLLHUP;
   if (socket->state == LISTENING) return socket->waiting_count > 0 ? POLLIN : 0;
   if (socket->state == CONNECTING) return 0;
@@ -150,16 +109,21 @@ static void close_socket(struct file *file) {
   struct socket *socket = (struct socket *)file;
   stop_listening(socket);
   shut_output(socket);
+  drop_datagrams(socket);
   close_stream(file);
   REMOVE(sockets, socket);
 }
 
-static const struct file_type SOCKET = {
+static size_t unread_bytes_of_socket(struct file *file) {
+  return is_udp(file) ? next_datagram_length((struct socket *)file) : unread_bytes_of(file);
+}
+
+const struct file_type SOCKET = {
   .mode = S_IFSOCK,
   .read = read_socket,
   .write = write_socket,
   .events = events_of_socket,
-  .unread_bytes = unread_bytes_of,
+  .unread_bytes = unread_bytes_of_socket,
   .close = close_socket,
 };
 
@@ -212,40 +176,10 @@ long on_socketpair(int family, int type, int protocol, address_t fds) {
 
 /* ---- Names ---- */
 
-static struct name ip_name(in_addr_t address, int port) {
-  return (struct name){.ip = {AF_INET, htons(port), {address}}, .length = sizeof(struct sockaddr_in)};
-}
-
-static in_addr_t ip_of(const struct name *name) { return name->ip.sin_addr.s_addr; }
-
-static bool is_loopback(in_addr_t address) { return ntohl(address) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET; }
-
-static bool is_own(in_addr_t address) {
-  return address == INADDR_ANY || address == node_address || is_loopback(address);
-}
-
-static bool is_path(const struct name *name) { return name->family == AF_UNIX && name->local.sun_path[0] != 0; }
-
-static bool overlap(const struct name *first, const struct name *second) {
-  if (first->family != second->family) return false;
-  if (is_path(first)) return first->inode == second->inode;
-  if (first->family == AF_UNIX) return first->length == second->length && memcmp(first, second, first->length) == 0;
-  if (first->ip.sin_port != second->ip.sin_port) return false;
-  return ip_of(first) == ip_of(second) || ip_of(first) == INADDR_ANY || ip_of(second) == INADDR_ANY;
-}
-
 static struct socket *find_listener(struct name name) {
   FOR_EACH(socket, sockets)
     if (socket->state == LISTENING && overlap(&socket->name, &name)) return socket;
   return NULL;
-}
-
-static long read_name(const struct socket *socket, address_t address, unsigned length, struct name *name) {
-  memset(name, 0, sizeof *name);
-  name->length = MIN(length, socket->name.family == AF_INET ? sizeof name->ip : sizeof name->local);
-  TRY(read_memory(address, name, name->length));
-  if (is_path(name)) name->length = SUN_LEN(&name->local) + 1;
-  return name->family == socket->name.family ? 0 : -EAFNOSUPPORT;
 }
 
 /* `length` has the size of the server's buffer, and gets that of the value. */
@@ -261,11 +195,6 @@ static long write_name(address_t address, address_t length, const struct name *n
   return write_sized(address, length, name, name->length);
 }
 
-static void choose_port(struct socket *socket) {
-  if (socket->name.family != AF_INET || socket->name.ip.sin_port != 0) return;
-  socket->name.ip.sin_port = htons(FIRST_PORT + used_ports++ % PORT_COUNT);
-}
-
 /* Finds the file of a Unix socket, or creates it. */
 static long look_up_path(struct name *name, bool creates) {
   struct path path;
@@ -276,21 +205,46 @@ static long look_up_path(struct name *name, bool creates) {
   return 0;
 }
 
+static bool both_have(const struct socket *first, const struct socket *second, int option) {
+  long index = find_kept_option(SOL_SOCKET, option);
+  return first->options[index] && second->options[index];
+}
+
+/* Returns 0 if the socket may have this name. Only one of the sockets that share a port may receive on it. */
+static long check_unused(const struct socket *socket, const struct name *name) {
+  if (name->length == sizeof name->family) return 0;
+  FOR_EACH(other, sockets) {
+    bool receives = other->state == LISTENING || (is_udp(&other->stream.file) && port_of(&other->name) != 0);
+    if (other == socket || other->is_datagram != socket->is_datagram) continue;
+    if (!(receives || other->is_bound) || !overlap(&other->name, name)) continue;
+    bool reuses_address = other->state != LISTENING && both_have(socket, other, SO_REUSEADDR);
+    if (name->family != AF_INET || !(reuses_address || both_have(socket, other, SO_REUSEPORT))) return -EADDRINUSE;
+    if (receives) return refuse(EADDRINUSE, "%s of a port that sockets share", name_of_call(current->call.number));
+  }
+  return 0;
+}
+
+static void announce_port(const struct socket *socket) {
+  if (socket->name.family != AF_INET) return;
+  if (is_loopback(ip_of(&socket->name))) reply(RECORD_LISTENS_LOCALLY, port_of(&socket->name));
+  else reply(socket->is_datagram ? RECORD_RECEIVES : RECORD_LISTENS, port_of(&socket->name));
+}
+
 long on_bind(int fd, address_t address, unsigned length) {
   struct socket *socket;
   struct name name;
   TRY(find_socket(fd, &socket));
   TRY(read_name(socket, address, length, &name));
   if (name.family == AF_NETLINK) return 0;
-  if (socket->is_datagram && name.length > sizeof name.family) return refuse_datagrams(socket);
+  if (socket->is_datagram && name.family == AF_UNIX && name.length > sizeof name.family) return refuse_unix_datagrams();
   if (socket->is_bound || socket->state != FRESH) return -EINVAL;
   if (name.family == AF_INET && !is_own(ip_of(&name))) return -EADDRNOTAVAIL;
   if (is_path(&name)) TRY(look_up_path(&name, true));
-  bool shares_port = socket->ignored_options[find_ignored_option(SOL_SOCKET, SO_REUSEPORT)];
-  if (find_listener(name) != NULL) return shares_port ? refuse(EADDRINUSE, "bind with SO_REUSEPORT") : -EADDRINUSE;
+  TRY(check_unused(socket, &name));
   socket->name = name;
   socket->is_bound = true;
   choose_port(socket);
+  if (socket->is_datagram) announce_port(socket);
   return 0;
 }
 
@@ -309,6 +263,7 @@ long on_getpeername(int fd, address_t address, address_t length) {
 long write_sender(int fd, address_t address, address_t length) {
   struct socket *socket = file_of_type(fd, &SOCKET);
   if (socket != NULL && socket->name.family == AF_NETLINK) return write_name(address, length, &socket->peer_name);
+  if (socket != NULL && is_udp(&socket->stream.file)) return write_name(address, length, &socket->sender);
   return write_sized(address, length, NULL, 0);
 }
 
@@ -320,9 +275,9 @@ long on_listen(int fd) {
   if (socket->is_datagram) return -EOPNOTSUPP;
   if (socket->state != FRESH) return socket->state == LISTENING ? 0 : -EINVAL;
   choose_port(socket);
+  TRY(check_unused(socket, &socket->name));
   socket->state = LISTENING;
-  if (socket->name.family == AF_INET && !is_loopback(socket->name.ip.sin_addr.s_addr))
-    reply(RECORD_LISTENS, ntohs(socket->name.ip.sin_port));
+  announce_port(socket);
   return 0;
 }
 
@@ -371,13 +326,6 @@ static void connect_inside(struct socket *socket) {
   establish(socket);
 }
 
-static void choose_route(struct socket *socket) {
-  struct sockaddr_in *peer = &socket->peer_name.ip;
-  if (peer->sin_addr.s_addr == INADDR_ANY) peer->sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socket->name.ip.sin_addr.s_addr = is_loopback(peer->sin_addr.s_addr) ? htonl(INADDR_LOOPBACK) : node_address;
-  choose_port(socket);
-}
-
 static void connect_by_tcp(struct socket *socket) {
   const struct sockaddr_in *peer = &socket->peer_name.ip;
   if (is_own(peer->sin_addr.s_addr)) return connect_inside(socket);
@@ -390,7 +338,8 @@ static void connect_by_tcp(struct socket *socket) {
 static long set_peer(struct socket *socket, address_t address, unsigned length) {
   TRY(read_name(socket, address, length, &socket->peer_name));
   if (is_path(&socket->peer_name)) TRY(look_up_path(&socket->peer_name, false));
-  if (socket->name.family == AF_INET) choose_route(socket);
+  if (socket->name.family == AF_INET) choose_addresses(&socket->name, &socket->peer_name);
+  choose_port(socket);
   return 0;
 }
 
@@ -403,10 +352,20 @@ static long start_connecting(struct socket *socket, address_t address, unsigned 
   return socket->name.family == AF_INET && socket->stream.file.flags & O_NONBLOCK ? -EINPROGRESS : 0;
 }
 
+/* The family AF_UNSPEC removes the peer. getaddrinfo does that between the addresses that it sorts. */
+static long connect_datagrams(struct socket *socket, address_t address, unsigned length) {
+  sa_family_t family;
+  TRY(READ(address, family));
+  if (family != AF_UNSPEC) TRY(set_peer(socket, address, length));
+  else if (is_udp(&socket->stream.file) && !socket->is_bound) socket->name = ip_name(INADDR_ANY, 0);
+  socket->state = family == AF_UNSPEC ? FRESH : CONNECTED;
+  return 0;
+}
+
 long on_connect(int fd, address_t address, unsigned length) {
   struct socket *socket;
   TRY(find_socket(fd, &socket));
-  if (socket->is_datagram) return set_peer(socket, address, length);
+  if (socket->is_datagram) return connect_datagrams(socket, address, length);
   if (socket->state == FRESH) TRY(start_connecting(socket, address, length));
   if (!socket->owes_result) return -EISCONN;
   if (socket->state == CONNECTING) {
@@ -423,6 +382,7 @@ long on_connect(int fd, address_t address, unsigned length) {
 long on_shutdown(int fd, int how) {
   struct socket *socket;
   TRY(find_socket(fd, &socket));
+  if (is_udp(&socket->stream.file)) return refuse(ENOTCONN, "shutdown for UDP");
   switch (socket->state) {
     case LISTENING:
       if (how != SHUT_WR) stop_listening(socket);
@@ -455,11 +415,13 @@ static long integer_option(struct socket *socket, int level, int option) {
     case SO_DOMAIN: return socket->name.family;
     case SO_PROTOCOL: return socket->name.family != AF_INET ? 0 : socket->is_datagram ? IPPROTO_UDP : IPPROTO_TCP;
     case SO_ACCEPTCONN: return socket->state == LISTENING;
+    /* The JVM asks for it. */
+    case INCOMING_NAPI_ID: return 0;
     case SO_RCVBUF:
     case SO_SNDBUF: return STREAM_BYTES;
   }
-  long index = find_ignored_option(level, option);
-  return index < 0 ? index : socket->ignored_options[index];
+  long index = find_kept_option(level, option);
+  return index < 0 ? index : socket->options[index];
 }
 
 long on_getsockopt(int fd, int level, int option, address_t value, address_t length) {
@@ -485,12 +447,14 @@ long on_setsockopt(int fd, int level, int option, address_t value, unsigned leng
   if (timeout_nanos != NULL) {
     struct timeval timeout;
     TRY(READ(value, timeout));
-    *timeout_nanos = nanos_of_timeval(timeout);
+    if (nanos_of_timeval((struct timeval){0, timeout.tv_usec}) < 0) return -EDOM;
+    /* A negative time has passed at once. */
+    *timeout_nanos = timeout.tv_sec < 0 ? 1 : nanos_of_timeval(timeout);
     return 0;
   }
-  long index = find_ignored_option(level, option);
+  long index = find_kept_option(level, option);
   TRY(index);
-  return read_memory(value, &socket->ignored_options[index], MIN(length, sizeof(int)));
+  return read_memory(value, &socket->options[index], MIN(length, sizeof(int)));
 }
 
 /* ---- The side of barksim ---- */

@@ -1,6 +1,6 @@
 /*
  * TCP over IPv4, and Unix stream sockets. The other end of a connection is in barksim, or in the same server.
- * Output to barksim never waits. Options other than timeouts have no effect.
+ * Output to barksim never waits. Most options have no effect. network/udp.h moves the datagrams.
  */
 #pragma once
 

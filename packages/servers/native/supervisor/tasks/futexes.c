@@ -45,6 +45,37 @@ void wake_joiners(void) {
   move_waiters((struct futex_wait){current->cleared_at_exit, FUTEX_BITSET_MATCH_ANY}, INT_MAX, 0);
 }
 
+static void abandon_mutex(address_t address) {
+  uint32_t value;
+  if (READ(address, value) < 0 || (value & FUTEX_TID_MASK) != (uint32_t)current->id) return;
+  WRITE(address, (uint32_t){(value & FUTEX_WAITERS) | FUTEX_OWNER_DIED});
+  wake((struct futex_wait){address, FUTEX_BITSET_MATCH_ANY}, 1);
+}
+
+/* Follows the list of set_robust_list(2). The lowest bit of each link is a flag. */
+static void abandon_listed_mutexes(void) {
+  address_t start, link;
+  struct robust_list_head head;
+  if (syscall(SYS_get_robust_list, current->tid, &start, &(size_t){0}) < 0 || READ(start, head) < 0) return;
+  link = (address_t)head.list.next;
+  for (int count = 0; count < ROBUST_LIST_LIMIT && (link &= ~1UL) != start; count += 1) {
+    abandon_mutex(link + head.futex_offset);
+    if (READ(link, link) < 0) return;
+  }
+}
+
+void abandon_mutexes(struct thread *owner) {
+  struct thread *running = current;
+  current = owner;
+  abandon_listed_mutexes();
+  current = running;
+}
+
+void abandon_all_mutexes(const struct process *process) {
+  FOR_LIVE_THREADS(thread)
+    if (thread->process == process) abandon_mutexes(thread);
+}
+
 static long compare(address_t address, int expected) {
   int value;
   TRY(READ(address, value));

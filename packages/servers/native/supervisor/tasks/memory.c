@@ -55,17 +55,35 @@ void print_mappings(FILE *output) {
   fclose(mappings);
 }
 
+/* ---- Files in the memory of the supervisor ---- */
+
+/* The real path by which the server opens such a file. */
+struct memory_path {
+  char text[64];
+};
+
+static int create_memory_file(const char *name, size_t length) {
+  int fd = memfd_create(name, MFD_CLOEXEC);
+  require(fd >= 0 && ftruncate(fd, length) == 0, "create shared memory");
+  return fd;
+}
+
+static struct memory_path path_of_memory_file(int fd) {
+  struct memory_path path = {""};
+  snprintf(path.text, sizeof path.text, "/proc/%d/fd/%d", getpid(), fd);
+  return path;
+}
+
 /* ---- The memory of core/shared-memory.h ---- */
 
-static char shared_path[64];
+static struct memory_path shared_path;
 
 void create_shared_memory(void) {
-  int fd = memfd_create("supervisor", MFD_CLOEXEC);
-  require(fd >= 0 && ftruncate(fd, sizeof *shared) == 0, "create shared memory");
+  int fd = create_memory_file("supervisor", sizeof *shared);
   require(mmap(shared, sizeof *shared, READ_WRITE, MAP_SHARED, fd, 0) == shared, "map shared memory");
   memcpy(shared->vdso, vdso_start, vdso_end - vdso_start);
   memcpy(shared->call_instruction, ARCH_CALL_INSTRUCTION, CALL_INSTRUCTION_BYTES);
-  snprintf(shared_path, sizeof shared_path, "/proc/%d/fd/%d", getpid(), fd);
+  shared_path = path_of_memory_file(fd);
 }
 
 void map_shared_memory(void) {
@@ -100,7 +118,7 @@ static bool is_placeable(address_t address, size_t length) {
 /* Without a usable hint, a mapping follows the previous one. Addresses are not used again. */
 long on_mmap(address_t hint, size_t length, int protection, int flags, int fd, off_t offset) {
   if (flags & MAP_HUGETLB) return -ENOMEM;
-  if (flags & MAP_SHARED) note_shared_mapping(fd);
+  if (flags & MAP_SHARED && !(flags & MAP_ANONYMOUS)) note_shared_mapping(fd);
   if (flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) return PASS;
   flags |= MAP_FIXED_NOREPLACE;
   long result = -EEXIST;
@@ -124,35 +142,60 @@ long on_mremap(address_t address, size_t length, size_t new_length, int flags) {
   return INJECT(SYS_mremap, address, length, new_length, flags | MREMAP_FIXED, target);
 }
 
-/* ---- System V. A real segment would outlast a crash, so this is anonymous memory, which only forks share ---- */
+/* ---- System V. A real segment would outlast a crash, so each is a file in memory until the next boot ---- */
+
+#define SEGMENT_NAME "segment"
 
 static struct segment {
+  /* IPC_PRIVATE after its removal. */
+  int key;
+  bool is_removed;
   size_t length;
-  address_t address;
+  int fd;
 } segments[MAX_SEGMENTS];
 static unsigned segment_count;
 
-void reset_segments(void) { segment_count = 0; }
+void reset_segments(void) {
+  while (segment_count > 0) close(segments[--segment_count].fd);
+}
 
 long on_shmget(int key, size_t length, int flags) {
+  for (unsigned id = 0; id < segment_count && key != IPC_PRIVATE; id += 1) {
+    if (segments[id].key != key) continue;
+    if (flags & IPC_CREAT && flags & IPC_EXCL) return -EEXIST;
+    return length > segments[id].length ? -EINVAL : (long)id;
+  }
   if (key != IPC_PRIVATE && !(flags & IPC_CREAT)) return -ENOENT;
-  if (segment_count == MAX_SEGMENTS) return -ENOSPC;
-  segments[segment_count] = (struct segment){length};
+  if (length == 0 || length > ARCH_LAST_ADDRESS) return -EINVAL;
+  if (segment_count == MAX_SEGMENTS) return refuse(ENOSPC, "shmget of more than %d segments", MAX_SEGMENTS);
+  segments[segment_count] = (struct segment){key, false, length, create_memory_file(SEGMENT_NAME, length)};
   return segment_count++;
 }
 
-long on_shmat(unsigned id, address_t hint) {
+long on_shmat(unsigned id, address_t hint, int flags) {
   if (id >= segment_count) return -EINVAL;
-  if (segments[id].address != 0) return refuse(ENOSYS, "shmat of an attached segment");
-  long address = on_mmap(hint, segments[id].length, READ_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  if (address > 0) segments[id].address = address;
-  return address;
+  if (flags & ~SHM_RDONLY) return refuse(EINVAL, "shmat with the flags %#x", flags);
+  struct memory_path path = path_of_memory_file(segments[id].fd);
+  long fd = INJECT(SYS_openat, AT_FDCWD, lend(&path, sizeof path), O_RDWR);
+  TRY(fd);
+  size_t length = segments[id].length;
+  int protection = flags & SHM_RDONLY ? PROT_READ : READ_WRITE;
+  long address = hint == 0 ? on_mmap(0, length, protection, MAP_SHARED, fd, 0)
+                           : INJECT(SYS_mmap, hint, length, protection, MAP_SHARED | MAP_FIXED_NOREPLACE, fd);
+  INJECT(SYS_close, fd);
+  return address == -EEXIST ? -EINVAL : address;
 }
 
 long on_shmdt(address_t address) {
-  for (unsigned id = 0; id < segment_count; id += 1)
-    if (segments[id].address == address) return INJECT(SYS_munmap, address, segments[id].length);
-  return -EINVAL;
+  struct mapping mapping = find_mapping(address);
+  if (mapping.start != address || strstr(mapping.name, "memfd:" SEGMENT_NAME) == NULL) return -EINVAL;
+  return INJECT(SYS_munmap, address, mapping.end - address);
 }
 
-long on_shmctl(int id, int command) { return command == IPC_RMID ? 0 : -EINVAL; }
+long on_shmctl(unsigned id, int command) {
+  if (id >= segment_count || segments[id].is_removed) return -EINVAL;
+  if (command != IPC_RMID) return refuse(EINVAL, "shmctl with the command %d", command);
+  segments[id].key = IPC_PRIVATE;
+  segments[id].is_removed = true;
+  return 0;
+}

@@ -40,6 +40,6 @@ long on_brk(address_t end);
 long on_mmap(address_t hint, size_t length, int protection, int flags, int fd, off_t offset);
 long on_mremap(address_t address, size_t length, size_t new_length, int flags);
 long on_shmget(int key, size_t length, int flags);
-long on_shmat(unsigned id, address_t hint);
+long on_shmat(unsigned id, address_t hint, int flags);
 long on_shmdt(address_t address);
-long on_shmctl(int id, int command);
+long on_shmctl(unsigned id, int command);

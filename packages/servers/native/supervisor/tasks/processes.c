@@ -79,6 +79,7 @@ static void make_last_call(long number, int code) {
 }
 
 long on_exit_group(int code) {
+  abandon_all_mutexes(current->process);
   make_last_call(SYS_exit_group, code);
   await_end(current->process);
   return 0;
@@ -88,6 +89,7 @@ long on_exit_thread(int code) {
   bool is_last = true;
   FOR_LIVE_THREADS(thread) is_last &= thread == current || thread->process != current->process;
   if (is_last) return on_exit_group(code);
+  abandon_mutexes(current);
   current->has_left = current->tid == current->process->pid;
   if (current->has_left) write_zeros(current->cleared_at_exit, sizeof(int));
   else make_last_call(SYS_exit, code);

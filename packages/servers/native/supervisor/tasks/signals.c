@@ -6,6 +6,7 @@
 #include "core/machine.h"
 #include "core/tracee.h"
 #include "files/descriptors.h"
+#include "tasks/futexes.h"
 #include "time/clock.h"
 
 #define BIT(signal) (1UL << ((signal) - 1))
@@ -49,6 +50,7 @@ static long check_signal(int signal) {
 long signal_process(struct process *process, int signal, int sender) {
   TRY(check_signal(signal));
   if (signal == 0 || process->has_ended) return 0;
+  if (signal == SIGKILL) abandon_all_mutexes(process);
   kill(process->pid, signal);
   process->is_killed = signal == SIGKILL;
   if (process->is_killed) await_end(process);

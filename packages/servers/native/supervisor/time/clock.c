@@ -19,10 +19,12 @@ void advance_clock(const struct request *request) {
 }
 
 int64_t nanos_of(struct timespec time) {
+  if (time.tv_sec < 0 || time.tv_nsec < 0 || time.tv_nsec >= SECOND) return -EINVAL;
   return time.tv_sec > MAX_SECONDS ? NEVER : time.tv_sec * SECOND + time.tv_nsec;
 }
 
 int64_t nanos_of_timeval(struct timeval time) {
+  if (time.tv_usec < 0 || time.tv_usec >= SECOND / MICROSECOND) return -EINVAL;
   return nanos_of((struct timespec){time.tv_sec, time.tv_usec * MICROSECOND});
 }
 
@@ -49,7 +51,7 @@ long read_deadline(address_t timespec, int clock) {
   if (current->call.is_retry || timespec == 0) return 0;
   struct timespec time;
   TRY(READ(timespec, time));
-  if (time.tv_sec < 0 || time.tv_nsec < 0 || time.tv_nsec >= SECOND) return -EINVAL;
+  TRY(nanos_of(time));
   current->call.deadline_nanos = to_monotonic(clock, nanos_of(time));
   return 0;
 }

@@ -18,7 +18,7 @@ extern int64_t request_nanos;
 void reset_clock(void);
 void advance_clock(const struct request *request);
 
-/* A time of centuries becomes NEVER. */
+/* A time of centuries becomes NEVER, and an invalid one -EINVAL. */
 int64_t nanos_of(struct timespec time);
 int64_t nanos_of_timeval(struct timeval time);
 struct timespec timespec_of(int64_t nanos);

@@ -63,6 +63,8 @@ long get_timer(const struct timer *timer, address_t setting) {
 long set_timer(struct timer *timer, int flags, address_t setting, address_t old_setting) {
   struct itimerspec value;
   TRY(READ(setting, value));
+  TRY(nanos_of(value.it_value));
+  TRY(nanos_of(value.it_interval));
   TRY(get_timer(timer, old_setting));
   int clock = flags & TIMER_ABSTIME ? timer->clock : RELATIVE;
   start_timer(timer, clock, nanos_of(value.it_value), nanos_of(value.it_interval));
@@ -128,6 +130,8 @@ long on_getitimer(int which, address_t setting) {
 long on_setitimer(int which, address_t setting, address_t old_setting) {
   struct itimerval value = {0};
   if (setting != 0) TRY(READ(setting, value));
+  TRY(nanos_of_timeval(value.it_value));
+  TRY(nanos_of_timeval(value.it_interval));
   TRY(on_getitimer(which, old_setting));
   if (which == ITIMER_REAL) set_alarm(nanos_of_timeval(value.it_value), nanos_of_timeval(value.it_interval));
   else if (nanos_of_timeval(value.it_value) != 0) return refuse(EINVAL, "setitimer with processor time");

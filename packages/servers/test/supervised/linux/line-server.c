@@ -12,10 +12,16 @@
 
 enum { LINE_BYTES = 256 };
 
+static int bind_to(int port, int type) {
+  int fd = socket(AF_INET, type, 0);
+  struct sockaddr_in address = {AF_INET, htons(port), {inet_addr(getenv("ADDRESS") ?: "0.0.0.0")}};
+  if (bind(fd, &address, sizeof address) != 0) abort();
+  return fd;
+}
+
 static int listen_on(int port) {
-  int fd = socket(AF_INET, SOCK_STREAM, 0);
-  struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(port)};
-  if (bind(fd, (void *)&address, sizeof address) != 0 || listen(fd, 8) != 0) abort();
+  int fd = bind_to(port, SOCK_STREAM);
+  listen(fd, 8);
   return fd;
 }
 
@@ -34,6 +40,24 @@ static void visit(int client, const char *host, const char *port) {
   close(fd);
 }
 
+/* Passes on the reply to a datagram. */
+static void ping(int client, const char *host, const char *port) {
+  struct addrinfo *found;
+  int fd = socket(AF_INET, SOCK_DGRAM, 0);
+  getaddrinfo(host, port, &(struct addrinfo){.ai_family = AF_INET}, &found);
+  sendto(fd, "ping", 4, 0, found->ai_addr, found->ai_addrlen);
+  if (poll(&(struct pollfd){fd, POLLIN}, 1, 1000) > 0) copy_once(fd, client);
+  close(fd);
+}
+
+static void echo_datagrams(int port) {
+  char line[LINE_BYTES];
+  struct sockaddr_in sender;
+  socklen_t length = sizeof sender;
+  int fd = bind_to(port, SOCK_DGRAM);
+  for (;;) sendto(fd, line, recvfrom(fd, line, sizeof line, 0, &sender, &length), 0, &sender, sizeof sender);
+}
+
 static void give_up(int code) {
   fprintf(stderr, "giving up\n");
   exit(code);
@@ -45,6 +69,8 @@ static void serve(int client) {
   dprintf(client, "%s:", host);
   if (read(client, line, sizeof line - 1) > 0) sscanf(line, "%s %s %s", verb, first, second);
   if (strcmp(verb, "visit") == 0) visit(client, first, second);
+  if (strcmp(verb, "ping") == 0) ping(client, first, second);
+  if (strcmp(verb, "echo") == 0 && fork() == 0 && close(client) == 0) echo_datagrams(atoi(first));
   if (strcmp(verb, "read") == 0) copy_once(fileno(fopen(first, "r")), client);
   if (strcmp(verb, "env") == 0) dprintf(client, "%s", getenv(first));
   if (strcmp(verb, "print") == 0) fprintf(stderr, "> %s\n> %s\n", first, second);

@@ -143,10 +143,45 @@ describe('a Linux program', () => {
     expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning', title }] });
   });
 
-  it('is an error of the harness if it fails after a call that the supervisor refuses', async () => {
-    await expect(printedBy("await ask('unsupported'); await ask('exit 1')")).rejects.toThrow(
-      /has failed. barksim does not support its calls of chroot/,
-    );
+  it('fails the run if it crashes after a call that the supervisor refuses', async () => {
+    const { report } = await run(scenarioOf("await ask('unsupported'); await ask('exit 1')"));
+    expect(report).toMatchObject({ violations: [{ property: 'process/no-crash' }], remarks: [{ kind: 'warning' }] });
+  });
+
+  it('sends and receives datagrams, which a partition drops, also from its tape', async () => {
+    const code = `await ask('echo 7000', 'server2'); await ask('ping server2 7000');
+      await sleep(3000); await ask('ping server2 7000')`;
+    const scenario = scenarioOf(code, {}, [{ kind: 'partition', groups: [[0], [1]], at: 3 * SECOND }]);
+    const { report, printed } = await run(scenario, '1', { savesTapes: true });
+    expect(printed).toEqual(['server2:', 'server1:ping', 'server1:']);
+    const again = await run(scenario, '1', { plan: { ...report.plan, tapes: report.tapes! } });
+    expect([again.printed, again.report.hasLeftTapes]).toEqual([printed, undefined]);
+  });
+
+  it('is a usage error if it listens only on 127.0.0.1', async () => {
+    await expect(printedBy('', { env: { ADDRESS: '127.0.0.1' } })).rejects.toThrow(/127.0.0.1:7000.* 0.0.0.0/);
+  });
+
+  describe('that exits because it cannot join a slower peer', () => {
+    const JOIN = 'true < /dev/tcp/server1/7000';
+    const joining = (script: string): Partial<LinuxServerOptions> => ({
+      command: 'bash',
+      args: ({ index }) => ['-ec', index === 0 ? 'sleep 2; "$0" 7000' : script, command],
+    });
+
+    it.each([
+      ['before it listens', `${JOIN}; "$0" 7000`],
+      ['after it has begun to listen', `"$0" 7000 & sleep 1.5; ${JOIN}; wait`],
+    ])('starts again %s', async (_when, script) => {
+      expect(await printedBy("await sleep(3000); await ask('hello', 'server2')", joining(script))).toEqual([
+        'server2:',
+      ]);
+    });
+
+    it('has crashed if it has served a client', async () => {
+      const { report } = await run(scenarioOf("await ask('visit server2 7002'); await ask('exit 1')"));
+      expect(report.violations).toMatchObject([{ property: 'process/no-crash' }]);
+    });
   });
 
   it('is not a pass if it never listens on its port, but may be booting again at the end', async () => {

@@ -61,6 +61,8 @@ const READ_ALL = 'read a; read folder/b; read new';
 describe('a power loss', () => {
   it.each([
     ['writes', 'write a 1 XY; pwrite a 2 longer; append a end; write a 5000 far'],
+    ['stores into a mapping', 'store a X; store folder/b Y; fsync .'],
+    ['stores between writes and truncations', 'store a XYZ; pwrite a 1 W; store a V; truncate a 1; store a U'],
     ['truncations', 'truncate a 2; ftruncate a 1; replace folder/b X'],
     ['allocations', 'fallocate a 64000000; pwrite a 9000 X; ftruncate a 0'],
     ['new files', 'create-read-only new X; mkdir c; append c/d X'],
@@ -81,7 +83,12 @@ describe('a power loss', () => {
     ['a synced file, and earlier names', 'remove a; append new X; remove folder/b; fsync new', '[failed][other][X]'],
     ['a synced name without its data', 'append new X; rename new a; fsync .', '[][other][failed]'],
     ['a new mapped file after msync', 'ftruncate new 2; store-msync new X', '[old][other][X.]'],
-    ['stores into a mapping, even without a sync', 'store a X', '[Xld][other][failed]'],
+    ['stores into a mapping before fsync', 'store a XY; pwrite a 1 Z; fsync a; store a W', '[XZd][other][failed]'],
+    [
+      'a mapped file that has shrunk and grown',
+      'store a X; truncate a 1; truncate a 3; fsync a',
+      '[X..][other][failed]',
+    ],
   ])('keeps %s', async (_name, steps, expected) => {
     expect(await readsOf([steps, READ_ALL])).toBe(expected);
   });
@@ -93,6 +100,10 @@ describe('a power loss', () => {
   it('undoes writes that have outlived a kill', async () => {
     const phases = ['append a X; append folder/b Y; append new Z', `${READ_ALL}; fsync folder/b`, READ_ALL];
     expect(await readsOf(phases, [after(0, 'kill'), after(1, 'crash')])).toBe('[oldX][otherY][Z][old][otherY][failed]');
+  });
+
+  it('undoes stores that have outlived a kill', async () => {
+    expect(await readsOf(['store a X', 'read a', 'read a'], [after(0, 'kill'), after(1, 'crash')])).toBe('[Xld][old]');
   });
 
   it('undoes writes while the server is already down', async () => {

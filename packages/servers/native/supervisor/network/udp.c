@@ -1,0 +1,113 @@
+#include "network/udp.h"
+
+#include "core/call-table.h"
+#include "core/machine.h"
+#include "network/socket.h"
+
+/* A datagram takes up this much of its socket's buffer, besides its bytes. */
+enum { OVERHEAD_BYTES = 768, ENDPOINT_BYTES = 32 };
+
+struct datagram {
+  struct datagram *next;
+  struct name sender;
+  size_t length;
+  char bytes[];
+};
+
+bool is_udp(const struct file *file) {
+  const struct socket *socket = (const struct socket *)file;
+  return file->type == &SOCKET && socket->is_datagram && socket->name.family == AF_INET;
+}
+
+/* ---- Receiving ---- */
+
+static struct socket *find_receiver(struct name target, struct name sender) {
+  FOR_EACH(socket, sockets) {
+    if (!socket->is_datagram || !overlap(&socket->name, &target)) continue;
+    if (socket->state != CONNECTED || overlap(&socket->peer_name, &sender)) return socket;
+  }
+  return NULL;
+}
+
+/* Returns false if the port is closed. A full buffer drops the datagram. */
+static bool deliver(struct name target, struct name sender, const void *bytes, size_t length) {
+  struct socket *socket = find_receiver(target, sender);
+  if (socket == NULL) return false;
+  size_t used = 0;
+  FOR_EACH(waiting, socket->datagrams) used += waiting->length + OVERHEAD_BYTES;
+  if (used > STREAM_BYTES) return true;
+  struct datagram *datagram = allocate(sizeof *datagram + length);
+  *datagram = (struct datagram){.sender = sender, .length = length};
+  memcpy(datagram->bytes, bytes, length);
+  APPEND(socket->datagrams, datagram);
+  socket->stream.file.input_edges += 1;
+  return true;
+}
+
+void receive_datagram(int port, const char *bytes, size_t length) {
+  char peer[INET_ADDRSTRLEN];
+  int peer_port;
+  const char *line_end = strchr(bytes, '\n');
+  if (line_end == NULL || sscanf(bytes, "%15s %d", peer, &peer_port) != 2) return;
+  const char *payload = line_end + 1;
+  deliver(ip_name(node_address, port), ip_name(inet_addr(peer), peer_port), payload, bytes + length - payload);
+}
+
+static void drop_oldest(struct socket *socket) {
+  struct datagram *oldest = socket->datagrams;
+  socket->datagrams = oldest->next;
+  free(oldest);
+}
+
+long read_datagram(struct file *file, void *bytes, size_t length, int flags) {
+  struct socket *socket = (struct socket *)file;
+  if (socket->error != 0) return -take_error(socket);
+  if (socket->datagrams == NULL) return -EAGAIN;
+  size_t whole_length = socket->datagrams->length;
+  memcpy(bytes, socket->datagrams->bytes, MIN(length, whole_length));
+  socket->sender = socket->datagrams->sender;
+  if (!(flags & MSG_PEEK)) drop_oldest(socket);
+  return whole_length;
+}
+
+size_t next_datagram_length(const struct socket *socket) {
+  return socket->datagrams == NULL ? 0 : socket->datagrams->length;
+}
+
+void drop_datagrams(struct socket *socket) {
+  while (socket->datagrams != NULL) drop_oldest(socket);
+}
+
+/* ---- Sending ---- */
+
+static void send_inside(struct socket *socket, struct name target, const void *bytes, size_t length) {
+  struct name sender = socket->name;
+  choose_addresses(&sender, &target);
+  if (deliver(target, sender, bytes, length) || socket->state != CONNECTED) return;
+  socket->error = ECONNREFUSED;
+  socket->stream.file.input_edges += 1;
+}
+
+static void send_outside(const struct socket *socket, struct name target, const void *bytes, size_t length) {
+  static char record[ENDPOINT_BYTES + MAX_DATAGRAM_BYTES];
+  int start = snprintf(record, ENDPOINT_BYTES, "%s %d\n", inet_ntoa(target.ip.sin_addr), port_of(&target));
+  memcpy(record + start, bytes, length);
+  reply_with(RECORD_DATAGRAM, port_of(&socket->name), record, start + length);
+}
+
+long write_datagram(struct file *file, const void *bytes, size_t length, address_t target, unsigned target_length) {
+  struct socket *socket = (struct socket *)file;
+  struct name name = socket->peer_name;
+  if (target != 0) TRY(read_name(socket, target, target_length, &name));
+  else if (socket->state != CONNECTED) return -EDESTADDRREQ;
+  in_addr_t address = ip_of(&name);
+  if (port_of(&name) == 0 || (is_loopback(ip_of(&socket->name)) && !is_own(address))) return -EINVAL;
+  if (IN_MULTICAST(ntohl(address)) || (ntohl(address) & IN_CLASSB_HOST) == IN_CLASSB_HOST)
+    return refuse(ENETUNREACH, "%s for broadcast or multicast", name_of_call(current->call.number));
+  if (length > MAX_DATAGRAM_BYTES) return -EMSGSIZE;
+  if (socket->error != 0) return -take_error(socket);
+  choose_port(socket);
+  if (is_own(address)) send_inside(socket, name, bytes, length);
+  else send_outside(socket, name, bytes, length);
+  return length;
+}

@@ -1,0 +1,40 @@
+/**
+ * Decides whether a member has exited because its peers were still starting. An operator would start the members in order,
+ * or have systemd or Kubernetes start them again. In a simulation, they all start at once.
+ */
+import { SECOND, type Micros } from '@barksim/sim-core';
+
+export const JOIN_PAUSE_MICROS: Micros = SECOND;
+const MAX_RETRIES = 30;
+
+export class JoinRetries {
+  #retries = 0;
+  /** The newest connection that this boot has opened to another node. */
+  #last: { readonly socket: number; state: 'connecting' | 'connected' | 'refused' } | undefined = undefined;
+  #hasServed = false;
+
+  noteConnecting(socket: number): void {
+    this.#last = { socket, state: 'connecting' };
+  }
+
+  noteResult(socket: number, state: 'connected' | 'refused'): void {
+    if (this.#last?.socket === socket && this.#last.state === 'connecting') this.#last.state = state;
+  }
+
+  /** Call this when the server gets bytes at its main port. */
+  noteClient(): void {
+    this.#hasServed = true;
+  }
+
+  /**
+   * Call this after an exit with an error, before any fault. Returns whether the server starts again. Some programs open
+   * their main port first, and join then.
+   */
+  retry(hasListened: boolean): boolean {
+    const isJoining = hasListened ? this.#last?.state === 'refused' && !this.#hasServed : this.#last !== undefined;
+    if (!isJoining || this.#retries === MAX_RETRIES) return false;
+    this.#retries += 1;
+    this.#last = undefined;
+    return true;
+  }
+}
