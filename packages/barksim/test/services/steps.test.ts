@@ -37,6 +37,7 @@ const TESTED = [
   ['a step checks a refusal on a route that works', scenarios.guarded],
   ['a step that is always refused is waived', scenarios.waived],
   ['a route fails during a written fault without an end', scenarios.lastingOutage],
+  ['a step only connects, and reads', scenarios.listening],
   ['a rate limit ends', scenarios.throttled],
   ['it only reads, and there is no database', scenarios.reading],
   ['a search by POST is declared', scenarios.declared],

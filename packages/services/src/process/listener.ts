@@ -58,6 +58,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onConnect(connection, stack) {
       // The replication and the heartbeats of a real server are not calls: no rule, aimed fault or story is about them.
       if (guest.options.createDevice !== undefined) return undefined;
+      effectsOf(guest.machine).sends += 1;
       const { peer, remotePort } = connection.endpoints;
       const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));
       const client = new ClientConnection(watched, activity, socket.record);

@@ -101,7 +101,7 @@ export class StepWatch {
     this.#warnIfOnlyRedirects();
   }
 
-  /** A redirect to a login may also change data, such as a session. What a form has sent is seldom in that data. */
+  /** A redirect to a login may also change data, such as a session. The values of the form are seldom in that data. */
   #warnIfOnlyRedirects(): void {
     const writes = this.#options.mustWrite
       .flatMap((step) => this.#requestsOf(step))
@@ -209,8 +209,9 @@ export class StepWatch {
       http!.outcome !== 'undecided' || (this.#recorded.has(step) && http!.status! >= 500);
     const stalled = new Set<string>();
     for (const requests of this.#callsOf(step)) {
-      for (const { kind } of requests) stalled.add(kind);
-      for (const { kind } of requests.filter(isDecided)) stalled.delete(kind);
+      const answered = requests.filter(({ http }) => http!.outcome !== undefined);
+      for (const { kind } of answered) stalled.add(kind);
+      for (const { kind } of answered.filter(isDecided)) stalled.delete(kind);
     }
     return [...stalled];
   }

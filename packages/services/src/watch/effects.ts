@@ -2,7 +2,7 @@
 import type { FileCall, Guest } from '@barksim/processes';
 
 export interface Effects {
-  /** Writes to a connection, and datagrams. */
+  /** New connections, writes to a connection, and datagrams. */
   sends: number;
   /** By path. */
   readonly fileChanges: Map<string, number>;

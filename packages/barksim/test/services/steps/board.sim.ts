@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import http2 from 'node:http2';
+import net from 'node:net';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, stub, type StepContext } from '@barksim/services';
@@ -65,6 +66,10 @@ export const formInFile = board('form-in-file', { submit, search }, { FILE: 'not
 export const guarded = board('guarded', { write, intrude });
 export const waived = board('waived', { search, intrude }, {}, ['steps/succeed:intrude']);
 export const throttled = board('throttled', { write }, { BURST: '1', WINDOW_MILLIS: '60000' });
+export const listening = board('listening', {
+  write,
+  listen: () => once(net.connect(81, 'board').resume().end(), 'close'),
+});
 export const reading = board('reading', { read });
 export const searching = board('searching', { write, search }, SQLITE);
 export const declared = board('declared', { write, search }, SQLITE, ['writes/succeed:search']);
