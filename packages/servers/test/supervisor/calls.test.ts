@@ -11,9 +11,14 @@ const CASES = fs
   .readdirSync(FOLDER)
   .flatMap((file) => fs.readFileSync(new URL(file, FOLDER), 'utf8').match(/(?<=^CASE\()\w+/gm)!);
 /** A finding goes to the output of the case, and ends the supervisor. */
-const SANITIZERS = ['-g', '-fsanitize=address,undefined', '-fno-sanitize-recover=all',
-// Older sanitizers crash if the kernel loads the program at a very random address.
-'-no-pie', `${import.meta.dirname}/sanitizer-options.c`];
+const SANITIZERS = [
+  '-g',
+  '-fsanitize=address,undefined',
+  '-fno-sanitize-recover=all',
+  // Older sanitizers crash if the kernel loads the program at a very random address.
+  '-no-pie',
+  `${import.meta.dirname}/sanitizer-options.c`,
+];
 
 let sanitized: Buffer | undefined;
 

@@ -8,7 +8,7 @@
 
 #include "core/call-table.h"
 #include "core/tracee.h"
-#include "files/disk.h"
+#include "disk/disk.h"
 #include "files/epoll.h"
 #include "files/status.h"
 #include "files/streams.h"

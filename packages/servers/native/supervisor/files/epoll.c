@@ -3,7 +3,7 @@
 #include <sys/epoll.h>
 
 #include "core/tracee.h"
-#include "files/disk.h"
+#include "disk/disk.h"
 #include "tasks/signals.h"
 #include "time/clock.h"
 

@@ -5,8 +5,8 @@
 #include "core/machine.h"
 #include "core/random.h"
 #include "core/tracee.h"
-#include "files/disk.h"
-#include "files/journal.h"
+#include "disk/disk.h"
+#include "disk/journal.h"
 #include "files/status.h"
 
 /* The files never have to reach the real disk. */

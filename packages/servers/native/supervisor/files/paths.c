@@ -3,7 +3,7 @@
 #include <dirent.h>
 
 #include "core/tracee.h"
-#include "files/disk.h"
+#include "disk/disk.h"
 #include "tasks/scheduler.h"
 
 enum { MAX_LINKS = 40 };

@@ -8,8 +8,8 @@
 
 #include "core/machine.h"
 #include "core/tracee.h"
-#include "files/disk.h"
-#include "files/journal.h"
+#include "disk/disk.h"
+#include "disk/journal.h"
 
 enum { BLOCK_BYTES = 4096, SECTOR_BYTES = 512, DISK_BLOCKS = 1 << 24, DISK_MAJOR = 8, FILE_SECONDS = 1700000000 };
 /* The real numbers in /proc change when the kernel drops its caches. */

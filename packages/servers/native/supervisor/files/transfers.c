@@ -5,7 +5,7 @@
 
 #include "core/call-table.h"
 #include "core/tracee.h"
-#include "files/disk.h"
+#include "disk/disk.h"
 #include "files/paths.h"
 #include "network/sockets.h"
 #include "network/udp.h"
@@ -121,7 +121,7 @@ static long read_file(int fd, int flags) {
   struct file *file = file_of_call(fd);
   if (file == NULL || (file->flags & O_ACCMODE) == O_WRONLY) return -EBADF;
   if (file->type == &DISK_FILE) return PASS;
-  if (is_udp(file)) return without_excess(receive_from(file, flags), flags);
+  if (is_udp(file) && total_length > 0) return without_excess(receive_from(file, flags), flags);
   return file->type->read == NULL ? -EINVAL : transfer(file, POLLIN, flags);
 }
 
@@ -153,7 +153,9 @@ long on_readv(int fd, address_t parts, int count) {
 long on_recvfrom(int fd, address_t buffer, size_t length, int flags, address_t sender, address_t sender_length) {
   TRY(check_socket(fd, flags));
   use_buffer(buffer, length);
-  long count = read_file(fd, flags);
+  /* Unlike read, it takes a datagram even without a buffer. */
+  struct file *file = file_of_call(fd);
+  long count = is_udp(file) ? without_excess(receive_from(file, flags), flags) : read_file(fd, flags);
   if (count >= 0) TRY(write_sender(fd, sender, sender_length));
   return count;
 }

@@ -34,6 +34,8 @@ struct socket {
   struct datagram *datagrams;
   struct name sender;
   bool is_bound;
+  /* As it was given to bind. */
+  struct name bound_name;
   /* No connect has returned the result of the last attempt yet. */
   bool owes_result;
   /* The next call returns this error. */

@@ -134,7 +134,7 @@ static struct socket *create_socket(int family, int type) {
   socket->name.family = family;
   socket->name.length = family == AF_INET ? sizeof(struct sockaddr_in) : sizeof(sa_family_t);
   if (family == AF_NETLINK) socket->name.length = sizeof(struct sockaddr_nl);
-  socket->peer_name = socket->name;
+  socket->peer_name = socket->bound_name = socket->name;
   APPEND(sockets, socket);
   return socket;
 }
@@ -212,7 +212,7 @@ static bool both_have(const struct socket *first, const struct socket *second, i
 
 /* Returns 0 if the socket may have this name. Only one of the sockets that share a port may receive on it. */
 static long check_unused(const struct socket *socket, const struct name *name) {
-  if (name->length == sizeof name->family) return 0;
+  if (name->family == AF_INET ? port_of(name) == 0 : name->length == sizeof name->family) return 0;
   FOR_EACH(other, sockets) {
     bool receives = other->state == LISTENING || (is_udp(&other->stream.file) && port_of(&other->name) != 0);
     if (other == socket || other->is_datagram != socket->is_datagram) continue;
@@ -238,10 +238,11 @@ long on_bind(int fd, address_t address, unsigned length) {
   if (name.family == AF_NETLINK) return 0;
   if (socket->is_datagram && name.family == AF_UNIX && name.length > sizeof name.family) return refuse_unix_datagrams();
   if (socket->is_bound || socket->state != FRESH) return -EINVAL;
+  if (is_udp(&socket->stream.file) && port_of(&socket->name) != 0) return -EINVAL;
   if (name.family == AF_INET && !is_own(ip_of(&name))) return -EADDRNOTAVAIL;
   if (is_path(&name)) TRY(look_up_path(&name, true));
   TRY(check_unused(socket, &name));
-  socket->name = name;
+  socket->name = socket->bound_name = name;
   socket->is_bound = true;
   choose_port(socket);
   if (socket->is_datagram) announce_port(socket);
@@ -357,7 +358,7 @@ static long connect_datagrams(struct socket *socket, address_t address, unsigned
   sa_family_t family;
   TRY(READ(address, family));
   if (family != AF_UNSPEC) TRY(set_peer(socket, address, length));
-  else if (is_udp(&socket->stream.file) && !socket->is_bound) socket->name = ip_name(INADDR_ANY, 0);
+  else if (is_udp(&socket->stream.file)) socket->name = socket->bound_name;
   socket->state = family == AF_UNSPEC ? FRESH : CONNECTED;
   return 0;
 }

@@ -8,7 +8,7 @@
 
 #include "core/call-table.h"
 #include "core/tracee.h"
-#include "files/disk.h"
+#include "disk/disk.h"
 #include "tasks/memory.h"
 #include "tasks/scheduler.h"
 

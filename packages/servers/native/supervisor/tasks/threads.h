@@ -25,7 +25,7 @@ typedef uint64_t signals_t;
 struct thread;
 typedef bool condition_t(struct thread *thread);
 
-/* The changes of files/journal.h that a sync covers, by their numbers. A zeroed one covers nothing. */
+/* The changes of disk/journal.h that a sync covers, by their numbers. A zeroed one covers nothing. */
 struct sync_scope {
   uint64_t last_entry, last_write;
   /* The file whose writes and resizes it covers, or 0 for all files. */

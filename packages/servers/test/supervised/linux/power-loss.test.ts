@@ -82,7 +82,11 @@ describe('a power loss', () => {
     ['all before syncfs', 'append a X; rename folder/b new; syncfs', '[oldX][failed][other]'],
     ['a synced file, and earlier names', 'remove a; append new X; remove folder/b; fsync new', '[failed][other][X]'],
     ['a synced name without its data', 'append new X; rename new a; fsync .', '[][other][failed]'],
-    ['a new mapped file after msync', 'ftruncate new 2; store-msync new X', '[old][other][X.]'],
+    [
+      'a new mapped file after msync, and no other',
+      'append a X; ftruncate new 2; store-msync new X',
+      '[old][other][X.]',
+    ],
     ['stores into a mapping before fsync', 'store a XY; pwrite a 1 Z; fsync a; store a W', '[XZd][other][failed]'],
     [
       'a mapped file that has shrunk and grown',

@@ -122,6 +122,7 @@ CASE(mapped_files) {
   char *mapped = mmap(NULL, 1 << 30, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
   strcpy(mapped + 4094, "across");
   mapped[1 << 29] = 1;
+  SHOW(msync(mapped + 100, 1, MS_SYNC));
   SHOW(pwrite(fd, "R", 1, 4096), fsync(fd));
   SHOW(ftruncate(fd, 4098), pread(fd, text, sizeof text, 4094));
   puts(text);

@@ -147,6 +147,7 @@ CASE(udp) {
   SHOW(sendto(client, large, 65508, 0, &name, sizeof name));
   SHOW(sendto(client, "first", 5, 0, &name, sizeof name));
   SHOW(recvfrom(server, text, 2, MSG_PEEK | MSG_TRUNC, &sender, &length));
+  SHOW(read(server, text, 0), bind(client, &(struct sockaddr){AF_INET}, length));
   SHOW(ioctl(server, FIONREAD, &number), number);
   SHOW(read(server, text, 3));
   SHOW(sendto(client, "", 0, 0, &name, sizeof name), events_of(server, -1));

@@ -1,8 +1,8 @@
-#include "files/mapped-files.h"
+#include "disk/mapped-files.h"
 
 #include <sys/mman.h>
 
-#include "files/journal.h"
+#include "disk/journal.h"
 
 /* The same on all processors, so that a seed loses the same stores. */
 enum { PAGE_BYTES = 4096, BLOCK_BYTES = 64 * PAGE_BYTES };
@@ -46,8 +46,25 @@ static void update_copy(const struct mapped_file *file, off_t start, off_t end, 
   }
 }
 
+static void release(struct mapped_file *file) {
+  REMOVE(mapped_files, file);
+  close(file->fd);
+  close(file->copy_fd);
+  free(file);
+}
+
+/* A power loss cannot bring back a file without a link. The journal has one until the removal is durable. */
+static void release_removed_files(void) {
+  struct stat status;
+  for (struct mapped_file *file = mapped_files, *next; file != NULL; file = next) {
+    next = file->next;
+    if (fstat(file->fd, &status) == 0 && status.st_nlink == 0) release(file);
+  }
+}
+
 void watch_mapped_file(const char *real, ino_t inode) {
   if (find_mapped_file(inode) != NULL) return;
+  release_removed_files();
   struct mapped_file *file = allocate(sizeof *file);
   *file = (struct mapped_file){NULL, inode, open_despite_mode(real, O_RDONLY), memfd_create("copy", MFD_CLOEXEC)};
   require(file->fd >= 0 && file->copy_fd >= 0, "keep a mapped file open");
@@ -76,9 +93,5 @@ void copy_length(ino_t inode, off_t length) {
 
 void release_mapped_files(void) {
   collect_stores(0, 0, MAX_OFFSET);
-  for (struct mapped_file *file; (file = mapped_files) != NULL; free(file)) {
-    mapped_files = file->next;
-    close(file->fd);
-    close(file->copy_fd);
-  }
+  while (mapped_files != NULL) release(mapped_files);
 }

@@ -1,4 +1,4 @@
-#include "files/journal.h"
+#include "disk/journal.h"
 
 #include <inttypes.h>
 

@@ -7,9 +7,9 @@
  *
  * - A sync of a file covers its bytes and its length, and all names up to the last change of its own.
  * - A sync of a directory covers all names.
- * - sync, syncfs and msync cover everything.
+ * - sync and syncfs cover everything.
  *
- * It leaves out permissions. files/mapped-files.h finds the stores into shared mappings.
+ * It leaves out permissions. disk/mapped-files.h finds the stores into shared mappings.
  */
 #pragma once
 

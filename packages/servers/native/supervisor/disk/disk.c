@@ -1,11 +1,12 @@
-#include "files/disk.h"
+#include "disk/disk.h"
 
 #include <sys/file.h>
 #include <sys/mman.h>
 
 #include "core/tracee.h"
-#include "files/journal.h"
-#include "files/mapped-files.h"
+#include "disk/journal.h"
+#include "disk/mapped-files.h"
+#include "tasks/memory.h"
 #include "time/clock.h"
 
 enum { LOCK_RETRY_NANOS = 10 * MILLISECOND };
@@ -46,7 +47,18 @@ long on_fsync(int fd) {
 
 long on_sync(void) { return await_sync(NULL); }
 
-long on_msync(address_t address, size_t length, int flags) { return flags & MS_SYNC ? await_sync(NULL) : PASS; }
+/* It syncs everything if the range has several mappings, or if the file has lost the name by which it was mapped. */
+long on_msync(address_t address, size_t length, int flags) {
+  if (!(flags & MS_SYNC) || flags & MS_ASYNC || length == 0) return PASS;
+  if (current->call.is_retry) return await_sync(NULL);
+  TRY(INJECT(SYS_msync, address, length, flags & ~MS_SYNC));
+  struct mapping mapping = find_mapping(address);
+  if (length > mapping.end - address) return await_sync(NULL);
+  struct path path;
+  if (mapping.name[0] != '/') return 0;
+  if (resolve_text(AT_FDCWD, mapping.name, 0, &path) < 0 || !path.exists) return await_sync(NULL);
+  return await_sync(&(struct disk_file){.area = path.area, .status = path.status});
+}
 
 /* ---- Writes ---- */
 
@@ -102,11 +114,11 @@ long end_resize(struct resize resize, long result) {
   return check_space(result);
 }
 
-/* A read-only mapping counts too, because mprotect makes no stop. */
-void note_shared_mapping(int fd) {
+void note_shared_mapping(int fd, int protection) {
   struct disk_file *file = journaled_file(fd);
   if (file == NULL) return;
-  watch_mapped_file(real_descriptor_path(fd), file->status.st_ino);
+  /* bbolt and LMDB map a large file only to read it, and sync it often. */
+  if (protection & PROT_WRITE) watch_mapped_file(real_descriptor_path(fd), file->status.st_ino);
   /* barksim restores only files with a new modification time. On tmpfs, a store may leave the old one. */
   require(utimensat(AT_FDCWD, real_descriptor_path(fd), NULL, 0) == 0, "touch a file");
 }

@@ -1,7 +1,7 @@
-#include "files/power-loss.h"
+#include "disk/power-loss.h"
 
 #include "core/random.h"
-#include "files/journal.h"
+#include "disk/journal.h"
 
 /* A disk writes a sector completely or not at all. Databases rely on that when they write a page of their log again. */
 enum { SECTOR_BYTES = 512 };
