@@ -9,7 +9,7 @@ export { mysqlServer } from './mysql/mysql-server.ts';
 export type { MysqlOptions } from './mysql/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
 export type { ServerPlace } from './supervised/launch.ts';
-export { linuxServer, type LinuxServerOptions } from './supervised/linux-server.ts';
+export { linuxServer, type LinuxServerOptions } from './linux/linux-server.ts';
 export { redisServer, type RedisOptions } from './redis/redis-server.ts';
 export { redisSentinel, type SentinelOptions } from './redis/sentinel.ts';
 export type { ServerFailures } from './process/failures.ts';

@@ -3,6 +3,7 @@
  * or have systemd or Kubernetes start them again. In a simulation, they all start at once.
  */
 import { SECOND, type Micros } from '@barksim/sim-core';
+import { isSignalCode } from './server-error.ts';
 
 export const JOIN_PAUSE_MICROS: Micros = SECOND;
 const MAX_RETRIES = 30;
@@ -12,6 +13,15 @@ export class JoinRetries {
   /** The newest connection that this boot has opened to another node. */
   #last: { readonly socket: number; state: 'connecting' | 'connected' | 'refused' } | undefined = undefined;
   #hasServed = false;
+
+  /** Otherwise, only the time of the exit suggests its cause. */
+  get wasRefused(): boolean {
+    return this.#last?.state === 'refused';
+  }
+
+  noteBoot(): void {
+    this.#last = undefined;
+  }
 
   noteConnecting(socket: number): void {
     this.#last = { socket, state: 'connecting' };
@@ -27,14 +37,14 @@ export class JoinRetries {
   }
 
   /**
-   * Call this after an exit with an error, before any fault. Returns whether the server starts again. Some programs open
+   * Call this after an exit before any fault. Returns whether the server starts again. Some programs open
    * their main port first, and join then.
    */
-  retry(hasListened: boolean): boolean {
-    const isJoining = hasListened ? this.#last?.state === 'refused' && !this.#hasServed : this.#last !== undefined;
+  retry(code: number, hasListened: boolean): boolean {
+    if (code === 0 || isSignalCode(code)) return false;
+    const isJoining = hasListened ? this.wasRefused && !this.#hasServed : this.#last !== undefined;
     if (!isJoining || this.#retries === MAX_RETRIES) return false;
     this.#retries += 1;
-    this.#last = undefined;
     return true;
   }
 }

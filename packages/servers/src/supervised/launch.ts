@@ -6,6 +6,9 @@ import type { Installation } from './installation.ts';
 
 export type { ServerPlace };
 
+/** A server may append lines for barksim to this file. They do not mix with its output. */
+export const REPORT_FILE = '/tmp/barksim-reports';
+
 /** The working directory of a server is `/data`, which has the files of its image. */
 export interface Launch {
   readonly installation: Installation;
@@ -14,7 +17,7 @@ export interface Launch {
   readonly env?: Environment;
   /** The main port: the one on which the server listens for clients. */
   readonly port: number;
-  /** Whether its replies have what it prints, which then is the output of its node. */
+  /** Whether its replies have what it prints, which then is the output of its node, and the lines of `REPORT_FILE`. */
   readonly showsOutput?: boolean;
 }
 

@@ -8,6 +8,7 @@ import { TERMINATE_SESSIONS, type Endpoint, type RelayAction, type RelayInput } 
 const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: RelayInput) => RelayAction[];
 const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
+const listeners: net.Server[] = [];
 const udpSockets = new Map<number, dgram.Socket>();
 /** The times of the pending ticks. Timers are never cleared: barksim would take them for timeouts. */
 const ticks = new Set<number>();
@@ -20,7 +21,9 @@ function pass(input: RelayInput): void {
 function carryOut(action: RelayAction): void {
   switch (action.type) {
     case 'listen':
-      return acceptAt(action.port);
+      return void listeners.push(acceptAt(action.port));
+    case 'stop-listening':
+      return listeners.splice(0).forEach((listener) => listener.close());
     case 'receive':
       return void udpSocketAt(action.port);
     case 'datagram':
@@ -41,8 +44,8 @@ function carryOut(action: RelayAction): void {
 }
 
 /** The option `failures` is only for the main port. */
-function acceptAt(port: number): void {
-  listen(port === settings.port ? settings : { ...settings, port, failures: {} }, (connection) => {
+function acceptAt(port: number): net.Server {
+  return listen(port === settings.port ? settings : { ...settings, port, failures: {} }, (connection) => {
     const socket = (acceptedCount += 1);
     const session = follow(socket, connection);
     pass({ type: 'accept', socket, port, peer: connection.peer });

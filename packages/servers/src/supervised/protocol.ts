@@ -32,6 +32,8 @@ export interface Protocol extends Partial<DataSource> {
    * Several of them then share one event.
    */
   readonly timerSlackMicros?: Micros;
+  /** The first boot of a run starts this much later. */
+  readonly startDelayMicros?: Micros;
   /** Whether the server starts again if it exits while its peers start. The protocol must have no state of a boot. */
   readonly retriesJoin?: boolean;
   /** The error that a new connection gets from a server without a free slot. */
@@ -49,13 +51,16 @@ export interface Protocol extends Partial<DataSource> {
   terminateSession?(connection: number, session?: Session): void;
   /** Runs after each input to a ready server, and may use the link. Returns the monotonic time of its next call. */
   afterInput?(isTick: boolean): Micros | undefined;
+  /** Gets each line of the output and of the reports. See `Launch.showsOutput`. */
+  onLine?(line: string): void;
   /** Returns the lines of the result. */
   query?(link: ServerLink, text: string): string[];
 }
 
-/** `previous` is the protocol of the node's last life in this run. */
+/** `previous` is the protocol of the node's last life in this run. `run` is the same object for all nodes. */
 export type CreateProtocol<P extends Protocol = Protocol> = (
   link: ServerLink,
   host: DeviceHost,
   previous: Protocol | undefined,
+  run: object,
 ) => P;

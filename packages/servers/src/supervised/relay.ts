@@ -7,7 +7,7 @@ import {
   type IdVariant,
   type Tables,
 } from '@barksim/services/internal';
-import { MILLISECOND, SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
+import { MILLISECOND, SECOND, SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
 import { JOIN_PAUSE_MICROS, JoinRetries } from './join-retries.ts';
 import type { ServerSetup } from './launch.ts';
 import type { CreateProtocol, Protocol, Session } from './protocol.ts';
@@ -25,6 +25,9 @@ const EVENTS_PER_INPUT = 2;
 
 /** See `Protocol.timerSlackMicros`. */
 const SILENCE_PER_SLACK = 8;
+
+/** A server may open its port at one address after the other. */
+const NEXT_ADDRESS_MICROS: Micros = 2 * SECOND;
 
 const lastRelays = new WeakMap<ServerTape, Relay>();
 
@@ -52,11 +55,11 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #openPorts = new Set<number>();
   readonly #actions: RelayAction[] = [];
   readonly #joins = new JoinRetries();
-  /** Set while a member that could not join waits for its next boot. */
-  #rebootMicros: Micros | undefined = undefined;
+  /** Set while the server waits for a late start, or for another try to join. */
+  #bootMicros: Micros | undefined = undefined;
   #outboundCount = 0;
-  /** Whether the server has opened its main port at 127.0.0.1. */
-  #listensLocally = false;
+  /** A server that has opened its main port at 127.0.0.1 must open it for other nodes by then. */
+  #loopbackEndMicros: Micros = Infinity;
   #isReady = false;
   /** Syncs take no time meanwhile, so that the changes are complete before the first step. */
   #isShiftingIds = false;
@@ -93,23 +96,25 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const previous = lastRelays.get(this.#tape);
     this.#isFirstLife = previous === undefined;
     this.#hasListenedBefore = previous !== undefined && previous.missingPort === undefined;
-    this.protocol = createProtocol(this.#link, host, previous?.protocol);
+    this.protocol = createProtocol(this.#link, host, previous?.protocol, this.#tape.run);
+    const { startDelayMicros = 0 } = this.protocol;
+    if (this.#isFirstLife && startDelayMicros > 0) this.#bootMicros = host.monotonicMicros() + startDelayMicros;
     lastRelays.set(this.#tape, this);
   }
 
   /** The main port, unless the server has listened on it in this run. */
   get missingPort(): number | undefined {
-    const isListening = this.#link.isListening && this.#rebootMicros === undefined;
+    const isListening = this.#link.isListening && this.#bootMicros === undefined;
     return this.#hasListenedBefore || isListening ? undefined : this.#port;
   }
 
   handle(input: RelayInput): RelayAction[] {
     if (this.#hasExited) return [];
-    if (this.#rebootMicros !== undefined) return this.#waitForReboot(input, this.#rebootMicros);
+    if (this.#bootMicros !== undefined) return this.#waitForBoot(input, this.#bootMicros);
     this.#host.probe.countWork(EVENTS_PER_INPUT);
     if (input.type !== 'tick' || !this.#isReady) this.#endSilence();
     this.#carryOut(input);
-    if (this.#listensLocally && !this.#link.isListening) throw onlyLoopback(this.#serverName, this.#port);
+    this.#checkLoopback();
     const isReady = this.#checkReady();
     const protocolMicros = isReady ? this.protocol.afterInput?.(input.type === 'tick') : undefined;
     this.#countSlowCommit();
@@ -175,9 +180,17 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #boot(): void {
     this.#host.probe.countWork(EVENTS_PER_BOOT);
     this.#lagMicros = this.#isFirstLife ? (this.protocol.headStartMicros ?? 0) : 0;
+    this.#joins.noteBoot();
     this.#link.boot(this.#bootSeed);
     this.#link.runUntil(() => this.#checkReady(), this.#lagMicros);
     this.#lagMicros = 0;
+  }
+
+  #checkLoopback(): void {
+    if (this.#loopbackEndMicros === Infinity || this.#link.isListening || !this.#host.probe.isUndisturbed()) return;
+    const { wakeMicros, exit } = this.#link;
+    if (exit === undefined && (wakeMicros ?? Infinity) > this.#loopbackEndMicros)
+      throw onlyLoopback(this.#serverName, this.#port);
   }
 
   #checkReady(): boolean {
@@ -221,29 +234,34 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#actions.push({ type: 'tick', delayMicros: Math.max(1, micros - this.#host.monotonicMicros()) });
   }
 
-  /** The ports of the node stay open meanwhile. */
-  #waitForReboot(input: RelayInput, rebootMicros: Micros): RelayAction[] {
+  #waitForBoot(input: RelayInput, bootMicros: Micros): RelayAction[] {
     if (input.type === 'stop') return [{ type: 'exit', code: 0 }];
     if (input.type === 'accept') return [{ type: 'close', socket: input.socket }];
-    if (input.type !== 'tick') return [];
-    const delayMicros = rebootMicros - this.#host.monotonicMicros();
+    const delayMicros = bootMicros - this.#host.monotonicMicros();
     if (delayMicros > 0) return [{ type: 'tick', delayMicros }];
-    this.#rebootMicros = undefined;
+    this.#bootMicros = undefined;
     return this.handle({ type: 'boot' });
   }
 
-  #planReboot({ code }: ServerExit): void {
-    this.#host.probe.note(`exits with code ${code} while its peers start, and is started again`);
-    this.#isReady = this.#listensLocally = false;
+  #planReboot({ code, log }: ServerExit): void {
+    const subject = `exits with code ${code} while its peers start, and is started again`;
+    const seen = `its last line is "${log.split('\n').at(-1)}". If it only could not join yet, accept this warning`;
+    this.#host.probe.note(subject);
+    if (!this.#joins.wasRefused)
+      this.#host.report({ rule: 'process/no-crash', subject, expected: 'a member starts', seen, isWarning: true });
+    this.#isReady = false;
+    this.#loopbackEndMicros = Infinity;
+    this.#actions.push({ type: 'stop-listening' });
+    this.#openPorts.clear();
     this.#sockets.clear();
-    this.#rebootMicros = this.#host.monotonicMicros() + JOIN_PAUSE_MICROS;
-    this.#tickAt(this.#rebootMicros);
+    this.#bootMicros = this.#host.monotonicMicros() + JOIN_PAUSE_MICROS;
+    this.#tickAt(this.#bootMicros);
   }
 
   /** The node ends like any process, unless its setup or the start of its peers may be the cause. */
   #exit(exit: ServerExit): void {
     if (this.#host.probe.isUndisturbed()) {
-      if (this.protocol.retriesJoin === true && exit.code !== 0 && this.#joins.retry(this.#isReady))
+      if (this.protocol.retriesJoin === true && this.#joins.retry(exit.code, this.#isReady))
         return this.#planReboot(exit);
       if (!this.#isReady) throw startFailureOf(this.#serverName, exit, this.#link.refusedCalls);
     }
@@ -349,9 +367,12 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const { probe } = this.#host;
     const reply = this.#disk.exchange(request);
     if (reply.printed !== undefined) this.#print(reply.printed);
+    for (const lines of [reply.printed, reply.reported])
+      lines?.match(/.+/g)?.forEach((line) => this.protocol.onLine?.(line));
     for (const port of reply.receives ?? []) this.#actions.push({ type: 'receive', port });
     for (const datagram of reply.datagrams ?? []) this.#actions.push({ ...datagram, type: 'datagram' });
-    this.#listensLocally ||= reply.listensLocally?.includes(this.#port) === true;
+    if (reply.listensLocally?.includes(this.#port) === true)
+      this.#loopbackEndMicros = request.monotonicMicros + NEXT_ADDRESS_MICROS;
     for (const name of reply.refusedCalls ?? []) this.#warnOfRefusal(name);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;

@@ -1,4 +1,4 @@
-/** Puts the data directory of a real server on the disk of its node. `native/supervisor/files/journal.h` has the model. */
+/** Puts the data directory of a real server on the disk of its node. `native/supervisor/disk/journal.h` has the model. */
 import type { RuntimeProbe } from '@barksim/sim-core';
 import type { ExternalFiles, ExternalSyncs } from '@barksim/sim-core/internal';
 import type { Exchange } from './server-link.ts';

@@ -55,12 +55,15 @@ export function onlyLoopback(name: string, port: number): ScenarioError {
   return new ScenarioError(`${problem}. Let it listen on 0.0.0.0, and give it the names of its peers`, undefined);
 }
 
+export function isSignalCode(code: number): boolean {
+  return code >= SIGNAL_CODES.first && code <= SIGNAL_CODES.last;
+}
+
 function adviseExit(code: number, refusedCalls: ReadonlySet<string>): string {
   if (code === 0) return 'It must stay in the foreground';
   if (code === NOT_LOADED_CODE)
     return 'Install the libraries or the interpreter that it needs, where every user can read them';
-  if (code >= SIGNAL_CODES.first && code <= SIGNAL_CODES.last)
-    return 'A signal has ended it. Check that it runs on this machine, or use another build';
+  if (isSignalCode(code)) return 'A signal has ended it. Check that it runs on this machine, or use another build';
   return `Check its options in the scenario${refusedCalls.size > 0 ? ', or use another build' : ''}`;
 }
 

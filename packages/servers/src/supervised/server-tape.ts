@@ -72,6 +72,11 @@ export class ServerTape implements Tape {
     this.#server = tape?.server;
   }
 
+  /** The same object for all tapes of a run. */
+  get run(): object {
+    return this.#run;
+  }
+
   get serverName(): string {
     return this.#server ?? 'the server';
   }

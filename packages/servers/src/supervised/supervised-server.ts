@@ -9,7 +9,8 @@ import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
 import { Framer } from '@barksim/wire';
 import { captureImage, restoreImage, type Image } from './image.ts';
-import type { Launch } from './launch.ts';
+import { GrowingFile } from './growing-file.ts';
+import { REPORT_FILE, type Launch } from './launch.ts';
 import { findSupervisor } from './native.ts';
 import {
   createServerDirectory,
@@ -43,8 +44,8 @@ export class SupervisedServer {
   readonly #name: string;
   readonly #image: Image;
   readonly #showsOutput: boolean;
-  /** The length of the log at the last reply. */
-  #shownBytes = 0;
+  readonly #output = new GrowingFile();
+  readonly #reports = new GrowingFile();
   readonly #descriptors: Descriptors;
   readonly #buffer = Buffer.alloc(1 << 16);
   readonly #records = new Framer(findRecordEnd);
@@ -89,7 +90,8 @@ export class SupervisedServer {
     this.isUsable = false;
     if (request.operation === 'boot') {
       fs.ftruncateSync(this.#descriptors.log);
-      this.#shownBytes = 0;
+      this.#output.rewind();
+      this.#reports.rewind();
       this.#refusedCalls.clear();
       this.#lastInput = undefined;
     }
@@ -164,25 +166,32 @@ export class SupervisedServer {
     }
   }
 
-  /** An unfinished line waits for its end. */
   #addOutput(reply: ServerReply): void {
-    const { size } = fs.fstatSync(this.#descriptors.log);
-    if (size === this.#shownBytes) return;
-    const bytes = this.#readLogFrom(this.#shownBytes);
-    const length = reply.exit === undefined ? bytes.lastIndexOf('\n') + 1 : bytes.length;
-    if (length > 0) reply.printed = bytes.toString('utf8', 0, length);
-    this.#shownBytes = size - bytes.length + length;
+    const hasEnded = reply.exit !== undefined;
+    const [printed, reported] = [this.#output.readLines(this.#descriptors.log, hasEnded), this.#readReports(hasEnded)];
+    if (printed !== '') reply.printed = printed;
+    if (reported !== '') reply.reported = reported;
   }
 
-  readonly #readLog = (): string =>
-    this.#readLogFrom(0).toString().trim().split('\n').slice(-SHOWN_LOG_LINES).join('\n');
+  /** A link might lead to a file that the server itself cannot read. */
+  #readReports(hasEnded: boolean): string {
+    const file = path.join(this.directory, 'machine', REPORT_FILE);
+    if (fs.lstatSync(file, { throwIfNoEntry: false })?.isFile() !== true) return '';
+    const descriptor = fs.openSync(file, 'r');
+    try {
+      return this.#reports.readLines(descriptor, hasEnded);
+    } finally {
+      fs.closeSync(descriptor);
+    }
+  }
 
-  /** Returns only the end if the rest of the log is longer than the buffer. */
-  #readLogFrom(start: number): Buffer {
+  /** Returns the last lines. */
+  readonly #readLog = (): string => {
     const { log } = this.#descriptors;
-    const position = Math.max(start, fs.fstatSync(log).size - this.#buffer.length);
-    return this.#buffer.subarray(0, fs.readSync(log, this.#buffer, { position }));
-  }
+    const position = Math.max(0, fs.fstatSync(log).size - this.#buffer.length);
+    const end = this.#buffer.toString('utf8', 0, fs.readSync(log, this.#buffer, { position }));
+    return end.trim().split('\n').slice(-SHOWN_LOG_LINES).join('\n');
+  };
 }
 
 function forbidden(what: string): ScenarioError {

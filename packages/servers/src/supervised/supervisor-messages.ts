@@ -104,6 +104,7 @@ export interface ServerReply {
   refusedCalls?: string[];
   /** See `Launch.showsOutput`. */
   printed?: string;
+  reported?: string;
   exit?: ServerExit;
   /** The result of `list-unsynced`. */
   unsynced?: UnsyncedChange[];
@@ -206,6 +207,7 @@ export function hasShapeOfReply(reply: ServerReply): boolean {
     connects.every(({ connection, peer }) => Number.isInteger(connection) && isEndpoint(peer)) &&
     refusedCalls.every(isText) &&
     isText(reply.printed ?? '') &&
+    isText(reply.reported ?? '') &&
     unsynced.every(isChange) &&
     (exit === undefined || (Number.isInteger(exit.code) && isText(exit.log)))
   );

@@ -55,6 +55,7 @@ async function printedBy(...args: Parameters<typeof scenarioOf>): Promise<readon
 it.each<[object, string]>([
   [{ port: undefined }, 'linuxServer() needs `command` and `port`'],
   [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
+  [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with the group key'],
   [{ args: '-v' }, 'expected a list of strings'],
   [{ files: { '../outside': '' } }, 'expected texts by relative path'],
 ])('refuses the options %o', (options, message) => {
@@ -158,6 +159,10 @@ describe('a Linux program', () => {
     expect([again.printed, again.report.hasLeftTapes]).toEqual([printed, undefined]);
   });
 
+  it('starts its nodes one after the other with `stagger`', async () => {
+    expect(await printedBy('printSeconds()', { stagger: '3s' })).toEqual(['4']);
+  });
+
   it('is a usage error if it listens only on 127.0.0.1', async () => {
     await expect(printedBy('', { env: { ADDRESS: '127.0.0.1' } })).rejects.toThrow(/127.0.0.1:7000.* 0.0.0.0/);
   });
@@ -176,6 +181,19 @@ describe('a Linux program', () => {
       expect(await printedBy("await sleep(3000); await ask('hello', 'server2')", joining(script))).toEqual([
         'server2:',
       ]);
+    });
+
+    it('refuses connections until it starts again', async () => {
+      const script = '"$0" 7000 & sleep 4; mkdir once && true < /dev/tcp/server1/7002; wait';
+      const code = `await sleep(${DEFAULT_START_MILLIS + 4500} - Date.now()); await ask('hello', 'server2')`;
+      expect(await printedBy(code, joining(script))).toEqual(['ECONNREFUSED']);
+    });
+
+    it('gets a warning if no connection was refused, and no retry after a fatal signal', async () => {
+      const endingOnce = (end: string) => joining(`sleep 4; ${JOIN}; mkdir once && ${end}; "$0" 7000`);
+      const { report } = await run(scenarioOf('', endingOnce('exit 2')));
+      expect(report.remarks).toMatchObject([{ title: expect.stringContaining('code 2 while its peers start') }]);
+      await expect(printedBy('', endingOnce('kill -SEGV $$'))).rejects.toThrow('exits with code 139');
     });
 
     it('has crashed if it has served a client', async () => {
@@ -230,6 +248,41 @@ describe('a Linux program', () => {
     const [first, second] = names.map((name) => fs.readFileSync(path.join(folder, name), 'utf8'));
     expect(first).toContain('/data/traced');
     expect(second).toBe(first);
+  });
+
+  describe('has its output checked', () => {
+    const agree = { 'one leader': /leads (?<key>\d+)/g, 'one command': /applies (?<key>\d+) (?<value>\w+)/ };
+    const runScripts = async (...scripts: string[]) => {
+      const args: LinuxServerOptions['args'] = ({ index }) => ['-c', `${scripts[index] ?? ':'}; "$0" 7000`, command];
+      return (await run(scenarioOf('', { command: 'sh', args, agree }))).report;
+    };
+    const asserting = (fields: object): string => {
+      const usual = { message: 'it', assert_type: 'always', hit: true, must_hit: true, condition: false };
+      return `echo '${JSON.stringify({ antithesis_assert: { ...usual, ...fields } })}' >> $ANTITHESIS_SDK_LOCAL_OUTPUT`;
+    };
+
+    it.each([
+      [
+        String.raw`printf 'leads \033[1m1\n'`,
+        'sleep 1; echo leads 1',
+        'server2 prints "leads 1", but server1 has printed "leads 1"',
+      ],
+      ['echo applies 1 a; printf "%070000d\\n" 0', 'sleep 1; echo applies 1 b', 'server2 prints "applies 1 b"'],
+      [asserting({ location: { file: '/src/log.go', begin_line: 7 } }), ':', 'server1 fails it at log.go:7'],
+      [asserting({ assert_type: 'reachability', must_hit: false }), ':', 'server1 reaches it'],
+    ])('and fails: %#', async (first, second, seen) => {
+      expect((await runScripts(first, second)).violations).toMatchObject([{ seen: expect.stringContaining(seen) }]);
+    });
+
+    it('and counts the checks, also those that never run', async () => {
+      const reports = [{ hit: false }, { assert_type: 'sometimes' }, { assert_type: 'reachability', condition: true }];
+      const report = await runScripts(
+        'echo leads 1; echo leads 1',
+        `echo leads 2; ${reports.map(asserting).join('; ')}`,
+      );
+      const checks = { 'one leader': 3, 'one command': 0, it: 0 };
+      expect(report).toMatchObject({ violations: [], tested: { checks }, coverage: { it: 1 } });
+    });
   });
 
   it('prints whole lines', async () => {

@@ -2,6 +2,9 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import type { Duration } from '@barksim/authoring';
+import { toMicros } from '@barksim/authoring/internal';
 import { baseDirectoryOf, checkOptionTypes, findFile, type Environment, type OptionTypes } from '@barksim/processes';
 import { digestOf, type NodeProcess, type ProcessOptions } from '@barksim/services/internal';
 import {
@@ -13,9 +16,12 @@ import {
   type OptionNames,
 } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
-import { findAccessProblem, type Installation } from './installation.ts';
-import type { NodeLaunch, ServerPlace, ServerSetup } from './launch.ts';
-import { realServer } from './real-server.ts';
+import { findAccessProblem, type Installation } from '../supervised/installation.ts';
+import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
+import type { CreateProtocol } from '../supervised/protocol.ts';
+import { realServer } from '../supervised/real-server.ts';
+import { Agreements } from './agreements.ts';
+import { checkAssertion, SDK_ENVIRONMENT } from './sdk-assertions.ts';
 
 export interface LinuxServerOptions extends Pick<ProcessOptions, 'onError'> {
   /** The program: a name on the PATH, or a path. A relative path starts at the package of the scenario. */
@@ -24,10 +30,17 @@ export interface LinuxServerOptions extends Pick<ProcessOptions, 'onError'> {
   readonly port: number;
   /** Command-line arguments. The program runs in `/data`, so a file of the project needs an absolute path. */
   readonly args?: readonly string[] | ((place: ServerPlace) => readonly string[]);
-  /** Environment variables. The program sees no others, except `PATH`, `TZ` and `LC_ALL`. */
+  /** Environment variables. The program sees no others, except `PATH`, `TZ`, `LC_ALL` and one for assertions. */
   readonly env?: Environment | ((place: ServerPlace) => Environment);
   /** The files in its working directory `/data` at the start of a run: texts by relative path. */
   readonly files?: Readonly<Record<string, string>> | ((place: ServerPlace) => Readonly<Record<string, string>>);
+  /** The time between the first starts of two nodes, for a member that can only join a cluster with a leader. Default: 0. */
+  readonly stagger?: Duration;
+  /**
+   * Patterns for the lines that the nodes of a group print, by the name of their check. Lines with the same group `key` must
+   * have the same group `value`. Without that group, they must come from the same node.
+   */
+  readonly agree?: Readonly<Record<string, RegExp>>;
 }
 
 const OPTION_NAMES: OptionNames<LinuxServerOptions> = {
@@ -36,11 +49,17 @@ const OPTION_NAMES: OptionNames<LinuxServerOptions> = {
   args: true,
   env: true,
   files: true,
+  stagger: true,
+  agree: true,
   onError: true,
 };
-const REQUIRED_TYPES: OptionTypes = {
+const GROUP_TYPES: OptionTypes = {
   command: [(value) => isText(value) && value !== '', "a program, such as 'memcached'. Its arguments go into `args`"],
   port: [(value) => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536, 'a port'],
+  agree: [
+    (value) => Object.prototype.toString.call(value) === '[object Object]',
+    'patterns by the names of their checks',
+  ],
 };
 const NODE_TYPES: OptionTypes = {
   args: [(value) => Array.isArray(value) && value.every(isText), "a list of strings, such as ['--port', '80']"],
@@ -73,7 +92,7 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
         "linuxServer() needs `command` and `port`, such as { command: 'memcached', port: 11211 }",
       );
     checkOptionNames(options, OPTION_NAMES, 'linuxServer()');
-    checkOptionTypes(options, REQUIRED_TYPES);
+    checkOptionTypes(options, GROUP_TYPES);
     const constants = Object.entries(options).filter(([, value]) => typeof value !== 'function');
     checkOptionTypes(Object.fromEntries(constants), NODE_TYPES);
     const { command, port, onError } = options;
@@ -83,18 +102,41 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
       digest: digestOf('linux', port, ownFile === undefined ? identify(command, base) : hashOfFile(ownFile)),
       hasUnknownInputs: true,
       prepare: () => ({
-        launch: { installation: findProgram(ownFile ?? command, locate), args: [], port, showsOutput: true },
+        launch: {
+          installation: findProgram(ownFile ?? command, locate),
+          args: [],
+          env: SDK_ENVIRONMENT,
+          port,
+          showsOutput: true,
+        },
         image: new Map(),
       }),
       forNode: (place) => checkArguments(locate, () => launchAt(place, options, base)),
     });
+    const createProtocol = protocolOf(options);
     return realServer({
       listening: { port },
       describe,
-      createProtocol: () => ({ retriesJoin: true }),
+      createProtocol,
       ...(onError && { onError }),
     });
   });
+}
+
+function protocolOf({ agree = {}, stagger }: LinuxServerOptions): CreateProtocol {
+  const agreements = new Agreements(agree);
+  const staggerMicros = stagger === undefined ? 0 : toMicros(stagger, '`stagger`');
+  return (_link, host, _previous, run) => {
+    const checkAgreement = agreements.watch(host, run);
+    return {
+      startDelayMicros: host.place.index * staggerMicros,
+      retriesJoin: true,
+      onLine(line) {
+        checkAssertion(host, line);
+        checkAgreement(stripVTControlCharacters(line));
+      },
+    };
+  };
 }
 
 function launchAt(

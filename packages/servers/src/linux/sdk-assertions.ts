@@ -1,0 +1,49 @@
+/**
+ * Reads the assertions of Antithesis's open SDKs. Outside of that service, an SDK writes a line of JSON for each to the file
+ * that a variable names (https://antithesis.com/docs/using_antithesis/sdk/fallback/).
+ */
+import type { DeviceHost } from '@barksim/services/internal';
+import { REPORT_FILE } from '../supervised/launch.ts';
+
+export const SDK_ENVIRONMENT: Readonly<Record<string, string>> = { ANTITHESIS_SDK_LOCAL_OUTPUT: REPORT_FILE };
+
+interface Assertion {
+  readonly assert_type: 'always' | 'sometimes' | 'reachability';
+  readonly message: string;
+  /** False for an entry of the catalog, which only says that the program has the assertion. */
+  readonly hit: boolean;
+  /** False for `Unreachable` and `AlwaysOrUnreachable`. */
+  readonly must_hit: boolean;
+  readonly condition: boolean;
+  readonly location?: { readonly file?: string; readonly begin_line?: number } | null;
+  readonly details?: unknown;
+}
+
+/** Ignores all other lines, such as the events and the guidance of an SDK. */
+export function checkAssertion({ name, probe }: DeviceHost, line: string): void {
+  const assertion = readAssertion(line);
+  if (assertion === undefined) return;
+  const { assert_type: type, message, hit, must_hit: mustHit, condition, location, details } = assertion;
+  const isUnreachable = type === 'reachability' && !mustHit;
+  if (!hit) {
+    if (type === 'always' && mustHit) probe.declareCheck(message);
+  } else if (type === 'always' || isUnreachable) {
+    const place = location?.file ? ` at ${location.file.split('/').at(-1)}:${location.begin_line}` : '';
+    const values = details === undefined || details === null ? '' : `, with ${JSON.stringify(details)}`;
+    const [expected, seen] = isUnreachable ? ['is never reached', 'reaches'] : ['always holds', 'fails'];
+    const holds = !isUnreachable && condition === true;
+    probe.always(holds, message, `the assertion ${expected}`, `${name} ${seen} it${place}${values}`);
+  } else if (condition) {
+    probe.sometimes(message);
+  }
+}
+
+function readAssertion(line: string): Assertion | undefined {
+  if (!line.startsWith('{') || !line.includes('"antithesis_assert"')) return undefined;
+  try {
+    const { antithesis_assert: assertion } = JSON.parse(line) as { antithesis_assert?: Assertion };
+    return assertion && { ...assertion, message: assertion.message || 'an assertion without a message' };
+  } catch {
+    return undefined;
+  }
+}
