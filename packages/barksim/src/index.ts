@@ -5,6 +5,8 @@ export * from '@barksim/authoring';
 export { durableFile } from '@barksim/processes';
 export { wasmNode, type WasmState } from '@barksim/processes/wasm';
 export {
+  httpRegister,
+  httpSet,
   nodeProcess,
   recordedRequests,
   stub,

@@ -1,15 +1,16 @@
 /** `barksim init`: writes the scenario of the project's service. Once that tests something, also a test and a CI workflow. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
 import type { Frontend, Outcome, Terminal } from '../frontend.ts';
 import { ProjectError } from '../project-error.ts';
-import { nearestWith, relativePath } from '../repository/packages.ts';
+import { isFile, nearestWith, relativePath } from '../repository/packages.ts';
 import { Consent } from './consent.ts';
 import type { Finding } from './examine-service.ts';
 import { systemPackagesOf } from './find-servers.ts';
 import type { TestedScenario } from './first-test.ts';
-import { stateOf, writeFiles, type Files } from './project-files.ts';
+import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
 import { findRecording, linesToAdd } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { findServices } from './start-command.ts';
@@ -61,6 +62,25 @@ export async function initContainer({ terminal }: Frontend): Promise<Outcome> {
     ? 'Open the project in the container, in VS Code with "Dev Containers: Reopen in Container". Run barksim there.'
     : 'Real servers need these packages of Debian in your container: postgresql redis-server gcc libc6-dev';
   terminal.print(`\n${wrapped(next, terminal.width)}`);
+  return 'pass';
+}
+
+/** Writes only the scenario of a cluster. It does not run the program. Throws ProjectError if that is no executable file. */
+export async function initCluster({ terminal }: Frontend, program: string): Promise<Outcome> {
+  if (!isFile(program) || (fs.statSync(program).mode & 0o111) === 0)
+    throw new ProjectError(
+      `--cluster '${program}' is no executable file: build your program, and give its path, such as ./kv`,
+    );
+  const project = await examineProject();
+  const command = `./${relativePath(project.directory, path.resolve(program))}`;
+  const text = readTemplate('cluster.sim.mjs').replace("'./program'", () => inspect(command));
+  writeFiles(terminal, { [path.join(project.directory, 'sim/cluster.sim.mjs')]: signed(text) });
+  printParagraph(terminal, 'To do: put the flags of your program and two requests of its API into that file.');
+  warnIfNoDependency(terminal, project);
+  printHints(terminal, project, [
+    [barksimLine(project, 'run cluster --seed no-faults --notes'), 'shows the logs and the requests of one run'],
+    [barksimLine(project, 'fuzz cluster --seeds 20'), 'adds crashes and partitions'],
+  ]);
   return 'pass';
 }
 
@@ -292,9 +312,12 @@ function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
   const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
   if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repositoryOf(project) + path.sep))
     terminal.print(`\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`);
+  warnIfNoDependency(terminal, project);
+}
 
-  // barksim is not on npm, where its name may belong to a stranger.
-  if (!('barksim' in packages)) {
+/** barksim is not on npm, where its name may belong to a stranger. */
+function warnIfNoDependency(terminal: Terminal, project: UserProject): void {
+  if (!('barksim' in project.packages)) {
     const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');
     terminal.print(`\nbarksim is not a dependency of this project yet. Add it with \`${line}\`.`);
   }

@@ -5,6 +5,7 @@ import fs from 'node:fs';
 const TEMPLATES = new URL('../../templates/', import.meta.url);
 
 type Template =
+  | 'cluster.sim.mjs'
   | `counter.sim.${'ts' | 'js'}`
   | 'create-files.cjs'
   | 'create-tables.mjs'

@@ -2,14 +2,15 @@
  * Gets the functions of a scenario inside the test process, by evaluating their `*.sim.*` module again. The copies outside
  * would keep their variables between runs, and their clients would use the real network.
  *
- * barksim is inert there. Only units of time, the checkers of histories and `recordedRequests` work, and `defineScenario`
- * hands over its options.
+ * barksim is inert there. Only units of time, the checkers of histories and ready-made workloads work, and
+ * `defineScenario` hands over its options.
  */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as checkers from '@barksim/checkers';
 import { filesAmong } from '@barksim/processes';
 import { ContractError, DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND } from '@barksim/sim-core';
+import { httpRegister, httpSet } from '../cluster-clients/http-workloads.ts';
 import type { RecallSteps } from '../recorded-requests/recorded-requests.ts';
 import type { TestDefinition, TestFunctions } from '../workload/test-options.ts';
 import { createInert } from './inert.ts';
@@ -57,7 +58,10 @@ export class TestModule {
           'barksim does nothing inside `setup`, `workload` and `finalCheck`: expected functions of barksim/inside',
         );
     };
-    this.#barksim = createInert({ members: { ...TIME, ...checkers, defineScenario, recordedRequests }, onCall });
+    this.#barksim = createInert({
+      members: { ...TIME, ...checkers, defineScenario, httpRegister, httpSet, recordedRequests },
+      onCall,
+    });
   }
 
   readonly substitute = (specifier: string): object | undefined =>

@@ -23,6 +23,7 @@ import {
   type ScenarioError,
 } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
+import { CLIENT_HOST, type ClientContext } from '../cluster-clients/cluster-client.ts';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
@@ -32,7 +33,7 @@ import { isServerError } from '../watch/incoming-requests.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import { idOfStep, type PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
-import type { TestContext, TestFunctions } from '../workload/test-options.ts';
+import type { TestFunctions } from '../workload/test-options.ts';
 import { LeakProbe } from './leak-probe.ts';
 import { PendingFetches } from './pending-fetches.ts';
 import { REFUSED, Replay } from './replay.ts';
@@ -83,7 +84,7 @@ export class TestRun {
   readonly #options: ScriptedTesterOptions;
   readonly #unknown: UnknownOutcomes;
   readonly #refuse: (problem: string) => never;
-  readonly #context: TestContext;
+  readonly #context: ClientContext;
   readonly #replay: Replay;
   /** All HTTP responses that the process has received. */
   readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
@@ -107,7 +108,21 @@ export class TestRun {
       sleep: (micros) => this.#sleep(micros),
       hasStored: () => this.#watch?.hasStored() === true,
     });
-    this.#context = { settings: copyData(options.settings, 'settings'), attempt: createInside(guest).attempt };
+    const { attempt, history } = createInside(guest);
+    const { groups = {}, hostNames } = guest.options;
+    this.#context = {
+      settings: copyData(options.settings, 'settings'),
+      attempt,
+      [CLIENT_HOST]: {
+        history,
+        refuse,
+        patienceMicros: options.patienceMicros,
+        nowMicros: () => this.#nowMicros,
+        fetch: (url, init, timeoutMicros) => this.#fetch(url, init, timeoutMicros),
+        sleep: (micros) => this.#sleep(micros),
+        membersOf: (group) => groups[group]!.map((node) => hostNames[node]!),
+      },
+    };
   }
 
   async run({ setup, workload = {}, finalCheck }: TestFunctions): Promise<void> {
@@ -449,6 +464,11 @@ export class TestRun {
 
   get #nowMicros(): Micros {
     return this.#guest.clock.eventMicros;
+  }
+
+  #fetch(url: string, init: RequestInit, timeoutMicros: Micros): Promise<Response> {
+    const signal = AbortSignal.timeout(Math.ceil(timeoutMicros / MILLISECOND));
+    return this.#guest.globals!.fetch(url, { ...init, signal });
   }
 
   async #sleep(micros: Micros): Promise<void> {

@@ -127,6 +127,19 @@ describe('init', () => {
     expect(workflow).toMatch(/path: \|\n +barksim-failures\n +sim\/failures\n$/);
   });
 
+  it('writes the scenario of a cluster for an executable file, and keeps edits', SLOW, async () => {
+    const file = 'sim/cluster.sim.mjs';
+    fs.writeFileSync(at('package.json'), '{}');
+    expect(await barksim(['init', '--cluster', 'kv'])).toMatchObject({ status: 2 });
+    fs.writeFileSync(at('kv'), '', { mode: 0o755 });
+    expect(await barksim(['init', '--cluster', 'kv'])).toMatchObject({ status: 0 });
+    expect(read(file)).toContain("command: './kv'");
+    installPackages();
+    expect(await barksim(['list'])).toMatchObject({ status: 0, stdout: expect.stringContaining('cluster') });
+    fs.appendFileSync(at(file), '// mine');
+    expect((await barksim(['init', '--cluster', 'kv'])).stdout).toContain('exists, not changed');
+  });
+
   it('writes only a dev container file with --devcontainer, and never replaces one', async () => {
     const file = '.devcontainer/devcontainer.json';
     fs.writeFileSync(at('package.json'), '{"packageManager":"pnpm@10.0.0"}');

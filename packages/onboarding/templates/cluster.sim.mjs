@@ -1,0 +1,21 @@
+import { defineScenario, httpRegister } from 'barksim';
+import { linuxServer } from 'barksim/servers';
+
+// Each node is a machine of its own, so all use the same ports, and listen on 0.0.0.0.
+// The program runs in /data. Its files there outlast a restart.
+const member = linuxServer({
+  command: './program',
+  // To do: the flags of your program. `name` is such as node2, and `peers` has the host names of all nodes.
+  args: ({ name, peers }) => ['--id', name, '--peers', peers.map((peer) => `${peer}:7000`).join(), '--http', ':8000'],
+  port: 8000,
+  // Checks its log: all lines with the same key must come from one node.
+  // agree: { 'one leader for each term': /election won: term=(?<key>\d+)/ },
+});
+
+export default defineScenario({
+  name: 'cluster',
+  nodes: { node: [3, member] },
+  // To do: the requests of your API. If your reads may be stale, use httpSet, with /keys/{key} in both.
+  ...httpRegister({ write: 'PUT node:8000/keys/x {value}', read: 'GET node:8000/keys/x' }),
+  recoversWithin: '1m',
+});

@@ -1,0 +1,154 @@
+/** Sends requests to the members of a cluster, as code of the test process. It does not know which member leads. */
+import { MILLISECOND, SECOND, type HistoryWriter, type Micros } from '@barksim/sim-core';
+import { isSuccess } from '@barksim/wire';
+import type { StepContext, TestContext } from '../workload/test-options.ts';
+import type { RequestTemplate } from './request-template.ts';
+
+export const CLIENT_HOST = Symbol('client host');
+
+/** The test process, as a ready-made client needs it. */
+export interface ClientHost {
+  readonly history: HistoryWriter;
+  /** The time of `recoversWithin`. */
+  readonly patienceMicros: Micros;
+  nowMicros(): Micros;
+  fetch(url: string, init: RequestInit, timeoutMicros: Micros): Promise<Response>;
+  sleep(micros: Micros): Promise<void>;
+  membersOf(group: string): readonly string[];
+  /** Ends the run with a usage error. */
+  refuse(problem: string): never;
+}
+
+/** The argument that the test process gives to `setup`, the steps and `finalCheck`. */
+export interface ClientContext extends TestContext {
+  readonly [CLIENT_HOST]: ClientHost;
+}
+
+export interface ClientSettings {
+  readonly missing: RegExp | undefined;
+  readonly refusal: RegExp | undefined;
+  readonly timeoutMicros: Micros;
+}
+
+export interface Reply {
+  /** `missing` says that there is no value, and `silent` is no reply at all. Only `ok` shows that a write has happened. */
+  readonly outcome: 'ok' | 'missing' | 'refused' | 'silent';
+  /** The distinct values in its body. */
+  readonly values: readonly string[];
+  /** Such as `kv2 answers 503 "not the leader"`. */
+  readonly text: string;
+}
+
+/** One try of an operation. Each gets a value of its own, because an earlier try may still take effect. */
+export type Try = (member: string, value: string) => Promise<Reply>;
+
+/** The id of a step, and the number of its try. No parser is needed to find these in a body. */
+const VALUES = /id\d+x\d+/g;
+/** Stands for a step outside of the workload, whose ids start at 1. */
+const OWN_ID = 'id0';
+const START = { pauseMicros: 500 * MILLISECOND, limitMicros: 60 * SECOND };
+/** A client that finds no leader pauses, so that an election does not use up its steps. */
+const BACKOFF_MICROS: Micros = 100 * MILLISECOND;
+const SHOWN_BODY_LENGTH = 100;
+
+/** The number of values that each run has used with `OWN_ID`. */
+const ownCounts = new WeakMap<ClientHost, number>();
+
+export class ClusterClient {
+  readonly host: ClientHost;
+  readonly members: readonly string[];
+  readonly #context: TestContext & Partial<StepContext>;
+  readonly #settings: ClientSettings;
+
+  constructor(context: TestContext, group: string, settings: ClientSettings) {
+    this.host = (context as ClientContext)[CLIENT_HOST];
+    this.members = this.host.membersOf(group);
+    this.#context = context;
+    this.#settings = settings;
+  }
+
+  /** Never rejects. It follows no redirect, because that may turn a write into a read which succeeds. */
+  async send(template: RequestTemplate, member: string, value = ''): Promise<Reply> {
+    const [url, init] = template.fill(member, value);
+    const { missing, refusal, timeoutMicros } = this.#settings;
+    try {
+      const response = await this.host.fetch(url, { ...init, redirect: 'manual' }, timeoutMicros);
+      const [{ status }, body] = [response, await response.text()];
+      const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
+      const result = status === 404 || matches(missing) ? 'missing' : isSuccess({ status, body }) ? 'ok' : 'refused';
+      return {
+        outcome: matches(refusal) ? 'refused' : result,
+        values: [...new Set(body.match(VALUES))],
+        text: `${member} answers ${status} ${JSON.stringify(body.trim().slice(0, SHOWN_BODY_LENGTH))}`,
+      };
+    } catch (error) {
+      const { message } = ((error as Error).cause ?? error) as Error;
+      return { outcome: 'silent', values: [], text: `${member} does not answer (${message})` };
+    }
+  }
+
+  /** Tries the members in turn, until one succeeds. A step starts at any of them, so that it also meets a former leader. */
+  async tryMembers(call: Try): Promise<Reply[]> {
+    const { members } = this;
+    const first = this.#context.random?.int(0, members.length - 1) ?? 0;
+    const replies: Reply[] = [];
+    for (const member of [...members.slice(first), ...members.slice(0, first)]) {
+      replies.push(await call(member, this.#valueOf(replies.length + 1)));
+      if (hasSuccess(replies)) break;
+    }
+    return replies;
+  }
+
+  /** The same as a step. If no member succeeds, its outcome is unknown. */
+  step(call: Try): Promise<void> {
+    return this.#context.attempt(async () => {
+      if (hasSuccess(await this.tryMembers(call))) return;
+      await this.host.sleep(BACKOFF_MICROS);
+      throw new Error('no member has accepted the request');
+    });
+  }
+
+  /** Waits for a first success. Without one, the templates or the command are wrong. `what` is such as `a write`. */
+  async waitFor(what: string, call: Try): Promise<void> {
+    // After the whole time, the run would report a test that hangs, without the replies.
+    const endMicros = this.host.nowMicros() + Math.min(START.limitMicros, this.host.patienceMicros / 2);
+    for (;;) {
+      const replies = await this.tryMembers(call);
+      if (hasSuccess(replies)) return;
+      if (this.host.nowMicros() >= endMicros)
+        this.host.refuse(
+          `${what} never succeeds, even without faults (${describeReplies(replies)}): expected a port and a request that the program serves, and \`args\` with which the nodes form a cluster`,
+        );
+      await this.host.sleep(START.pauseMicros);
+    }
+  }
+
+  /** Throws unless each member answers, and one succeeds. A follower may well refuse. */
+  async askAll(call: (member: string) => Promise<Reply>): Promise<void> {
+    const replies: Reply[] = [];
+    for (const member of this.members) replies.push(await call(member));
+    const silent = replies.filter(({ outcome }) => outcome === 'silent');
+    if (silent.length > 0) throw new Error(describeReplies(silent));
+    if (!hasSuccess(replies)) throw new Error(`no member serves a read: ${describeReplies(replies)}`);
+  }
+
+  /** Throws unless a member accepts it. */
+  async expectWrite(call: Try): Promise<void> {
+    const replies = await this.tryMembers(call);
+    if (!hasSuccess(replies)) throw new Error(`no member accepts a write: ${describeReplies(replies)}`);
+  }
+
+  #valueOf(tryNumber: number): string {
+    if (this.#context.id !== undefined) return `${this.#context.id}x${tryNumber}`;
+    ownCounts.set(this.host, (ownCounts.get(this.host) ?? 0) + 1);
+    return `${OWN_ID}x${ownCounts.get(this.host)}`;
+  }
+}
+
+function hasSuccess(replies: readonly Reply[]): boolean {
+  return replies.some(({ outcome }) => outcome === 'ok');
+}
+
+function describeReplies(replies: readonly Reply[]): string {
+  return replies.map(({ text }) => text).join('; ');
+}
