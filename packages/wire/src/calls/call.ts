@@ -34,7 +34,7 @@ export interface HttpState {
   readonly host: string;
   /** Undefined until the head of the response has arrived. */
   readonly status: number | undefined;
-  /** Undefined until then too. It judges the body only if the reader keeps it. */
+  /** Undefined until then too. It judges the body only after its end, and if the reader keeps it. */
   readonly outcome: ReplyOutcome | undefined;
   /** The `Location` of the response, or else its body if the reader keeps it. Empty without a response. */
   readonly gist: string;

@@ -81,8 +81,8 @@ export class Exchange implements Call, HttpState {
 
   get outcome(): ReplyOutcome | undefined {
     if (this.#response === undefined) return undefined;
-    const { head, content } = this.#response;
-    return outcomeOfReply({ status: this.status!, body: content.body, grpcStatus: readHeader(head, 'grpc-status') });
+    const body = this.#hasEnded ? this.#response.content.body : undefined;
+    return outcomeOfReply({ status: this.status!, body, grpcStatus: readHeader(this.#response.head, 'grpc-status') });
   }
 
   get gist(): string {
