@@ -60,7 +60,9 @@ export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): Left
   );
   if (!keepsOthers && closed.some((other) => provesLoss(watched, other, leftover))) return 'lost';
   // Code that runs only after a failure has no other request to compare with. A singleton would have been used again.
-  if (resource.site.kind !== 'socket' && open.some((other) => other.openedMicros > endMicros + IDLE) && !keepsOthers)
+  const isLeftLater = (other: Resource): boolean =>
+    (findLeftover(watched, other)?.request.receivedMicros ?? 0) > endMicros;
+  if (resource.site.kind !== 'socket' && closed.length === 0 && !keepsOthers && open.some(isLeftLater))
     return 'suspect';
   // A pool would have used this one, and a cache would have evicted it first.
   const successors = resource.site.kind === 'socket' ? [...open, ...closed] : closed;
