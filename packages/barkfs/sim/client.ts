@@ -3,6 +3,7 @@ import { hash, randomBytes, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
+import { hostname } from 'node:os';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { history, sometimes } from 'barksim/inside';
@@ -15,6 +16,7 @@ const DIRECTORIES = ['/d', '/e'];
 const TIMEOUT_MILLIS = 5_000;
 /** All clients start their requests at multiples of this time, and mostly for the same file, so that they race. */
 const ROUND_MILLIS = 600;
+const ROUNDS_PER_RACE = 10;
 
 type Drawn = readonly [method: Method, request: Request, body?: Buffer];
 
@@ -105,8 +107,24 @@ async function sendAndRecord(drawn: Drawn): Promise<string | number | undefined>
   }
 }
 
+const nextRound = (): Promise<void> => sleep(ROUND_MILLIS - (Date.now() % ROUND_MILLIS));
+
+/** All clients move a file of their own to one new path, and then update it. Random requests seldom meet in these ways. */
+async function raceFor(to: string): Promise<void> {
+  const path = `/${hostname()}`;
+  await sendAndRecord(put({ path }));
+  await nextRound();
+  await sendAndRecord(['MOVE', { path, to, onlyIfNew: true }]);
+  const content = await sendAndRecord(['GET', { path: to }]);
+  await nextRound();
+  if (typeof content === 'string') await sendAndRecord(put({ path: to, onlyIfContent: content }));
+  await nextRound();
+}
+
 for (;;) {
-  await sleep(ROUND_MILLIS - (Date.now() % ROUND_MILLIS));
+  await nextRound();
+  const round = Math.round(Date.now() / ROUND_MILLIS);
+  if (round % ROUNDS_PER_RACE === 0) await raceFor(`/moved${round}`);
   const shared = FILES[Math.floor(Date.now() / ROUND_MILLIS / 3) % FILES.length]!;
   const path = pick([shared, shared, shared, pick(FILES)]);
   const isUpdate = randomInt(3) === 0;

@@ -4,17 +4,14 @@ import { expect, test } from 'vitest';
 import { sized } from '../../../test-kit.ts';
 import webdav from '../sim/webdav.sim.ts';
 
-const seeds = (count: number, first = 0): string[] => Array.from({ length: count }, (_, at) => String(first + at));
-
-/** A seed takes seconds, so the search for a bug starts at one that has shown it. */
-const FIRST_SEEDS: Readonly<Record<string, number>> = { 'if-match-checks-first': 6, 'move-checks-first': 21 };
+const seeds = (count: number): string[] => Array.from({ length: count }, (_, at) => String(at));
 
 test.each(seeds(sized(2, 20)))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
   expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
 });
 
 test.each(webdav.bugs.map(({ id }) => id))('the bug %s is found', async (bug) => {
-  for (const seed of seeds(100, FIRST_SEEDS[bug])) {
+  for (const seed of seeds(10)) {
     const { violations } = await runSeed(webdav, seed, { bug });
     if (violations.length > 0) return expect(violations).toMatchObject([{ property: 'linearizable' }]);
   }
