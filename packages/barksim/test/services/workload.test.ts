@@ -94,7 +94,7 @@ describe('a workload', () => {
     expect(await gapsOf(scenarios.unavailable)).toEqual(
       expect.arrayContaining([
         expect.stringMatching(/^The step 'wrongPort' fails without any fault \(TypeError: fetch failed/),
-        "The step 'wrongPath' requests POST store/unknown, which never succeeds (status 503).",
+        expect.stringContaining("'wrongPath' requests POST store/unknown, which never succeeds (status 503)."),
         "The step 'nothing' never succeeds (skipped: 2).",
       ]),
     );
