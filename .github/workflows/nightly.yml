@@ -25,6 +25,7 @@ jobs:
           - fuzz-barkfs
           - raft-controls
           - real-servers
+          - published-bugs
           - applications
           - zoo
           - service-zoo

@@ -172,6 +172,20 @@ export function jobsOf(seed) {
       },
     },
     {
+      name: 'published-bugs',
+      async steps() {
+        /** @type {{ BUGS: { name: string }[] }} */
+        const { BUGS } = await load('packages/benchmarks/dist/published-bugs/catalog.js');
+        const command = 'node packages/benchmarks/dist/published-bugs/main.js';
+        return forEach(BUGS, ({ name }) => ({
+          name,
+          // The control takes as long again, and a step must end within an hour.
+          line: `${command} ${name} --minutes 20 --out "$OUT"`,
+          needs: [COMPILER, { name: `the programs of ${name}`, line: `${command} ${name} --install` }],
+        }));
+      },
+    },
+    {
       name: 'applications',
       steps() {
         const cases = CASES.map((each) => ({

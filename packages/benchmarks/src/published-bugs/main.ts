@@ -1,0 +1,109 @@
+/** Measures the processor time in which default faults find published bugs of clusters, and runs their controls. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { markdown, parseCount, refuse } from '../script.ts';
+import { createProject, search, type Search } from './campaigns.ts';
+import { BUGS, type PublishedBug } from './catalog.ts';
+import { install } from './programs.ts';
+
+const USAGE = `usage: node packages/benchmarks/dist/published-bugs/main.js [NAME...] [options]
+  --minutes N      processor minutes for each search, without its control (default: 30)
+  --seeds N        maximum number of seeds for each search
+  --first-seed N   (default: 0)
+  --barksim PATH   a built checkout, its package barksim, or the bundle of that (default: this checkout)
+  --out FOLDER     for failure files (default: in the copy of the project)
+  --install        only install the programs`;
+
+const OPTIONS = {
+  minutes: { type: 'string', default: '30' },
+  seeds: { type: 'string', default: '1000000' },
+  'first-seed': { type: 'string', default: '0' },
+  barksim: { type: 'string', default: fileURLToPath(new URL('../../../..', import.meta.url)) },
+  out: { type: 'string' },
+  install: { type: 'boolean', default: false },
+} as const;
+
+const MIN_CONTROL_SEEDS = 8;
+const HEAD = ['bug', 'result', 'seeds', 'processor minutes', 'seconds per seed', 'other violations', 'control'];
+
+const { values: options, positionals: names } = readArguments();
+const maxSeconds = 60 * parseCount('minutes', options.minutes);
+const maxSeeds = parseCount('seeds', options.seeds);
+const firstSeed = parseCount('first-seed', options['first-seed'], 0);
+const barksim = findPackage(options.barksim);
+const bugs = names.length === 0 ? BUGS : names.map(findBug);
+
+try {
+  for (const program of new Set(bugs.flatMap(({ programs }) => programs))) install(program);
+  if (!options.install) await measureAll();
+} catch (error) {
+  reportError(error);
+}
+
+async function measureAll(): Promise<void> {
+  const project = createProject(barksim);
+  const out = path.resolve(options.out ?? path.join(project, 'found'));
+  fs.mkdirSync(out, { recursive: true });
+  console.log(`Project: ${project}`);
+  const rows: string[][] = [];
+  for (const bug of bugs) {
+    const cells = await measure(bug, project, out).catch((error: unknown) => [reportError(error)]);
+    rows.push([bug.name, ...cells]);
+    console.log(`${bug.name}: ${cells[0]}`);
+  }
+  console.log(`\n${markdown(HEAD, rows).join('\n')}`);
+}
+
+/** Returns the cells of the table. The exit statuses are those of barksim. */
+async function measure(bug: PublishedBug, project: string, out: string): Promise<string[]> {
+  const shared = { project, out, firstSeed, bug };
+  const { found, seeds, processorSeconds, others } = await search(bug.scenario, { ...shared, maxSeeds, maxSeconds });
+  if (found === undefined && bug.isStretchGoal !== true) process.exitCode ??= 1;
+  const sameSeeds = {
+    ...shared,
+    maxSeeds: Math.min(maxSeeds, Math.max(seeds, MIN_CONTROL_SEEDS)),
+    maxSeconds: Infinity,
+  };
+  return [
+    found === undefined ? 'missed' : `found in seed ${found.seed}`,
+    String(seeds),
+    (processorSeconds / 60).toFixed(1),
+    (processorSeconds / seeds).toFixed(1),
+    String(others),
+    bug.control === undefined ? 'none' : await search(bug.control, sameSeeds).then(judgeControl, reportError),
+  ];
+}
+
+function judgeControl({ found, others }: Search): string {
+  if (found === undefined) return others === 0 ? 'passes' : `other violations: ${others}`;
+  process.exitCode ??= 1;
+  return `has the symptom in seed ${found.seed}`;
+}
+
+/** Returns a cell of the table. */
+function reportError(error: unknown): string {
+  console.error((error as Error).message);
+  process.exitCode = 3;
+  return 'cannot run';
+}
+
+function readArguments(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+  try {
+    return parseArgs({ options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    return refuse(`${(error as Error).message}\n${USAGE}`);
+  }
+}
+
+function findPackage(given: string): string {
+  const folders = ['packages/barksim', '.', '..'].map((relative) => path.resolve(given, relative));
+  const built = folders.find((folder) => fs.existsSync(path.join(folder, 'bundle/main.js')));
+  return built ?? refuse(`invalid --barksim "${given}": expected the folder of a built checkout, package or bundle`);
+}
+
+function findBug(name: string): PublishedBug {
+  const known = BUGS.map((bug) => bug.name).join(', ');
+  return BUGS.find((bug) => bug.name === name) ?? refuse(`unknown bug "${name}": expected one of ${known}`);
+}
