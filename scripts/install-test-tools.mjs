@@ -3,7 +3,7 @@
  * `npm run install-test-tools`: installs the programs without which some tests are skipped. `--arm64` adds the tools of
  * `npm run test:arm64`. The exit status is 3 if apt-get cannot install a program.
  *
- * MongoDB and code-server come from conda-forge, which needs micromamba. If they are missing, the script only names them.
+ * MongoDB, Go and code-server come from conda-forge, which needs micromamba. If they are missing, the script only names them.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -13,6 +13,8 @@ import path from 'node:path';
 import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the same
 import { CODE_SERVER_PREFIX, findCodeServer } from '../packages/barksim/test/support/find-code-server.mjs';
+// oxlint-disable-next-line eslint/no-restricted-imports -- the same
+import { findGo, GO_PREFIX } from '../packages/barksim/test/support/find-go.mjs';
 
 const POSTGRES_PROGRAMS = ['postgres', ...[15, 16, 17, 18].map((major) => `/usr/lib/postgresql/${major}/bin/postgres`)];
 
@@ -36,6 +38,7 @@ const TOOLS = [
     packages: ['mariadb-server-core', 'mariadb-client-core'],
     isPresent: () => ['mariadbd', 'mysqld'].some((program) => hasVersion(program, /Ver /)),
   },
+  { name: 'Python', packages: ['python3'], isPresent: () => hasVersion('/usr/bin/python3', /Python 3/) },
   { name: 'etcd', packages: ['etcd-server'], isPresent: () => hasVersion('etcd', /Version: 3\./) },
   { name: 'NATS', packages: ['nats-server'], isPresent: () => hasVersion('nats-server', /v2\./) },
 ];
@@ -58,6 +61,7 @@ const CONDA_TOOLS = [
     prefix: MONGODB_PREFIX,
     isPresent: () => ['mongod', `${MONGODB_PREFIX}/bin/mongod`].some((program) => hasVersion(program, /version v\d/)),
   },
+  { name: 'Go', package: 'go-nocgo', prefix: GO_PREFIX, isPresent: () => findGo() !== undefined },
   {
     name: 'the editor code-server',
     package: 'code-server',

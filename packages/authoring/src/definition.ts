@@ -48,6 +48,13 @@ export interface Sample {
 
 export const ALL_CHECKS: DrawPurpose = { onlyHarm: false };
 const DEFAULT_DURATION: Micros = 10 * SECOND;
+const QUIET_MICROS: Micros = 4 * SECOND;
+
+/** A run outlasts faults that end at a fixed time. */
+function defaultDurationOf({ until }: FaultOptions): Micros {
+  const endMicros = typeof until === 'string' ? toMicros(until, '`faults.until`') : until;
+  return typeof endMicros === 'number' && endMicros >= DEFAULT_DURATION ? endMicros + QUIET_MICROS : DEFAULT_DURATION;
+}
 
 function sampleStreams(): RandomStreams {
   return new SeededStreams('');
@@ -79,8 +86,8 @@ export class Definition {
     this.options = options;
     this.locate = locate;
     this.startDateMillis = readStartDate(options.startDate);
-    this.durationMicros = toMicros(options.duration ?? DEFAULT_DURATION, '`duration`');
     this.faultOptions = readFaultOptions(options.faults);
+    this.durationMicros = toMicros(options.duration ?? defaultDurationOf(this.faultOptions), '`duration`');
     this.declared = new DeclaredNames(options.nodes, (streams) => this.drawRun(streams).settings);
     // Drawing faults takes time, and a file may define many scenarios. Those with `draw` are checked at their first use.
     const isLazy = this.faultOptions.draw !== undefined && listAddedOptions(options).length === 0;

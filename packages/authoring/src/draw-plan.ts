@@ -86,7 +86,7 @@ function drawKinds(
   if (!faults.isDrawn) return { faults: [], triggers: [] };
   // Faults are drawn as if the run started with the work of its driver.
   const startMicros = definition.driver?.startMicros ?? 0;
-  const targets = {
+  const targets: FaultTargets = {
     ...faults.targetsIn(definition.clusterFor(plan)),
     groups: definition.clusterFor(plan).roster.groups,
     roles: Object.keys(definition.rolesFor(plan)),
@@ -98,7 +98,10 @@ function drawKinds(
   const profile = definition.profile;
   const ofKit = kitClusterOf(definition, plan, targets.endMicros, faults.decisiveMicros(targets, profile));
   const random = streams.stream('faults/triggers');
-  const triggers = drawsTriggers(random, purpose) ? drawRunTriggers(definition, plan, random, targets, ofKit) : [];
+  const hasTriggers = targets.areBlackBoxes
+    ? faults.mixOf(streams.seed, targets).sort === 'triggers'
+    : drawsTriggers(random, purpose);
+  const triggers = hasTriggers ? drawRunTriggers(definition, plan, random, targets, ofKit) : [];
   // Other faults often spoil what triggers set up. Some bugs need both.
   const isAlone = triggers.length > 0 && random.chance(500_000);
   // Aimed faults go through all calls from seed to seed, so no turn may be left out.
@@ -113,7 +116,7 @@ function drawKinds(
   };
 }
 
-/** Uses the moments of the kit, or else those that follow from the messages and states of state machines. */
+/** Uses the moments of the kit or the extension, or else those of the messages and states of state machines. */
 function drawRunTriggers(
   definition: Definition,
   plan: Plan,
@@ -131,7 +134,7 @@ function drawRunTriggers(
       nodes.every((node) => supportsFault(targets, node, kind));
     return ofKit.kit.drawTriggers(random, { nodes, allows }, ofKit);
   }
-  if (definition.extension !== undefined) return [];
+  if (definition.extension !== undefined) return definition.extension.steering.drawTriggers(random, targets);
   const timeoutMicros = guessTimeout(faults.timersOf(definition.profile), targets.endMicros);
   return drawTriggers(random, {
     nodes: targets.servers,

@@ -22,6 +22,7 @@ import {
   type RandomStream,
   type RandomStreams,
   type Simplification,
+  type Trigger,
 } from '@barksim/sim-core';
 import { toMicros, type Duration } from './duration.ts';
 import type { Cluster } from './groups.ts';
@@ -35,7 +36,7 @@ import { drawFailovers, FAILOVER_KINDS, failoverMicrosFor } from './swarm/failov
 import { findUnsupportedTarget, supportsFault } from './swarm/fault-support.ts';
 import type { FaultTargets } from './swarm/fault-targets.ts';
 import { isFutile } from './swarm/futile-kinds.ts';
-import { mixOf, type RunMix } from './swarm/run-mix.ts';
+import { mixOf, mixOfBlackBoxes, type RunMix } from './swarm/run-mix.ts';
 
 /** Kinds of faults to draw, faults that every run has, `common` for the default ones, or `all` for the whole swarm. */
 export type FaultChoice<Name extends string = string, Views = any, Settings = any> =
@@ -142,8 +143,6 @@ function isFunction(value: unknown): boolean {
 
 /** Lets an extension aim the drawn faults at its nodes. */
 export interface FaultSteering {
-  /** The default faults have these kinds only in runs with a focus. */
-  readonly focusedKinds: readonly FaultKind[];
   /** Further kinds for which replicated servers get runs with failovers. */
   readonly failoverKinds: readonly FaultKind[];
   /** See `AimOptions.proxyCodes`. */
@@ -159,6 +158,10 @@ export interface FaultSteering {
     options: FaultTargets & AimOptions,
     drawOutages: ((turn: number) => Fault[]) | undefined,
   ): Fault[];
+  /** Returns the triggers of a run without a kit, or none if its servers have no moments. */
+  drawTriggers(random: RandomStream, targets: FaultTargets): Trigger[];
+  /** Whether the swarms of the default faults have this kind. */
+  isInSwarms(kind: FaultKind, targets: FaultTargets): boolean;
   /** Returns the swarm of a run. */
   drawSwarm(streams: RandomStreams, targets: FaultTargets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[];
 }
@@ -308,13 +311,11 @@ export class FaultPlan {
   }
 
   /** Returns the sources of faults that a seed has. */
-  mixOf(seed: string, { replicated = [] }: Pick<FaultTargets, 'replicated'>): RunMix {
-    if (replicated.length === 0) return mixOf(seed, false);
-    const kinds = [...FAILOVER_KINDS, ...this.#extension()!.steering.failoverKinds];
-    return mixOf(
-      seed,
-      kinds.some((kind) => this.draws(kind)),
-    );
+  mixOf(seed: string, { replicated = [], areBlackBoxes }: Pick<FaultTargets, 'replicated' | 'areBlackBoxes'>): RunMix {
+    const hasFailovers =
+      replicated.length > 0 &&
+      [...FAILOVER_KINDS, ...this.#extension()!.steering.failoverKinds].some((kind) => this.draws(kind));
+    return (areBlackBoxes === true ? mixOfBlackBoxes : mixOf)(seed, hasFailovers);
   }
 
   /** Whether a seed has a turn in the rounds of faults that aim at calls. */
@@ -423,7 +424,8 @@ export class FaultPlan {
   #exceptionFor(definition: FaultDefinition, targets: FaultTargets, profile: ActivityProfile): SwarmException | false {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
-    if (!this.draws(kind) || (this.isDefault && this.#extension()?.steering.focusedKinds.includes(kind))) return false;
+    if (!this.draws(kind) || (this.isDefault && this.#extension()?.steering.isInSwarms(kind, targets) === false))
+      return false;
     const supporting = servers.filter((id) => supportsFault(targets, id, kind));
     if (supporting.length === 0) return false;
     const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));

@@ -38,7 +38,7 @@ export interface ScenarioOptions<G extends Groups, Settings> extends AddedOption
   readonly localhost?: Readonly<Record<number, string>>;
   /** Default: a sync takes 0.1 to 0.5 ms. */
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
-  /** Duration of a run. Default: 10 s, unless the scenario ends by itself; and longer if the checks at the end need it. */
+  /** Duration of a run. Default: 10 s, unless the scenario ends by itself; and longer if `faults.until` or the last checks need it. */
   readonly duration?: Duration;
   /**
    * The time that the system gets to recover, once the faults are over. By then, the checks at the end must

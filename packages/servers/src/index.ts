@@ -9,6 +9,8 @@ export { mysqlServer } from './mysql/mysql-server.ts';
 export type { MysqlOptions } from './mysql/options.ts';
 export { postgresServer } from './postgres/postgres-server.ts';
 export type { ServerPlace } from './supervised/launch.ts';
+export { linuxClient } from './linux/linux-client.ts';
+export type { LinuxProgramOptions } from './linux/linux-program.ts';
 export { linuxServer, type LinuxServerOptions } from './linux/linux-server.ts';
 export { redisServer, type RedisOptions } from './redis/redis-server.ts';
 export { redisSentinel, type SentinelOptions } from './redis/sentinel.ts';

@@ -1,8 +1,9 @@
-/** For the temporary servers and the confined commands of `barksim init` and `barksim record`. Not public. */
+/** For the command line: temporary servers, confined commands, and `--maelstrom`. Not public. */
 export { confineCommand } from './confinement/confine-command.ts';
 export { ProjectCopy, withWorkspace } from './confinement/project-copy.ts';
 export { LiveServer, wallMillis } from './live/live-server.ts';
 export type { LiveDatabaseSetup, LiveRedisSetup, LiveSetup } from './live/live-setup.ts';
+export { MAELSTROM_FAULTS, MAELSTROM_WORKLOADS, maelstromScenario } from './maelstrom/maelstrom-scenario.ts';
 export { readCollections } from './mongo/collections.ts';
 export { Monitor as MongoMonitor } from './mongo/monitor.ts';
 export { Administrator as MysqlAdministrator } from './mysql/administrator.ts';

@@ -7,6 +7,7 @@ import { SERVICE_OBLIGATIONS } from './obligations/all.ts';
 import { findBlindChecks } from './obligations/final-check.ts';
 import { withTrials } from './obligations/trials.ts';
 import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
+import { isUsualLine } from './profile/line-kinds.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
 import { bindGroups } from './cluster-clients/http-workloads.ts';
@@ -41,6 +42,7 @@ export function extendScenario(
     readSubject: (rule, subject, findGroups) => readSubject(rule, subject, { steps, findGroups }),
     severities: SEVERITY_OF_RULE,
     findBlindChecks,
+    isUsualLine,
     obligations: scenario.test?.serialRuns ? withTrials(SERVICE_OBLIGATIONS) : SERVICE_OBLIGATIONS,
     faultKinds: SERVICE_FAULTS,
     steering,

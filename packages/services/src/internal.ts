@@ -2,7 +2,7 @@
 export * from './index.ts';
 export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
 export { hasWritten } from './obligations/steps.ts';
-export type { DeviceHost, ServerPlace } from './process/device-host.ts';
+export { listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
 export { allowingMissingRecordings, isAwaitedRowsFile } from './recorded-requests/recorded-requests.ts';
 export {

@@ -94,13 +94,7 @@ export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';
 export { CRASH_POINTS } from './engine/node/crash-points.ts';
 
 // Triggers
-export {
-  listStateMoments,
-  SENDS,
-  watchChanges,
-  type Moments,
-  type MomentWatcher,
-} from './engine/faults/trigger-moments.ts';
+export { listStateMoments, SENDS, watchChanges } from './engine/faults/trigger-moments.ts';
 export { TRIGGER_CHECK, type TriggerOf } from './engine/faults/trigger.ts';
 export type { Trigger, TriggeredFault } from './faults/fault.ts';
 
@@ -132,7 +126,8 @@ export { toPlainJson } from './failure/plain-json.ts';
 export type * from './failure/story.ts';
 
 // Going through a run
-export { readLogRecord } from './trace/log-records.ts';
+export type { Moments, MomentWatcher } from './contract/node-kind.ts';
+export { kindOfLine, readLogRecord } from './trace/log-records.ts';
 export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';
 export { DivergenceError } from './timeline/repetition.ts';

@@ -10,6 +10,8 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** The sets of nodes that take over from each other. Each has one of `servers`. Only an extension finds them. */
   readonly replicated?: readonly (readonly NodeId[])[];
+  /** Whether all nodes but clients and stubs are black boxes. Only an extension aims at them. */
+  readonly areBlackBoxes?: boolean;
   /** The duration of a run. No timeout counts as longer. */
   readonly durationMicros: Micros;
 }

@@ -3,7 +3,7 @@ import { SeededStreams } from '@barksim/sim-core';
 
 /** `turn` counts the runs with aims, and `place` those of its sort, from 0. Only an extension draws a focus. */
 export type RunMix =
-  | { readonly sort: 'swarm' }
+  | { readonly sort: 'swarm' | 'triggers' }
   | { readonly sort: 'aims' | 'aims-and-swarm'; readonly turn: bigint }
   | { readonly sort: 'focus' | 'failovers'; readonly place: number };
 
@@ -12,9 +12,20 @@ const SORTS = ['swarm', 'aims', 'aims-and-swarm', 'focus', 'aims', 'aims-and-swa
 
 /** With failovers, the odd seeds have those, and the even seeds take the other sorts in turn. */
 export function mixOf(seed: string, hasFailovers: boolean): RunMix {
-  const number = BigInt(/^\d+$/.test(seed) ? seed : new SeededStreams(seed).stream('faults/mix').next() >>> 0);
+  const number = numberOf(seed);
   if (!hasFailovers) return mixAt(number);
   return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
+}
+
+/** Black boxes make no calls that faults could aim at. Their even seeds have triggers instead. */
+export function mixOfBlackBoxes(seed: string, hasFailovers: boolean): RunMix {
+  const number = Number(numberOf(seed) % 2n ** 32n);
+  if (number % 2 === 0) return { sort: 'triggers' };
+  return hasFailovers && number % 4 === 1 ? { sort: 'failovers', place: number >>> 2 } : { sort: 'swarm' };
+}
+
+function numberOf(seed: string): bigint {
+  return BigInt(/^\d+$/.test(seed) ? seed : new SeededStreams(seed).stream('faults/mix').next() >>> 0);
 }
 
 function mixAt(number: bigint): RunMix {

@@ -31,6 +31,12 @@ export const SCENARIO_ARGUMENT = {
 const group = 'For program files:';
 
 export const PROGRAM_OPTIONS = {
+  maelstrom: {
+    group,
+    type: 'string',
+    describe: 'Run a program for Maelstrom with a workload: echo, unique-ids, broadcast, g-counter or lin-kv',
+  },
+  nodes: { group, coerce: asNodeCount, describe: 'Number of nodes for --maelstrom' },
   env: {
     group,
     type: 'string',
@@ -78,6 +84,13 @@ export type ScenarioArguments = Partial<InferredOptionTypes<typeof SCENARIO_OPTI
 /** These kinds need versions or a capacity, which processes do not have. */
 const UNAVAILABLE_FAULTS = ['restart-as', 'slow-service', 'lost-workers'];
 
+const MAX_NODES = 100;
+
+function asNodeCount(typed: string): number {
+  if (/^[1-9]\d*$/.test(typed) && Number(typed) <= MAX_NODES) return Number(typed);
+  throw new UsageError(`invalid --nodes ${JSON.stringify(typed)}: expected an integer from 1 to ${MAX_NODES}`);
+}
+
 function asFaultKinds(typed: string): FaultKind[] {
   const available = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => !UNAVAILABLE_FAULTS.includes(kind));
   const kinds = typed === 'none' ? [] : typed.split(',');
@@ -114,6 +127,7 @@ async function readArguments(
   words: readonly string[],
   args: ProgramArguments,
 ): Promise<string | Programs> {
+  if (args.maelstrom !== undefined) return programsOf(words, args);
   const [first, second] = words as [string, string?];
   const areScenarios = await Promise.all(words.map((word) => isScenario(directory, word, word === first)));
   if (second === undefined && areScenarios[0] === true) return first;
@@ -144,11 +158,15 @@ function withHostName(word: string): string {
   return word.includes('=') ? word : `${path.parse(word).name}=${word}`;
 }
 
-function programsOf(words: readonly string[], { env, stub, faults, duration, disable }: ProgramArguments): Programs {
+function programsOf(words: readonly string[], args: ProgramArguments): Programs {
+  const { maelstrom, nodes, env, stub, faults, duration, disable } = args;
+  if (maelstrom === undefined) refuseOptions(args, ['nodes'], 'is only for --maelstrom');
+  else refuseOptions(args, ['stub', 'disable'], 'cannot be used with --maelstrom');
   const invalid = env?.find((definition) => definition.indexOf('=') < 1);
   if (invalid !== undefined) throw new UsageError(`invalid --env ${JSON.stringify(invalid)}: expected NAME=VALUE`);
   // In a printed command, a single file must not look like a scenario.
-  return { files: words.length === 1 ? words.map(withHostName) : words, env, stub, faults, duration, disable };
+  const files = words.length === 1 && maelstrom === undefined ? words.map(withHostName) : words;
+  return { files, maelstrom, nodes, env, stub, faults, duration, disable };
 }
 
 async function withNamed(
@@ -165,7 +183,7 @@ async function withNamed(
     };
   refuseOptions(
     args,
-    ['env', 'stub', 'faults', 'duration', 'disable'],
+    ['maelstrom', 'nodes', 'env', 'stub', 'faults', 'duration', 'disable'],
     'is only for program files: a scenario has its own value',
   );
   if (named === undefined || !isSourceFile(named) || (await isInProject(catalog.directory, named)))

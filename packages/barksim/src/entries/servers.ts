@@ -1,6 +1,7 @@
 /** Servers to test against, as nodes of a scenario: databases, etcd, NATS, SMTP and a load balancer. */
 export {
   etcdServer,
+  linuxClient,
   linuxServer,
   loadBalancer,
   mongoServer,

@@ -43,7 +43,7 @@ export async function findScenario(
   if (typeof wanted !== 'string') {
     const { createProgramsScenario } = await import('./programs-scenario.ts');
     const catalogUrl = catalogUrlOf('programs', JSON.stringify(wanted));
-    return { scenario: createProgramsScenario(wanted), catalogUrl, failures };
+    return { scenario: await createProgramsScenario(wanted), catalogUrl, failures };
   }
   if (isSourceFile(wanted)) {
     const file = path.resolve(wanted);

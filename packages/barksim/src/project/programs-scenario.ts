@@ -11,7 +11,12 @@ import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
 const DEFAULT_DURATION = 10 * SECOND;
 
 /** Throws UsageError if a file is missing, or if a name is invalid. */
-export function createProgramsScenario({
+export async function createProgramsScenario(programs: Programs): Promise<Scenario> {
+  if (programs.maelstrom === undefined) return createProcessScenario(programs);
+  return (await import('./maelstrom-program.ts')).createMaelstromScenario(programs.maelstrom, programs);
+}
+
+function createProcessScenario({
   files,
   env = [],
   faults,

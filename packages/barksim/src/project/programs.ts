@@ -13,6 +13,10 @@ export interface Programs {
   readonly disable: readonly string[] | undefined;
   /** The hosts that are stubs. */
   readonly stub: readonly string[] | undefined;
+  /** A workload of Maelstrom. `files` are then the words of one command. */
+  readonly maelstrom?: string | undefined;
+  /** The number of nodes that run this command. */
+  readonly nodes?: number | undefined;
 }
 
 /** The name of their scenario starts with this. The rest is only a label: it never says which files to run. */
@@ -24,9 +28,12 @@ export function splitVariable(definition: string): [name: string, value: string]
 }
 
 /** Returns the arguments of a command that runs these programs again. Credentials are masked. */
-export function wordsOfPrograms({ files, env = [], faults, duration, disable = [], stub = [] }: Programs): string[] {
+export function wordsOfPrograms(programs: Programs): string[] {
+  const { files, maelstrom, nodes, env = [], faults, duration, disable = [], stub = [] } = programs;
   return [
     ...files,
+    ...(maelstrom === undefined ? [] : ['--maelstrom', maelstrom]),
+    ...(nodes === undefined ? [] : ['--nodes', String(nodes)]),
     ...env.map(splitVariable).flatMap(([name, value]) => ['--env', `${name}=${maskVariable(name, value)}`]),
     ...(faults === undefined ? [] : ['--faults', faults.join(',') || 'none']),
     ...(duration === undefined ? [] : ['--duration', formatDuration(duration)]),

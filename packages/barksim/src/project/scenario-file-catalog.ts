@@ -11,7 +11,7 @@ const query = new URL(import.meta.url).searchParams;
 const file = query.get('file');
 const scenarios =
   file === null
-    ? [(await import('./programs-scenario.ts')).createProgramsScenario(JSON.parse(query.get('programs')!))]
+    ? [await (await import('./programs-scenario.ts')).createProgramsScenario(JSON.parse(query.get('programs')!))]
     : (await loadScenarioFile(file, path.dirname(file))).scenarios;
 
 export function findScenario(name: string): Scenario | undefined {

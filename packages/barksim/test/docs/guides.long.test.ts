@@ -24,6 +24,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
+import { skipEvenInCi } from '../../../../test-kit.ts';
+import { findGo } from '../support/find-go.mjs';
 import { installPackages, linkPackages } from '../support/install-packages.ts';
 import { workingDirectory } from '../support/spawn-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';
@@ -66,6 +68,11 @@ function runInShell(line: string): Ended {
   return { status: ended.status, output: ended.stdout || ended.stderr };
 }
 
+function buildGo(): Ended {
+  const { status, stderr } = spawnSync(findGo()!, ['build'], { cwd: workingDirectory(), encoding: 'utf8' });
+  return { status, output: stderr };
+}
+
 /** The seed of the last failure that a command has reported. */
 let lastSeed: string | undefined;
 
@@ -76,9 +83,10 @@ function withLastSeed(block: string): string {
 
 function run(line: string, input = '', nodeOptions: readonly string[] = []): Ended {
   if (/^npm (install|init) /.test(line)) return { status: 0, output: '' };
+  if (line === 'go build') return buildGo();
   if (/^(node|kill) /.test(line)) return runInShell(line);
   const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
-  expect(runner, `${line}: a page can run only npx, npm install, npm init, node and kill`).toBe('npx');
+  expect(runner, `${line}: a page can run only npx, npm install, npm init, go build, node and kill`).toBe('npx');
   const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
   const ended = spawnSync(process.execPath, [...nodeOptions, path.join('node_modules/.bin', program), ...args], {
     cwd: workingDirectory(),
@@ -198,6 +206,24 @@ function copyTeams(): void {
   fs.symlinkSync('../packages', path.join(workingDirectory(), 'node_modules/@teams'));
 }
 
+/** The reader of this page has copied a store. Its first violation depends on the build. */
+const GO_PAGE = 'docs/guides/raft-in-go.md';
+
+function copyGoRaft(): void {
+  copyExample('go-raft', []);
+  // The user of a server must be able to enter it.
+  fs.chmodSync(workingDirectory(), 0o755);
+}
+
+function tryGoPage(): void {
+  const failure = {
+    status: 1,
+    output: expect.stringMatching(/loses writes that were not synced: \d+ bytes of raft.db/),
+  };
+  expect(run('npx barksim fuzz cluster --bail --no-shrink')).toEqual(failure);
+  expect(run(`npx barksim replay sim/failures/cluster.seed-${lastSeed}.json`)).toEqual(failure);
+}
+
 /** The front page has its commands in sentences and in a table. */
 function tryFrontPage(text: string): void {
   // The script of the clone runs the same command line. A test opens no browser.
@@ -215,6 +241,8 @@ describe('each block works as written', () => {
   it.for(PAGES)('%s', async (name, context) => {
     if (name === DATABASES_PAGE || name === SERVICE_PAGE) needPostgres(context);
     if (name === 'docs/guides/etcd.md') needEtcd(context);
+    if (name === GO_PAGE && findGo() === undefined)
+      skipEvenInCi(context, 'Go', 'run `npm run install-test-tools` on Linux');
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;
@@ -224,6 +252,7 @@ describe('each block works as written', () => {
     if (name === RAFT_PAGE) copyRaft();
     if (name === DATABASES_PAGE) copyExample('orders', ['drizzle-orm', 'pg', '@types/pg']);
     if (name === SERVICE_PAGE) copyTeams();
+    if (name === GO_PAGE) copyGoRaft();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
     const followed = text.replace(BLOCK, (block) => withLastSeed(block).replace(BLOCK, followBlock));
@@ -232,6 +261,7 @@ describe('each block works as written', () => {
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
     ).toMatchFileSnapshot(page);
     if (name === 'README.md') tryFrontPage(text);
+    if (name === GO_PAGE) tryGoPage();
     if (name === SERVICE_PAGE)
       expect(run('npx barksim fuzz service --bail --no-shrink').output).toContain('Violation every team has a member');
     // The declarations of Drizzle import the drivers of other databases.

@@ -18,6 +18,8 @@ import {
 export class RunNodes {
   /** Indexed by node. */
   readonly names: readonly string[];
+  /** See `NodeKind.isBlackBox`. */
+  readonly blackBoxes: readonly string[];
   readonly #specs: ReadonlyMap<string | undefined, NodeSpec>;
   readonly #scenario: Scenario;
 
@@ -25,6 +27,7 @@ export class RunNodes {
     const specs = scenario.build(plan, bug).nodes;
     this.#scenario = scenario;
     this.names = specs.map(({ name }) => name);
+    this.blackBoxes = specs.flatMap(({ name, program }) => (nodeKindOf(program).isBlackBox === true ? name : []));
     this.#specs = new Map(specs.map((spec) => [spec.name, spec]));
   }
 

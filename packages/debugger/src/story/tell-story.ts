@@ -5,6 +5,7 @@ import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-eve
 import type { RunModel } from '../model/run-model.ts';
 import { describeInterventions } from './describe-faults.ts';
 import { tellOfProtocol, type FailedRun } from './protocols/protocol-story.ts';
+import { tellCluster } from './services/cluster-story.ts';
 import { excerpt } from './services/excerpts.ts';
 import { listFacts, MAX_EVENTS } from './services/facts.ts';
 import { findHealthyCalls } from './services/first-difference.ts';
@@ -12,6 +13,8 @@ import { modelForStory } from './services/origin-budget.ts';
 import { tellServices } from './services/service-story.ts';
 
 const STATE_WIDTH = 170;
+/** Heartbeats fill the usual number of events in half a minute, which would leave out the faults. */
+const MAX_EVENTS_OF_CLUSTER = 20 * MAX_EVENTS;
 
 /** Its lines also say which call or fault they tell. Their texts have their remarks. */
 export interface LinkedStory extends Story {
@@ -75,10 +78,16 @@ export interface ToldStory {
 }
 
 /** The run must have a violation. Throws what a narrator throws. */
-export function tellStory(model: RunModel, { foundIn, maxEvents = MAX_EVENTS }: StoryOptions = {}): ToldStory {
+export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStory {
+  const isCluster = isAboutBlackBoxes(model);
+  const { foundIn, maxEvents = isCluster ? MAX_EVENTS_OF_CLUSTER : MAX_EVENTS } = options;
   const { eventIndex } = model.violation!;
   const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: model.timeline.hasCheckpoints });
-  const tell: (run: FailedRun) => Telling = isAboutServices(model, narration) ? tellOfServices : tellOfProtocol;
+  const tell: (run: FailedRun) => Telling = isCluster
+    ? tellOfCluster
+    : isAboutServices(model, narration)
+      ? tellOfServices
+      : tellOfProtocol;
   const {
     lines,
     involved,
@@ -135,6 +144,28 @@ function isAboutServices({ activity }: RunModel, { sentences }: Narration): bool
     activity.calls.length + activity.output.length > 0 &&
     !sentences.some(({ importance, isNarrated }) => isNarrated === true && importance >= 2)
   );
+}
+
+/** False if a service stands between the test and them. */
+function isAboutBlackBoxes(model: RunModel): boolean {
+  const tester = model.timeline.scenario.extension?.work?.node;
+  const { blackBoxes } = model.nodes;
+  return blackBoxes.length > 0 && model.activity.calls.every(({ node }) => node === tester);
+}
+
+function tellOfCluster({ model: { timeline, nodes, activity, violation }, narration }: FailedRun): Telling {
+  const { plan, scenario } = timeline;
+  const { lines } = tellCluster({
+    facts: listFacts(narration, activity, nodes),
+    activity,
+    violation: violation!,
+    nodeNames: nodes.names,
+    tester: scenario.extension?.work?.node,
+    blackBoxes: nodes.blackBoxes,
+    isUsualLine: (kind) => scenario.extension?.isUsualLine?.(plan, kind) === true,
+  });
+  const interventions = describeInterventions(plan.interventions ?? [], narration.events);
+  return { lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex), involved: [] };
 }
 
 function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {

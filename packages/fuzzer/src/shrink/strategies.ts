@@ -55,7 +55,7 @@ export function chooseStrategy(scenario: Scenario, { inputs, schedule, sharedSee
   if (sharedSeed !== undefined) return { ...fewestFaults(undefined), rounds: [] };
   const kinds = nodeKindsOf(scenario);
   const isCaptured = (inputs ?? schedule) !== undefined;
-  if (!isCaptured && kinds.some(({ features }) => features.includes('connections')))
+  if (!isCaptured && kinds.some(({ features, isBlackBox }) => isBlackBox === true || features.includes('connections')))
     return fewestFaults(scenario.extension?.work);
   const eventCost = Math.max(...kinds.map((kind) => kind.eventCost));
   return { ...FEWEST_EVENTS, maxEvents: Math.ceil(FEWEST_EVENTS.maxEvents / eventCost) };

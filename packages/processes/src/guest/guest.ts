@@ -98,7 +98,7 @@ export class Guest {
   readonly descriptors: Descriptors;
   readonly topLevelCalls: TopLevelCalls;
   readonly busyLoops = new BusyLoops(this);
-  readonly changes = new OwnChanges();
+  readonly changes: OwnChanges;
   /** Functions that return what the program shows to the scenario, by name. */
   readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
   /** Set once the program has loaded `barksim/inside`. */
@@ -143,6 +143,7 @@ export class Guest {
     this.pid = mainThread?.pid ?? machine.choosePid();
     this.#host = machine.lives.length === 0 ? undefined : machine.tasks.createHost(this);
     this.options = options;
+    this.changes = new OwnChanges(options.createDevice !== undefined);
     this.descriptors = mainThread?.descriptors ?? new Descriptors(this);
     this.umask = options.child?.parent.mainThread.umask ?? 0o022;
     this.project = new Project(options);

@@ -154,11 +154,18 @@ export class OwnChanges {
   #watched: SharedObject[] = [];
   /** Whether the current event has loaded a module. */
   #isLoading = false;
+  readonly #hasNone: boolean;
+
+  /** `hasNone` is for barksim's own programs. It saves the comparisons around each of their events. */
+  constructor(hasNone: boolean) {
+    this.#hasNone = hasNone;
+  }
 
   /** Puts the changes in place. */
   show(): void {
     if (shown === this) return;
     shown?.hide();
+    if (this.#hasNone) return;
     acceptGlobalVariables();
     this.#settings ??= this.#start();
     for (let at = 0; at < this.#registrations.length; at += 1) this.#registrations[at]!.add();
@@ -231,6 +238,7 @@ export class OwnChanges {
 
   /** Call this before a module is evaluated, with the objects that its code names. */
   startModule(named: readonly SharedObject[]): void {
+    if (this.#hasNone) return;
     if (!this.#isLoading && mayHaveLeaks) {
       // The comparison after this event must not take the leaks of other processes for changes of this one.
       this.hide();

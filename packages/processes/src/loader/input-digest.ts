@@ -39,6 +39,11 @@ function read([kind, file, importer]: RealInput): string | Uint8Array {
       const status = fs.statSync(file);
       return status.isDirectory() ? 'directory' : String(status.size);
     }
+    // For the large files of an installed program. No change of a file keeps its ctime.
+    case 'stamp': {
+      const { ino, size, ctimeMs } = fs.lstatSync(file);
+      return `${ino} ${size} ${ctimeMs}`;
+    }
     case 'bytes':
       return fs.readFileSync(file);
     case 'names':

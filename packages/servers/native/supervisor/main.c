@@ -16,6 +16,7 @@
 #include "disk/mapped-files.h"
 #include "disk/power-loss.h"
 #include "files/paths.h"
+#include "files/standard-streams.h"
 #include "files/status.h"
 #include "network/sockets.h"
 #include "network/udp.h"
@@ -73,7 +74,9 @@ static void carry_out(const struct request *request, const char *bytes) {
       return clear_journal();
     case REQUEST_TICK: return;
     case REQUEST_OPEN: return open_connection(request->connection, bytes);
-    case REQUEST_SEND: return receive_input(request->connection, bytes, request->length);
+    case REQUEST_SEND:
+      if (request->connection == streams_connection) return feed_standard_input(bytes, request->length);
+      return receive_input(request->connection, bytes, request->length);
     case REQUEST_CLOSE: return close_connection(request->connection, request->argument == 1);
     case REQUEST_SIGNAL: return signal_server(request->connection, request->argument);
     case REQUEST_CONNECTED: return establish_connection(request->connection);
@@ -86,8 +89,8 @@ static void carry_out(const struct request *request, const char *bytes) {
   }
 }
 
-static void run_and_reply(void) {
-  int64_t wake_nanos = processes == NULL ? NEVER : run_server();
+static void run_and_reply(const struct request *request) {
+  int64_t wake_nanos = processes == NULL || request->is_deferred ? NEVER : run_server(request);
   check_threads();
   if (processes != NULL && processes->has_ended) {
     int status = processes->status;
@@ -111,13 +114,14 @@ static void serve_request(void) {
   advance_clock(&request);
   sync_nanos = request.sync_micros * MICROSECOND;
   sync_lies = request.sync_lies;
-  run_and_reply();
+  run_and_reply(&request);
 }
 
 /* Returns false if the command line is invalid. */
 static bool read_command_line(char **words) {
   for (; words[0] != NULL && words[1] != NULL && words[0][0] == '-'; words += 2) {
     if (strcmp(words[0], "--patience") == 0) patience_millis = atol(words[1]);
+    else if (strcmp(words[0], "--streams") == 0) streams_connection = atoi(words[1]);
     else if (strcmp(words[0], "--trace") != 0 || (trace = fopen(words[1], "ae")) == NULL) return false;
   }
   command = words + 1;
@@ -127,7 +131,7 @@ static bool read_command_line(char **words) {
 int main(int count, char **words) {
   bool has_pipes = fcntl(REQUESTS_FD, F_GETFD) >= 0 && fcntl(REPLIES_FD, F_GETFD) >= 0;
   if (!has_pipes || !read_command_line(words + 1)) {
-    fputs("usage: supervisor [--patience MILLIS] [--trace FILE] DIRECTORY PROGRAM ARGUMENTS...\n", stderr);
+    fputs("usage: supervisor [OPTIONS] DIRECTORY PROGRAM ARGUMENTS...\n", stderr);
     return 2;
   }
   sigprocmask(SIG_SETMASK, &(sigset_t){0}, NULL);

@@ -1,11 +1,12 @@
 /*
  * The protocol between barksim and the supervisor. src/supervised/ is the other end.
  *
- *   supervisor [--patience MILLIS] [--trace FILE] DIRECTORY PROGRAM ARGUMENTS...
+ *   supervisor [--patience MILLIS] [--trace FILE] [--streams CONNECTION] DIRECTORY PROGRAM ARGUMENTS...
  *
  * DIRECTORY/data is the server's /data and its working directory. DIRECTORY/machine belongs to the supervisor. The
  * server gets the environment, the standard output and the standard error of the supervisor. PROGRAM is an absolute
  * path. `--trace` appends a line for each call to FILE. `--patience` is for RECORD_SPINS, and 20,000 by default.
+ * With `--streams`, the standard input and output of the server are pipes, which barksim sees as that connection.
  *
  * A variable such as LD_PRELOAD would change the supervisor too. It is passed with SERVER_PREFIX before its name.
  *
@@ -56,8 +57,10 @@ enum survival {
 /* `length` bytes follow it. */
 struct request {
   int16_t operation;
-  /* 1 if a sync that starts in this request makes nothing durable. */
-  int16_t sync_lies;
+  /* Whether a sync that starts in this request makes nothing durable. */
+  uint8_t sync_lies;
+  /* Whether no thread runs yet. The server then finds this input together with that of the next request. */
+  uint8_t is_deferred;
   int32_t connection;
   uint32_t argument;
   uint32_t length;
@@ -66,6 +69,8 @@ struct request {
   int64_t wall_micros;
   /* A sync that starts in this request ends at `monotonic_micros` plus this. With 0, it ends at once. */
   int64_t sync_micros;
+  /* The probability that a thread stalls before a call, in parts per million, and the longest such stall. */
+  uint32_t stall_ppm, stall_micros;
 };
 
 /* A reply is a list of records. It ends with RECORD_DONE, or with a fatal record, after which the supervisor exits. */
@@ -111,6 +116,12 @@ enum record_kind {
   RECORD_LISTENS_LOCALLY,
   /* The server sends a datagram from the port `value`. The bytes are as for REQUEST_DATAGRAM. */
   RECORD_DATAGRAM,
+  /* A thread stalls for `value` microseconds. The bytes name its call. */
+  RECORD_STALLS,
+  /* The server depends on this path of the real machine. `value` is 1 if it lists the folder. */
+  RECORD_READS,
+  /* The server has written to its standard output or error, or to a file in /tmp. */
+  RECORD_PRINTS,
 };
 
 /* `length` bytes follow it. */

@@ -13,8 +13,8 @@ import {
   type Product,
 } from '../supervised/installation.ts';
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
-import type { CreateProtocol } from '../supervised/protocol.ts';
-import { realServer } from '../supervised/real-server.ts';
+import type { CreateProtocol } from '../relay/protocol.ts';
+import { realServer } from '../relay/real-server.ts';
 import { HealthProbe, type HealthCheck } from './health-probe.ts';
 
 export interface ClusterOptions extends Partial<PortOptions>, Pick<InstallationOptions, 'binary'> {

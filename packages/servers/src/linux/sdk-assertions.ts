@@ -4,6 +4,7 @@
  */
 import type { DeviceHost } from '@barksim/services/internal';
 import { REPORT_FILE } from '../supervised/launch.ts';
+import { formatJson, parseObject } from './exact-json.ts';
 
 export const SDK_ENVIRONMENT: Readonly<Record<string, string>> = { ANTITHESIS_SDK_LOCAL_OUTPUT: REPORT_FILE };
 
@@ -29,7 +30,7 @@ export function checkAssertion({ name, probe }: DeviceHost, line: string): void 
     if (type === 'always' && mustHit) probe.declareCheck(message);
   } else if (type === 'always' || isUnreachable) {
     const place = location?.file ? ` at ${location.file.split('/').at(-1)}:${location.begin_line}` : '';
-    const values = details === undefined || details === null ? '' : `, with ${JSON.stringify(details)}`;
+    const values = details === undefined || details === null ? '' : `, with ${formatJson(details)}`;
     const [expected, seen] = isUnreachable ? ['is never reached', 'reaches'] : ['always holds', 'fails'];
     const holds = !isUnreachable && condition === true;
     probe.always(holds, message, `the assertion ${expected}`, `${name} ${seen} it${place}${values}`);
@@ -39,11 +40,8 @@ export function checkAssertion({ name, probe }: DeviceHost, line: string): void 
 }
 
 function readAssertion(line: string): Assertion | undefined {
-  if (!line.startsWith('{') || !line.includes('"antithesis_assert"')) return undefined;
-  try {
-    const { antithesis_assert: assertion } = JSON.parse(line) as { antithesis_assert?: Assertion };
-    return assertion && { ...assertion, message: assertion.message || 'an assertion without a message' };
-  } catch {
-    return undefined;
-  }
+  const assertion: Assertion | undefined = line.includes('"antithesis_assert"')
+    ? parseObject(line)?.['antithesis_assert']
+    : undefined;
+  return assertion ? { ...assertion, message: assertion.message || 'an assertion without a message' } : undefined;
 }

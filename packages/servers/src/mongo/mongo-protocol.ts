@@ -11,7 +11,7 @@ import {
   type BsonDocument,
   type MongoCommand,
 } from '@barksim/wire/mongo';
-import type { Protocol, Session } from '../supervised/protocol.ts';
+import type { Protocol, Session } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { DatabaseWatch } from '../sessions/database-watch.ts';
 import { QueryChecks, type CheckedServer } from '../sessions/query-checks.ts';

@@ -5,7 +5,7 @@ import { withoutGuards } from '@barksim/sim-core/internal';
 import { findDatabaseFiles, findRowsFile } from '../images/database-options.ts';
 import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
 import { checkInstallationOptions } from '../supervised/installation.ts';
-import { realServer } from '../supervised/real-server.ts';
+import { realServer } from '../relay/real-server.ts';
 import { withDatabaseProperties } from '../sessions/properties.ts';
 import { looksLikeMongoQuery } from '../sessions/query-languages.ts';
 import { MONGO } from './launch.ts';

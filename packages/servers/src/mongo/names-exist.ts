@@ -1,7 +1,7 @@
 /** The rule `database/names-exist`. It only warns, because a check may look for a field that only a bug writes. */
 import type { EndRule } from '@barksim/authoring/internal';
 import { WARNING_MICROS } from '@barksim/services/internal';
-import { findRelay } from '../supervised/real-server.ts';
+import { findRelay } from '../relay/real-server.ts';
 import { MongoProtocol } from './mongo-protocol.ts';
 
 export const NAMES_EXIST: EndRule = {

@@ -9,8 +9,8 @@ import {
 } from '@barksim/services/internal';
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
-import type { Protocol, Session } from '../supervised/protocol.ts';
-import { findRelay } from '../supervised/real-server.ts';
+import type { Protocol, Session } from '../relay/protocol.ts';
+import { findRelay } from '../relay/real-server.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { watchOf } from '../sessions/database-watch.ts';
 import { Monitor } from '../sessions/sql/monitor.ts';

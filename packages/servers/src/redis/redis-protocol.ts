@@ -2,7 +2,7 @@
 import type { Tables } from '@barksim/services/internal';
 import { MILLISECOND } from '@barksim/sim-core';
 import { ValueSplitter, type RedisValue } from '@barksim/wire';
-import type { Protocol } from '../supervised/protocol.ts';
+import type { Protocol } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { tablesOfKeys } from './tables.ts';
 

@@ -7,7 +7,7 @@ import type { PortOptions } from '../process/listen.ts';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
 import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
 import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
-import { realServer } from '../supervised/real-server.ts';
+import { realServer } from '../relay/real-server.ts';
 import { describeRedis, REDIS } from './launch.ts';
 import { createProtocol } from './redis-protocol.ts';
 import { followRole, withReplicas, type WatchedRedis } from './replication.ts';

@@ -2,7 +2,7 @@
 import { digestOf, type DeviceHost } from '@barksim/services/internal';
 import { ValueSplitter } from '@barksim/wire';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
-import type { Protocol } from '../supervised/protocol.ts';
+import type { Protocol } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 
 /** A server writes its role into this file, and so keeps it through a crash. */

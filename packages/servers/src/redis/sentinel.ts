@@ -5,7 +5,7 @@ import { checkDatabaseOptions, isRecord, type OptionTypes } from '../images/data
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
 import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
-import { findRelay, realServer } from '../supervised/real-server.ts';
+import { findRelay, realServer } from '../relay/real-server.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { describeRedis, REDIS } from './launch.ts';
 import { query } from './redis-protocol.ts';

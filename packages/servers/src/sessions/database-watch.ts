@@ -1,7 +1,7 @@
 /** The sessions and checks of one life of a database. The built-in rules find it in the field `watch` of a protocol. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
-import type { Protocol } from '../supervised/protocol.ts';
+import type { Protocol } from '../relay/protocol.ts';
 import type { ClientSession, SessionEvents, TransactionEnd } from './client-session.ts';
 import type { QueryChecks } from './query-checks.ts';
 

@@ -5,7 +5,7 @@ import { checkOf, type EndRule } from '@barksim/authoring/internal';
 import type { ProcessState } from '@barksim/processes';
 import { formatMicros, type Micros, type Rule } from '@barksim/sim-core';
 import { isLostMember, WARNING_MICROS, type NodeProcess } from '@barksim/services/internal';
-import { findRelay } from '../supervised/real-server.ts';
+import { findRelay } from '../relay/real-server.ts';
 import { aboutSessions, type ClientSession } from './client-session.ts';
 import { watchOf, type DatabaseWatch } from './database-watch.ts';
 import type { CheckedServer, CheckQuery } from './query-checks.ts';

@@ -9,6 +9,12 @@ export type { ServerPlace };
 /** A server may append lines for barksim to this file. They do not mix with its output. */
 export const REPORT_FILE = '/tmp/barksim-reports';
 
+/** The main port of a program that is no server. Its boot ends at once. */
+export const NO_PORT = 0;
+
+/** The number of the connection that stands for the standard input and output. */
+export const STANDARD_STREAMS: number = 2 ** 30 - 1;
+
 /** The working directory of a server is `/data`, which has the files of its image. */
 export interface Launch {
   readonly installation: Installation;
@@ -19,6 +25,8 @@ export interface Launch {
   readonly port: number;
   /** Whether its replies have what it prints, which then is the output of its node, and the lines of `REPORT_FILE`. */
   readonly showsOutput?: boolean;
+  /** Whether it has the connection `STANDARD_STREAMS`. It then prints only to its standard error. */
+  readonly hasStreams?: boolean;
 }
 
 /** The additions of one node to the launch and the image of its group. */
@@ -42,8 +50,8 @@ export interface PreparedServer {
 export interface ServerSetup {
   /** A digest of the options and files that decide its replies. It needs no installed server. */
   readonly digest: string;
-  /** Whether it may read any file of the machine. The profile of its scenario is then not cached. */
-  readonly hasUnknownInputs?: boolean;
+  /** The folder whose files count as a part of the program, if it reads them. */
+  readonly project?: string;
   /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */
   prepare(): PreparedServer;
   /** Depends only on its argument, the options and the project. It needs no installed server. */

@@ -1,6 +1,7 @@
 /** The connections of a real server, in one life of its node. */
 import os from 'node:os';
 import type { Micros } from '@barksim/sim-core';
+import { NO_PORT, STANDARD_STREAMS } from './launch.ts';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 import {
   encodeDatagram,
@@ -28,6 +29,8 @@ export interface LinkOptions {
   readonly identity: Identity;
   /** The main port. */
   readonly port: number;
+  /** Gets the standard output. See `Launch.hasStreams`. */
+  readonly standardOutput?: Receiver;
   /** Starts a connection to another node, which ends with `establish` or `close`. Default: it is refused. */
   readonly connectOut?: (connection: number, peer: Endpoint) => Receiver;
 }
@@ -62,7 +65,8 @@ export class ServerLink {
 
   /** Whether the server has begun to listen on its main port. */
   get isListening(): boolean {
-    return this.ports.has(this.#options.port) || this.udpPorts.has(this.#options.port);
+    const { port } = this.#options;
+    return port === NO_PORT || this.ports.has(port) || this.udpPorts.has(port);
   }
 
   /** The monotonic time of the last request. */
@@ -74,6 +78,7 @@ export class ServerLink {
   boot(seed: number): void {
     this.exit = undefined;
     for (const each of [this.ports, this.udpPorts, this.#receivers]) each.clear();
+    this.#receivers.set(STANDARD_STREAMS, this.#options.standardOutput ?? DEAF);
     this.#request({ operation: 'boot', argument: seed, bytes: encodeIdentity(this.#options.identity) });
   }
 

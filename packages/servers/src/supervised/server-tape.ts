@@ -8,6 +8,7 @@ import { formatMicros, ScenarioError, shortHash } from '@barksim/sim-core';
 import { StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
 import { CallTrace } from './call-trace.ts';
 import { addNodeLaunch, type PreparedServer, type ServerPlace, type ServerSetup } from './launch.ts';
+import { hasChangedFile, hashProjectFiles, type FileHashes } from './project-files.ts';
 import { ServerError, summarizeInput } from './server-error.ts';
 import type { Exchange } from './server-link.ts';
 import { SupervisedServer } from './supervised-server.ts';
@@ -23,6 +24,7 @@ interface SavedTape {
   readonly digest: string;
   /** Such as `PostgreSQL 16.4`. */
   readonly server: string | undefined;
+  readonly files?: FileHashes | undefined;
   readonly entries: readonly (readonly [request: string, reply: ServerReply])[];
 }
 
@@ -55,6 +57,8 @@ export class ServerTape implements Tape {
   readonly #run: RunLog;
   readonly #entries: Entry[] = [];
   readonly #saved: SavedTape['entries'];
+  readonly #project: string | undefined;
+  readonly #savedFiles: FileHashes | undefined;
   /** The name of the server that has given the replies. */
   #server: string | undefined;
 
@@ -68,7 +72,9 @@ export class ServerTape implements Tape {
     this.#run = runLogs.get(run)!;
     this.#run.tapes.add(this);
     const tape = saved === undefined ? undefined : withoutGuards(() => decode(saved, node));
-    this.#saved = tape?.digest === this.#digest ? tape.entries : [];
+    const [project, files] = [(this.#project = setup.project), (this.#savedFiles = tape?.files)];
+    const isStale = project !== undefined && files !== undefined && withoutGuards(() => hasChangedFile(project, files));
+    this.#saved = tape?.digest === this.#digest && !isStale ? tape.entries : [];
     this.#server = tape?.server;
   }
 
@@ -103,7 +109,7 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    const saved: SavedTape = { digest: this.#digest, server: this.#server, entries };
+    const saved: SavedTape = { digest: this.#digest, server: this.#server, files: this.#hashFiles(), entries };
     return zlib.gzipSync(JSON.stringify(saved)).toString('base64');
   }
 
@@ -113,6 +119,12 @@ export class ServerTape implements Tape {
       printed,
       ...(exit === undefined ? [] : [exit.log]),
     ]);
+  }
+
+  #hashFiles(): FileHashes | undefined {
+    const [project, instance] = [this.#project, instances.get(this.#key)];
+    if (project === undefined || instance?.owner !== this) return this.#savedFiles;
+    return withoutGuards(() => hashProjectFiles(project, instance.server.readFiles));
   }
 
   #play(request: ServerRequest): ServerReply | undefined {
@@ -255,9 +267,9 @@ function decode(text: string, node: string): SavedTape {
   );
 }
 
-function hasShapeOfTape({ digest, server = '', entries }: SavedTape): boolean {
+function hasShapeOfTape({ digest, server = '', files = {}, entries }: SavedTape): boolean {
   return (
-    [digest, server].every((each) => typeof each === 'string') &&
+    [digest, server, ...Object.values(files)].every((each) => typeof each === 'string') &&
     entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))
   );
 }

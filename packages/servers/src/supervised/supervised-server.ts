@@ -6,11 +6,12 @@ import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { noteInput } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { Framer } from '@barksim/wire';
 import { captureImage, restoreImage, type Image } from './image.ts';
 import { GrowingFile } from './growing-file.ts';
-import { REPORT_FILE, type Launch } from './launch.ts';
+import { REPORT_FILE, STANDARD_STREAMS, type Launch } from './launch.ts';
 import { findSupervisor } from './native.ts';
 import {
   createServerDirectory,
@@ -41,6 +42,8 @@ export class SupervisedServer {
   isUsable = true;
   /** A hash of all system calls since the boot. */
   history = 0;
+  /** The paths of the machine that the server has looked up since its last reset. */
+  readonly readFiles = new Set<string>();
   readonly #name: string;
   readonly #image: Image;
   readonly #showsOutput: boolean;
@@ -64,7 +67,8 @@ export class SupervisedServer {
       this.#descriptors = inTemporaryFolder(() => {
         restoreImage(this.#data, image);
         furnish(this.directory, supervisor);
-        return startSupervisor(this.directory, launch, options);
+        const streams = launch.hasStreams === true ? ['--streams', String(STANDARD_STREAMS)] : [];
+        return startSupervisor(this.directory, launch, [...options, ...streams]);
       });
     } catch (error) {
       fs.rmSync(this.directory, { recursive: true, force: true });
@@ -78,6 +82,7 @@ export class SupervisedServer {
 
   /** Kills the server, and restores its data directory. */
   reset(): void {
+    this.readFiles.clear();
     this.exchange({ operation: 'kill', restoresImage: true, ...NO_CLOCK });
   }
 
@@ -102,7 +107,6 @@ export class SupervisedServer {
       // The supervisor has ended. Its last record may say why.
     }
     const reply = this.#readReply();
-    if (this.#showsOutput) this.#addOutput(reply);
     if (request.restoresImage === true) inTemporaryFolder(() => restoreImage(this.#data, this.#image));
     this.isUsable = true;
     return reply;
@@ -134,18 +138,29 @@ export class SupervisedServer {
     const reply: ServerReply = { outputs: [], wakeMicros: null };
     let record: SupervisorRecord;
     let crashSignal: number | undefined;
+    let hasPrinted = false;
     do {
       record = this.#nextRecord();
       this.#throwIfFatal(record);
       if (record.kind === 'history') this.history = record.value;
       if (record.kind === 'refused') this.#refusedCalls.add(record.bytes);
       if (record.kind === 'crashed') crashSignal = record.value;
+      if (record.kind === 'reads') this.#noteRead(record);
+      hasPrinted ||= record.kind === 'prints';
       addRecord(reply, record, this.#readLog);
     } while (record.kind !== 'done');
     // The server would go on, and its clients would get the blame.
     if (crashSignal !== undefined && reply.exit === undefined)
       this.fail(`has failed: one of its processes has crashed with signal ${crashSignal}`);
+    if (this.#showsOutput && (hasPrinted || reply.exit !== undefined)) this.#addOutput(reply);
     return reply;
+  }
+
+  /** A cached profile holds only while these files stay the same. */
+  #noteRead({ value, bytes }: SupervisorRecord): void {
+    const file = Buffer.from(bytes, 'latin1').toString();
+    noteInput(value === 1 ? 'names' : 'stamp', file);
+    this.readFiles.add(file);
   }
 
   #throwIfFatal(record: SupervisorRecord): void {

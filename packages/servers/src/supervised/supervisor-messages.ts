@@ -1,5 +1,5 @@
 /** The requests to the supervisor, and its replies. `native/supervisor/protocol.h` is the other end. */
-import { MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
+import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 
 /** In the order of `enum operation`. `boot` first kills a server that still runs. */
@@ -37,8 +37,11 @@ const RECORD_KINDS = [
   'receives',
   'listens-locally',
   'datagram',
+  'stalls',
+  'reads',
+  'prints',
 ] as const;
-const REQUEST_BYTES = 40;
+const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
 /** Added to monotonic times. They are negative during a head start. */
 const UPTIME_MICROS = MINUTE;
@@ -66,6 +69,10 @@ export interface ServerRequest extends ServerClock {
   readonly bytes?: string;
   /** Set if a sync that starts now makes nothing durable. */
   readonly syncLies?: true;
+  /** Set if no thread runs yet. The server then finds this input together with that of the next request. */
+  readonly isDeferred?: true;
+  /** The probability that a thread stalls before a call, and the longest such stall. */
+  readonly stalls?: { readonly ppm: number; readonly maxMicros: Micros };
 }
 
 /** The bytes that the server has sent on one connection. */
@@ -102,6 +109,8 @@ export interface ServerReply {
   connects?: { readonly connection: number; readonly peer: Endpoint }[];
   /** The unsupported system calls that it has made for the first time in this boot. */
   refusedCalls?: string[];
+  /** The system calls before which a thread has begun to stall. */
+  stalls?: { readonly call: string; readonly micros: Micros }[];
   /** See `Launch.showsOutput`. */
   printed?: string;
   reported?: string;
@@ -144,32 +153,36 @@ export function encodeRequest(request: ServerRequest): Buffer {
   const { operation, connection = -1, argument = 0, bytes = '' } = request;
   const buffer = Buffer.allocUnsafe(REQUEST_BYTES + bytes.length);
   buffer.writeInt16LE(OPERATIONS.indexOf(operation), 0);
-  buffer.writeInt16LE(request.syncLies ? 1 : 0, 2);
+  buffer.writeUInt8(request.syncLies ? 1 : 0, 2);
+  buffer.writeUInt8(request.isDeferred ? 1 : 0, 3);
   buffer.writeInt32LE(connection, 4);
   buffer.writeUInt32LE(argument, 8);
   buffer.writeUInt32LE(bytes.length, 12);
   buffer.writeBigInt64LE(BigInt(request.monotonicMicros + UPTIME_MICROS), 16);
   buffer.writeBigInt64LE(BigInt(request.wallMicros), 24);
   buffer.writeBigInt64LE(BigInt(request.syncMicros), 32);
+  buffer.writeUInt32LE(request.stalls?.ppm ?? 0, 40);
+  buffer.writeUInt32LE(Math.min(request.stalls?.maxMicros ?? 0, HOUR), 44);
   buffer.write(bytes, REQUEST_BYTES, 'latin1');
   return buffer;
 }
 
 export function findRecordEnd(bytes: string): number | undefined {
-  return bytes.length < RECORD_BYTES ? undefined : RECORD_BYTES + headerOf(bytes).readUInt32LE(4);
+  return bytes.length < RECORD_BYTES ? undefined : RECORD_BYTES + readInt32(bytes, 4);
 }
 
 export function readRecord(record: string): SupervisorRecord {
-  const header = headerOf(record);
   return {
-    kind: RECORD_KINDS[header.readInt32LE(0)]!,
-    value: Number(header.readBigInt64LE(8)),
+    kind: RECORD_KINDS[readInt32(record, 0)]!,
+    value: readInt32(record, 12) * 2 ** 32 + (readInt32(record, 8) >>> 0),
     bytes: record.slice(RECORD_BYTES),
   };
 }
 
-function headerOf(record: string): Buffer {
-  return Buffer.from(record.slice(0, RECORD_BYTES), 'latin1');
+/** In little-endian order. */
+function readInt32(bytes: string, at: number): number {
+  const byte = (offset: number): number => bytes.charCodeAt(at + offset) << (8 * offset);
+  return byte(0) | byte(1) | byte(2) | byte(3);
 }
 
 /** Ignores the records that are no effect of the server. */
@@ -184,6 +197,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'datagram') (reply.datagrams ??= []).push(decodeDatagram(bytes, value));
   else if (kind === 'connects') (reply.connects ??= []).push({ connection: value, peer: decodeEndpoint(bytes) });
   else if (kind === 'refused') (reply.refusedCalls ??= []).push(bytes);
+  else if (kind === 'stalls') (reply.stalls ??= []).push({ call: bytes, micros: value });
   else if (kind === 'unsynced') (reply.unsynced ??= []).push(decodeChange(bytes, value));
   else if (kind === 'exited') reply.exit = { code: exitCodeOf(value), log: readLog() };
 }
@@ -191,7 +205,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
 /** Checks a reply from a failure file. Throws TypeError if it lacks a list or an object. */
 export function hasShapeOfReply(reply: ServerReply): boolean {
   const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], unsynced = [], exit } = reply;
-  const { receives = [], listensLocally = [], datagrams = [] } = reply;
+  const { receives = [], listensLocally = [], datagrams = [], stalls = [] } = reply;
   const isText = (value: unknown): boolean => typeof value === 'string';
   const isPort = (port: number): boolean => port === (port & 0xffff);
   const isEndpoint = ({ address, port }: Endpoint): boolean => isText(address) && isPort(port);
@@ -206,6 +220,7 @@ export function hasShapeOfReply(reply: ServerReply): boolean {
     datagrams.every(({ port, peer, bytes }) => isPort(port) && isEndpoint(peer) && isText(bytes)) &&
     connects.every(({ connection, peer }) => Number.isInteger(connection) && isEndpoint(peer)) &&
     refusedCalls.every(isText) &&
+    stalls.every(({ call, micros }) => isText(call) && Number.isInteger(micros)) &&
     isText(reply.printed ?? '') &&
     isText(reply.reported ?? '') &&
     unsynced.every(isChange) &&

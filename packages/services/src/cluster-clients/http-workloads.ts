@@ -26,6 +26,10 @@ interface Store extends Readonly<Record<'write' | 'read', RequestTemplate>> {
   clientOf(context: TestContext): ClusterClient;
 }
 
+type StoreTest = Required<TestFunctions> & { readonly test: typeof LOAD };
+
+/** The idle time of a cluster costs more than its requests, and a fault shows nothing without one. */
+const LOAD = { clients: 5, steps: 80 };
 const SHOWN_VALUES = 5;
 
 const groupsOfSteps = new WeakMap<Step, string>();
@@ -46,7 +50,7 @@ const groupsOfSteps = new WeakMap<Step, string>();
  *   ...httpRegister({ write: 'PUT kv:8000/keys/x {value}', read: 'GET kv:8000/keys/x' }),
  * });
  */
-export function httpRegister(options: HttpStoreOptions): Required<TestFunctions> & { readonly checks: Check[] } {
+export function httpRegister(options: HttpStoreOptions): StoreTest & { readonly checks: Check[] } {
   const store = checkArguments(rememberCaller(httpRegister), () => readStore(options, 'httpRegister()'));
   const read = (client: ClusterClient) => async (member: string) => {
     const { history } = client.host;
@@ -59,6 +63,7 @@ export function httpRegister(options: HttpStoreOptions): Required<TestFunctions>
   const write = (client: ClusterClient) => (member: string, value: string) =>
     recordWrite(client, { f: 'write', value }, () => client.send(store.write, member, value));
   return {
+    test: LOAD,
     async setup(context) {
       const client = store.clientOf(context);
       await client.waitFor('a write', write(client));
@@ -86,7 +91,7 @@ export function httpRegister(options: HttpStoreOptions): Required<TestFunctions>
  *
  * const test = httpSet({ write: 'PUT kv:8000/keys/{key} {value}', read: 'GET kv:8000/keys/{key}' });
  */
-export function httpSet(options: HttpStoreOptions): Required<TestFunctions> {
+export function httpSet(options: HttpStoreOptions): StoreTest {
   const store = checkArguments(rememberCaller(httpSet), () => readStore(options, 'httpSet()'));
   // Each run evaluates the scenario's module again, and so has a list of its own.
   const acknowledged: string[] = [];
@@ -98,6 +103,7 @@ export function httpSet(options: HttpStoreOptions): Required<TestFunctions> {
     return reply;
   };
   return {
+    test: LOAD,
     async setup(context) {
       const client = store.clientOf(context);
       await client.waitFor('a write', add(client));

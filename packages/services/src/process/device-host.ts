@@ -7,7 +7,7 @@ import {
   type ProcessContext,
   type ProcessState,
 } from '@barksim/processes';
-import type { Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
+import type { HistoryWriter, Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
 import { watchedOf } from '../watch/watched-process.ts';
 
 /** The place of a server's node in its scenario. */
@@ -23,6 +23,7 @@ export interface DeviceHost {
   readonly place: ServerPlace;
   readonly random: RandomStream;
   readonly probe: RuntimeProbe;
+  readonly history: HistoryWriter;
   monotonicMicros(): Micros;
   /** Since 1970. */
   wallMicros(): number;
@@ -44,11 +45,12 @@ export function listPlaces(group: string, { names, groups }: ProcessCluster): Se
 
 /** `places` are those of the node's group. */
 export function hostOf(guest: Guest, places: readonly ServerPlace[]): DeviceHost {
-  const { clock, random } = guest.machine.host;
+  const { clock, random, history } = guest.machine.host;
   return {
     name: guest.hostName,
     place: places.find(({ name }) => name === guest.hostName)!,
     random,
+    history,
     probe: guest.probe,
     monotonicMicros: () => clock.monotonic(),
     wallMicros: () => guest.clock.startMillis * 1_000 + clock.wall(),

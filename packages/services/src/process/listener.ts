@@ -25,6 +25,8 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
   const fileCalls = new FileCalls(guest, activity?.files);
   const effects = new ProcessEffects(guest);
   const { requests, resources, callHistory, lastOutput } = watched;
+  // The replication and the heartbeats of a real server are not calls: no rule, aimed fault or story is about them.
+  const makesCalls = guest.options.createDevice === undefined;
   return {
     beforeEffect: () => fileCalls.stopIfDue(),
     onBusy: (step, limit) => stopBusyProcess(watched, step, limit),
@@ -38,6 +40,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onOutput(text, isDetail) {
       if (!isDetail) lastOutput.add(text);
       if (!isDetail) activity?.print(text);
+      if (!isDetail) (guest.probe as RehearsingProbe).watchLine?.(guest.mask(text));
       checkOutput(watched, text);
     },
     onAssertionFailed: (text) => reportAssertion(watched, text),
@@ -56,8 +59,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     readDelayMicros: () => effects.readDelayMicros(),
     findsIpv6: () => effects.findsIpv6(),
     onConnect(connection, stack) {
-      // The replication and the heartbeats of a real server are not calls: no rule, aimed fault or story is about them.
-      if (guest.options.createDevice !== undefined) return undefined;
+      if (!makesCalls) return undefined;
       effectsOf(guest.machine).sends += 1;
       const { peer, remotePort } = connection.endpoints;
       const socket = new WatchedSocket(watched, connection, resources.siteOf('socket', stack, `${peer}:${remotePort}`));
@@ -81,7 +83,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     },
     onDatagram(to, bytes) {
       effectsOf(guest.machine).sends += 1;
-      activity?.noteDatagram(to, bytes);
+      if (makesCalls) activity?.noteDatagram(to, bytes);
     },
     onUnknownHost: (name) => guest.probe.countRequest(name)('unknown host'),
     onClosedLocalPort: (port) => adviseLocalhost(watched, port),

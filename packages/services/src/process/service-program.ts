@@ -21,7 +21,7 @@ export interface ServiceOptions {
   readonly rules: RuleOptions;
   /** Other programs on the same machine. */
   readonly sidecars: readonly ServiceOptions[];
-  /** Returns the data that decides how the device behaves, if the process has one, or undefined if that is unknown. */
+  /** Returns the data that decides how the device behaves, if the process has one. */
   readonly describeDevice?: () => unknown;
   /** Listens to events that neither the rules nor the tracers need. */
   readonly listen?: (
@@ -61,11 +61,7 @@ export function createServiceProgram(
   return {
     ...createProcessProgram(group, withListener(options)),
     nodeKind: SERVICE,
-    describeForCache() {
-      if (options.describeDevice === undefined) return options;
-      const device = options.describeDevice();
-      return device === undefined ? undefined : [options, device];
-    },
+    describeForCache: () => [options, options.describeDevice?.()],
   };
 }
 

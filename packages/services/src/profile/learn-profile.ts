@@ -18,6 +18,7 @@ import { MAX_WAITING_WORK, waitingWorkOf } from '@barksim/sim-core/internal';
 import type { RehearsingProbe } from '../watch/service-status.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
+import { LineKinds } from './line-kinds.ts';
 import { LongTimerWatch, type LongTimers } from './long-timers.ts';
 import { PortWatch } from './ports.ts';
 import { refuseUnmetReady } from './unmet-ready.ts';
@@ -31,6 +32,8 @@ export interface ServiceProfile extends ActivityProfile {
   /** Absent if the scenario has no test, because its runs then have a fixed length. */
   readonly longTimers?: LongTimers;
   readonly usual: UsualFields;
+  /** See `LineKinds.rare`. */
+  readonly rareLines: readonly string[];
   readonly traffic: Traffic;
 }
 
@@ -147,16 +150,18 @@ function rehearse<Result>(
   direct: (run: Rehearsal, conclude: (test?: FinishedTest) => ServiceProfile) => Result,
 ): Result {
   const behavior = new UsualBehavior();
+  const lines = new LineKinds(setup.cluster);
   const timers = new LongTimerWatch();
   const isOwn = (group: string): boolean => group !== TEST_NODE && !setup.cluster.readyMadeGroups.includes(group);
   const run: Rehearsal = new Rehearsal(setup, (group): Partial<RehearsingProbe> => ({
     ...behavior.watchNode(group),
+    ...lines.watchNode(group),
     ...(isOwn(group) && { watchOwnTimer: (site, timer) => timers.add(site, timer, run.nowMicros) }),
   }));
   try {
     return direct(run, (test) => {
-      const activity = run.profile();
-      const usual = behavior.toPlan(activity.calls, run);
+      const activity = { ...run.profile(), rareLines: lines.rare };
+      const usual = { ...behavior.toPlan(activity.calls, run), ...lines.toPlan() };
       // The run may go on for the traffic and the long timers, so they come last.
       const traffic = learnTraffic(run, setup.cluster, setup.findsIdlePaths);
       if (test === undefined) return { ...activity, usual, traffic };

@@ -16,7 +16,7 @@ declare const BARKSIM_BUILD: string | undefined;
 
 /** A program that is completely described by data and by the files that it reads. State machines are not. */
 export interface DescribedProgram {
-  /** Returns JSON, in which `Map` and `RegExp` are allowed too. Functions do not count. Undefined turns the cache off. */
+  /** Returns JSON, in which `Map` and `RegExp` are allowed too. Functions do not count. */
   describeForCache(): unknown;
 }
 

@@ -12,17 +12,19 @@ declare global {
       readonly usualCalls?: Readonly<Record<string, number>>;
       /** By group of processes: the routes that it serves without errors in a run without faults. */
       readonly usualRoutes?: Readonly<Record<string, readonly string[]>>;
+      /** The hashes of the kinds of lines that black boxes print all the time, with spaces between them. */
+      readonly usualLines?: string;
     }
   }
 }
 
-export type UsualFields = Pick<Plan, 'usualCalls' | 'usualRoutes'>;
+export type UsualFields = Pick<Plan, 'usualCalls' | 'usualRoutes' | 'usualLines'>;
 type RunEnd = Pick<RunReport, 'tested' | 'processes'>;
 
 const { count, listOf, recordOf, text } = json;
 
 /** Checks these fields of a plan that comes from a file. */
-export const USUAL_FIELDS = { usualCalls: recordOf(count), usualRoutes: recordOf(listOf(text)) };
+export const USUAL_FIELDS = { usualCalls: recordOf(count), usualRoutes: recordOf(listOf(text)), usualLines: text };
 
 /** Watches the rehearsal. */
 export class UsualBehavior {

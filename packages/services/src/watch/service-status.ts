@@ -6,6 +6,8 @@ import type { Micros, ProcessStatus, RuntimeProbe, RunReport } from '@barksim/si
 export interface RehearsingProbe extends RuntimeProbe {
   /** Reports a response of the program to a route such as `GET /orders/*`. */
   watchAnswer?(route: string, isError: boolean): void;
+  /** Reports a line of the output, without its credentials. */
+  watchLine?(line: string): void;
   /** Reports a timer that the program or a package sets at `site`, such as `src/jobs.ts:7`. */
   watchOwnTimer?(site: string, timer: Timeout): void;
 }

@@ -43,6 +43,9 @@ export interface NodeKind<State = any> {
   readonly reportsCalls?: boolean;
   /** Whether the node passes what it receives to a program outside of the simulation, which has no sandbox. */
   readonly isUnconfined?: boolean;
+  /** Whether it runs a program under test of which only the traffic and the log are visible. */
+  readonly isBlackBox?: boolean;
+  readonly moments?: Moments;
   readonly inspector: NodeInspector<State>;
   /** Set if the program uses the clocks and timers of the platform. Otherwise guards forbid them. */
   readonly realm?: Realm;
@@ -68,6 +71,18 @@ export interface NodeKind<State = any> {
   /** Frees the memory outside of the state. Runs when the program stops for any reason, and may run again after that. */
   dispose?(state: State): void;
 }
+
+/**
+ * Gets the state of a node after each of its events. Returns undefined or false unless the moment has just occurred.
+ * Any other value tells its occurrences apart, for `rareMicros`.
+ */
+export type MomentWatcher = (state: any) => unknown;
+
+/**
+ * The moments of a node for which triggers can wait, by name. Each function creates a watcher for one boot of the node. A
+ * name such as `prints:TEXT` stands for all with its prefix, and its function gets the text.
+ */
+export type Moments = Readonly<Record<string, (text: string) => MomentWatcher>>;
 
 /** The connections to these peers that have had no segment for at least this long. */
 export interface IdleConnections {

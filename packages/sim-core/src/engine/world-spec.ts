@@ -10,7 +10,7 @@ import type { EndRules } from '../properties/findings.ts';
 import type { Harms } from '../properties/harm.ts';
 import type { Deadline, ObserverFactory, WorldView } from '../properties/observer.ts';
 import type { Micros } from '../values/time.ts';
-import type { Moments } from './faults/trigger-moments.ts';
+import type { Moments } from '../contract/node-kind.ts';
 import type { FaultBudget } from './faults/fault-budget.ts';
 
 export interface NodeClockOptions {

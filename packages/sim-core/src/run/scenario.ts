@@ -269,6 +269,8 @@ export interface Extension {
   readonly obligations?: Obligations;
   /** Damages the system in a repetition of the run without faults. Returns warnings if the checks do not notice. */
   findBlindChecks?(scenario: Scenario, ...run: Parameters<RunObligations>): readonly RuleFinding[];
+  /** Whether nodes print lines of this kind all the time, also without faults. See `kindOfLine`. */
+  isUsualLine?(plan: Plan, kind: string): boolean;
   readonly work?: PlannedWork | undefined;
   readonly namedSeeds?: NamedSeeds | undefined;
 }

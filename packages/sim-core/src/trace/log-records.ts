@@ -1,4 +1,4 @@
-/** Shortens the JSON lines of loggers such as pino, bunyan and winston. */
+/** Reads the lines of a log: the JSON of loggers such as pino, bunyan and winston, and the kind of any line. */
 
 export interface LogRecord {
   /** The message, and then the fields that the story does not already have. */
@@ -36,4 +36,18 @@ function parseObject(json: string): Record<string, unknown> {
   } catch {
     return {};
   }
+}
+
+const MAX_KIND_LENGTH = 160;
+
+/**
+ * Returns what the lines of one statement in the source have in common. Each run of words with digits becomes `*`, as in
+ * `* election won: term=*`. Log parsers call this a template (He et al., ICWS 2017).
+ */
+export function kindOfLine(line: string): string {
+  return (readLogRecord(line)?.text ?? line)
+    .replace(/[\p{L}\d_]+/gu, (word) => (/\d/.test(word) ? '*' : word))
+    .replace(/\*(?:[ ,.:/+-]*\*)+/g, '*')
+    .slice(0, MAX_KIND_LENGTH)
+    .trimEnd();
 }

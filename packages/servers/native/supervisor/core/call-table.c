@@ -229,6 +229,7 @@ long refuse(int error, const char *format, ...) {
   refusal_count += 1;
   reply_with(RECORD_REFUSED, 0, text, strlen(text));
   dprintf(STDERR_FILENO, "barksim does not support the system call %s\n", text);
+  reply(RECORD_PRINTS, 0);
   return -error;
 }
 

@@ -114,11 +114,11 @@ long end_resize(struct resize resize, long result) {
   return check_space(result);
 }
 
-void note_shared_mapping(int fd, int protection) {
+void note_shared_mapping(int fd) {
   struct disk_file *file = journaled_file(fd);
   if (file == NULL) return;
-  /* bbolt and LMDB map a large file only to read it, and sync it often. */
-  if (protection & PROT_WRITE) watch_mapped_file(real_descriptor_path(fd), file->status.st_ino);
+  /* The protection of the mapping does not count, because mprotect can change it. */
+  if ((file->file.flags & O_ACCMODE) == O_RDWR) watch_mapped_file(real_descriptor_path(fd), file->status.st_ino);
   /* barksim restores only files with a new modification time. On tmpfs, a store may leave the old one. */
   require(utimensat(AT_FDCWD, real_descriptor_path(fd), NULL, 0) == 0, "touch a file");
 }
@@ -126,7 +126,9 @@ void note_shared_mapping(int fd, int protection) {
 long write_to_disk(int fd, size_t length, off_t offset) {
   struct call *call = &current->call;
   if (!call->is_retry) {
-    if (file_of_type(fd, &DISK_FILE) == NULL) return wrong_file(fd, ESPIPE);
+    struct disk_file *file = file_of_type(fd, &DISK_FILE);
+    if (file == NULL) return wrong_file(fd, ESPIPE);
+    if (file->area == AREA_TEMPORARY) reply(RECORD_PRINTS, 0);
     long count = write_with_journal(fd, length, offset);
     TRY(count);
     if (!(file_of(fd)->flags & O_DSYNC)) return count;

@@ -39,7 +39,7 @@ struct resize begin_resize(const struct path *path, off_t length);
 long end_resize(struct resize resize, long result);
 
 /* Call this before the server maps the descriptor with MAP_SHARED. */
-void note_shared_mapping(int fd, int protection);
+void note_shared_mapping(int fd);
 
 /* These carry out the commands of fcntl for locks. `command` is one that does not wait. */
 long find_lock(int fd, address_t lock);

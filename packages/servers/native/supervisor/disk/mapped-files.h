@@ -2,7 +2,7 @@
  * Stores into shared mappings of files below /data. They make no call, so the supervisor keeps a copy of each mapped
  * file until the server ends. Each page that differs from that copy enters the journal as a write.
  *
- * It leaves out the order of stores between two comparisons, and mappings that only mprotect makes writable.
+ * It leaves out the order of stores between two comparisons.
  * A sync takes time in proportion to the data of its file.
  */
 #pragma once

@@ -77,11 +77,20 @@ static void expose(const char *text) {
   APPEND(exposed, mount);
 }
 
+/* An argument may have several paths, as a class path or a command of the shell does. */
+static void expose_paths_in(const char *argument) {
+  if (mount_of(argument)->area == AREA_TEMPORARY) expose(argument);
+  char *copy = strdup(argument);
+  for (char *rest = copy, *part; (part = strsep(&rest, " :=*")) != NULL;)
+    if (mount_of(part)->area == AREA_TEMPORARY) expose(part);
+  free(copy);
+}
+
 bool set_up_paths(const char *directory, char **command) {
   char program[PATH_MAX];
   if (realpath(command[0], program) != NULL) expose(program);
-  for (char **word = command; *word != NULL; word += 1)
-    if (word == command || mount_of(*word)->area == AREA_TEMPORARY) expose(*word);
+  expose(command[0]);
+  for (char **argument = command + 1; *argument != NULL; argument += 1) expose_paths_in(*argument);
   return realpath(directory, real_directory) != NULL;
 }
 
@@ -188,6 +197,8 @@ static long look_at(struct path *path) {
   path->exists = lstat(path->real, &path->status) == 0;
   if (!path->exists && errno != ENOENT) return -errno;
   if (path->exists && path->area == AREA_HOST && is_hidden(path->virtual, path->status.st_mode)) path->exists = false;
+  else if (path->area == AREA_HOST && !(path->exists && S_ISDIR(path->status.st_mode)))
+    reply_with(RECORD_READS, 0, path->real, strlen(path->real));
   const char *fd = path->exists && !path->is_mount ? inside("/proc/self/fd", path->virtual) : NULL;
   path->file = fd != NULL && file_of_type(atoi(fd + 1), &DISK_FILE) == NULL ? file_of(atoi(fd + 1)) : NULL;
   return 0;

@@ -148,6 +148,9 @@ long on_getdents64(int fd, address_t buffer, unsigned capacity) {
   if (folder == NULL) return wrong_file(fd, ENOTDIR);
   size_t start = folder->listing == NULL ? 0 : INJECT(SYS_lseek, fd, 0, SEEK_CUR);
   if (start == 0) TRY(list_folder(folder, fd));
+  char path[PATH_MAX];
+  if (start == 0 && folder->area == AREA_HOST && read_descriptor_path(fd, path) == 0)
+    reply_with(RECORD_READS, 1, path, strlen(path));
   if (start >= folder->listing_length) return 0;
   size_t end = 0;
   while (end < folder->listing_length) {

@@ -82,7 +82,7 @@ static int events_of_pipe(struct file *file, struct thread *thread) {
   return (unread_bytes_of(file) > 0 ? POLLIN : 0) | (is_alone ? POLLHUP : 0);
 }
 
-static const struct file_type PIPE = {
+const struct file_type PIPE = {
   .mode = S_IFIFO,
   .read = read_stream,
   .write = write_stream,

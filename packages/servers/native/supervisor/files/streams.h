@@ -17,6 +17,8 @@ struct stream {
   bool has_input_ended, has_output_ended;
 };
 
+extern const struct file_type PIPE;
+
 void add_input(struct stream *stream, const void *bytes, size_t length);
 void end_input(struct stream *stream);
 void end_output(struct stream *stream);

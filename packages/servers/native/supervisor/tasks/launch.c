@@ -8,7 +8,8 @@
 
 #include "core/call-table.h"
 #include "core/tracee.h"
-#include "disk/disk.h"
+#include "files/paths.h"
+#include "files/standard-streams.h"
 #include "tasks/memory.h"
 #include "tasks/scheduler.h"
 
@@ -39,9 +40,9 @@ static void set_real_limit(int resource, rlim_t value) {
 }
 
 static void replace_real_descriptors(void) {
-  dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
   dup2(socket(AF_UNIX, SOCK_STREAM, 0), STDOUT_FILENO);
   dup2(STDOUT_FILENO, STDERR_FILENO);
+  dup2(streams_connection < 0 ? open("/dev/null", O_RDONLY) : STDOUT_FILENO, STDIN_FILENO);
   DIR *descriptors = opendir("/proc/self/fd");
   for (struct dirent *entry; descriptors != NULL && (entry = readdir(descriptors)) != NULL;)
     if (atoi(entry->d_name) > STDERR_FILENO) fcntl(atoi(entry->d_name), F_SETFD, FD_CLOEXEC);
@@ -72,28 +73,6 @@ static _Noreturn void become_server(char **command, const int gate[2]) {
 }
 
 /* ---- In the supervisor ---- */
-
-/* The standard output or error of the server. The size of the real file would tell it about earlier runs. */
-struct log {
-  struct file file;
-  int fd;
-};
-
-static long write_log(struct file *file, const void *bytes, size_t length) {
-  if (!write_all(((struct log *)file)->fd, bytes, length)) check_space(-errno);
-  return length;
-}
-
-static const struct file_type LOG = {.mode = S_IFIFO, .write = write_log};
-
-static void add_standard_descriptors(void) {
-  set_descriptor(STDIN_FILENO, create_file(&DISK_FILE, sizeof(struct disk_file), O_RDONLY), 0);
-  for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd += 1) {
-    struct log *log = create_file(&LOG, sizeof *log, O_WRONLY);
-    log->fd = fd;
-    set_descriptor(fd, &log->file, 0);
-  }
-}
 
 static void await_first_call(void) {
   int status = 0;

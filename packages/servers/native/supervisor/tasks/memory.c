@@ -118,7 +118,7 @@ static bool is_placeable(address_t address, size_t length) {
 /* Without a usable hint, a mapping follows the previous one. Addresses are not used again. */
 long on_mmap(address_t hint, size_t length, int protection, int flags, int fd, off_t offset) {
   if (flags & MAP_HUGETLB) return -ENOMEM;
-  if (flags & MAP_SHARED && !(flags & MAP_ANONYMOUS)) note_shared_mapping(fd, protection);
+  if (flags & MAP_SHARED && !(flags & MAP_ANONYMOUS)) note_shared_mapping(fd);
   if (flags & (MAP_FIXED | MAP_FIXED_NOREPLACE)) return PASS;
   flags |= MAP_FIXED_NOREPLACE;
   long result = -EEXIST;

@@ -8,6 +8,7 @@
 #include "core/random.h"
 #include "core/tracee.h"
 #include "files/paths.h"
+#include "tasks/futexes.h"
 #include "tasks/memory.h"
 
 enum { MAX_SEGMENTS = 64, STACK_ALIGNMENT = 16, RANDOM_BYTES = 16 };
@@ -155,6 +156,7 @@ long on_execve(address_t name, address_t arguments, address_t environment) {
   struct path path;
   TRY(read_path(name, text));
   TRY(resolve_existing(AT_FDCWD, name, 0, &path));
+  if (S_ISREG(path.status.st_mode) && access(path.real, X_OK) == 0) abandon_all_mutexes(process);
   TRY(INJECT(SYS_execve, lend_path(&path), arguments, environment));
   prepare_program(&(struct program){.name = text, .real_name = path.real, .is_script = !is_running(&path)});
   close_descriptors_at_exec();

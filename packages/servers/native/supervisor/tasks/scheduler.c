@@ -17,6 +17,7 @@ enum {
   /* One in this many answered calls ends a turn. */
   PREEMPTION_ODDS = 8,
   LOOP_SLEEP_NANOS = 5 * MILLISECOND,
+  MILLION = 1000000,
 };
 
 uint64_t history;
@@ -98,18 +99,33 @@ static bool try_call(void) {
   return result == PASS || result == RESTART || (calls_left > 0 && choose(PREEMPTION_ODDS) != 0);
 }
 
-static void give_turn(struct thread *thread) {
+/* Returns whether the thread stalls before the call that it has just entered. */
+static bool draw_stall(const struct request *request) {
+  if (request->stall_ppm == 0 || choose(MILLION) >= request->stall_ppm) return false;
+  int64_t micros = choose(request->stall_micros + 1UL);
+  current->call.stall_end_nanos = after(micros * MICROSECOND);
+  const char *name = name_of_call(current->call.number);
+  reply_with(RECORD_STALLS, micros, name, strlen(name));
+  return true;
+}
+
+static void give_turn(struct thread *thread, const struct request *request) {
   current = thread;
   thread->is_parked = false;
   do {
-    if (!thread->is_in_call) run_to_call();
-  } while (thread->is_in_call && try_call());
+    if (thread->is_in_call) continue;
+    run_to_call();
+    if (!thread->is_in_call || draw_stall(request)) return;
+  } while (try_call());
 }
 
 /* ---- The order of turns ---- */
 
+static bool is_stalled(const struct thread *thread) { return thread->call.stall_end_nanos > shared->now_nanos; }
+
 static bool can_run(struct thread *thread) {
   const struct call *call = &thread->call;
+  if (is_stalled(thread)) return false;
   if (!thread->is_parked || call->deadline_nanos <= shared->now_nanos) return true;
   return call->sync_end_nanos <= request_nanos || (call->condition != NULL && call->condition(thread));
 }
@@ -128,7 +144,8 @@ static struct thread *choose_thread(void) {
 
 static int64_t next_deadline_nanos(void) {
   int64_t nanos = next_timer_nanos();
-  FOR_LIVE_THREADS(thread) nanos = MIN(nanos, thread->call.deadline_nanos);
+  FOR_LIVE_THREADS(thread)
+    nanos = MIN(nanos, is_stalled(thread) ? thread->call.stall_end_nanos : thread->call.deadline_nanos);
   return nanos;
 }
 
@@ -143,14 +160,14 @@ static int64_t come_to_rest(int64_t wake_nanos) {
   return wake_nanos;
 }
 
-int64_t run_server(void) {
+int64_t run_server(const struct request *request) {
   for (calls_left = MAX_CALLS_PER_REQUEST; !processes->has_ended;) {
     if (calls_left <= 0) return shared->now_nanos;
     sweep_threads();
     fire_timers();
     struct thread *thread = choose_thread();
     if (thread != NULL) {
-      give_turn(thread);
+      give_turn(thread, request);
       continue;
     }
     int64_t deadline_nanos = next_deadline_nanos();

@@ -10,7 +10,7 @@ extern uint64_t history;
 extern FILE *trace;
 
 /* Gives turns until all threads wait, or the main process ends. Returns the time at which the server has more to do. */
-int64_t run_server(void);
+int64_t run_server(const struct request *request);
 
 /* Takes note of the call at which the current thread has stopped. */
 void enter_call(void);

@@ -5,7 +5,7 @@
 #include "core/call-table.h"
 #include "core/machine.h"
 #include "core/tracee.h"
-#include "files/descriptors.h"
+#include "files/paths.h"
 #include "tasks/futexes.h"
 #include "time/clock.h"
 
@@ -134,6 +134,20 @@ static void hide_sender(siginfo_t *info) {
   info->si_utime = info->si_stime = 0;
 }
 
+/* Unlike `action_of`, this makes no call in the thread, which would lose the signal that it has stopped for. */
+static bool is_fatal(int signal) {
+  if (BIT(signal) & IGNORED_BY_DEFAULT) return false;
+  FILE *status = fopen(real_process_path("status"), "re");
+  require(status != NULL, "read the status of the server");
+  signals_t ignored = 0, caught = 0;
+  for (char line[256]; fgets(line, sizeof line, status) != NULL;) {
+    sscanf(line, "SigIgn: %lx", &ignored);
+    sscanf(line, "SigCgt: %lx", &caught);
+  }
+  fclose(status);
+  return !(BIT(signal) & (ignored | caught));
+}
+
 int prepare_delivery(int signal) {
   siginfo_t info;
   if (BIT(signal) & STOP_SIGNALS || ptrace(PTRACE_GETSIGINFO, current->tid, 0, &info) < 0) return 0;
@@ -141,6 +155,7 @@ int prepare_delivery(int signal) {
   if (signal == SIGTRAP && info.si_code == TRAP_TRACE) return 0;
   hide_sender(&info);
   ptrace(PTRACE_SETSIGINFO, current->tid, 0, &info);
+  if (is_fatal(signal)) abandon_all_mutexes(current->process);
   return signal;
 }
 

@@ -39,6 +39,8 @@ struct call {
   bool is_retry;
   /* The call does no work, and may be part of a loop that waits. */
   bool is_idle;
+  /* The call does not begin before this time. */
+  int64_t stall_end_nanos;
 
   /* A parked thread wakes at the deadline, when its condition holds, or with the request at which its sync ends. */
   int64_t deadline_nanos;

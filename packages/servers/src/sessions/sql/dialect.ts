@@ -2,7 +2,7 @@
 import type { IdVariant } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
 import type { ConversationEvents, SqlBatch, SqlConversation, SqlError, SqlStatement } from '@barksim/wire';
-import type { Protocol } from '../../supervised/protocol.ts';
+import type { Protocol } from '../../relay/protocol.ts';
 import type { ServerLink } from '../../supervised/server-link.ts';
 import type { Transaction } from '../client-session.ts';
 import type { ErrorCause } from '../query-checks.ts';

@@ -14,7 +14,7 @@ import {
   type SqlSession,
   type SqlStatement,
 } from '@barksim/wire';
-import type { Session } from '../../supervised/protocol.ts';
+import type { Session } from '../../relay/protocol.ts';
 import { ClientSession, type BatchEnd, type SessionEvents } from '../client-session.ts';
 import type { Dialect, LoginFilter } from './dialect.ts';
 

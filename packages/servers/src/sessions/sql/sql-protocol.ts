@@ -2,7 +2,7 @@
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost, IdVariant, Row, Tables } from '@barksim/services/internal';
 import { describeSqlError, maskRow, type SqlBatch } from '@barksim/wire';
-import type { Protocol, Session } from '../../supervised/protocol.ts';
+import type { Protocol, Session } from '../../relay/protocol.ts';
 import type { ServerLink } from '../../supervised/server-link.ts';
 import { DatabaseWatch } from '../database-watch.ts';
 import { QueryChecks, type CheckedServer } from '../query-checks.ts';

@@ -4,7 +4,7 @@ import { looksLikeSql } from '@barksim/wire';
 import type { SqlOptions } from '../../images/database-options.ts';
 import type { ListenOptions } from '../../process/listen.ts';
 import type { ServerSetup } from '../../supervised/launch.ts';
-import { realServer } from '../../supervised/real-server.ts';
+import { realServer } from '../../relay/real-server.ts';
 import { withDatabaseProperties } from '../properties.ts';
 import type { CheckedServer } from '../query-checks.ts';
 import type { Dialect } from './dialect.ts';

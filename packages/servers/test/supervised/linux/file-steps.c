@@ -23,7 +23,9 @@ static long write_at_position(int flags) {
 }
 
 static void *store(void) {
-  return memcpy(mmap(NULL, 1, PROT_WRITE, MAP_SHARED, open_with(0), 0), second, strlen(second));
+  void *page = mmap(NULL, 1, PROT_READ, MAP_SHARED, open_with(0), 0);
+  mprotect(page, 1, PROT_WRITE);
+  return memcpy(page, second, strlen(second));
 }
 
 /* Returns while a child is in the sync. */

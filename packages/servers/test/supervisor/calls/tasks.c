@@ -125,12 +125,13 @@ CASE(robust_mutexes) {
   pthread_join(start_thread(lock_robust), NULL);
   take_over();
   pipe(ends);
-  for (int is_killed = 0; is_killed < 2; is_killed += 1) {
+  for (int end = 0; end < 4; end += 1) {
     if (fork() == 0) {
       lock_robust(NULL);
       write(ends[1], "a", 1);
       usleep(1000);
-      exit(is_killed && raise(SIGKILL));
+      if (end == 3) execl("/bin/true", "true", NULL);
+      exit(end > 0 && raise(end == 1 ? SIGKILL : SIGTERM));
     }
     read(ends[0], text, 1);
     take_over();

@@ -14,7 +14,7 @@ export interface Dependency {
 /** The cluster, as far as the faults of services depend on it. */
 export interface ServiceTargets extends Pick<
   FaultTargets,
-  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'replicated'
+  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'replicated' | 'areBlackBoxes'
 > {
   /** Whether `dateChanges` has those of another time zone than UTC. */
   readonly usesLocalTime?: boolean;

@@ -15,10 +15,13 @@ import {
   type Plan,
   type RandomStream,
   type RandomStreams,
+  type Trigger,
 } from '@barksim/sim-core';
 import { profileOf } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
+import { PROCESS_FAULTS } from '../kinds/processes.ts';
+import { drawBlackBoxTriggers } from './black-box-triggers.ts';
 import { drawFailoverRun, findMemberGroups } from './failover-runs.ts';
 import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
 import { drawFocusedRun, focusAt, stallsMicrosFor } from './focused-runs.ts';
@@ -26,11 +29,25 @@ import { planFirstOutage, planOutages } from './lasting-outage.ts';
 
 type Targets = FaultTargets & ServiceTargets;
 
+/** The default faults have these kinds only in runs with a focus. */
+const FOCUSED_KINDS: readonly FaultKind[] = [
+  'refused-connections',
+  'dead-connection',
+  'slow-thread-pool',
+  'lost-member',
+];
+/** Among black boxes, these kinds would only test the test's own client. */
+const KINDS_OF_CLIENTS: readonly string[] = [
+  'call-fault',
+  'start-date',
+  'idle-drop',
+  ...PROCESS_FAULTS.map(({ kind }) => kind),
+];
+
 const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
 
 export class ServiceFaults implements FaultSteering {
-  readonly focusedKinds = ['refused-connections', 'dead-connection', 'slow-thread-pool', 'lost-member'] as const;
   readonly failoverKinds = ['lost-member'] as const;
   readonly proxyCodes: readonly number[] = [...PROXY_ANSWERS.keys()];
   readonly #scenario: ExtendedScenario;
@@ -46,10 +63,21 @@ export class ServiceFaults implements FaultSteering {
     const { traffic } = profileOf(this.#scenario);
     const replicated = findFailoverTargets(this.#faults, traffic, cluster);
     const memberGroups = findMemberGroups(replicated, traffic, cluster);
-    if (!needsProfile(this.#faults, cluster)) return { replicated, memberGroups };
+    const servers = cluster.serversByGroup(undefined).flat();
+    const areBlackBoxes = servers.every((id) => cluster.nodeKinds[id]!.isBlackBox === true);
+    if (!needsProfile(this.#faults, cluster)) return { replicated, memberGroups, areBlackBoxes };
     const hasStartDate = this.#scenario.startDateMillis !== undefined;
     this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
-    return { ...this.#targetFinder.find(cluster), replicated, memberGroups };
+    return { ...this.#targetFinder.find(cluster), replicated, memberGroups, areBlackBoxes };
+  }
+
+  drawTriggers(random: RandomStream, targets: Targets): Trigger[] {
+    if (targets.areBlackBoxes !== true) return [];
+    return drawBlackBoxTriggers(random, targets, this.#faults, profileOf(this.#scenario));
+  }
+
+  isInSwarms(kind: FaultKind, { areBlackBoxes = false }: Targets): boolean {
+    return !FOCUSED_KINDS.includes(kind) && !(areBlackBoxes && KINDS_OF_CLIENTS.includes(kind));
   }
 
   drawFocusedRun(random: RandomStream, place: number, options: Targets & AimOptions): Fault[] {
@@ -97,7 +125,8 @@ export class ServiceFaults implements FaultSteering {
 
   #needsOfMix(targets: ServiceTargets, seed: string): Partial<FaultNeeds> {
     const mix = this.#faults.mixOf(seed, targets);
-    if (mix.sort === 'failovers') return { load: 'spread', minMicros: this.#faults.failoverMicros };
+    if (mix.sort === 'failovers' || mix.sort === 'triggers')
+      return { load: 'spread', minMicros: this.#faults.failoverMicros };
     const focus = mix.sort === 'focus' ? focusAt(mix.place).focus : undefined;
     if (
       (focus === 'slow-calls' || focus === 'slow-sinks' || focus === 'busy-deploy') &&

@@ -2,6 +2,7 @@
  * Watches the moments of the nodes, and adds the faults of triggers to the run. Each is an ordinary fault with a time,
  * so the resolved plan repeats the run without any trigger. Checkpoints therefore need none of this state.
  */
+import { nodeKindOf, type Moments, type MomentWatcher } from '../../contract/node-kind.ts';
 import { TARGET_FIELDS, type AnyFault, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import { shuffled } from '../../random/shuffled.ts';
@@ -12,13 +13,13 @@ import type { WorldSpec } from '../world-spec.ts';
 import type { World } from '../world.ts';
 import { findUnknownTarget, refuseTarget } from './check-fault.ts';
 import type { FaultEffects } from './fault-effect.ts';
-import { findStateMoment, SENDS, type Moments, type MomentWatcher } from './trigger-moments.ts';
+import { findStateMoment, SENDS } from './trigger-moments.ts';
 import { TRIGGER_CHECK, TRIGGER_ROLES, triggerProblem, type AnyTrigger } from './trigger.ts';
 
 /** One trigger on one node. */
 interface Watch {
   readonly trigger: AnyTrigger;
-  readonly createWatcher: Moments[string];
+  readonly createWatcher: () => MomentWatcher;
   watcher: MomentWatcher | undefined;
   /** When the moment last occurred, by what its watcher returned. */
   readonly occurredAt: Map<unknown, Micros>;
@@ -70,17 +71,27 @@ export class TriggerController {
   #addWatches(trigger: AnyTrigger, where: string, { nodes }: WorldSpec): void {
     const { when } = trigger;
     const general = this.#findSendMoment(when) ?? findStateMoment(when);
-    const named = trigger.nodes.flatMap((node) => Object.keys(nodes[node]!.moments ?? {}));
-    if (general === undefined && !named.includes(when)) {
+    const momentsOf = (node: NodeId): Moments => ({
+      ...nodeKindOf(nodes[node]!.program).moments,
+      ...nodes[node]!.moments,
+    });
+    const named = trigger.nodes.flatMap((node) => Object.keys(momentsOf(node)));
+    const [name, text] = [when.replace(/:.*/s, ':TEXT'), when.slice(when.indexOf(':') + 1)];
+    if (general === undefined && !named.includes(name)) {
       const known = [...new Set(named), ...this.#world.codes.messageNames.map((type) => SENDS + type)];
       throw new ContractError(
         `${where}.when is '${when}'; expected changes:FIELD, grows:FIELD, shrinks:FIELD, or one of ${known.join(', ')}`,
       );
     }
     for (const node of trigger.nodes) {
-      const createWatcher = general ?? nodes[node]!.moments?.[when];
-      if (createWatcher !== undefined)
-        this.#watches[node]!.push({ trigger, createWatcher, watcher: undefined, occurredAt: new Map() });
+      const create = general ?? momentsOf(node)[name];
+      if (create !== undefined)
+        this.#watches[node]!.push({
+          trigger,
+          createWatcher: () => create(text),
+          watcher: undefined,
+          occurredAt: new Map(),
+        });
     }
   }
 

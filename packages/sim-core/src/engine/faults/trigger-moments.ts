@@ -1,13 +1,5 @@
 /** Moments are what triggers wait for. A kit names some. All other ones follow from messages and from the state. */
-
-/**
- * Gets the state of a node after each of its events. Returns undefined or false unless the moment has just occurred.
- * Any other value tells its occurrences apart, for `rareMicros`.
- */
-export type MomentWatcher = (state: any) => unknown;
-
-/** The moments of a node, by name. Each function creates a watcher for one boot of the node. */
-export type Moments = Readonly<Record<string, () => MomentWatcher>>;
+import type { Moments, MomentWatcher } from '../../contract/node-kind.ts';
 
 /** The prefix of the moment at which a node sends a message. Its type follows. */
 export const SENDS = 'sends:';

@@ -13,7 +13,8 @@ import { shapeProblem } from './fault-shape.ts';
 export interface TriggerOf<F> {
   /**
    * The moment: one that a kit names, such as `raft/elected`, or `sends:TYPE`, `changes:FIELD`, `grows:FIELD` or
-   * `shrinks:FIELD`. A field of the state may have a path, such as `raft.log`.
+   * `shrinks:FIELD`. A field of the state may have a path, such as `raft.log`. A `linuxServer` has `prints:TEXT`
+   * and moments of its traffic, such as `server/answers`.
    */
   readonly when: string;
   /** The nodes to watch. */

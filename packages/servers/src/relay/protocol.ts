@@ -1,7 +1,7 @@
 /** The part of a relay that differs between the servers. It sees only the connections to the main port. */
 import type { DataSource, DeviceHost } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
-import type { Receiver, ServerLink } from './server-link.ts';
+import type { Receiver, ServerLink } from '../supervised/server-link.ts';
 
 /** Sees the bytes of one connection. */
 export interface Session extends Partial<Receiver> {

@@ -5,12 +5,13 @@ import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes
 import { deviceProcess, type NodeProcess, type ProcessOptions, type ServiceStatus } from '@barksim/services/internal';
 import type { ListenOptions } from '../process/listen.ts';
 import { SETTINGS_VARIABLE } from '../process/settings.ts';
-import type { PreparedServer, ServerSetup } from './launch.ts';
+import type { PreparedServer, ServerSetup } from '../supervised/launch.ts';
 import type { CreateProtocol } from './protocol.ts';
-import { TERMINATE_SESSIONS } from './relay-contract.ts';
+import { TERMINATE_SESSIONS } from '../supervised/relay-contract.ts';
 import { Relay } from './relay.ts';
+import { watchMoments } from './server-moments.ts';
 
-export interface Recipe extends Pick<ProcessOptions, 'onError'> {
+export interface Recipe extends Pick<ProcessOptions, 'onError'>, Pick<NodeKind, 'isBlackBox'> {
   /** Its port is the main port. */
   readonly listening: ListenOptions;
   /** Runs before the first run, and so not for commands that only list scenarios. */
@@ -33,7 +34,7 @@ const UNSUPPORTED_FAULTS = [
   'dns-failure',
 ];
 
-type Traits = Pick<Recipe, 'isQuery' | 'isDatabase'>;
+type Traits = Pick<Recipe, 'isQuery' | 'isDatabase' | 'isBlackBox'>;
 
 /** Servers with the same traits share their kind. */
 const kinds: { readonly traits: Traits; readonly kind: NodeKind<ProcessState> }[] = [];
@@ -47,7 +48,6 @@ export function realServer(recipe: Recipe): NodeProcess {
     { env: { [SETTINGS_VARIABLE]: JSON.stringify(listening) }, ...(onError && { onError }) },
     (host) => new Relay(host, findSetup(), listening.port, createProtocol),
     (places) => {
-      if (findSetup().hasUnknownInputs === true) return undefined;
       const { launch, imageDigest } = withoutGuards(() => findSetup().prepare());
       const nodes = places.map((place) => findSetup().forNode?.(place));
       return [findSetup().digest, launch, imageDigest, nodes, protocolOptions];
@@ -61,7 +61,7 @@ export function realServer(recipe: Recipe): NodeProcess {
 }
 
 /** Even with a cached image, `prepare` starts a program and unpacks some megabytes. */
-function preparedOnce(setup: ServerSetup): ServerSetup {
+export function preparedOnce(setup: ServerSetup): ServerSetup {
   let prepared: PreparedServer | undefined;
   return { ...setup, prepare: () => (prepared ??= setup.prepare()) };
 }
@@ -72,16 +72,21 @@ export function findRelay(state: ProcessState): Relay | undefined {
   return device instanceof Relay ? device : undefined;
 }
 
-function findKind(base: NodeKind<ProcessState>, { isQuery, isDatabase = false }: Traits): NodeKind<ProcessState> {
-  const known = kinds.find(({ traits }) => traits.isQuery === isQuery && traits.isDatabase === isDatabase);
+function findKind(
+  base: NodeKind<ProcessState>,
+  { isQuery, isDatabase = false, isBlackBox = false }: Traits,
+): NodeKind<ProcessState> {
+  const known = kinds.find(
+    ({ traits }) => traits.isQuery === isQuery && traits.isDatabase === isDatabase && traits.isBlackBox === isBlackBox,
+  );
   if (known !== undefined) return known.kind;
-  const traits = { isDatabase, ...(isQuery && { isQuery }) };
+  const traits = { isDatabase, isBlackBox, ...(isQuery && { isQuery }) };
   const kind = createKind(base, traits);
   kinds.push({ traits, kind });
   return kind;
 }
 
-function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase }: Traits): NodeKind<ProcessState> {
+function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase, isBlackBox }: Traits): NodeKind<ProcessState> {
   const query = (state: ProcessState, text: string): string[] => findRelay(state)!.query(text);
   const statusOf = (state: ProcessState): ServiceStatus => ({
     ...(base.inspector.statusOf!(state) as ServiceStatus),
@@ -90,6 +95,8 @@ function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase }: Trait
   return {
     ...base,
     features: isDatabase === true ? [...base.features, 'database'] : base.features,
+    ...(isBlackBox && { isBlackBox, features: [...base.features, 'threads'] }),
+    moments: watchMoments((state) => findRelay(state)?.moments),
     unsupportedFaults: UNSUPPORTED_FAULTS,
     inspector: { ...base.inspector, statusOf, ...(isQuery && { isQuery, query }) },
     isUnconfined: true,

@@ -9,17 +9,19 @@ import {
 } from '@barksim/services/internal';
 import { MILLISECOND, SECOND, SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
 import { JOIN_PAUSE_MICROS, JoinRetries } from './join-retries.ts';
-import type { ServerSetup } from './launch.ts';
+import type { ServerSetup } from '../supervised/launch.ts';
 import type { CreateProtocol, Protocol, Session } from './protocol.ts';
-import type { Endpoint, RelayAction, RelayInput } from './relay-contract.ts';
-import { ServerDisk } from './server-disk.ts';
-import { onlyLoopback, startFailureOf } from './server-error.ts';
-import { ServerLink, type Receiver } from './server-link.ts';
-import { ServerTape } from './server-tape.ts';
-import type { ServerClock, ServerExit, ServerReply, ServerRequest } from './supervisor-messages.ts';
+import type { Endpoint, RelayAction, RelayInput } from '../supervised/relay-contract.ts';
+import { ServerDisk } from '../supervised/server-disk.ts';
+import { onlyLoopback, startFailureOf } from '../supervised/server-error.ts';
+import { ServerLink, type Receiver } from '../supervised/server-link.ts';
+import { MomentLog } from './server-moments.ts';
+import { ServerTape } from '../supervised/server-tape.ts';
+import type { ServerClock, ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
+import { ThreadFaults } from './thread-faults.ts';
 
 /** The work of a real server, as the number of events that would take as long. */
-const EVENTS_PER_BOOT = 200;
+export const EVENTS_PER_BOOT = 200;
 const EVENTS_PER_SESSION = 20;
 const EVENTS_PER_INPUT = 2;
 
@@ -41,10 +43,11 @@ interface Socket {
 
 export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayAction[]>, DataSource {
   readonly protocol: P;
+  readonly moments = new MomentLog();
   readonly #host: DeviceHost;
   readonly #port: number;
   readonly #tape: ServerTape;
-  readonly #disk: ServerDisk;
+  readonly #threads: ThreadFaults;
   readonly #link: ServerLink;
   readonly #isFirstLife: boolean;
   /** Whether an earlier life has listened on the main port. */
@@ -83,9 +86,11 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#host = host;
     this.#port = port;
     this.#tape = host.probe.openTape((saved, run) => new ServerTape(setup, host.place, saved, run));
-    this.#disk = new ServerDisk(this.#tape.exchange, host.probe);
+    const disk = new ServerDisk((request) => this.#askServer(request), host.probe);
     this.#bootSeed = host.random.next() >>> 0;
-    this.#syncRandom = new SeededStreams(String(this.#bootSeed)).stream('syncs');
+    const streams = new SeededStreams(String(this.#bootSeed));
+    this.#syncRandom = streams.stream('syncs');
+    this.#threads = new ThreadFaults((request) => disk.exchange(request), host.probe, streams.stream('batches'));
     this.#link = new ServerLink({
       exchange: (request) => this.#exchange(request),
       readClock: () => this.#readClock(),
@@ -277,7 +282,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** Reports keep the last writes of a process, and only the start of each. */
   #print(lines: string): void {
     this.#hasPrinted = true;
-    for (const text of lines.match(/.+/g) ?? []) this.#actions.push({ type: 'print', text });
+    for (const text of lines.match(/.+/g) ?? []) {
+      this.moments.noteLine(text);
+      this.#actions.push({ type: 'print', text });
+    }
   }
 
   #terminateSessions(): void {
@@ -335,6 +343,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #receiverOf(socket: number, session?: Session): Receiver {
     return {
       onData: (bytes) => {
+        this.moments.noteOutput(this.#sockets.get(socket)?.isClient === true, bytes);
         session?.onData?.(bytes);
         this.#actions.push({ type: 'send', socket, bytes: session?.adaptOutput?.(bytes) ?? bytes });
       },
@@ -365,18 +374,28 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #exchange(request: ServerRequest): ServerReply {
     const { probe } = this.#host;
-    const reply = this.#disk.exchange(request);
+    const reply = this.#threads.exchange(request);
     if (reply.printed !== undefined) this.#print(reply.printed);
     for (const lines of [reply.printed, reply.reported])
       lines?.match(/.+/g)?.forEach((line) => this.protocol.onLine?.(line));
     for (const port of reply.receives ?? []) this.#actions.push({ type: 'receive', port });
-    for (const datagram of reply.datagrams ?? []) this.#actions.push({ ...datagram, type: 'datagram' });
+    for (const datagram of reply.datagrams ?? []) {
+      this.moments.noteOutput(datagram.port === this.#port, datagram.bytes);
+      this.#actions.push({ ...datagram, type: 'datagram' });
+    }
     if (reply.listensLocally?.includes(this.#port) === true)
       this.#loopbackEndMicros = request.monotonicMicros + NEXT_ADDRESS_MICROS;
     for (const name of reply.refusedCalls ?? []) this.#warnOfRefusal(name);
     if (reply.hasSynced !== true || !this.#isReady) return reply;
     this.#nextSyncMicros = undefined;
     this.#hasSlowSync ||= databaseLoadOf(probe).extraCommitMicros > 0;
+    return reply;
+  }
+
+  /** The request has the effects of all faults by now. */
+  #askServer(request: ServerRequest): ServerReply {
+    const reply = this.#tape.exchange(request);
+    this.moments.noteRequest(request.monotonicMicros, reply.hasSynced && request.syncMicros);
     return reply;
   }
 

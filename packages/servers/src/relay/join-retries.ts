@@ -3,7 +3,7 @@
  * or have systemd or Kubernetes start them again. In a simulation, they all start at once.
  */
 import { SECOND, type Micros } from '@barksim/sim-core';
-import { isSignalCode } from './server-error.ts';
+import { isSignalCode } from '../supervised/server-error.ts';
 
 export const JOIN_PAUSE_MICROS: Micros = SECOND;
 const MAX_RETRIES = 30;

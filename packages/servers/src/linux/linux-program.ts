@@ -1,0 +1,124 @@
+/** A Linux program of the user: its options, and its files on this machine. */
+import path from 'node:path';
+import { baseDirectoryOf, checkOptionTypes, findFile, type Environment, type OptionTypes } from '@barksim/processes';
+import { digestOf } from '@barksim/services/internal';
+import { checkArguments, rememberCaller, ScenarioError, type OptionNames } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
+import { findAccessProblem, type Installation } from '../supervised/installation.ts';
+import type { Launch, NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
+import { hashOfFile, isFile, isProjectFile } from '../supervised/project-files.ts';
+import { SDK_ENVIRONMENT } from './sdk-assertions.ts';
+
+export interface LinuxProgramOptions {
+  /** The program: a name on the PATH, or a path. A relative path starts at the package of the scenario. */
+  readonly command: string;
+  /** Command-line arguments. The program runs in `/data`, so a file of the project needs an absolute path. */
+  readonly args?: readonly string[] | ((place: ServerPlace) => readonly string[]);
+  /** Environment variables. The program sees no others, except `PATH`, `TZ`, `LC_ALL` and one for assertions. */
+  readonly env?: Environment | ((place: ServerPlace) => Environment);
+  /** The files in its working directory `/data` at the start of a run: texts by relative path. */
+  readonly files?: Readonly<Record<string, string>> | ((place: ServerPlace) => Readonly<Record<string, string>>);
+}
+
+export const PROGRAM_OPTION_NAMES: OptionNames<LinuxProgramOptions> = {
+  command: true,
+  args: true,
+  env: true,
+  files: true,
+};
+const OPTION_TYPES: OptionTypes = {
+  command: [(value) => isText(value) && value !== '', "a program, such as 'memcached'. Its arguments go into `args`"],
+  args: [(value) => Array.isArray(value) && value.every(isText), "a list of strings, such as ['--port', '80']"],
+  env: [isRecordOfTexts, "strings by name, such as { PORT: '80' }"],
+  files: [
+    (value) => isRecordOfTexts(value) && Object.keys(value).every(isPlainPath),
+    "texts by relative path, such as { 'conf/server.conf': 'port 80' }",
+  ],
+};
+/** Debian has some servers in these folders, which are not on the PATH of ordinary users. */
+const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin'];
+
+/** Where a scenario names a program. */
+export interface Caller {
+  /** The folder at which relative paths start. */
+  readonly base: string;
+  readonly locate: () => string | undefined;
+}
+
+export function callerOf(callee: Function): Caller {
+  return { base: baseDirectoryOf(callee), locate: rememberCaller(callee) };
+}
+
+/** Throws ContractError if an option is invalid. Only the result reads the files of the program. */
+export function describeProgram(
+  options: LinuxProgramOptions,
+  access: Pick<Launch, 'port' | 'hasStreams'>,
+  { base, locate }: Caller,
+): () => ServerSetup {
+  const { command } = options;
+  const constants = Object.entries(options).filter(([, value]) => typeof value !== 'function');
+  checkOptionTypes({ ...Object.fromEntries(constants), command }, OPTION_TYPES);
+  const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
+  return () => ({
+    // A change of a program of the project invalidates its tapes.
+    digest: digestOf('linux', access.port, ownFile === undefined ? identify(command, base) : hashOfFile(ownFile)),
+    project: base,
+    prepare: () => ({
+      launch: {
+        installation: findProgram(ownFile ?? command, locate),
+        args: [],
+        env: SDK_ENVIRONMENT,
+        showsOutput: true,
+        ...access,
+      },
+      image: new Map(),
+    }),
+    forNode: (place) => checkArguments(locate, () => launchAt(place, options, base)),
+  });
+}
+
+function launchAt(
+  place: ServerPlace,
+  { args = [], env = {}, files = {} }: LinuxProgramOptions,
+  base: string,
+): NodeLaunch {
+  const launch = {
+    args: typeof args === 'function' ? args(place) : args,
+    env: typeof env === 'function' ? env(place) : env,
+    files: typeof files === 'function' ? files(place) : files,
+  };
+  checkOptionTypes(launch, OPTION_TYPES);
+  const digest = withoutGuards(() => digestOf({ ...launch, args: launch.args.map((each) => identify(each, base)) }));
+  return { ...launch, digest };
+}
+
+/** Returns a word of the command, or the hash of the project's file that it names. That is the same in each checkout. */
+function identify(word: string, base: string): string {
+  return isProjectFile(base, word) ? hashOfFile(word) : word;
+}
+
+function findProgram(command: string, locate: () => string | undefined): Installation {
+  const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), ...SERVER_FOLDERS];
+  const files = [...new Set(folders.map((folder) => path.resolve(folder, command)))].filter(isFile);
+  const binary = files.find((file) => findAccessProblem(file) === undefined);
+  if (binary !== undefined) return { name: path.basename(binary), major: 0, binary, identity: hashOfFile(binary) };
+  if (files.length > 0)
+    throw new ScenarioError(
+      `the scenario needs the program '${command}', but ${findAccessProblem(files[0]!)}`,
+      locate(),
+    );
+  const remedy = command.includes(' ') ? 'Its arguments go into `args`' : 'Install it, or set `command` to its path';
+  throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
+}
+
+function isText(value: unknown): boolean {
+  return typeof value === 'string';
+}
+
+function isRecordOfTexts(value: unknown): value is Record<string, string> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isText);
+}
+
+function isPlainPath(file: string): boolean {
+  return file.split('/').every((name) => !['', '.', '..'].includes(name));
+}

@@ -1,0 +1,101 @@
+/** The clients of Maelstrom's workloads. As in Maelstrom, each has one request in progress, and never sends it again. */
+import {
+  MILLISECOND,
+  program,
+  SECOND,
+  type Micros,
+  type Node,
+  type OperationId,
+  type Program,
+  type TimerId,
+} from '@barksim/authoring';
+import type { RuntimeProbe } from '@barksim/sim-core';
+import { DEFINITE_CODES, describeBody, type Body, type Envelope } from './protocol.ts';
+import type { Workload } from './workloads.ts';
+
+/** The time that replicas get to converge after the last fault, as in Maelstrom. */
+export const SETTLING_MICROS: Micros = 10 * SECOND;
+/** A story follows a value through all messages and logs, where a small one would also stand by chance. */
+const FIRST_VALUE = 70_000;
+const MAX_PAUSES = [MILLISECOND, 400 * MILLISECOND, 800 * MILLISECOND];
+
+export interface ClientState {
+  requestCount: number;
+  current: {
+    readonly request: Body;
+    readonly id: OperationId;
+    readonly timer: TimerId;
+    readonly isLast: boolean;
+  } | null;
+  /** The operation that has succeeded after the faults, and so has ended the work of this client. */
+  lastId: OperationId | null;
+  /** Why its last request has failed. */
+  problem: string;
+}
+
+/** The faults end at `loadMicros`. */
+export function clientOf(workload: Workload, loadMicros: Micros): Program<ClientState, Envelope> {
+  const { operations, finalRead, timeoutMicros = 5 * SECOND } = workload;
+
+  function ask(state: ClientState, node: Node<Envelope>): void {
+    const [{ random }, nowMicros, servers] = [node, node.clock.monotonic(), node.group('n')];
+    const isLast = nowMicros >= loadMicros;
+    const isFinalRead = isLast && finalRead !== undefined;
+    if (isFinalRead && nowMicros < loadMicros + SETTLING_MICROS) return void node.after(SETTLING_MICROS, 'ask');
+    const position = node.group('c').indexOf(node.id);
+    state.requestCount += 1;
+    const type = isFinalRead ? 'read' : random.pick(Object.keys(operations));
+    const unique = FIRST_VALUE + state.requestCount * node.group('c').length + position;
+    const [fields, recorded] = operations[type]!.draw?.(random, unique, nowMicros) ?? [];
+    const request = { type, ...fields, msg_id: state.requestCount };
+    const id = node.history.invoke({ f: type, ...recorded });
+    // Only a leader may be able to serve a request, but all replicas must converge.
+    const server = isFinalRead ? servers[position % servers.length]! : random.pick(servers);
+    node.send(server, { type: 'message', src: node.name, body: request });
+    state.current = { request, id, isLast, timer: node.after(timeoutMicros, 'timeout') };
+  }
+
+  function receive(state: ClientState, { src, body }: Envelope, node: Node<Envelope>): void {
+    if (state.current === null || body['in_reply_to'] !== state.requestCount) return;
+    const { request, id, timer, isLast } = state.current;
+    const { reply, isValid, resultOf, resultsOfErrors = {} } = operations[request['type']]!;
+    const seen = `${src} replies to ${describeBody(request)} with ${describeBody(body)}`;
+    node.cancelTimer(timer);
+    if (body['type'] !== 'error') {
+      const isRight = body['type'] === `${request['type']}_ok` && (isValid?.(body, request) ?? true);
+      node.probe.always(isRight, checkOfReplies(request['type']), `the reply is ${reply}`, seen);
+      node.history.ok(id, resultOf?.(body) ?? null);
+      if (isLast) state.lastId = id;
+    } else if (Object.hasOwn(resultsOfErrors, body['code'])) node.history.ok(id, resultsOfErrors[body['code']]);
+    else node.history[DEFINITE_CODES.includes(body['code']) ? 'fail' : 'unknown'](id, describeBody(body));
+    goOn(state, node, seen);
+  }
+
+  function goOn(state: ClientState, node: Node<Envelope>, problem: string): void {
+    state.current = null;
+    state.problem = problem;
+    if (state.lastId === null) node.after(node.random.int(1, node.random.pick(MAX_PAUSES)), 'ask');
+  }
+
+  return program<ClientState, Envelope>({
+    start(node) {
+      // A campaign in which one type of request never succeeds is no pass.
+      for (const type of Object.keys(operations)) (node.probe as RuntimeProbe).declareCheck(checkOfReplies(type));
+      node.after(MILLISECOND, 'ask');
+      return { requestCount: 0, current: null, lastId: null, problem: '' };
+    },
+    on: { message: (state, message, _from, node) => receive(state, message, node) },
+    timers: {
+      ask,
+      timeout(state, node) {
+        const { id, request } = state.current!;
+        node.history.unknown(id, 'no reply');
+        goOn(state, node, `${describeBody(request)} gets no reply with its msg_id in in_reply_to`);
+      },
+    },
+  });
+}
+
+function checkOfReplies(type: string): string {
+  return `maelstrom/${type}_ok`;
+}

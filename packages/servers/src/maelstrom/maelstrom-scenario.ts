@@ -1,0 +1,145 @@
+/** Runs an unchanged program for Maelstrom, the workbench of the Gossip Glomers challenges, with one of its workloads. */
+import {
+  defineScenario,
+  eventually,
+  group,
+  MILLISECOND,
+  MINUTE,
+  SECOND,
+  type Check,
+  type Fault,
+  type Micros,
+  type NodeView,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/authoring';
+import { checkOf } from '@barksim/authoring/internal';
+import { shuffled, type Plan } from '@barksim/sim-core';
+import { describeProgram, type LinuxProgramOptions } from '../linux/linux-program.ts';
+import { NO_PORT } from '../supervised/launch.ts';
+import { clientOf, SETTLING_MICROS, type ClientState } from './client.ts';
+import { KEY_VALUE_SERVICES } from './key-value-services.ts';
+import { programNode, type ProgramState } from './program-node.ts';
+import { narrator } from './protocol.ts';
+import { WORKLOADS, type Workload } from './workloads.ts';
+
+export const MAELSTROM_WORKLOADS: readonly string[] = Object.keys(WORKLOADS);
+export const MAELSTROM_FAULTS = ['partition', 'pause', 'kill', 'crash'] as const;
+
+type OutageKind = (typeof MAELSTROM_FAULTS)[number];
+
+export interface MaelstromOptions {
+  readonly name: string;
+  /** One of `MAELSTROM_WORKLOADS`. */
+  readonly workload: string;
+  /** Relative paths start at the working directory. */
+  readonly program: LinuxProgramOptions;
+  readonly nodeCount: number | undefined;
+  /** Default: partitions. */
+  readonly faults: readonly OutageKind[] | undefined;
+  /** The length of the requests and the faults. */
+  readonly loadMicros: Micros | undefined;
+}
+
+interface Settings {
+  readonly loadMicros: Micros;
+}
+
+interface Views {
+  readonly n: readonly NodeView<ProgramState>[];
+  readonly c: readonly NodeView<ClientState>[];
+}
+
+const MIN_CLIENTS = 4;
+
+export function maelstromScenario(options: MaelstromOptions): Scenario {
+  const workload = WORKLOADS[options.workload]!;
+  const { name, program, nodeCount = workload.nodeCount, faults = ['partition'] } = options;
+  const loadMicros = options.loadMicros ?? workload.loadMicros ?? 10 * SECOND;
+  const settlingMicros = workload.finalRead === undefined ? 0 : SETTLING_MICROS;
+  const caller = { base: process.cwd(), locate: () => undefined };
+  const node = programNode(describeProgram(program, { port: NO_PORT, hasStreams: true }, caller), workload.introduce);
+  const services = Object.entries(KEY_VALUE_SERVICES).map(([id, each]) => [id, group(each, { names: [id], narrator })]);
+  const kinds = faults.filter((kind) => kind !== 'partition' || nodeCount > 1);
+  return defineScenario<any, Settings>({
+    name,
+    settings: () => ({ loadMicros }),
+    nodes: (settings: Settings) => ({
+      n: group(node, { names: Array.from({ length: nodeCount }, (_, at) => `n${at}`) }),
+      c: group(clientOf(workload, settings.loadMicros), { count: Math.max(nodeCount, MIN_CLIENTS), narrator }),
+      ...Object.fromEntries(services),
+    }),
+    faults: {
+      on: ['n'],
+      until: loadMicros + settlingMicros,
+      draw: (streams) => drawOutages(streams.stream('outages'), kinds, nodeCount, loadMicros),
+      simplifications: [(plan) => withHalfLoad(plan, settlingMicros)],
+    },
+    // A program may well need no other node.
+    rules: { disable: options.faults === undefined ? ['faults/take-effect'] : [] },
+    // The clients keep their times if the shrinker ends the faults earlier.
+    recoversWithin: loadMicros + MINUTE,
+    checks: [
+      eventually<any>('requests succeed after the faults', describeStandstill),
+      ...(workload.checks ?? []),
+      ...(workload.finalRead === undefined ? [] : [checkFinalReads(workload.finalRead)]),
+    ],
+  });
+}
+
+/** As in Maelstrom, clients and services reach all nodes. Programs rely on that. */
+function drawOutages(
+  random: RandomStream,
+  kinds: readonly OutageKind[],
+  nodeCount: number,
+  endMicros: Micros,
+): Fault[] {
+  if (kinds.length === 0) return [];
+  const longestMicros = Math.ceil(endMicros / random.pick([2, 4, 8]));
+  const drawGap = (): Micros => random.int(0, Math.floor(longestMicros / 2));
+  const faults: Fault[] = [];
+  for (let at = drawGap(); at < endMicros;) {
+    const others = shuffled(random, [...Array.from({ length: nodeCount }).keys()]);
+    const nodes = others.splice(0, random.int(1, Math.max(1, nodeCount >> 1)));
+    const [kind, until] = [random.pick(kinds), Math.min(at + random.int(1, longestMicros), endMicros)];
+    faults.push(kind === 'partition' ? { kind, groups: [nodes, others], at, until } : { kind, nodes, at, until });
+    at = until + drawGap();
+  }
+  return faults;
+}
+
+function withHalfLoad(plan: Plan<Settings>, settlingMicros: Micros): Plan<Settings> | undefined {
+  const loadMicros = Math.floor(plan.settings.loadMicros / 2);
+  if (loadMicros < 100 * MILLISECOND) return undefined;
+  const faults = plan.faults
+    .filter(({ at }) => at < loadMicros)
+    .map((fault) => ('until' in fault && fault.until! > loadMicros ? { ...fault, until: loadMicros } : fault));
+  return { ...plan, settings: { loadMicros }, faults, faultsEndMicros: loadMicros + settlingMicros };
+}
+
+function describeStandstill({ n: nodes, c: clients }: Views): string | true {
+  const silent = nodes.find(({ state }) => state.awaited !== null);
+  if (silent !== undefined)
+    return `${silent.name} has not replied to ${silent.state.awaited}. Does it set in_reply_to, and flush each line?`;
+  const waiting = clients.find(({ state }) => state.lastId === null);
+  return waiting === undefined || `no request of ${waiting.name} succeeds: ${waiting.state.problem}`;
+}
+
+function checkFinalReads(finalRead: NonNullable<Workload['finalRead']>): Check {
+  return checkOf({
+    name: finalRead.name,
+    harm: 'loss',
+    isChecked: 'at the end',
+    check({ n: nodes, c: clients }: Views, { history: { operations } }) {
+      const writes = operations.filter(({ operation }) => operation.f !== 'read');
+      for (const [position, client] of clients.entries()) {
+        const read = operations.find(({ id }) => id === client.state.lastId);
+        const finding = read && finalRead.check(read.result, writes);
+        if (finding === undefined) continue;
+        const at = { eventIndex: read!.returnedEventIndex, atMicros: read!.returnedAtMicros };
+        return { ...finding, seen: `${nodes[position % nodes.length]!.name} ${finding.seen}`, at };
+      }
+      return undefined;
+    },
+  });
+}

@@ -1,0 +1,184 @@
+/**
+ * A program for Maelstrom as a node of the engine. It has no sockets, and so needs no simulated process: each line of its
+ * standard output is a message.
+ */
+import type { PlacedProgram } from '@barksim/authoring/protocols';
+import { DEFAULT_START_MILLIS } from '@barksim/processes';
+import { listPlaces } from '@barksim/services/internal';
+import { MILLISECOND, type Host, type Micros, type NodeKind, type RuntimeProbe, type TimerId } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
+import { formatJson, parseObject } from '../linux/exact-json.ts';
+import { NO_PORT, STANDARD_STREAMS, type ServerPlace, type ServerSetup } from '../supervised/launch.ts';
+import { preparedOnce } from '../relay/real-server.ts';
+import { EVENTS_PER_BOOT } from '../relay/relay.ts';
+import { ServerDisk } from '../supervised/server-disk.ts';
+import { quoteLines, unstartable } from '../supervised/server-error.ts';
+import { ServerLink } from '../supervised/server-link.ts';
+import { ServerTape } from '../supervised/server-tape.ts';
+import type { ServerExit, ServerReply } from '../supervised/supervisor-messages.ts';
+import { describeBody, programNarrator, PROTOCOL_CHECK, shorten, type Body, type Envelope } from './protocol.ts';
+
+/** The client that introduces a node to its cluster, after each boot. */
+const INTRODUCER = 'c0';
+const SYNC_MICROS: Micros = MILLISECOND;
+
+export interface ProgramState {
+  /** The type of the introduction that has no reply yet, such as `init`. */
+  awaited: string | null;
+}
+
+/** Returns the requests that a node gets after `init`, and before any other one. */
+export type Introduce = (nodes: readonly string[]) => Body[];
+
+const lives = new WeakMap<ProgramState, Life>();
+
+const KIND: NodeKind<ProgramState> = {
+  name: 'program for Maelstrom',
+  canCheckpoint: false,
+  runsOn: [],
+  eventCost: 50,
+  features: [],
+  isBlackBox: true,
+  isUnconfined: true,
+  inspector: {},
+};
+
+export function programNode(describe: () => ServerSetup, introduce: Introduce = () => []): PlacedProgram {
+  let setup: ServerSetup | undefined;
+  const findSetup = (): ServerSetup => (setup ??= preparedOnce(withoutGuards(describe)));
+  return {
+    nodeKind: KIND,
+    messageTypes: ['message'],
+    narrator: programNarrator,
+    prepare: () => void findSetup().prepare(),
+    createProgram: (group, roster) => ({
+      kind: group,
+      messageTypes: ['message'],
+      timerTypes: ['timer'],
+      start(host: Host): ProgramState {
+        const place = listPlaces(group, roster)[roster.groups[group]!.indexOf(host.id)]!;
+        const life = new Life(host, findSetup(), place, roster.names);
+        lives.set(life.state, life);
+        life.boot([{ type: 'init', node_id: place.name, node_ids: place.peers }, ...introduce(place.peers)]);
+        return life.state;
+      },
+      onMessage: (state: ProgramState, message: Envelope) => lives.get(state)!.receive(message),
+      onTimer: (state: ProgramState) => lives.get(state)!.tick(),
+    }),
+  };
+}
+
+/** One boot of a program. */
+class Life {
+  readonly state: ProgramState = { awaited: null };
+  readonly #host: Host;
+  readonly #probe: RuntimeProbe;
+  readonly #name: string;
+  readonly #nodeNames: readonly string[];
+  readonly #link: ServerLink;
+  /** Those that are not sent yet. */
+  readonly #introductions: Body[] = [];
+  /** The messages that have arrived before the end of the introductions. */
+  readonly #early: Envelope[] = [];
+  #unfinishedLine = '';
+  #inputCount = 0;
+  #timer: TimerId | undefined = undefined;
+
+  constructor(host: Host, setup: ServerSetup, place: ServerPlace, nodeNames: readonly string[]) {
+    this.#host = host;
+    this.#probe = host.probe as RuntimeProbe;
+    this.#name = place.name;
+    this.#nodeNames = nodeNames;
+    const tape = this.#probe.openTape((saved, run) => new ServerTape(setup, place, saved, run));
+    const disk = new ServerDisk((request) => withoutGuards(() => tape.exchange(request)), this.#probe);
+    this.#link = new ServerLink({
+      exchange: (request) => this.#noteLog(disk.exchange(request)),
+      readClock: () => ({
+        monotonicMicros: host.clock.monotonic(),
+        wallMicros: DEFAULT_START_MILLIS * MILLISECOND + host.clock.wall(),
+        syncMicros: SYNC_MICROS,
+      }),
+      identity: place,
+      port: NO_PORT,
+      standardOutput: { onData: (bytes) => this.#read(bytes), onClose() {} },
+    });
+  }
+
+  boot(introductions: readonly Body[]): void {
+    this.#probe.countWork(EVENTS_PER_BOOT);
+    this.#introductions.push(...introductions);
+    this.#link.boot(this.#host.random.next() >>> 0);
+    this.#introduce();
+    this.#endEvent();
+  }
+
+  receive(message: Envelope): void {
+    if (this.state.awaited === null) this.#write(message);
+    else this.#early.push(message);
+    this.#endEvent();
+  }
+
+  tick(): void {
+    this.#link.tick();
+    this.#endEvent();
+  }
+
+  #introduce(): void {
+    const body = this.#introductions.shift();
+    this.state.awaited = body?.['type'] ?? null;
+    if (body !== undefined) this.#write({ src: INTRODUCER, body: { ...body, msg_id: this.#inputCount + 1 } });
+    else for (const message of this.#early.splice(0)) this.#write(message);
+  }
+
+  #write({ src, body }: Omit<Envelope, 'type'>): void {
+    this.#inputCount += 1;
+    const line = `${formatJson({ id: this.#inputCount, src, dest: this.#name, body })}\n`;
+    this.#link.send(STANDARD_STREAMS, Buffer.from(line).toString('latin1'));
+  }
+
+  #read(bytes: string): void {
+    const lines = (this.#unfinishedLine + bytes).split('\n');
+    this.#unfinishedLine = lines.pop()!;
+    for (const line of lines) this.#send(Buffer.from(line, 'latin1').toString());
+  }
+
+  #send(line: string): void {
+    const { src, dest, body } = parseObject(line) ?? {};
+    const names = [INTRODUCER, ...this.#nodeNames];
+    const refuse = (expected: string): void =>
+      this.#probe.always(false, PROTOCOL_CHECK, expected, `${this.#name} prints ${JSON.stringify(shorten(line))}`);
+    if (typeof body !== 'object' || body === null)
+      return refuse('each line of the standard output is JSON with src, dest and body. Logs go to the standard error');
+    if (!names.includes(src) || !names.includes(dest)) return refuse(`src and dest are among ${names.join(', ')}`);
+    if (dest !== INTRODUCER) this.#host.send(this.#nodeNames.indexOf(dest), { type: 'message', src, body } as Envelope);
+    else if (this.state.awaited !== null && body.in_reply_to === this.#inputCount) this.#endIntroduction(body);
+  }
+
+  #endIntroduction(reply: Body): void {
+    const { awaited } = this.state;
+    const seen = `${this.#name} replies ${describeBody(reply)}`;
+    this.#probe.always(reply['type'] === `${awaited}_ok`, PROTOCOL_CHECK, `${awaited} gets ${awaited}_ok`, seen);
+    this.#introduce();
+  }
+
+  #noteLog(reply: ServerReply): ServerReply {
+    for (const line of reply.printed?.match(/.+/g) ?? []) this.#probe.note(line);
+    return reply;
+  }
+
+  #endEvent(): void {
+    const [host, { exit, wakeMicros }] = [this.#host, this.#link];
+    if (exit !== undefined) this.#reportExit(exit);
+    if (this.#timer !== undefined) host.cancelTimer(this.#timer);
+    if (wakeMicros !== null)
+      this.#timer = host.after(Math.max(1, wakeMicros - host.clock.monotonic()), { type: 'timer' });
+  }
+
+  #reportExit({ code, log }: ServerExit): void {
+    const problem = `${this.#name} exits with code ${code}`;
+    if (this.state.awaited === 'init' && this.#probe.isUndisturbed())
+      throw unstartable(`${problem} before it replies to init. Check the command`, log, this.#link.refusedCalls);
+    const seen = log === '' ? problem : `${problem}. Its log ends with:${quoteLines(log.split('\n'))}`;
+    this.#probe.always(false, 'maelstrom/no-crash', 'the program keeps running', seen);
+  }
+}

@@ -1,0 +1,54 @@
+/** The messages of Maelstrom: https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md */
+import type { Narrator } from '@barksim/sim-core';
+import { formatJson } from '../linux/exact-json.ts';
+
+export type Body = Readonly<Record<string, any>>;
+
+/** The engine needs all types before a run, and a program may invent any. So the real one is in the body. */
+export interface Envelope {
+  readonly type: 'message';
+  /** A node that forwards a request may keep the name of its client. */
+  readonly src: string;
+  readonly body: Body;
+}
+
+export const ERROR_CODES = { notSupported: 10, keyDoesNotExist: 20, preconditionFailed: 22 } as const;
+
+/** After these errors, an operation has certainly had no effect. */
+export const DEFINITE_CODES: readonly number[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
+
+/** The name of the check that a program keeps to this protocol. */
+export const PROTOCOL_CHECK = 'maelstrom/protocol';
+
+const SHOWN_LENGTH = 120;
+
+export function shorten(text: string): string {
+  return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH)}…` : text;
+}
+
+/** Such as `write {"key":1,"value":7}`. */
+export function describeBody({ type = 'message', msg_id: _id, in_reply_to: _request, ...fields }: Body): string {
+  return shorten(Object.keys(fields).length === 0 ? String(type) : `${type} ${formatJson(fields)}`);
+}
+
+export const narrator: Narrator<unknown, Envelope> = {
+  event: () => [],
+  message: ({ body }) => describeBody(body),
+  node: () => '',
+};
+
+/** The memory of a program is opaque, so a story has only what it sends. */
+export const programNarrator: Narrator<unknown, Envelope> = {
+  ...narrator,
+  event({ node, lines }) {
+    const receivers = new Map<string, string[]>();
+    for (const { to: receiver, data } of lines.filter(({ kind }) => kind === 'send')) {
+      const message = describeBody((data as Envelope).body);
+      receivers.set(message, [...(receivers.get(message) ?? []), receiver!]);
+    }
+    return Array.from(receivers, ([message, names]) => ({
+      text: `${node} sends ${message} to ${names.join(', ')}`,
+      importance: 1,
+    }));
+  },
+};

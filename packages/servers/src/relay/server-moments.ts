@@ -1,0 +1,60 @@
+/** The moments of a real server at which triggers start faults. docs/reference/clusters.md lists them. */
+import { stripVTControlCharacters } from 'node:util';
+import type { ProcessState } from '@barksim/processes';
+import { kindOfLine, type Micros, type Moments } from '@barksim/sim-core';
+
+const OF_TRAFFIC = ['server/answers', 'server/sends', 'server/sends-during-sync', 'server/syncs'] as const;
+
+interface Occurrence {
+  readonly name: (typeof OF_TRAFFIC)[number] | 'prints';
+  /** Tells the occurrences of a moment apart. */
+  readonly detail: string;
+}
+
+/** What a server has done in one life. */
+export class MomentLog {
+  readonly occurrences: Occurrence[] = [];
+  #syncEndMicros: Micros = -Infinity;
+  #isSyncing = false;
+
+  /** Call this for each request, before its outputs. `syncMicros` is the length of a sync that has started in it. */
+  noteRequest(nowMicros: Micros, syncMicros: Micros | undefined): void {
+    if (syncMicros !== undefined) {
+      this.#syncEndMicros = Math.max(this.#syncEndMicros, nowMicros + syncMicros);
+      this.occurrences.push({ name: 'server/syncs', detail: '' });
+    }
+    this.#isSyncing = nowMicros < this.#syncEndMicros;
+  }
+
+  /** The size stands for the type of a message: a vote, an entry and a snapshot seldom have that of a heartbeat. */
+  noteOutput(isAtMainPort: boolean, { length }: string): void {
+    const detail = String(Math.round(4 * Math.log2(length)));
+    this.occurrences.push({ name: isAtMainPort ? 'server/answers' : 'server/sends', detail });
+    if (this.#isSyncing) this.occurrences.push({ name: 'server/sends-during-sync', detail });
+  }
+
+  noteLine(line: string): void {
+    this.occurrences.push({ name: 'prints', detail: line });
+  }
+}
+
+export function watchMoments(findLog: (state: ProcessState) => MomentLog | undefined): Moments {
+  const watch = (name: Occurrence['name'], read = (detail: string): string[] => [detail]) => {
+    let knownCount = 0;
+    return (state: ProcessState): string | undefined => {
+      const added = findLog(state)?.occurrences.slice(knownCount) ?? [];
+      knownCount += added.length;
+      const details = added.flatMap((each) => (each.name === name ? read(each.detail) : []));
+      return details.length === 0 ? undefined : [...new Set(details)].join('\n');
+    };
+  };
+  return {
+    ...Object.fromEntries(OF_TRAFFIC.map((name) => [name, () => watch(name)])),
+    'prints:TEXT': (text) =>
+      watch('prints', (colored) => {
+        const line = stripVTControlCharacters(colored);
+        const kind = kindOfLine(line);
+        return line.includes(text) || kind.includes(text) ? [kind] : [];
+      }),
+  };
+}

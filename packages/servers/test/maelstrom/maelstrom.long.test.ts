@@ -1,0 +1,50 @@
+/** The workloads and services of Maelstrom, with `node.py` as the program. */
+import { beforeEach, expect, it } from 'vitest';
+import { runSeed, SECOND, type RunReport } from '@barksim/sim-core';
+import {
+  MAELSTROM_WORKLOADS,
+  maelstromScenario,
+  type MaelstromOptions,
+} from '../../src/maelstrom/maelstrom-scenario.ts';
+import { needPython, pythonProgram } from '../python-program.ts';
+
+beforeEach(needPython);
+
+function run(workload: string, mistake = 'none', faults?: MaelstromOptions['faults']): RunReport {
+  const program = pythonProgram(new URL('node.py', import.meta.url), workload, mistake);
+  return runSeed(
+    maelstromScenario({ name: 'maelstrom', workload, program, nodeCount: 2, faults, loadMicros: 4 * SECOND }),
+    '1',
+  );
+}
+
+it.each(MAELSTROM_WORKLOADS)('passes a right solution of %s, after all checks have run', (workload) => {
+  const { verdict, violations, tested } = run(workload);
+  expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });
+  expect(Object.values(tested.checks)).not.toContain(0);
+});
+
+it.each([
+  ['echo', 'wrong-echo', /^maelstrom\/echo_ok: n\d replies to echo/],
+  ['echo', 'crashes', /^maelstrom\/no-crash: .*KeyError/s],
+  ['echo', 'logs-to-stdout', /^maelstrom\/protocol: n0 prints "starts"/],
+  ['echo', 'no-flush', /n0 has not replied to init/],
+  ['unique-ids', 'local-ids', /^results are unique/],
+  ['broadcast', 'no-retry', /n\d lacks the message/],
+  ['g-counter', 'stale-sum', /but the sum is/],
+  ['g-counter', 'lww', /but the sum is/],
+  ['lin-kv', 'cached-reads', /^linearizable/],
+])('finds the mistake of %s: %s', (workload, mistake, pattern) => {
+  const [violation] = run(workload, mistake).violations;
+  expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
+});
+
+it('notices a type of request that never succeeds', () => {
+  expect(run('lin-kv', 'no-cas').tested.checks).toMatchObject({ 'maelstrom/cas_ok': 0 });
+});
+
+it('introduces a node again after a restart, and repeats the run', () => {
+  const { violations, fingerprint, coverage } = run('lin-kv', 'none', ['crash']);
+  expect([violations, coverage['fault/crash']]).toEqual([[], expect.any(Number)]);
+  expect(run('lin-kv', 'none', ['crash']).fingerprint).toBe(fingerprint);
+});

@@ -1,0 +1,57 @@
+/** Learns which kinds of lines black boxes print without faults. Triggers aim at the rare ones, and stories omit the others. */
+import type { Cluster } from '@barksim/authoring/internal';
+import { kindOfLine, shortHash, type Plan } from '@barksim/sim-core';
+import type { RehearsingProbe } from '../watch/service-status.ts';
+
+const MAX_RARE_COUNT = 10;
+
+interface Uses {
+  count: number;
+  /** The nodes of its group that have printed it. */
+  readonly printers: Set<object>;
+  readonly groupSize: number;
+}
+
+export class LineKinds {
+  readonly #uses = new Map<string, Uses>();
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Returns the further methods of the probe of one node. */
+  watchNode(group: string): Pick<RehearsingProbe, 'watchLine'> {
+    const ids = this.#cluster.roster.groups[group]!;
+    if (this.#cluster.nodeKinds[ids[0]!]!.isBlackBox !== true) return {};
+    const printer = {};
+    return {
+      watchLine: (line) => {
+        const kind = kindOfLine(line);
+        const uses = this.#uses.get(kind) ?? { count: 0, printers: new Set(), groupSize: ids.length };
+        this.#uses.set(kind, uses);
+        uses.count += 1;
+        uses.printers.add(printer);
+      },
+    };
+  }
+
+  /** Such as `* election won: term=*`. */
+  get rare(): string[] {
+    return [...this.#uses].flatMap(([kind, uses]) => (isRare(uses) ? kind : []));
+  }
+
+  toPlan(): Pick<Plan, 'usualLines'> {
+    const hashes = [...this.#uses].flatMap(([kind, uses]) => (isRare(uses) ? [] : shortHash(kind)));
+    return hashes.length === 0 ? {} : { usualLines: hashes.join(' ') };
+  }
+}
+
+/** A line that all members print belongs to each boot. One that only some print shows a role. */
+function isRare({ count, printers, groupSize }: Uses): boolean {
+  return count <= MAX_RARE_COUNT && printers.size < groupSize;
+}
+
+export function isUsualLine({ usualLines = '' }: Plan, kind: string): boolean {
+  return usualLines.includes(shortHash(kind));
+}
