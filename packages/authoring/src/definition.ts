@@ -53,7 +53,7 @@ const QUIET_MICROS: Micros = 4 * SECOND;
 /** A run outlasts faults that end at a fixed time. */
 function defaultDurationOf({ until }: FaultOptions): Micros {
   const endMicros = typeof until === 'string' ? toMicros(until, '`faults.until`') : until;
-  return typeof endMicros === 'number' && endMicros >= DEFAULT_DURATION ? endMicros + QUIET_MICROS : DEFAULT_DURATION;
+  return typeof endMicros === 'number' && endMicros > DEFAULT_DURATION ? endMicros + QUIET_MICROS : DEFAULT_DURATION;
 }
 
 function sampleStreams(): RandomStreams {

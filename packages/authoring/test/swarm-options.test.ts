@@ -327,7 +327,7 @@ it.each([
   ['`ppm` of liveness() is 0.5', { checks: [liveness({ within: '1s', ppm: 0.5 })] }],
   ['`within` of liveness()', { checks: [liveness({} as never)] }],
   ["unknown option 'loss' of `network`", { network: () => ({ loss: 1 }) }],
-  ['`faults.until` is 20', { faults: { until: '20s' } }],
+  ['`faults.until` is 20', { duration: '10s', faults: { until: '20s' } }],
 ])('an invalid option is refused: %s', (text, options) => {
   expect(() =>
     runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], ...(options as object) }), '1'),

@@ -24,7 +24,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
-import { skipEvenInCi } from '../../../../test-kit.ts';
+import { skipForMissing } from '../../../../test-kit.ts';
 import { findGo } from '../support/find-go.mjs';
 import { installPackages, linkPackages } from '../support/install-packages.ts';
 import { workingDirectory } from '../support/spawn-barksim.ts';
@@ -242,7 +242,7 @@ describe('each block works as written', () => {
     if (name === DATABASES_PAGE || name === SERVICE_PAGE) needPostgres(context);
     if (name === 'docs/guides/etcd.md') needEtcd(context);
     if (name === GO_PAGE && findGo() === undefined)
-      skipEvenInCi(context, 'Go', 'run `npm run install-test-tools` on Linux');
+      skipForMissing(context, 'Go', 'run `npm run install-test-tools` on Linux');
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;

@@ -34,7 +34,9 @@ it.each([
 });
 
 it('takes requests that do not fit the program for a usage error', SLOW, async () => {
-  await expect(run(scenarios.wrongKey)).rejects.toThrow(/written value never succeeds.*store1 answers 404 "no \/y"/);
+  await expect(run(scenarios.wrongKey)).rejects.toThrow(
+    /written value never succeeds.*store1 answers 404 "no \/y".*store1 listens on 80/s,
+  );
   await expect(run(scenarios.oneKeySet)).rejects.toThrow('id0x1, the first of two added values, never succeeds');
   expect(scenarios.withWrongGroup).toThrow("unknown group 'stor' in `write`; did you mean store?");
 });

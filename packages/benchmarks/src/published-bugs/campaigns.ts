@@ -26,6 +26,8 @@ export interface Search {
   readonly found: Finding | undefined;
   /** The number of violations with another symptom. */
   readonly others: number;
+  /** That of the last campaign. */
+  readonly verdict: string | undefined;
 }
 
 export interface SearchOptions {
@@ -65,6 +67,7 @@ export async function search(scenario: string, options: SearchOptions): Promise<
   const { project, out, bug, firstSeed, maxSeeds, maxSeconds } = options;
   let [seeds, processorSeconds, others] = [0, 0, 0];
   let found: Finding | undefined;
+  let verdict: string | undefined;
   while (found === undefined && seeds < maxSeeds && processorSeconds < maxSeconds) {
     const args = [
       `--seeds=${firstSeed + seeds}..${firstSeed + maxSeeds - 1}`,
@@ -74,6 +77,7 @@ export async function search(scenario: string, options: SearchOptions): Promise<
     // This limit is wall-clock time, so a busy machine needs several campaigns.
     if (maxSeconds < Infinity) args.push(`--time=${Math.ceil(maxSeconds - processorSeconds)}s`);
     const [report, seconds] = await measure(() => fuzz(project, scenario, args));
+    verdict = report.verdict;
     seeds += report.seedsRun;
     processorSeconds += seconds;
     for (const { seed, file } of report.failures) {
@@ -83,7 +87,7 @@ export async function search(scenario: string, options: SearchOptions): Promise<
       else others += 1;
     }
   }
-  return { seeds, processorSeconds, found, others };
+  return { seeds, processorSeconds, found, others, verdict };
 }
 
 async function fuzz(cwd: string, scenario: string, args: readonly string[]): Promise<Report> {

@@ -76,8 +76,8 @@ async function measure(bug: PublishedBug, project: string, out: string): Promise
   ];
 }
 
-function judgeControl({ found, others }: Search): string {
-  if (found === undefined) return others === 0 ? 'passes' : `other violations: ${others}`;
+function judgeControl({ found, others, verdict }: Search): string {
+  if (found === undefined) return others === 0 ? String(verdict) : `other violations: ${others}`;
   process.exitCode ??= 1;
   return `has the symptom in seed ${found.seed}`;
 }

@@ -146,11 +146,15 @@ function isAboutServices({ activity }: RunModel, { sentences }: Narration): bool
   );
 }
 
-/** False if a service stands between the test and them. */
+/** False if another process than the test has called them or has failed, because only the story of services tells that. */
 function isAboutBlackBoxes(model: RunModel): boolean {
   const tester = model.timeline.scenario.extension?.work?.node;
   const { blackBoxes } = model.nodes;
-  return blackBoxes.length > 0 && model.activity.calls.every(({ node }) => node === tester);
+  if (blackBoxes.length === 0) return false;
+  const { calls, exits } = model.activity;
+  return [...calls, ...exits.filter(({ code }) => code !== 0)].every(
+    ({ node }) => node === tester || blackBoxes.includes(node),
+  );
 }
 
 function tellOfCluster({ model: { timeline, nodes, activity, violation }, narration }: FailedRun): Telling {
@@ -162,7 +166,7 @@ function tellOfCluster({ model: { timeline, nodes, activity, violation }, narrat
     nodeNames: nodes.names,
     tester: scenario.extension?.work?.node,
     blackBoxes: nodes.blackBoxes,
-    isUsualLine: (kind) => scenario.extension?.isUsualLine?.(plan, kind) === true,
+    isUsualLine: scenario.extension?.isUsualLine?.bind(undefined, plan),
   });
   const interventions = describeInterventions(plan.interventions ?? [], narration.events);
   return { lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex), involved: [] };

@@ -52,14 +52,19 @@ class PrintedHistory {
 
   onLine(line: string): void {
     checkAssertion(this.#host, line);
-    const event = parseObject(line);
-    if (event?.['process'] === undefined || event['type'] === undefined) return;
-    const expected = event['type'] === 'invoke' ? this.#invoke(event) : this.#complete(event);
+    const expected = this.#read(line);
     if (expected !== undefined)
       throw new ScenarioError(`${this.#host.name} prints ${line}: expected ${expected}`, undefined);
   }
 
-  /** This and the next method return what was expected of a wrong event. */
+  /** This and the next methods return what was expected of a wrong event. */
+  #read(line: string): string | undefined {
+    if (!line.includes('"process"') || !line.includes('"type"')) return undefined;
+    const event = parseObject(line);
+    if (event === undefined) return `a line with nothing but JSON, such as ${EXAMPLE}`;
+    return event['type'] === 'invoke' ? this.#invoke(event) : this.#complete(event);
+  }
+
   #invoke({ process, f, key, value }: Record<string, unknown>): string | undefined {
     if (typeof f !== 'string') return `the name of the operation in "f", as in ${EXAMPLE}`;
     if (this.#open.has(process)) return 'the end of its last operation first. Give each thread its own "process"';
@@ -79,7 +84,7 @@ class PrintedHistory {
     if (type === 'ok' && open.atMicros === this.#host.monotonicMicros())
       return 'its "invoke" before the request, but both lines came at once. Flush the output after each line';
     this.#open.delete(process);
-    if (type === 'ok') history.ok(open.id, open.f === 'cas' ? true : value);
+    if (type === 'ok') history.ok(open.id, open.f === 'cas' ? value !== false : value);
     else history[type === 'fail' ? 'fail' : 'unknown'](open.id, typeof error === 'string' ? error : type);
     return undefined;
   }

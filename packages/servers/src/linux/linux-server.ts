@@ -4,7 +4,14 @@ import type { Duration } from '@barksim/authoring';
 import { toMicros } from '@barksim/authoring/internal';
 import { checkOptionTypes, type OptionTypes } from '@barksim/processes';
 import type { NodeProcess, ProcessOptions } from '@barksim/services/internal';
-import { checkArguments, checkOptionNames, ContractError, type OptionNames } from '@barksim/sim-core';
+import {
+  checkArguments,
+  checkOptionNames,
+  ContractError,
+  ScenarioError,
+  SECOND,
+  type OptionNames,
+} from '@barksim/sim-core';
 import type { CreateProtocol } from '../relay/protocol.ts';
 import { realServer } from '../relay/real-server.ts';
 import { Agreements } from './agreements.ts';
@@ -22,6 +29,9 @@ export interface LinuxServerOptions extends LinuxProgramOptions, Pick<ProcessOpt
    */
   readonly agree?: Readonly<Record<string, RegExp>>;
 }
+
+/** A test waits only for the ports that are open after ten seconds. */
+const MAX_DELAY_MICROS = 9 * SECOND;
 
 const OPTION_NAMES: OptionNames<LinuxServerOptions> = {
   ...PROGRAM_OPTION_NAMES,
@@ -74,6 +84,11 @@ function protocolOf({ agree = {}, stagger }: LinuxServerOptions): CreateProtocol
   const agreements = new Agreements(agree);
   const staggerMicros = stagger === undefined ? 0 : toMicros(stagger, '`stagger`');
   return (_link, host, _previous, run) => {
+    if (host.place.index * staggerMicros > MAX_DELAY_MICROS)
+      throw new ScenarioError(
+        `\`stagger\` starts ${host.name} too late: expected at most 9 s for all nodes`,
+        undefined,
+      );
     const checkAgreement = agreements.watch(host, run);
     return {
       startDelayMicros: host.place.index * staggerMicros,

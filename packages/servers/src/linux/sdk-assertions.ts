@@ -21,7 +21,7 @@ interface Assertion {
 }
 
 /** Ignores all other lines, such as the events and the guidance of an SDK. */
-export function checkAssertion({ name, probe }: DeviceHost, line: string): void {
+export function checkAssertion({ name, probe }: Pick<DeviceHost, 'name' | 'probe'>, line: string): void {
   const assertion = readAssertion(line);
   if (assertion === undefined) return;
   const { assert_type: type, message, hit, must_hit: mustHit, condition, location, details } = assertion;

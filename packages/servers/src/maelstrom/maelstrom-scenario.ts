@@ -16,7 +16,7 @@ import {
 import { checkOf } from '@barksim/authoring/internal';
 import { shuffled, type Plan } from '@barksim/sim-core';
 import { describeProgram, type LinuxProgramOptions } from '../linux/linux-program.ts';
-import { NO_PORT } from '../supervised/launch.ts';
+import { NO_PORT, type ServerSetup } from '../supervised/launch.ts';
 import { clientOf, SETTLING_MICROS, type ClientState } from './client.ts';
 import { KEY_VALUE_SERVICES } from './key-value-services.ts';
 import { programNode, type ProgramState } from './program-node.ts';
@@ -57,8 +57,7 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
   const { name, program, nodeCount = workload.nodeCount, faults = ['partition'] } = options;
   const loadMicros = options.loadMicros ?? workload.loadMicros ?? 10 * SECOND;
   const settlingMicros = workload.finalRead === undefined ? 0 : SETTLING_MICROS;
-  const caller = { base: process.cwd(), locate: () => undefined };
-  const node = programNode(describeProgram(program, { port: NO_PORT, hasStreams: true }, caller), workload.introduce);
+  const node = programNode(() => setupOf(program), workload.introduce);
   const services = Object.entries(KEY_VALUE_SERVICES).map(([id, each]) => [id, group(each, { names: [id], narrator })]);
   const kinds = faults.filter((kind) => kind !== 'partition' || nodeCount > 1);
   return defineScenario<any, Settings>({
@@ -85,6 +84,12 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
       ...(workload.finalRead === undefined ? [] : [checkFinalReads(workload.finalRead)]),
     ],
   });
+}
+
+/** A replay names the program again, so it is installed. Any change of its files counts, also in `~/go/bin`. */
+function setupOf(program: LinuxProgramOptions): ServerSetup {
+  const caller = { base: process.cwd(), locate: () => undefined };
+  return { ...describeProgram(program, { port: NO_PORT, hasStreams: true }, caller)(), project: '/' };
 }
 
 /** As in Maelstrom, clients and services reach all nodes. Programs rely on that. */

@@ -8,6 +8,7 @@ import { listPlaces } from '@barksim/services/internal';
 import { MILLISECOND, type Host, type Micros, type NodeKind, type RuntimeProbe, type TimerId } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { formatJson, parseObject } from '../linux/exact-json.ts';
+import { checkAssertion } from '../linux/sdk-assertions.ts';
 import { NO_PORT, STANDARD_STREAMS, type ServerPlace, type ServerSetup } from '../supervised/launch.ts';
 import { preparedOnce } from '../relay/real-server.ts';
 import { EVENTS_PER_BOOT } from '../relay/relay.ts';
@@ -89,7 +90,7 @@ class Life {
     this.#probe = host.probe as RuntimeProbe;
     this.#name = place.name;
     this.#nodeNames = nodeNames;
-    const tape = this.#probe.openTape((saved, run) => new ServerTape(setup, place, saved, run));
+    const tape = ServerTape.open(this.#probe, setup, place);
     const disk = new ServerDisk((request) => withoutGuards(() => tape.exchange(request)), this.#probe);
     this.#link = new ServerLink({
       exchange: (request) => this.#noteLog(disk.exchange(request)),
@@ -163,6 +164,8 @@ class Life {
 
   #noteLog(reply: ServerReply): ServerReply {
     for (const line of reply.printed?.match(/.+/g) ?? []) this.#probe.note(line);
+    for (const line of reply.reported?.match(/.+/g) ?? [])
+      checkAssertion({ name: this.#name, probe: this.#probe }, line);
     return reply;
   }
 

@@ -37,7 +37,7 @@ export class JoinRetries {
   }
 
   /**
-   * Call this after an exit before any fault. Returns whether the server starts again. Some programs open
+   * Call this after an exit before any fault, or in the first boot. Returns whether the server starts again. Some programs open
    * their main port first, and join then.
    */
   retry(code: number, hasListened: boolean): boolean {

@@ -85,7 +85,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol<P>) {
     this.#host = host;
     this.#port = port;
-    this.#tape = host.probe.openTape((saved, run) => new ServerTape(setup, host.place, saved, run));
+    this.#tape = ServerTape.open(host.probe, setup, host.place);
     const disk = new ServerDisk((request) => this.#askServer(request), host.probe);
     this.#bootSeed = host.random.next() >>> 0;
     const streams = new SeededStreams(String(this.#bootSeed));
@@ -103,7 +103,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#hasListenedBefore = previous !== undefined && previous.missingPort === undefined;
     this.protocol = createProtocol(this.#link, host, previous?.protocol, this.#tape.run);
     const { startDelayMicros = 0 } = this.protocol;
-    if (this.#isFirstLife && startDelayMicros > 0) this.#bootMicros = host.monotonicMicros() + startDelayMicros;
+    if (previous !== undefined) this.#bootMicros = previous.#bootMicros;
+    else if (startDelayMicros > 0) this.#bootMicros = host.monotonicMicros() + startDelayMicros;
     lastRelays.set(this.#tape, this);
   }
 
@@ -265,11 +266,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   /** The node ends like any process, unless its setup or the start of its peers may be the cause. */
   #exit(exit: ServerExit): void {
-    if (this.#host.probe.isUndisturbed()) {
-      if (this.protocol.retriesJoin === true && this.#joins.retry(exit.code, this.#isReady))
-        return this.#planReboot(exit);
-      if (!this.#isReady) throw startFailureOf(this.#serverName, exit, this.#link.refusedCalls);
-    }
+    const isUndisturbed = this.#host.probe.isUndisturbed();
+    const mayJoin = this.protocol.retriesJoin === true && (isUndisturbed || (this.#isFirstLife && !this.#isReady));
+    if (mayJoin && this.#joins.retry(exit.code, this.#isReady)) return this.#planReboot(exit);
+    if (!this.#isReady && isUndisturbed) throw startFailureOf(this.#serverName, exit, this.#link.refusedCalls);
     this.#hasExited = true;
     if (exit.code !== 0 && !this.#hasPrinted) this.#print(exit.log);
     this.#actions.push({ type: 'exit', code: exit.code });

@@ -4,7 +4,7 @@
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
-import { formatMicros, ScenarioError, shortHash } from '@barksim/sim-core';
+import { formatMicros, ScenarioError, shortHash, type RuntimeProbe } from '@barksim/sim-core';
 import { StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
 import { CallTrace } from './call-trace.ts';
 import { addNodeLaunch, type PreparedServer, type ServerPlace, type ServerSetup } from './launch.ts';
@@ -61,6 +61,14 @@ export class ServerTape implements Tape {
   readonly #savedFiles: FileHashes | undefined;
   /** The name of the server that has given the replies. */
   #server: string | undefined;
+
+  /** Returns the tape of a node. Reports mask the secrets of its program from then on. */
+  static open(probe: RuntimeProbe, setup: ServerSetup, place: ServerPlace): ServerTape {
+    return probe.openTape((saved, run) => {
+      probe.maskSecrets(setup.forNode?.(place).env ?? {});
+      return new ServerTape(setup, place, saved, run);
+    });
+  }
 
   constructor(setup: ServerSetup, place: ServerPlace, saved: string | undefined, run: object) {
     const [node, additions] = [place.name, setup.forNode?.(place) ?? {}];

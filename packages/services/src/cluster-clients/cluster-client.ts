@@ -15,6 +15,8 @@ export interface ClientHost {
   fetch(url: string, init: RequestInit, timeoutMicros: Micros): Promise<Response>;
   sleep(micros: Micros): Promise<void>;
   membersOf(group: string): readonly string[];
+  /** Says where a node listens, and what it has printed last. */
+  describe(member: string): string;
   /** Ends the run with a usage error. */
   refuse(problem: string): never;
 }
@@ -75,10 +77,12 @@ export class ClusterClient {
       const response = await this.host.fetch(url, { ...init, redirect: 'manual' }, timeoutMicros);
       const [{ status }, body] = [response, await response.text()];
       const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
-      const result = status === 404 || matches(missing) ? 'missing' : isSuccess({ status, body }) ? 'ok' : 'refused';
+      const values = [...new Set(body.match(VALUES))];
+      const isMissing = status === 404 || (!template.hasValue && values.length === 0 && matches(missing));
+      const result = isMissing ? 'missing' : isSuccess({ status, body }) ? 'ok' : 'refused';
       return {
         outcome: matches(refusal) ? 'refused' : result,
-        values: [...new Set(body.match(VALUES))],
+        values,
         text: `${member} answers ${status} ${JSON.stringify(body.trim().slice(0, SHOWN_BODY_LENGTH))}`,
       };
     } catch (error) {
@@ -117,7 +121,7 @@ export class ClusterClient {
       if (hasSuccess(replies)) return;
       if (this.host.nowMicros() >= endMicros)
         this.host.refuse(
-          `${what} never succeeds, even without faults (${describeReplies(replies)}): expected a port and a request that the program serves, and \`args\` with which the nodes form a cluster`,
+          `${what} never succeeds, even without faults (${describeReplies(replies)}): expected a port and a request that the program serves, and \`args\` with which the nodes form a cluster.${this.members.map((member) => `\n  | ${this.host.describe(member)}`).join('')}`,
         );
       await this.host.sleep(START.pauseMicros);
     }

@@ -24,6 +24,7 @@ import {
 } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
 import { CLIENT_HOST, type ClientContext } from '../cluster-clients/cluster-client.ts';
+import { describeMember } from '../cluster-clients/describe-member.ts';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
@@ -121,6 +122,7 @@ export class TestRun {
         fetch: (url, init, timeoutMicros) => this.#fetch(url, init, timeoutMicros),
         sleep: (micros) => this.#sleep(micros),
         membersOf: (group) => groups[group]!.map((node) => hostNames[node]!),
+        describe: (member) => describeMember(guest, member),
       },
     };
   }

@@ -19,6 +19,7 @@ const store = (
     faults: [{ kind: 'kill', nodes: ['store2'], at: 3e6, ...down }],
     recoversWithin: '5s',
     ...test,
+    test: { steps: 16 },
   });
 
 export const register = store('register', httpRegister(REGISTER));

@@ -14,10 +14,11 @@ import { carries, findReportedValues, isIdentifier } from './values.ts';
 
 export interface ClusterRun extends FactsOfRun {
   readonly blackBoxes: readonly string[];
-  readonly isUsualLine: (kind: string) => boolean;
+  /** Undefined if the scenario has no rehearsal. */
+  readonly isUsualLine: ((kind: string) => boolean) | undefined;
 }
 
-/** Lines of one kind and node, with short gaps between them. */
+/** Lines of one kind from one life of a node, with short gaps between them. */
 interface Burst {
   readonly kind: string;
   readonly lines: TextFact[];
@@ -111,21 +112,25 @@ function findTraces(log: readonly TextFact[], requests: readonly Fact[], values:
     .slice(0, MAX_TRACES);
 }
 
-function findBursts(log: readonly TextFact[], { isUsualLine }: ClusterRun): Burst[] {
+function findBursts(log: readonly TextFact[], { isUsualLine, activity }: ClusterRun): Burst[] {
   const bursts: Burst[] = [];
   const latest = new Map<string, Burst>();
   for (const fact of log) {
     const kind = kindOfLine(fact.text);
     // An indented line continues another one, as in a stack trace.
-    if (/^(?:\t| {2}|at )/.test(kind) || isUsualLine(kind)) continue;
-    const key = `${fact.node} ${kind}`;
+    if (/^(?:\t| {2}|at )/.test(kind) || isUsualLine?.(kind) === true) continue;
+    const crashes = activity.crashes.filter(
+      ({ node, eventIndex }) => node === fact.node && eventIndex < fact.at.eventIndex,
+    );
+    const key = `${fact.node} ${crashes.length} ${kind}`;
     if (fact.at.atMicros - (latest.get(key)?.lines.at(-1)!.at.atMicros ?? -Infinity) > BURST_GAP_MICROS) {
       bursts.push({ kind, lines: [] });
       latest.set(key, bursts.at(-1)!);
     }
     latest.get(key)!.lines.push(fact);
   }
-  // What a node does from its start on, and all the time, is usual too. Some runs have no rehearsal to say so.
+  if (isUsualLine !== undefined) return bursts;
+  // Without a rehearsal, what a node does from its start on counts as usual.
   return bursts.filter(({ lines }) => lines.length < MIN_ROUTINE_LINES || lines[0]!.at.atMicros > BURST_GAP_MICROS);
 }
 

@@ -102,8 +102,8 @@ static const struct fate FATES[] = {
   HANDLED_BY(syncfs, on_sync), HANDLED(msync), HANDLED(flock), HANDLED(sendfile),
   IGNORED(fadvise64), IGNORED(readahead), IGNORED(sync_file_range),
   FAILS(preadv2, ENOSYS), FAILS(pwritev2, ENOSYS), FAILS(copy_file_range, ENOSYS), FAILS(splice, EINVAL),
-  FAILS(io_setup, ENOSYS), FAILS(io_uring_setup, ENOSYS),
-  REFUSED(tee), REFUSED(vmsplice),
+  FAILS(io_uring_setup, ENOSYS),
+  REFUSED(io_setup), REFUSED(tee), REFUSED(vmsplice),
 
   /* Paths */
   KERNEL(fchdir),

@@ -13,6 +13,7 @@
 #include "files/status.h"
 #include "files/streams.h"
 #include "time/clock.h"
+#include "network/interfaces.h"
 
 enum { CHANGEABLE_FLAGS = O_APPEND | O_NONBLOCK | O_DIRECT | O_NOATIME };
 enum { OPENING_FLAGS = O_CLOEXEC | O_CREAT | O_EXCL | O_NOCTTY | O_TRUNC };
@@ -210,11 +211,16 @@ long on_ioctl(int fd, unsigned command, address_t argument) {
       if (file->type->unread_bytes == NULL) return PASS;
       value = file->type->unread_bytes(file);
       return WRITE(argument, value);
-    /* Only netlink lists the interfaces. Servers ask for their hardware in these ways, and do without it. */
-    case SIOCETHTOOL:
-    case SIOCGIFCONF:
+    case SIOCGIFCONF: return list_interfaces(argument);
+    case SIOCGIFADDR:
+    case SIOCGIFFLAGS:
+    case SIOCGIFHWADDR:
+    case SIOCGIFINDEX:
+    case SIOCGIFMTU:
     case SIOCGIFNAME:
-    case SIOCGIFHWADDR: return -ENODEV;
+    case SIOCGIFNETMASK: return describe_interface(command, argument);
+    /* As on a virtual interface. */
+    case SIOCETHTOOL: return -EOPNOTSUPP;
     /* As on a file system without clones, extents or attributes. */
     case FICLONE:
     case FICLONERANGE:

@@ -77,12 +77,20 @@ static void expose(const char *text) {
   APPEND(exposed, mount);
 }
 
-/* An argument may have several paths, as a class path or a command of the shell does. */
+/*
+ * An argument may name several files, as a class path or a command of the shell does. A folder in it may be meant for
+ * data, so it counts only before a wildcard.
+ */
 static void expose_paths_in(const char *argument) {
   if (mount_of(argument)->area == AREA_TEMPORARY) expose(argument);
   char *copy = strdup(argument);
-  for (char *rest = copy, *part; (part = strsep(&rest, " :=*")) != NULL;)
-    if (mount_of(part)->area == AREA_TEMPORARY) expose(part);
+  for (char *rest = copy, *part; (part = strsep(&rest, " :")) != NULL;) {
+    struct stat status;
+    char *wildcard = strchr(part, '*');
+    if (wildcard != NULL) *wildcard = 0;
+    bool is_input = wildcard != NULL || (stat(part, &status) == 0 && S_ISREG(status.st_mode));
+    if (is_input && mount_of(part)->area == AREA_TEMPORARY) expose(part);
+  }
   free(copy);
 }
 

@@ -7,7 +7,7 @@
 #include "core/tracee.h"
 #include "files/path-calls.h"
 #include "files/status.h"
-#include "network/netlink.h"
+#include "network/interfaces.h"
 #include "network/socket.h"
 #include "network/udp.h"
 #include "time/clock.h"

@@ -175,3 +175,17 @@ CASE(connected_udp) {
   SHOW(read(client, text, 1));
   SHOW(connect(client, &(struct sockaddr){AF_UNSPEC}, length), write(client, "a", 1));
 }
+
+CASE(interfaces) {
+  int fd = socket(AF_INET, SOCK_DGRAM, 0);
+  struct ifreq first;
+  struct ifconf list = {sizeof first + 1, {(char *)&first}};
+  SHOW(ioctl(fd, SIOCGIFCONF, &list), list.ifc_len);
+  puts(first.ifr_name);
+  SHOW(((struct sockaddr_in *)&first.ifr_addr)->sin_addr.s_addr);
+  SHOW(ioctl(fd, SIOCGIFNETMASK, &first), ((struct sockaddr_in *)&first.ifr_addr)->sin_addr.s_addr);
+  SHOW(ioctl(fd, SIOCGIFFLAGS, &first), first.ifr_flags);
+  SHOW(ioctl(fd, SIOCGIFHWADDR, &first), first.ifr_hwaddr.sa_family);
+  SHOW(ioctl(fd, SIOCGIFINDEX, &first), first.ifr_ifindex);
+  SHOW(ioctl(fd, SIOCGIFINDEX, &(struct ifreq){.ifr_name = "missing"}));
+}
