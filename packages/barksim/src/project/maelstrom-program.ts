@@ -16,12 +16,14 @@ export function createMaelstromScenario(
   // A command with options of its own comes in quotes. It runs in another folder.
   const words = files.length === 1 && !isFile(files[0]!) ? files[0]!.trim().split(/\s+/) : files;
   const [command = '', ...args] = words.map((word) => (isPath(word) ? path.resolve(word) : word));
-  if (command === '' || (command.includes('/') && !isFile(command)))
+  if (!isProgram(command))
     throw new UsageError(
-      `unknown program ${JSON.stringify(words[0])}: expected a built program such as ./my-raft, or a command such as python3 raft.py`,
+      `cannot run ${JSON.stringify(words[0])}: expected an executable file such as ./my-raft, or a command such as python3 raft.py`,
     );
+  // The failure files of two programs get different names.
+  const { name } = path.parse(args.findLast(isFile) ?? command);
   return maelstromScenario({
-    name: `${PROGRAMS_PREFIX}maelstrom-${workload}`,
+    name: `${PROGRAMS_PREFIX}${workload}-${name.replaceAll(/\W+/g, '-')}`,
     workload,
     program: { command, args, env: Object.fromEntries(env.map(splitVariable)) },
     nodeCount: nodes,
@@ -34,6 +36,11 @@ function readFault(kind: string): (typeof MAELSTROM_FAULTS)[number] {
   const known = MAELSTROM_FAULTS.find((each) => each === kind);
   if (known === undefined) throw unknownName('fault for --maelstrom', kind, MAELSTROM_FAULTS);
   return known;
+}
+
+function isProgram(command: string): boolean {
+  const files = (process.env['PATH'] ?? '').split(path.delimiter).map((folder) => path.resolve(folder, command));
+  return files.some((file) => isFile(file) && (fs.statSync(file).mode & 0o111) !== 0);
 }
 
 /** A plain word may be a subcommand that has the name of a folder. */

@@ -42,6 +42,7 @@ export function linuxClient(options: LinuxProgramOptions): NodeProcess {
 }
 
 class PrintedHistory {
+  readonly variesBootTime = true;
   readonly #host: DeviceHost;
   /** By the `process` of the events. */
   readonly #open = new Map<unknown, { readonly id: OperationId; readonly f: string; readonly atMicros: Micros }>();

@@ -92,6 +92,7 @@ function protocolOf({ agree = {}, stagger }: LinuxServerOptions): CreateProtocol
     const checkAgreement = agreements.watch(host, run);
     return {
       startDelayMicros: host.place.index * staggerMicros,
+      variesBootTime: true,
       retriesJoin: true,
       onLine(line) {
         checkAssertion(host, line);

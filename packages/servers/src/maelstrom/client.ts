@@ -1,4 +1,4 @@
-/** The clients of Maelstrom's workloads. As in Maelstrom, each has one request in progress, and never sends it again. */
+/** The clients of Maelstrom's workloads. As in Maelstrom, each belongs to one node, and never repeats a request. */
 import {
   MILLISECOND,
   program,
@@ -17,6 +17,8 @@ import type { Workload } from './workloads.ts';
 export const SETTLING_MICROS: Micros = 10 * SECOND;
 /** A story follows a value through all messages and logs, where a small one would also stand by chance. */
 const FIRST_VALUE = 70_000;
+/** Most programs have replied to `init` by then. */
+const START_MICROS: Micros = 50 * MILLISECOND;
 const MAX_PAUSES = [MILLISECOND, 400 * MILLISECOND, 800 * MILLISECOND];
 
 export interface ClientState {
@@ -49,8 +51,7 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
     const [fields, recorded] = operations[type]!.draw?.(random, unique, nowMicros) ?? [];
     const request = { type, ...fields, msg_id: state.requestCount };
     const id = node.history.invoke({ f: type, ...recorded });
-    // Only a leader may be able to serve a request, but all replicas must converge.
-    const server = isFinalRead ? servers[position % servers.length]! : random.pick(servers);
+    const server = isLast && workload.mayHaveLeader ? random.pick(servers) : servers[position % servers.length]!;
     node.send(server, { type: 'message', src: node.name, body: request });
     state.current = { request, id, isLast, timer: node.after(timeoutMicros, 'timeout') };
   }
@@ -68,10 +69,13 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
       if (isLast) state.lastId = id;
     } else if (Object.hasOwn(resultsOfErrors, body['code'])) node.history.ok(id, resultsOfErrors[body['code']]);
     else node.history[DEFINITE_CODES.includes(body['code']) ? 'fail' : 'unknown'](id, describeBody(body));
-    goOn(state, node, seen);
+    goOn(state, node, body['type'] === 'error' ? seen : '');
   }
 
+  /** `problem` is empty after a success. */
   function goOn(state: ClientState, node: Node<Envelope>, problem: string): void {
+    if (workload.neverFails && (node.probe as RuntimeProbe).isUndisturbed())
+      node.probe.always(problem === '', 'each request succeeds', 'without faults, no request fails', problem);
     state.current = null;
     state.problem = problem;
     if (state.lastId === null) node.after(node.random.int(1, node.random.pick(MAX_PAUSES)), 'ask');
@@ -81,7 +85,7 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
     start(node) {
       // A campaign in which one type of request never succeeds is no pass.
       for (const type of Object.keys(operations)) (node.probe as RuntimeProbe).declareCheck(checkOfReplies(type));
-      node.after(MILLISECOND, 'ask');
+      node.after(START_MICROS, 'ask');
       return { requestCount: 0, current: null, lastId: null, problem: '' };
     },
     on: { message: (state, message, _from, node) => receive(state, message, node) },
@@ -97,5 +101,5 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
 }
 
 function checkOfReplies(type: string): string {
-  return `maelstrom/${type}_ok`;
+  return `${type} succeeds with ${type}_ok`;
 }

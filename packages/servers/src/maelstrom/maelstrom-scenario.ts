@@ -50,8 +50,6 @@ interface Views {
   readonly c: readonly NodeView<ClientState>[];
 }
 
-const MIN_CLIENTS = 4;
-
 export function maelstromScenario(options: MaelstromOptions): Scenario {
   const workload = WORKLOADS[options.workload]!;
   const { name, program, nodeCount = workload.nodeCount, faults = ['partition'] } = options;
@@ -65,7 +63,10 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
     settings: () => ({ loadMicros }),
     nodes: (settings: Settings) => ({
       n: group(node, { names: Array.from({ length: nodeCount }, (_, at) => `n${at}`) }),
-      c: group(clientOf(workload, settings.loadMicros), { count: Math.max(nodeCount, MIN_CLIENTS), narrator }),
+      c: group(clientOf(workload, settings.loadMicros), {
+        count: nodeCount * (workload.clientsPerNode ?? 1),
+        narrator,
+      }),
       ...Object.fromEntries(services),
     }),
     faults: {
@@ -127,13 +128,16 @@ function describeStandstill({ n: nodes, c: clients }: Views): string | true {
   if (silent !== undefined)
     return `${silent.name} has not replied to ${silent.state.awaited}. Does it set in_reply_to, and flush each line?`;
   const waiting = clients.find(({ state }) => state.lastId === null);
-  return waiting === undefined || `no request of ${waiting.name} succeeds: ${waiting.state.problem}`;
+  return (
+    waiting === undefined ||
+    `no request of ${waiting.name}, a client of ${nodes[clients.indexOf(waiting) % nodes.length]!.name}, succeeds: ${waiting.state.problem}`
+  );
 }
 
 function checkFinalReads(finalRead: NonNullable<Workload['finalRead']>): Check {
   return checkOf({
     name: finalRead.name,
-    harm: 'loss',
+    harm: 'impossible-result',
     isChecked: 'at the end',
     check({ n: nodes, c: clients }: Views, { history: { operations } }) {
       const writes = operations.filter(({ operation }) => operation.f !== 'read');

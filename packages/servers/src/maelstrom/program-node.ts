@@ -76,13 +76,15 @@ class Life {
   readonly #probe: RuntimeProbe;
   readonly #name: string;
   readonly #nodeNames: readonly string[];
+  readonly #clients: readonly string[];
   readonly #link: ServerLink;
   /** Those that are not sent yet. */
   readonly #introductions: Body[] = [];
-  /** The messages that have arrived before the end of the introductions. */
+  /** The requests of clients that have arrived before the end of the introductions. */
   readonly #early: Envelope[] = [];
   #unfinishedLine = '';
   #inputCount = 0;
+  #introductionId = 0;
   #timer: TimerId | undefined = undefined;
 
   constructor(host: Host, setup: ServerSetup, place: ServerPlace, nodeNames: readonly string[]) {
@@ -90,6 +92,7 @@ class Life {
     this.#probe = host.probe as RuntimeProbe;
     this.#name = place.name;
     this.#nodeNames = nodeNames;
+    this.#clients = place.hosts['c']!;
     const tape = ServerTape.open(this.#probe, setup, place);
     const disk = new ServerDisk((request) => withoutGuards(() => tape.exchange(request)), this.#probe);
     this.#link = new ServerLink({
@@ -108,13 +111,14 @@ class Life {
   boot(introductions: readonly Body[]): void {
     this.#probe.countWork(EVENTS_PER_BOOT);
     this.#introductions.push(...introductions);
-    this.#link.boot(this.#host.random.next() >>> 0);
+    this.#link.boot(this.#host.random.next() >>> 0, true);
     this.#introduce();
     this.#endEvent();
   }
 
   receive(message: Envelope): void {
-    if (this.state.awaited === null) this.#write(message);
+    // The handler of `init` may itself wait for a service.
+    if (this.state.awaited === null || !this.#clients.includes(message.src)) this.#write(message);
     else this.#early.push(message);
     this.#endEvent();
   }
@@ -127,7 +131,8 @@ class Life {
   #introduce(): void {
     const body = this.#introductions.shift();
     this.state.awaited = body?.['type'] ?? null;
-    if (body !== undefined) this.#write({ src: INTRODUCER, body: { ...body, msg_id: this.#inputCount + 1 } });
+    this.#introductionId += 1;
+    if (body !== undefined) this.#write({ src: INTRODUCER, body: { ...body, msg_id: this.#introductionId } });
     else for (const message of this.#early.splice(0)) this.#write(message);
   }
 
@@ -152,7 +157,7 @@ class Life {
       return refuse('each line of the standard output is JSON with src, dest and body. Logs go to the standard error');
     if (!names.includes(src) || !names.includes(dest)) return refuse(`src and dest are among ${names.join(', ')}`);
     if (dest !== INTRODUCER) this.#host.send(this.#nodeNames.indexOf(dest), { type: 'message', src, body } as Envelope);
-    else if (this.state.awaited !== null && body.in_reply_to === this.#inputCount) this.#endIntroduction(body);
+    else if (this.state.awaited !== null && body.in_reply_to === this.#introductionId) this.#endIntroduction(body);
   }
 
   #endIntroduction(reply: Body): void {

@@ -19,6 +19,12 @@ interface Operation {
 
 export interface Workload {
   readonly nodeCount: number;
+  /** Default: 1. */
+  readonly clientsPerNode?: number;
+  /** Whether a node may refuse all requests. In the end, its clients then try the others. */
+  readonly mayHaveLeader?: true;
+  /** Whether each request must succeed, until the first fault. */
+  readonly neverFails?: true;
   /** By the type of the request. */
   readonly operations: Readonly<Record<string, Operation>>;
   /** Default: 5 s, as in Maelstrom. */
@@ -45,6 +51,7 @@ const twice = (fields: Body): [Body, Body] => [fields, fields];
 export const WORKLOADS: Readonly<Record<string, Workload>> = {
   echo: {
     nodeCount: 1,
+    neverFails: true,
     operations: {
       echo: {
         draw: (_random, unique) => twice({ echo: `Please echo ${unique}` }),
@@ -55,8 +62,13 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
   'unique-ids': {
     nodeCount: 3,
+    neverFails: true,
     operations: {
-      generate: { reply: 'generate_ok with an "id"', isValid: ({ id }) => id !== undefined, resultOf: ({ id }) => id },
+      generate: {
+        reply: 'generate_ok with an "id"',
+        isValid: ({ id }) => id !== undefined,
+        resultOf: ({ id }) => id?.$integer ?? id,
+      },
     },
     checks: [uniqueResults()],
   },
@@ -88,6 +100,8 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
   'lin-kv': {
     nodeCount: 3,
+    clientsPerNode: 2,
+    mayHaveLeader: true,
     timeoutMicros: SECOND,
     // The Raft of Maelstrom's tutorial needs up to 4 s for an election.
     loadMicros: 30 * SECOND,

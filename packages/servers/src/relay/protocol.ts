@@ -34,6 +34,8 @@ export interface Protocol extends Partial<DataSource> {
   readonly timerSlackMicros?: Micros;
   /** The first boot of a run starts this much later. */
   readonly startDelayMicros?: Micros;
+  /** See `ServerLink.boot`. */
+  readonly variesBootTime?: boolean;
   /** Whether the server starts again if it exits while its peers start. The protocol must have no state of a boot. */
   readonly retriesJoin?: boolean;
   /** The error that a new connection gets from a server without a free slot. */

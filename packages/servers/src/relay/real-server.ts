@@ -90,6 +90,7 @@ function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase, isBlack
   const query = (state: ProcessState, text: string): string[] => findRelay(state)!.query(text);
   const statusOf = (state: ProcessState): ServiceStatus => ({
     ...(base.inspector.statusOf!(state) as ServiceStatus),
+    isSupervised: true,
     missingPort: findRelay(state)?.missingPort,
   });
   return {

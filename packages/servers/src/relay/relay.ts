@@ -187,7 +187,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#host.probe.countWork(EVENTS_PER_BOOT);
     this.#lagMicros = this.#isFirstLife ? (this.protocol.headStartMicros ?? 0) : 0;
     this.#joins.noteBoot();
-    this.#link.boot(this.#bootSeed);
+    this.#link.boot(this.#bootSeed, this.protocol.variesBootTime);
     this.#link.runUntil(() => this.#checkReady(), this.#lagMicros);
     this.#lagMicros = 0;
   }
@@ -282,7 +282,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** Reports keep the last writes of a process, and only the start of each. */
   #print(lines: string): void {
     this.#hasPrinted = true;
-    for (const text of lines.match(/.+/g) ?? []) {
+    for (const text of lines.replaceAll('\t', '  ').match(/.+/g) ?? []) {
       this.moments.noteLine(text);
       this.#actions.push({ type: 'print', text });
     }

@@ -1,6 +1,6 @@
 /** The connections of a real server, in one life of its node. */
 import os from 'node:os';
-import type { Micros } from '@barksim/sim-core';
+import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import { NO_PORT, STANDARD_STREAMS } from './launch.ts';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 import {
@@ -37,6 +37,7 @@ export interface LinkOptions {
 
 /** The ports from which the connections of barksim itself come. */
 const LOCAL_PORTS = { first: 20_000, count: 10_000 };
+const BOOT_SPREAD_MICROS: Micros = 20 * MILLISECOND;
 const DEAF: Receiver = { onData() {}, onClose() {} };
 
 export class ServerLink {
@@ -56,7 +57,7 @@ export class ServerLink {
   #connectionCount = 0;
   /** That of the last request. */
   #clock: ServerClock | undefined = undefined;
-  /** `runUntil` has moved the clock of the server to this time. */
+  /** `boot` or `runUntil` has moved the clock of the server to this time. */
   #earliestMicros = -Infinity;
 
   constructor(options: LinkOptions) {
@@ -74,8 +75,12 @@ export class ServerLink {
     return this.#clock!.monotonicMicros;
   }
 
-  /** Also starts a server again that has exited. */
-  boot(seed: number): void {
+  /**
+   * Also starts a server again that has exited. Many programs seed their random numbers with the time. With `variesTime`,
+   * nodes that boot in the same instant read different ones, as on real machines.
+   */
+  boot(seed: number, variesTime = false): void {
+    if (variesTime) this.#earliestMicros = this.#options.readClock().monotonicMicros + (seed % BOOT_SPREAD_MICROS);
     this.exit = undefined;
     for (const each of [this.ports, this.udpPorts, this.#receivers]) each.clear();
     this.#receivers.set(STANDARD_STREAMS, this.#options.standardOutput ?? DEAF);

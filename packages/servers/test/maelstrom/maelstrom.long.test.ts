@@ -25,7 +25,8 @@ it.each(MAELSTROM_WORKLOADS)('passes a right solution of %s, after all checks ha
 });
 
 it.each([
-  ['echo', 'wrong-echo', /^maelstrom\/echo_ok: n\d replies to echo/],
+  ['echo', 'wrong-echo', /^echo succeeds with echo_ok: n\d replies to echo/],
+  ['echo', 'drops', /^each request succeeds/],
   ['echo', 'crashes', /^maelstrom\/no-crash: .*KeyError/s],
   ['echo', 'logs-to-stdout', /^maelstrom\/protocol: n0 prints "starts"/],
   ['echo', 'no-flush', /n0 has not replied to init/],
@@ -35,12 +36,12 @@ it.each([
   ['g-counter', 'lww', /but the sum is/],
   ['lin-kv', 'cached-reads', /^linearizable/],
 ])('finds the mistake of %s: %s', (workload, mistake, pattern) => {
-  const [violation] = run(workload, mistake).violations;
+  const [violation] = run(workload, mistake, workload === 'echo' ? [] : undefined).violations;
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
 });
 
 it('notices a type of request that never succeeds', () => {
-  expect(run('lin-kv', 'no-cas').tested.checks).toMatchObject({ 'maelstrom/cas_ok': 0 });
+  expect(run('lin-kv', 'no-cas').tested.checks).toMatchObject({ 'cas succeeds with cas_ok': 0 });
 });
 
 it('introduces a node again after a restart, and repeats the run', () => {

@@ -6,7 +6,7 @@ import sys
 import time
 
 workload, mistake = (sys.argv[1:] + [None])[:2]
-name, neighbors, count = None, [], 0
+name, neighbors, count, start_nanos = None, [], 0, time.time_ns()
 callbacks, messages, unconfirmed, cache = {}, set(), set(), {}
 
 
@@ -53,14 +53,16 @@ def handle(src, body):
     elif kind == 'init':
         name = body['node_id']
         print('starts', file=sys.stdout if mistake == 'logs-to-stdout' else sys.stderr)
-        reply()
+        send('lin-kv', {'type': 'read', 'key': 'any'}, lambda _: reply())
     elif kind == 'topology':
         neighbors = body['topology'][name]
         reply()
+    elif mistake == 'drops' and body['msg_id'] == 2:
+        pass
     elif kind == 'echo':
         reply(echo=body['ecko' if mistake == 'crashes' else 'type' if mistake == 'wrong-echo' else 'echo'])
     elif kind == 'generate':
-        reply(id=count if mistake == 'local-ids' else ((int(name[1:]) + 1) << 60) + count)
+        reply(id=count if mistake == 'local-ids' else start_nanos + count)
     elif kind == 'broadcast':
         for peer in [] if body['message'] in messages else [peer for peer in neighbors if peer != src]:
             unconfirmed.add((peer, body['message']))

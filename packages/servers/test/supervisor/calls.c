@@ -8,6 +8,7 @@
 #include <netinet/tcp.h>
 #include <semaphore.h>
 #include <spawn.h>
+#include <net/if.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
 #include <sys/file.h>

@@ -86,7 +86,10 @@ export function findMissingPorts(report: RunReport): Obligation[] {
 export function findUnfinished(report: RunReport, runAgain: (options: RunOptions) => RunReport): Obligation[] {
   // A run with a workload has waited for its test process. Without one, any node may have that name.
   const tester = report.plan.workload && TEST_NODE;
-  const clients = nodesOf(report).filter(({ name }) => name !== tester && report.processes[name]?.ports.length === 0);
+  const clients = nodesOf(report).filter(({ name }) => {
+    const status = report.processes[name] as ServiceStatus | undefined;
+    return name !== tester && status?.ports.length === 0 && status.isSupervised !== true;
+  });
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
   const longer = runAgain(longerThan(report));
   const [violation] = longer.violations;

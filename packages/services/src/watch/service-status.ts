@@ -25,6 +25,8 @@ export interface ErrorsInARow {
 export interface ServiceStatus extends ProcessStatus {
   /** By route that has worked before, such as `GET /orders/*`: the server errors since then. */
   readonly brokenRoutes: Readonly<Record<string, ErrorsInARow>>;
+  /** Whether it is a Linux program. As a client, that reports each operation, and need not finish. */
+  readonly isSupervised?: boolean;
   /** The main port of a real server that has not listened on it in any life. */
   readonly missingPort?: number | undefined;
 }
