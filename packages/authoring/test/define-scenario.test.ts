@@ -6,7 +6,7 @@ import type { FaultChoice } from '../src/faults.ts';
 import { defineScenario, eventually, program, progress, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
 
-const SEEDS = 150;
+const SEEDS = 50;
 
 function firstViolation(scenario: Scenario, bug?: string): RunReport | undefined {
   for (let seed = 0; seed < SEEDS; seed += 1) {

@@ -159,7 +159,7 @@ function isAboutBlackBoxes(model: RunModel): boolean {
 
 function tellOfCluster({ model: { timeline, nodes, activity, violation }, narration }: FailedRun): Telling {
   const { plan, scenario } = timeline;
-  const { lines } = tellCluster({
+  const { lines, focus } = tellCluster({
     facts: listFacts(narration, activity, nodes),
     activity,
     violation: violation!,
@@ -169,7 +169,11 @@ function tellOfCluster({ model: { timeline, nodes, activity, violation }, narrat
     isUsualLine: scenario.extension?.isUsualLine?.bind(undefined, plan),
   });
   const interventions = describeInterventions(plan.interventions ?? [], narration.events);
-  return { lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex), involved: [] };
+  return {
+    lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
+    involved: [],
+    ...(focus && { focus }),
+  };
 }
 
 function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {

@@ -285,7 +285,9 @@ export class TcpConnection {
     const { bytes } = segment;
     const after = this.#unsent.slice(bytes.length, bytes.length + USUAL_SEGMENT_BYTES);
     STREAM_PIECES.set(segment, { before: this.#sentLine, after });
-    const sent = this.#sentLine + bytes;
+    const sent = (this.#sentLine += bytes);
+    // A binary protocol has no lines, and each cut copies the whole text.
+    if (sent.length < MAX_LINE_BYTES + USUAL_SEGMENT_BYTES && !bytes.includes('\n')) return;
     this.#sentLine = sent.slice(Math.max(0, sent.lastIndexOf('\n') - MAX_NAME_BYTES, sent.length - MAX_LINE_BYTES));
   }
 

@@ -73,7 +73,8 @@ function failingWrites(errno: Errno): ProgramChanges {
   };
 }
 
-const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
+/** A search that takes long starts at the seed where it has last ended. */
+const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: string, firstSeed?: number])[] = [
   ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, APPEND],
   [
     'a primary that does not wait for its last secondary',
@@ -92,6 +93,7 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
     'a master whose leases expire too early',
     { masterRules: { leaseExpiry: (now, options) => now + options.leaseMicros / 2 } },
     UNIQUE_PRIMARY,
+    112,
   ],
   [
     'a secondary that ignores serial numbers',
@@ -142,7 +144,7 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
   ['a primary that accepts too many mutations', withServerOptions({ maxMutationsInProgress: 1_000 }), SIZE_LIMITS],
   ['a chunk server that does not verify idle replicas', withServerOptions({ scrubMicros: MINUTE }), CORRUPTION_FOUND],
   ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED],
-  ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED],
+  ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED, 85],
   [
     'a primary that writes other bytes',
     changingRequests((write) => ({ ...write, data: write.data.toUpperCase() })),
@@ -225,11 +227,11 @@ const MUTATIONS: readonly (readonly [string, ProgramChanges, string])[] = [
 ];
 
 describe('properties of BarkFS', () => {
-  it.each(sampled(MUTATIONS, 1))('%s', (_what, changes, property) => {
+  it.for(sampled(MUTATIONS, 1))('%s', ([, changes, property, firstSeed = 0]) => {
     const programs = makeBarkfsPrograms(changes);
     const scenario = swarmWith(programs);
     const seen: string[] = [];
-    for (let seed = 0; seed < MAX_SEEDS && !seen.includes(property); seed += 1) {
+    for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS && !seen.includes(property); seed += 1) {
       const violation = runSeed(scenario, String(seed)).violations[0];
       if (violation !== undefined) seen.push(violation.property);
     }

@@ -11,7 +11,7 @@ interface Occurrence {
   readonly detail: string;
 }
 
-/** What a server has done in one life. */
+/** The moments of a server in one life. */
 export class MomentLog {
   readonly occurrences: Occurrence[] = [];
   #syncEndMicros: Micros = -Infinity;

@@ -6,6 +6,7 @@ import { formatMicros, kindOfLine, SECOND, type Micros } from '@barksim/sim-core
 import { inWords } from '../../model/run-event.ts';
 import { excerpt } from './excerpts.ts';
 import { hasFailed, isFault, isLife, isNetworkCall, type Fact, type FactsOfRun, type TextFact } from './facts.ts';
+import { focusOf } from './focus.ts';
 import type { ServiceStory } from './service-story.ts';
 import { findEnding } from './symptoms.ts';
 import type { ToldLine } from './tell-calls.ts';
@@ -38,7 +39,10 @@ export function tellCluster(run: ClusterRun): ServiceStory {
   const { facts, violation, nodeNames } = run;
   const { eventIndex, atMicros } = violation;
   const values = findReportedValues(violation, nodeNames);
-  const requests = findRequests(run, values);
+  // A crash or a failed assertion is no reaction to a reply.
+  const ending = violation.nodes.some((node) => run.blackBoxes.includes(node)) ? [] : findEnding(facts, violation);
+  const marked = ending.slice(0, 1);
+  const requests = [...ending, ...findRequests(run, values)];
   const faults = facts.filter(isFault);
   // A fault says itself when it ends.
   const lives = facts.filter(isLife).filter(({ change }) => change.type !== 'restart');
@@ -52,31 +56,30 @@ export function tellCluster(run: ClusterRun): ServiceStory {
   const anchors = [violation, ...[...requests, ...faults.slice(-1)].map(({ at }) => at)].map((each) => each.atMicros);
   const told = chooseBursts(bursts, anchors);
   const lines = [
-    ...new Teller(run, values).tell(new Set([...faults, ...lives, ...requests])),
+    ...new Teller(run, values).tell(new Set([...faults, ...lives, ...requests]), marked),
     ...traces.map((line) => tellLines([line], values)),
     ...told.map((burst) => tellLines(burst.lines, values)),
   ].sort((a, b) => a.at.order - b.at.order);
   const untold = bursts.length - told.length;
-  const closing = `Unusual lines of the logs that are not told: ${untold}. The page has all lines`;
+  const closing = `The logs have more unusual lines (${untold}); \`barksim view\` shows all in its console`;
   return {
     lines: [
       ...lines.map(({ at, ...sentence }) => ({ ...sentence, eventIndex: at.eventIndex, atMicros: at.atMicros })),
       ...(untold > 0 ? [{ text: closing, eventIndex, atMicros }] : []),
     ],
     values,
+    ...(marked[0] && { focus: focusOf(marked[0])! }),
   };
 }
 
-/** Returns the requests that the violation is a reaction to, and the first successful one with each of its values. */
-function findRequests({ facts, violation, blackBoxes }: ClusterRun, values: readonly string[]): Fact[] {
+/** Returns the operations of the violation, and the first successful request with each of its values. */
+function findRequests({ facts, violation }: ClusterRun, values: readonly string[]): Fact[] {
   const calls = facts.filter(isNetworkCall);
   // The calls of a client in another language are not visible.
   const operations = calls.length > 0 ? [] : facts.filter(({ kind }) => kind === 'operation');
   const requests = [...calls.filter((call) => !hasFailed(call)), ...operations];
   const carriers = values.flatMap((value) => requests.find((fact) => carries(fact, value)) ?? []).slice(0, MAX_VALUES);
   return [
-    // A crash or a failed assertion is no reaction to a reply.
-    ...(violation.nodes.some((node) => blackBoxes.includes(node)) ? [] : findEnding(facts, violation)),
     ...operations.filter(({ at }) => [violation.eventIndex, violation.evidence].includes(at.eventIndex)),
     ...(carriers.length > 0 ? carriers : findLastSuccesses(facts)),
   ];
