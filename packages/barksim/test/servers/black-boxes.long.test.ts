@@ -76,6 +76,21 @@ it.each<[string, Fault, number]>([
   expect((await run(scenarioOf('race', race, [fault]))).violations[0]?.seen).toContain(`exits with code ${code}`);
 });
 
+it('passes a reply after a half-close, and fails the writes to a peer that is gone', async () => {
+  const source = new URL('connection-ends.py', import.meta.url);
+  const scenario = defineScenario({
+    name: 'ends',
+    nodes: {
+      server: linuxServer({ ...pythonProgram(source, 'server'), port: 7000 }),
+      client: linuxClient(pythonProgram(source, 'client')),
+    },
+    faults: [{ kind: 'crash', nodes: ['server'], at: 3 * SECOND, until: 4 * SECOND }],
+  });
+  const [{ seen, atMicros } = {}] = (await run(scenario)).violations;
+  expect(seen).toContain('client exits with code 5');
+  expect(atMicros).toBeGreaterThan(4 * SECOND);
+});
+
 it('refuses a history that the client has buffered', async () => {
   await expect(run(scenarioOf('server', 'no-flush', []))).rejects.toThrow('Flush the output after each line');
 });

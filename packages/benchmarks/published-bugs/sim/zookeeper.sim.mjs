@@ -25,8 +25,10 @@ function call(host, method, path) {
     client.once('connected', () => client[method](path, settle));
     client.connect();
   }).finally(() => {
-    // After `close`, the library takes a late handshake for a reply, and throws.
-    if (client.getState() !== zookeeper.State.SYNC_CONNECTED) client.connectionManager.socket?.destroy();
+    // After `close`, the library still connects. It then takes the handshake for a reply, and throws.
+    const manager = client.connectionManager;
+    manager.onSocketData = () => manager.socket.destroy();
+    if (client.getState() !== zookeeper.State.SYNC_CONNECTED) manager.socket?.destroy();
     client.close();
   });
 }

@@ -122,6 +122,8 @@ enum record_kind {
   RECORD_READS,
   /* The server has written to its standard output or error, or to a file in /tmp. */
   RECORD_PRINTS,
+  /* Bytes have arrived on the connection `value`, whose socket the server has closed. */
+  RECORD_RESETS,
 };
 
 /* `length` bytes follow it. */

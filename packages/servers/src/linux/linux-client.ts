@@ -36,7 +36,11 @@ export function linuxClient(options: LinuxProgramOptions): NodeProcess {
     checkOptionNames(options, PROGRAM_OPTION_NAMES, 'linuxClient()');
     const describe = describeProgram(options, { port: NO_PORT }, caller);
     return stub(
-      realServer({ listening: { port: NO_PORT }, describe, createProtocol: (_link, host) => new PrintedHistory(host) }),
+      realServer({
+        listening: { port: NO_PORT, allowHalfOpen: true },
+        describe,
+        createProtocol: (_link, host) => new PrintedHistory(host),
+      }),
     );
   });
 }

@@ -70,7 +70,7 @@ export function linuxServer(options: LinuxServerOptions): NodeProcess {
     checkOptionTypes(options, GROUP_TYPES);
     const { port, onError, stagger } = options;
     return realServer({
-      listening: { port },
+      listening: { port, allowHalfOpen: true },
       describe: describeProgram(options, { port }, caller),
       createProtocol: protocolOf(options),
       protocolOptions: [stagger, options.agree],

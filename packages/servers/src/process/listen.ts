@@ -14,11 +14,15 @@ export interface PortOptions {
 export interface ListenOptions extends PortOptions {
   /** The idle time after which TCP probes a client. Default: never. */
   readonly keepAliveMillis?: number;
+  /** Whether the server can still reply after its peer has ended its output. Default: the connection then closes. */
+  readonly allowHalfOpen?: boolean;
 }
 
 /** Handles the bytes of one connection. */
 export interface Session {
   onInput(bytes: Buffer): void;
+  /** Only with `allowHalfOpen`. */
+  onEnd?(): void;
   onClose?(): void;
 }
 
@@ -64,14 +68,20 @@ export class Connection {
     if (this.#socket.connecting) this.#socket.destroy();
     else this.#socket.end();
   }
+
+  /** Tells a peer that still sends that `close` has ended both directions. */
+  reset(): void {
+    const socket = this.#socket;
+    if (socket.allowHalfOpen && socket.writableFinished) socket.destroy();
+  }
 }
 
 /** Starts a server that creates a session for each connection. */
 export function listen(
-  { port, failures = {}, keepAliveMillis }: ListenOptions,
+  { port, failures = {}, keepAliveMillis, allowHalfOpen = false }: ListenOptions,
   createSession: (connection: Connection) => Session,
 ): net.Server {
-  const server = net.createServer((socket) => {
+  const server = net.createServer({ allowHalfOpen }, (socket) => {
     if (!server.listening || occurs(failures.refuse)) {
       socket.resetAndDestroy();
       if (!server.listening) return;
@@ -92,5 +102,6 @@ export function feedSession(socket: net.Socket, session: Session): void {
   socket.on('data', (bytes: Buffer) => session.onInput(bytes));
   // A client that resets its connection is gone like one that closes it.
   socket.on('error', () => {});
+  if (socket.allowHalfOpen) socket.on('end', () => session.onEnd?.());
   socket.on('close', () => session.onClose?.());
 }

@@ -1,10 +1,12 @@
 /** The part of a relay that differs between the servers. It sees only the connections to the main port. */
 import type { DataSource, DeviceHost } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
-import type { Receiver, ServerLink } from '../supervised/server-link.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 
 /** Sees the bytes of one connection. */
-export interface Session extends Partial<Receiver> {
+export interface Session {
+  onData?(bytes: string): void;
+  onClose?(): void;
   onInput?(bytes: string): void;
   /** Changes the bytes of the client, after `onInput` has seen them. */
   adaptInput?(bytes: string): string;

@@ -53,6 +53,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** Whether an earlier life has listened on the main port. */
   readonly #hasListenedBefore: boolean;
   readonly #sockets = new Map<number, Socket>();
+  readonly #closedSockets = new Set<number>();
   /** The clients that the server does not know yet. See `Protocol.waitsForClient`. */
   readonly #silentClients = new Map<number, Endpoint>();
   readonly #openPorts = new Set<number>();
@@ -178,6 +179,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
         return link.deliver(input);
       case 'data':
         return this.#passBytes(input.socket, input.bytes);
+      case 'end':
+        return this.#endInput(input.socket);
       case 'close':
         return this.#close(input.socket);
     }
@@ -342,7 +345,9 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #receiverOf(socket: number, session?: Session): Receiver {
     return {
-      onData: (bytes) => {
+      onData: (bytes, connection) => {
+        // A program that never reads learns only in this way that its peer is gone.
+        if (this.#closedSockets.delete(socket)) this.#link.reset(connection);
         this.moments.noteOutput(this.#sockets.get(socket)?.isClient === true, bytes);
         session?.onData?.(bytes);
         this.#actions.push({ type: 'send', socket, bytes: session?.adaptOutput?.(bytes) ?? bytes });
@@ -364,9 +369,15 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#link.send(known.connection, known.session?.adaptInput?.(bytes) ?? bytes);
   }
 
+  #endInput(socket: number): void {
+    const known = this.#sockets.get(socket);
+    if (known !== undefined) this.#link.close(known.connection);
+  }
+
   #close(socket: number): void {
     const known = this.#sockets.get(socket);
     this.#sockets.delete(socket);
+    this.#closedSockets.add(socket);
     this.#silentClients.delete(socket);
     this.#joins.noteResult(socket, 'refused');
     if (known !== undefined) this.#link.close(known.connection);
@@ -378,6 +389,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (reply.printed !== undefined) this.#print(reply.printed);
     for (const lines of [reply.printed, reply.reported])
       lines?.match(/.+/g)?.forEach((line) => this.protocol.onLine?.(line));
+    for (const [socket, { connection }] of reply.resets ? this.#sockets : [])
+      if (connection === request.connection) this.#actions.push({ type: 'reset', socket });
     for (const port of reply.receives ?? []) this.#actions.push({ type: 'receive', port });
     for (const datagram of reply.datagrams ?? []) {
       this.moments.noteOutput(datagram.port === this.#port, datagram.bytes);

@@ -34,6 +34,8 @@ function carryOut(action: RelayAction): void {
       return connections.get(action.socket)?.send(Buffer.from(action.bytes, 'latin1'));
     case 'close':
       return connections.get(action.socket)?.close();
+    case 'reset':
+      return connections.get(action.socket)?.reset();
     case 'tick':
       return tickAfter(Math.ceil(action.delayMicros / 1_000));
     case 'print':
@@ -71,7 +73,10 @@ function udpSocketAt(port: number): dgram.Socket {
 }
 
 function connect(socket: number, { address, port }: Endpoint): void {
-  const stream = net.connect({ host: address, port, noDelay: true }, () => pass({ type: 'connected', socket }));
+  const stream = net.connect(
+    { host: address, port, noDelay: true, allowHalfOpen: settings.allowHalfOpen === true },
+    () => pass({ type: 'connected', socket }),
+  );
   if (settings.keepAliveMillis !== undefined) stream.setKeepAlive(true, settings.keepAliveMillis);
   feedSession(stream, follow(socket, new Connection(stream, {})));
 }
@@ -80,6 +85,7 @@ function follow(socket: number, connection: Connection): Session {
   connections.set(socket, connection);
   return {
     onInput: (bytes) => pass({ type: 'data', socket, bytes: bytes.toString('latin1') }),
+    onEnd: () => pass({ type: 'end', socket }),
     onClose() {
       connections.delete(socket);
       pass({ type: 'close', socket });

@@ -25,7 +25,7 @@ export type RelayInput =
   | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' }
   | { readonly type: 'accept'; readonly socket: number; readonly port: number; readonly peer: Endpoint }
   | { readonly type: 'data'; readonly socket: number; readonly bytes: string }
-  | { readonly type: 'connected' | 'close'; readonly socket: number };
+  | { readonly type: 'connected' | 'end' | 'close'; readonly socket: number };
 
 export type RelayAction =
   | ({ readonly type: 'datagram' } & Datagram)
@@ -33,7 +33,7 @@ export type RelayAction =
   | { readonly type: 'stop-listening' }
   | { readonly type: 'connect'; readonly socket: number; readonly peer: Endpoint }
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
-  | { readonly type: 'close'; readonly socket: number }
+  | { readonly type: 'close' | 'reset'; readonly socket: number }
   | { readonly type: 'tick'; readonly delayMicros: Micros }
   | { readonly type: 'print'; readonly text: string }
   | { readonly type: 'exit'; readonly code: number };

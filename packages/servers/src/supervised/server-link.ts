@@ -19,7 +19,7 @@ type Order = Omit<ServerRequest, keyof ServerClock>;
 
 /** If its methods use the link, the server gets those requests after the current one. */
 export interface Receiver {
-  onData(bytes: string): void;
+  onData(bytes: string, connection: number): void;
   onClose(): void;
 }
 
@@ -130,6 +130,11 @@ export class ServerLink {
     this.#request({ operation: 'close', connection });
   }
 
+  /** The next call of the server on this connection fails. */
+  reset(connection: number): void {
+    this.#request({ operation: 'close', connection, argument: 1 });
+  }
+
   /** Signals the process that serves a connection, or else the main process. */
   signal(name: NodeJS.Signals, connection?: number): void {
     this.#request({ operation: 'signal', connection, argument: os.constants.signals[name] });
@@ -173,7 +178,7 @@ export class ServerLink {
     for (const { connection, peer } of connects) this.#receivers.set(connection, this.#connectOut(connection, peer));
     for (const { connection, bytes, isClosed } of outputs) {
       const receiver = this.#receivers.get(connection);
-      if (bytes !== '') receiver?.onData(bytes);
+      if (bytes !== '') receiver?.onData(bytes, connection);
       if (isClosed && this.#receivers.delete(connection)) receiver!.onClose();
     }
   }

@@ -40,6 +40,7 @@ const RECORD_KINDS = [
   'stalls',
   'reads',
   'prints',
+  'resets',
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
@@ -97,6 +98,8 @@ export interface ServerReply {
   wakeMicros: Micros | null;
   /** Set if a sync has started. */
   hasSynced?: true;
+  /** Set if the input was for a socket that it has closed. */
+  resets?: true;
   /** The ports on which it has begun to listen. */
   listens?: number[];
   /** The same for UDP. */
@@ -191,6 +194,7 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'closed') outputOf(reply, value).isClosed = true;
   else if (kind === 'done') reply.wakeMicros = value < 0 ? null : value - UPTIME_MICROS;
   else if (kind === 'synced') reply.hasSynced = true;
+  else if (kind === 'resets') reply.resets = true;
   else if (kind === 'listens') (reply.listens ??= []).push(value);
   else if (kind === 'receives') (reply.receives ??= []).push(value);
   else if (kind === 'listens-locally') (reply.listensLocally ??= []).push(value);

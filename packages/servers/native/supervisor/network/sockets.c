@@ -484,6 +484,7 @@ void establish_connection(int connection) {
 void receive_input(int connection, const void *bytes, size_t length) {
   struct socket *socket = find_connection(connection);
   if (socket != NULL) add_input(&socket->stream, bytes, length);
+  else reply(RECORD_RESETS, connection);
 }
 
 void close_connection(int connection, bool is_reset) {
