@@ -6,7 +6,8 @@ import { linuxServer } from 'barksim/servers';
 const member = linuxServer({
   command: './program',
   // To do: the flags of your program. `name` is such as node2, and `peers` has the host names of all nodes.
-  args: ({ name, peers }) => ['--id', name, '--peers', peers.map((peer) => `${peer}:7000`).join(), '--http', ':8000'],
+  // With ports, write peers.map((peer) => `${peer}:7000`).join(',').
+  args: ({ name, peers }) => ['--id', name, '--peers', peers.join(','), '--http', ':8000'],
   port: 8000,
   // Checks its log: all lines with the same key must come from one node.
   // agree: { 'one leader for each term': /election won: term=(?<key>\d+)/ },

@@ -107,7 +107,9 @@ function findProgram(command: string, locate: () => string | undefined): Install
       `the scenario needs the program '${command}', but ${findAccessProblem(files[0]!)}`,
       locate(),
     );
-  const remedy = command.includes(' ') ? 'Its arguments go into `args`' : 'Install it, or set `command` to its path';
+  const remedy = command.includes(' ')
+    ? 'Its arguments go into `args`'
+    : `Install it, or set \`command\` to its path, such as './${path.basename(command)}'`;
   throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
 }
 

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Duration } from '@barksim/authoring';
 import { toMicros } from '@barksim/authoring/internal';
 import { checkOptionTypes, type OptionTypes } from '@barksim/processes';
-import type { NodeProcess, ProcessOptions } from '@barksim/services/internal';
+import type { DeviceHost, NodeProcess, ProcessOptions } from '@barksim/services/internal';
 import {
   checkArguments,
   checkOptionNames,
@@ -32,6 +32,9 @@ export interface LinuxServerOptions extends LinuxProgramOptions, Pick<ProcessOpt
 
 /** A test waits only for the ports that are open after ten seconds. */
 const MAX_DELAY_MICROS = 9 * SECOND;
+
+/** In Rust, Java and Python, the process outlives such a thread. */
+const FAILED_THREAD = /^(?:thread (?!'main').* panicked at |Exception in thread (?!"main"))/;
 
 const OPTION_NAMES: OptionNames<LinuxServerOptions> = {
   ...PROGRAM_OPTION_NAMES,
@@ -96,8 +99,15 @@ function protocolOf({ agree = {}, stagger }: LinuxServerOptions): CreateProtocol
       retriesJoin: true,
       onLine(line) {
         checkAssertion(host, line);
+        if (FAILED_THREAD.test(line)) warnOfFailedThread(host, line);
         checkAgreement(stripVTControlCharacters(line));
       },
     };
   };
+}
+
+/** Only the wording of a line says so, and the program may recover. */
+function warnOfFailedThread(host: DeviceHost, line: string): void {
+  const [subject, seen] = ['has a thread that ends with an error', `${host.name} prints ${line}`];
+  host.report({ rule: 'process/no-crash', subject, expected: 'no error ends a thread', seen, isWarning: true });
 }

@@ -21,8 +21,9 @@ export interface ListenOptions extends PortOptions {
 /** Handles the bytes of one connection. */
 export interface Session {
   onInput(bytes: Buffer): void;
-  /** Only with `allowHalfOpen`. */
+  /** These two are called only with `allowHalfOpen`. */
   onEnd?(): void;
+  onReset?(): void;
   onClose?(): void;
 }
 
@@ -72,7 +73,7 @@ export class Connection {
   /** Tells a peer that still sends that `close` has ended both directions. */
   reset(): void {
     const socket = this.#socket;
-    if (socket.allowHalfOpen && socket.writableFinished) socket.destroy();
+    if (socket.allowHalfOpen && socket.writableFinished) socket.resetAndDestroy();
   }
 }
 
@@ -102,6 +103,6 @@ export function feedSession(socket: net.Socket, session: Session): void {
   socket.on('data', (bytes: Buffer) => session.onInput(bytes));
   // A client that resets its connection is gone like one that closes it.
   socket.on('error', () => {});
-  if (socket.allowHalfOpen) socket.on('end', () => session.onEnd?.());
+  if (socket.allowHalfOpen) socket.on('end', () => session.onEnd?.()).on('error', () => session.onReset?.());
   socket.on('close', () => session.onClose?.());
 }

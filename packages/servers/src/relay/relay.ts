@@ -180,7 +180,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       case 'data':
         return this.#passBytes(input.socket, input.bytes);
       case 'end':
-        return this.#endInput(input.socket);
+      case 'reset':
+        return this.#endInput(input.socket, input.type === 'reset');
       case 'close':
         return this.#close(input.socket);
     }
@@ -369,18 +370,19 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#link.send(known.connection, known.session?.adaptInput?.(bytes) ?? bytes);
   }
 
-  #endInput(socket: number): void {
+  #endInput(socket: number, isReset: boolean): void {
     const known = this.#sockets.get(socket);
-    if (known !== undefined) this.#link.close(known.connection);
+    if (known === undefined) return;
+    this.#joins.noteResult(socket, 'refused');
+    if (isReset) this.#link.reset(known.connection);
+    else this.#link.close(known.connection);
   }
 
   #close(socket: number): void {
-    const known = this.#sockets.get(socket);
-    this.#sockets.delete(socket);
     this.#closedSockets.add(socket);
     this.#silentClients.delete(socket);
-    this.#joins.noteResult(socket, 'refused');
-    if (known !== undefined) this.#link.close(known.connection);
+    this.#endInput(socket, false);
+    this.#sockets.delete(socket);
   }
 
   #exchange(request: ServerRequest): ServerReply {

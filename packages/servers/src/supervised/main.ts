@@ -86,6 +86,7 @@ function follow(socket: number, connection: Connection): Session {
   return {
     onInput: (bytes) => pass({ type: 'data', socket, bytes: bytes.toString('latin1') }),
     onEnd: () => pass({ type: 'end', socket }),
+    onReset: () => pass({ type: 'reset', socket }),
     onClose() {
       connections.delete(socket);
       pass({ type: 'close', socket });

@@ -25,7 +25,7 @@ export type RelayInput =
   | { readonly type: 'boot' | 'tick' | 'stop' | 'terminate-sessions' }
   | { readonly type: 'accept'; readonly socket: number; readonly port: number; readonly peer: Endpoint }
   | { readonly type: 'data'; readonly socket: number; readonly bytes: string }
-  | { readonly type: 'connected' | 'end' | 'close'; readonly socket: number };
+  | { readonly type: 'connected' | 'end' | 'reset' | 'close'; readonly socket: number };
 
 export type RelayAction =
   | ({ readonly type: 'datagram' } & Datagram)

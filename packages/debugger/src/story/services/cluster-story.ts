@@ -5,7 +5,16 @@
 import { formatMicros, kindOfLine, SECOND, type Micros } from '@barksim/sim-core';
 import { inWords } from '../../model/run-event.ts';
 import { excerpt } from './excerpts.ts';
-import { hasFailed, isFault, isLife, isNetworkCall, type Fact, type FactsOfRun, type TextFact } from './facts.ts';
+import {
+  hasFailed,
+  isFault,
+  isLife,
+  isNetworkCall,
+  patternOf,
+  type Fact,
+  type FactsOfRun,
+  type TextFact,
+} from './facts.ts';
 import { focusOf } from './focus.ts';
 import type { ServiceStory } from './service-story.ts';
 import { findEnding } from './symptoms.ts';
@@ -44,8 +53,13 @@ export function tellCluster(run: ClusterRun): ServiceStory {
   const marked = ending.slice(0, 1);
   const requests = [...ending, ...findRequests(run, values)];
   const faults = facts.filter(isFault);
-  // A fault says itself when it ends.
-  const lives = facts.filter(isLife).filter(({ change }) => change.type !== 'restart');
+  const count = createCounter();
+  // A fault says itself when it ends, and the first exit of a crash loop says how often it repeats.
+  const lives = facts
+    .filter(isLife)
+    .filter(
+      (life) => life.change.type === 'lost-writes' || (life.change.type !== 'restart' && count(patternOf(life)) === 1),
+    );
   const log = facts.filter(isLine).filter(({ node }) => run.blackBoxes.includes(node));
   const traces = findTraces(log, requests, values);
   const bursts = findBursts(
