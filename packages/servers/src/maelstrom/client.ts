@@ -94,7 +94,11 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
       timeout(state, node) {
         const { id, request } = state.current!;
         node.history.unknown(id, 'no reply');
-        goOn(state, node, `${describeBody(request)} gets no reply with its msg_id in in_reply_to`);
+        goOn(
+          state,
+          node,
+          `${describeBody(request)} gets no reply. Does the node reply to init, set in_reply_to, and flush each line?`,
+        );
       },
     },
   });

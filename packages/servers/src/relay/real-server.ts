@@ -6,8 +6,8 @@ import { deviceProcess, type NodeProcess, type ProcessOptions, type ServiceStatu
 import type { ListenOptions } from '../process/listen.ts';
 import { SETTINGS_VARIABLE } from '../process/settings.ts';
 import type { PreparedServer, ServerSetup } from '../supervised/launch.ts';
-import type { CreateProtocol } from './protocol.ts';
 import { TERMINATE_SESSIONS } from '../supervised/relay-contract.ts';
+import type { CreateProtocol } from './protocol.ts';
 import { Relay } from './relay.ts';
 import { watchMoments } from './server-moments.ts';
 

@@ -8,16 +8,16 @@ import {
   type Tables,
 } from '@barksim/services/internal';
 import { MILLISECOND, SECOND, SeededStreams, type Micros, type RandomStream } from '@barksim/sim-core';
-import { JOIN_PAUSE_MICROS, JoinRetries } from './join-retries.ts';
 import type { ServerSetup } from '../supervised/launch.ts';
-import type { CreateProtocol, Protocol, Session } from './protocol.ts';
 import type { Endpoint, RelayAction, RelayInput } from '../supervised/relay-contract.ts';
 import { ServerDisk } from '../supervised/server-disk.ts';
 import { onlyLoopback, startFailureOf } from '../supervised/server-error.ts';
 import { ServerLink, type Receiver } from '../supervised/server-link.ts';
-import { MomentLog } from './server-moments.ts';
 import { ServerTape } from '../supervised/server-tape.ts';
 import type { ServerClock, ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
+import { JOIN_PAUSE_MICROS, JoinRetries } from './join-retries.ts';
+import type { CreateProtocol, Protocol, Session } from './protocol.ts';
+import { MomentLog } from './server-moments.ts';
 import { ThreadFaults } from './thread-faults.ts';
 
 /** The work of a real server, as the number of events that would take as long. */
