@@ -3,7 +3,7 @@ import { barksim, ODD_MAIN, parsed, whenExists } from '../../support/spawn-barks
 
 describe('barksim fuzz --verify', () => {
   it('finds no mismatch in a deterministic scenario, and counts the seeds that got all checks', async () => {
-    const args = ['fuzz', 'raft/steady', '--verify', '--seeds', '10..14', '--verify-every', '2', '--until', '1s'];
+    const args = ['fuzz', 'raft/steady', '--verify', '--seeds', '10..14', '--verify-every', '2'];
     const ended = await barksim([...args, '--json']);
     expect(ended.status).toBe(0);
     expect(parsed(ended)).toMatchObject({ seedsRun: 5, nondeterministic: [], verifiedSeeds: 3, endedBy: 'seeds' });
