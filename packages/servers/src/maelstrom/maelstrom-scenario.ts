@@ -14,7 +14,7 @@ import {
   type Scenario,
 } from '@barksim/authoring';
 import { checkOf } from '@barksim/authoring/internal';
-import { shuffled, type Plan } from '@barksim/sim-core';
+import { ScenarioError, shuffled, type Plan } from '@barksim/sim-core';
 import { describeProgram, type LinuxProgramOptions } from '../linux/linux-program.ts';
 import { NO_PORT, type ServerSetup } from '../supervised/launch.ts';
 import { clientOf, SETTLING_MICROS, type ClientState } from './client.ts';
@@ -35,7 +35,7 @@ export interface MaelstromOptions {
   /** Relative paths start at the working directory. */
   readonly program: LinuxProgramOptions;
   readonly nodeCount: number | undefined;
-  /** Default: partitions. */
+  /** Default: partitions, if there are several nodes. */
   readonly faults: readonly OutageKind[] | undefined;
   /** The length of the requests and the faults. */
   readonly loadMicros: Micros | undefined;
@@ -52,12 +52,13 @@ interface Views {
 
 export function maelstromScenario(options: MaelstromOptions): Scenario {
   const workload = WORKLOADS[options.workload]!;
-  const { name, program, nodeCount = workload.nodeCount, faults = ['partition'] } = options;
+  const { name, program, nodeCount = workload.nodeCount, faults = nodeCount > 1 ? ['partition'] : [] } = options;
+  if (nodeCount === 1 && faults.includes('partition'))
+    throw new ScenarioError('one node cannot have a partition: expected more --nodes, or other --faults', undefined);
   const loadMicros = options.loadMicros ?? workload.loadMicros ?? 10 * SECOND;
   const settlingMicros = workload.finalRead === undefined ? 0 : SETTLING_MICROS;
   const node = programNode(() => setupOf(program), workload.introduce);
   const services = Object.entries(KEY_VALUE_SERVICES).map(([id, each]) => [id, group(each, { names: [id], narrator })]);
-  const kinds = faults.filter((kind) => kind !== 'partition' || nodeCount > 1);
   return defineScenario<any, Settings>({
     name,
     settings: () => ({ loadMicros }),
@@ -72,7 +73,7 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
     faults: {
       on: ['n'],
       until: loadMicros + settlingMicros,
-      draw: (streams) => drawOutages(streams.stream('outages'), kinds, nodeCount, loadMicros),
+      draw: (streams) => drawOutages(streams.stream('outages'), faults, nodeCount, loadMicros),
       simplifications: [(plan) => withHalfLoad(plan, settlingMicros)],
     },
     // A program may well need no other node.
