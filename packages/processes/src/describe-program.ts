@@ -12,6 +12,7 @@ import { findReplacements } from './loader/replacements.ts';
 import { checkNodeVersion } from './node-internals/node-version.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import { checkOptionTypes, PROGRAM_OPTION_TYPES } from './option-types.ts';
+import type { Build } from './paths/build-overlay.ts';
 import { findFile, packageDirectoryOf } from './program-files.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
@@ -37,6 +38,11 @@ export type Environment = Readonly<Record<string, string>>;
 export interface ProgramOptions {
   /** Environment variables. The process sees no others, except `HOME=/app`, `PATH` and those of its env files. */
   readonly env?: Environment | ((context: ProcessContext) => Environment);
+  /**
+   * The result of `cachedBuild` of `barksim/servers`. The process sees its outputs among the files of the project, and the
+   * program file may be one of them.
+   */
+  readonly build?: Build;
   /** Command-line arguments. */
   readonly args?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
@@ -85,6 +91,7 @@ export interface ProgramOptions {
 
 export const PROGRAM_OPTION_NAMES: OptionNames<ProgramOptions> = {
   env: true,
+  build: true,
   args: true,
   nodeOptions: true,
   visibleFiles: true,
@@ -112,8 +119,9 @@ export function describeProgram(
   base: string,
 ): (group: string, cluster: ProcessCluster) => GuestOptions {
   checkOptionTypes(options, PROGRAM_OPTION_TYPES);
-  const { env = {}, args = [], waitFor = [], replace = {}, patch = {} } = options;
-  const absolute = findFile('program file', file, base);
+  const { env = {}, args = [], waitFor = [], replace = {}, patch = {}, build } = options;
+  const mayBeBuilt = build !== undefined && typeof file === 'string' && options.replace === undefined;
+  const absolute = mayBeBuilt ? path.resolve(base, file) : findFile('program file', file, base);
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
   const { maxDescriptors } = options;
@@ -124,7 +132,7 @@ export function describeProgram(
       return [builtinName(name) ?? name, withoutGuards(() => fs.realpathSync(substitute))];
     }),
   );
-  const packageDirectory = withoutGuards(() => workingPackageOf(absolute, base));
+  const packageDirectory = build?.packageDirectory ?? withoutGuards(() => workingPackageOf(absolute, base));
   for (const name of visibleFiles) findFile('visible file', name, packageDirectory);
   const absoluteEnvFiles = envFiles.map((name) => path.resolve(packageDirectory, name));
   withoutGuards(() => declareEnvFiles(packageDirectory, absoluteEnvFiles));
@@ -146,6 +154,7 @@ export function describeProgram(
     return {
       file: absolute,
       packageDirectory,
+      build,
       isMounted: true,
       visibleFiles: [...visibleFiles, ...envFiles].map((name) => path.posix.normalize(name)),
       nodeOptions,

@@ -24,12 +24,15 @@ export {
 export { durableFile } from './files/durable-file.ts';
 export { asHarness, type Device } from './guest/device.ts';
 export { copyDatabases, queryCopy, type SqliteQuery } from './sqlite/database-copies.ts';
+export { createDatabase } from './sqlite/create-database.ts';
 export type { GuestOptions } from './guest/guest-options.ts';
 export type { AddonUse } from './guest/guest-options.ts';
 export { parseNodeOptions } from './guest/node-options.ts';
 
 // Its inputs from the real machine.
 export { digestInputs } from './loader/input-digest.ts';
+export { foldersAboveOutputs, type Build, type BuildOutputs } from './paths/build-overlay.ts';
+export { findProjectRoot } from './paths/project-boundary.ts';
 export { noteInput, recordInputs, type RealInput } from './paths/real-inputs.ts';
 
 // Its events.
@@ -44,7 +47,7 @@ export { Timeout } from './guest/guest-timers.ts';
 export { createInside } from './guest/inside-module.ts';
 export type { Life } from './guest/life.ts';
 export type { Machine } from './machine/machine.ts';
-export { HIDDEN_SETTINGS, WORKING_DIRECTORY } from './guest/project.ts';
+export { HIDDEN_SETTINGS, WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
 export { addressOfNode, HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 

@@ -15,6 +15,7 @@ const isRecordOf =
 export type OptionTypes = Readonly<Record<string, readonly [test: Test, expected: string]>>;
 
 export const PROGRAM_OPTION_TYPES: OptionTypes = {
+  build: [(value) => 'prepare' in Object(value), "cachedBuild({ command: 'npm run build' }) of barksim/servers"],
   args: [(value) => isListOfTexts(value) || typeof value === 'function', "a list of strings, such as ['--port', '80']"],
   nodeOptions: [
     (value) => isListOfTexts(value) && !(value as string[]).some((word) => /^-[\w-]+ /.test(word)),

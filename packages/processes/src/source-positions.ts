@@ -7,6 +7,7 @@ import { textAt, type SourcePlace } from '@barksim/sim-core';
 import { columnWithoutCounters, hasMarks } from './code-coverage/counting.ts';
 import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
 import { isOfPromiseHooks } from './node-internals/ticks.ts';
+import { toProjectPath } from './paths/build-overlay.ts';
 
 /** The source maps of each loaded file. The first one belongs to the code that runs. Empty for unchanged files. */
 const mapsByFile = new Map<string, readonly SourceMap[]>();
@@ -16,6 +17,19 @@ export function registerSource(file: string, maps: readonly SourceMapPayload[]):
     file,
     maps.map((map) => new SourceMap(map)),
   );
+}
+
+/** Leads from a place in an output of a build to the real path of its source. Lines and columns count from 1. */
+type LocateSource = (line: number, column: number) => SourcePlace;
+
+const bundles = new Map<string, LocateSource>();
+
+export function registerBundle(file: string, locate: LocateSource): void {
+  bundles.set(file, locate);
+}
+
+export function isBundle(file: string): boolean {
+  return bundles.has(file);
 }
 
 /** Counted from 0. */
@@ -34,8 +48,8 @@ export function locateOriginal(file: string, compiled: Position): Position {
   return position;
 }
 
-/** Matches `(/path/server.ts:12:7)` and `at /path/server.ts:12:7`. */
-const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/[^():]+):(\d+):(\d+)/g;
+/** Matches `(/path/server.ts:12:7)` and `at /path/server.ts:12:7`. Frameworks have folders such as `(shop)`. */
+const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/(?:[^():]|(?<=\/)\([\w.-]+\))+):(\d+):(\d+)/g;
 
 const FIRST_PLACE = new RegExp(PLACE.source);
 
@@ -145,20 +159,35 @@ export function ownerOfCall(
   call: NodeJS.CallSite,
   ownPackages: readonly string[] = [],
 ): 'user' | 'package' | undefined {
-  const file = fileOfCall(call);
-  if (!mapsByFile.has(file)) return undefined;
+  const loaded = fileOfCall(call);
+  if (!mapsByFile.has(loaded)) return undefined;
+  const file = isBundle(loaded) ? sourceOfCall(call).file : loaded;
   if (ownPackages.length > 0 && ownPackages.includes(packageOf(file) ?? '')) return 'user';
   return isInPackage(file) || file.startsWith(BARKSIM_DIRECTORY) ? 'package' : 'user';
 }
 
 /** Returns the line in the original file, from 1. */
 export function lineOfCall(call: NodeJS.CallSite): number {
-  const compiled = { line: call.getLineNumber()! - 1, column: call.getColumnNumber()! - 1 };
-  return locateOriginal(fileOfCall(call), compiled).line + 1;
+  return sourceOfCall(call).line;
 }
 
 export function placeOfCall(call: NodeJS.CallSite): SourcePlace {
-  return { file: nameFile(fileOfCall(call)).replaceAll(path.sep, '/'), line: lineOfCall(call) };
+  const { file, line } = sourceOfCall(call);
+  return { file: nameFile(file).replaceAll(path.sep, '/'), line };
+}
+
+function sourceOfCall(call: NodeJS.CallSite): SourcePlace {
+  const file = fileOfCall(call);
+  const { line, column } = locateOriginal(file, {
+    line: call.getLineNumber()! - 1,
+    column: call.getColumnNumber()! - 1,
+  });
+  return sourceAt(file, line + 1, column + 1);
+}
+
+/** Takes a place in a loaded file, counted from 1. Returns a real path. */
+function sourceAt(file: string, line: number | string, column: number | string): SourcePlace {
+  return bundles.get(file)?.(Number(line), Number(column)) ?? { file, line: Number(line) };
 }
 
 /** Shortens a text that a program has printed. Omits the frames of Node.js and barksim in the stack traces of errors. */
@@ -171,7 +200,10 @@ export function withProgramFrames(text: string): string {
   const describe = (frame: string): string =>
     programFrames(frame).length === 0
       ? ''
-      : frame.replace(PLACE, (_place, file: string, line: string) => describePlace(file, line));
+      : frame.replace(PLACE, (_place, loaded: string, ...[row, column]: string[]) => {
+          const { file, line } = sourceAt(loaded, row!, column!);
+          return describePlace(file, line);
+        });
   return text.replace(/\n +at .*/g, describe);
 }
 
@@ -201,7 +233,7 @@ export function partsOfError(error: Error, toHost: (file: string) => string): Er
   const ofCause = error.cause instanceof Error ? messageOfError(error.cause) : message;
   const cause = ofCause === message ? '' : `: ${ofCause}`;
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
-  const place = placeOfFrame(findCaller(stack), (text) => text);
+  const place = placeOfFrame(findCaller(stack, unchanged), unchanged);
   return { message: (isImport ? IMPORT_IN_EVAL : message) + cause, stack, place };
 }
 
@@ -214,6 +246,7 @@ export function withPlace(error: Error, { message: plain, stack, place }: Return
   return Object.create(error, { ...inherited, message: { value: message }, stack: { value: stack } }) as Error;
 }
 
+const unchanged = (text: string): string => text;
 const isInPackage = (file: string): boolean => file.includes('/node_modules/');
 
 /** Returns the innermost line of the program in a `currentStack`, such as `src/server.ts:12`. */
@@ -228,19 +261,29 @@ export function placeInStack(stack: string): SourcePlace | undefined {
 
 /** The same for the stack of an error, which already has the original lines. */
 export function locateError(stack: string): string | undefined {
-  return describeFrame(findCaller(stack), (text) => text);
+  return describeFrame(findCaller(stack, unchanged), unchanged);
 }
 
 /** Like `locateError`, but never names a line of a package. */
 export function locateOwnError(stack: string): string | undefined {
-  const frame = findCaller(stack);
-  return frame === undefined || isInPackage(frame.file) ? undefined : describeFrame(frame, (text) => text);
+  const frame = findCaller(stack, unchanged);
+  return frame !== undefined && isOwnFrame(frame, unchanged) ? describeFrame(frame, unchanged) : undefined;
 }
 
 /** Prefers frames outside of packages. */
-function findCaller(stack: string): Frame | undefined {
+function findCaller(stack: string, toOriginal = mapStack): Frame | undefined {
   const frames = programFrames(stack);
-  return frames.find(({ file }) => !isInPackage(file)) ?? frames[0];
+  return frames.find((frame) => isOwnFrame(frame, toOriginal)) ?? frames[0];
+}
+
+/** A bundle also has the code of packages. */
+function isOwnFrame(frame: Frame, toOriginal: typeof mapStack): boolean {
+  return !isInPackage(isBundle(frame.file) ? sourceOfFrame(frame, toOriginal).file : frame.file);
+}
+
+function sourceOfFrame({ text }: Frame, toOriginal: typeof mapStack): SourcePlace {
+  const [, file, line, column] = FIRST_PLACE.exec(toOriginal(text))!;
+  return sourceAt(file!, line!, column!);
 }
 
 /** Returns a text that is the same for all stacks with the same lines of the program. */
@@ -294,8 +337,8 @@ function describeFrame(frame: Frame | undefined, toOriginal = mapStack): string 
 
 function placeOfFrame(frame: Frame | undefined, toOriginal = mapStack): SourcePlace | undefined {
   if (frame === undefined) return undefined;
-  const [, file, line] = FIRST_PLACE.exec(toOriginal(frame.text))!;
-  return { file: nameFile(file!), line: Number(line) };
+  const { file, line } = sourceOfFrame(frame, toOriginal);
+  return { file: nameFile(file), line };
 }
 
 function describePlace(file: string, line: number | string): string {
@@ -304,7 +347,7 @@ function describePlace(file: string, line: number | string): string {
 
 function nameFile(file: string): string {
   // The paths of pnpm fill a whole line. The name of the package is enough.
-  return path.relative(PROJECT_DIRECTORY, file).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
+  return path.relative(PROJECT_DIRECTORY, toProjectPath(file)).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
 }
 
 /** Positions as debuggers give them. Line numbers start at 0. */

@@ -1,4 +1,6 @@
 /** Servers to test against: groups for `nodes` in a scenario. All but the mail server and the load balancer are real. */
+export type { BuildStep } from './builds/build-step.ts';
+export { cachedBuild } from './builds/cached-build.ts';
 export { etcdServer, type EtcdOptions } from './clusters/etcd-server.ts';
 export { natsServer, type NatsOptions } from './clusters/nats-server.ts';
 export type { DatabaseOptions, Migration, SqlChecks, SqlOptions } from './images/database-options.ts';

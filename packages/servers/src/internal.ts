@@ -1,4 +1,6 @@
 /** For the command line: temporary servers, confined commands, and `--maelstrom`. Not public. */
+export { findActions, withStableIds, type ServerActions } from './builds/next.ts';
+export { restoreOutputs } from './builds/outputs.ts';
 export { confineCommand } from './confinement/confine-command.ts';
 export { ProjectCopy, withWorkspace } from './confinement/project-copy.ts';
 export { LiveServer, wallMillis } from './live/live-server.ts';

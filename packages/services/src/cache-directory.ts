@@ -6,7 +6,8 @@ import path from 'node:path';
 
 const FOLDERS = ['servers', 'profiles'] as const;
 
-export function findCache(folder: (typeof FOLDERS)[number]): string {
+/** A build is a folder that processes read while they run, so `cachedBuild` removes old ones by itself. */
+export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
   const { BARKSIM_CACHE, XDG_CACHE_HOME } = process.env;
   return path.resolve(
     BARKSIM_CACHE || path.join(XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'barksim'),

@@ -175,6 +175,7 @@ function describeFile(callee: Function, file: string | URL, options: ProcessOpti
   const described = Object.assign(createNodeProcess(createOptions, locate), {
     ready: readReady(options.ready),
     sidecars: options.sidecars,
+    prepare: () => void options.build?.prepare(),
   });
   optionsByProcess.set(described, createOptions);
   return described;

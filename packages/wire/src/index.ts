@@ -1,6 +1,15 @@
 /** Reads the bytes of HTTP, HTTP/2, PostgreSQL, MySQL, MongoDB and Redis as typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
-export { fileKind, graphQlOperation, httpKind, isWrite, isWriteRoute, servedRouteOf } from './calls/call-kinds.ts';
+export {
+  ACTION_HEADER,
+  fileKind,
+  graphQlOperation,
+  httpKind,
+  isWrite,
+  isWriteRoute,
+  operationOf,
+  servedRouteOf,
+} from './calls/call-kinds.ts';
 export type * from './calls/call-records.ts';
 export * from './calls/call-subjects.ts';
 export * from './calls/call.ts';

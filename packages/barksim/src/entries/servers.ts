@@ -1,5 +1,6 @@
 /** Servers to test against, as nodes of a scenario: databases, etcd, NATS, SMTP and a load balancer. */
 export {
+  cachedBuild,
   etcdServer,
   linuxClient,
   linuxServer,

@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
@@ -12,7 +13,7 @@ import { outsideOfGuests } from './current-guest.ts';
 
 /** The first working directory of a simulated process. */
 export const WORKING_DIRECTORY = '/app';
-const WORKSPACE = '/workspace';
+export const WORKSPACE = '/workspace';
 
 /**
  * Settings of one machine, which may have secrets. Templates such as `.env.example` have none. `is_hidden` in the
@@ -29,20 +30,22 @@ export interface ProjectOptions {
   readonly isMounted?: boolean;
   /** Files with settings that the process may see, relative to the package. */
   readonly visibleFiles?: readonly string[];
+  readonly build?: Build | undefined;
 }
 
 const NO_MOUNTS = new Mounts([]);
-const mountsByDirectory = new Map<string, Mounts>();
+/** By the build, or else by the directory of the package. */
+const knownMounts = new Map<Build | string, Mounts>();
 
-function mountsOf(packageDirectory: string): Mounts {
-  let mounts = mountsByDirectory.get(packageDirectory);
+function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
+  let mounts = knownMounts.get(build ?? packageDirectory);
   if (mounts !== undefined) return mounts;
   const real = outsideOfGuests(() => fs.realpathSync(packageDirectory));
   const root = outsideOfGuests(() => findProjectRoot(real));
   const all: Mount[] = [[toSimulatedPath(real), WORKING_DIRECTORY]];
   if (root !== undefined) all.push([toSimulatedPath(root), WORKSPACE]);
-  mounts = new Mounts(all);
-  mountsByDirectory.set(packageDirectory, mounts);
+  mounts = new Mounts(all, build && overlayOf(outsideOfGuests(() => build.prepare())));
+  knownMounts.set(build ?? packageDirectory, mounts);
   return mounts;
 }
 
@@ -59,7 +62,7 @@ export class Project {
   }
 
   get #mounts(): Mounts {
-    return this.#options.isMounted === true ? mountsOf(this.#options.packageDirectory) : NO_MOUNTS;
+    return this.#options.isMounted === true ? mountsOf(this.#options) : NO_MOUNTS;
   }
 
   get #directory(): string {
@@ -74,6 +77,17 @@ export class Project {
   /** Undoes `toInside`. */
   toHost(file: string): string {
     return this.#mounts.toHost(file);
+  }
+
+  /** Returns the real path at which the search for a module starts, so that it also finds the outputs of a build. */
+  toSearchPath(hostFile: string): string {
+    return this.#mounts.overlay?.toMirror(hostFile) ?? hostFile;
+  }
+
+  /** The paths of the databases of SQLite that the build has made. */
+  get builtDatabases(): string[] {
+    const { root = '', databases = [] } = this.#options.build?.prepare() ?? {};
+    return databases.map((name) => this.toInside(path.join(root, name)));
   }
 
   /** Returns the status of the real file at this path, also of a hidden one. Undefined if there is none. */
@@ -100,7 +114,7 @@ export class Project {
 
   /** Whether the process sees a real file or directory at this path. */
   has(file: string): boolean {
-    const real = toSimulatedPath(this.toHost(file));
+    const real = toSimulatedPath(toProjectPath(this.toHost(file)));
     const isVisible = isInside(real, this.#directory)
       ? !this.#isLocal(real)
       : `${file}/`.includes('/node_modules/') || this.#leadsToPackage(file);
@@ -109,7 +123,7 @@ export class Project {
 
   /** Whether a real file with settings exists at this path, but the scenario has not named it or a link to it. */
   hides(file: string): boolean {
-    const real = toSimulatedPath(this.toHost(file));
+    const real = toSimulatedPath(toProjectPath(this.toHost(file)));
     if (!(isInside(real, this.#directory) || real.includes('/node_modules/')) || !this.#exists(file)) return false;
     const names = [real, this.#targetOf(file)].map((each) => path.posix.relative(this.#directory, each));
     if (names.some((name) => this.#options.visibleFiles?.includes(name) === true)) return false;
@@ -145,7 +159,7 @@ export class Project {
     if (!this.#targets.has(file))
       this.#targets.set(
         file,
-        toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.#toInput('target', file)))),
+        toSimulatedPath(toProjectPath(outsideOfGuests(() => fs.realpathSync.native(this.#toInput('target', file))))),
       );
     return this.#targets.get(file)!;
   }

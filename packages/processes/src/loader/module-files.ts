@@ -68,7 +68,7 @@ export class ModuleFiles {
   /** Returns the program file. */
   findMain(): string {
     const { file, child } = this.#guest.options;
-    if (child === undefined) return this.#note(resolveModule(file, file, 'import') ?? file);
+    if (child === undefined) return this.#note(this.#search(file, file, 'import') ?? file);
     const { path: entry, source } = child.entry;
     if (source === undefined) return this.resolve(entry, entry, 'require');
     this.#found.add(entry);
@@ -156,16 +156,24 @@ export class ModuleFiles {
     const { project, options } = this.#guest;
     // An importer on the simulated disk, such as `/tmp/a.js`, has no real neighbors.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
+    // The program file of a build may be outside of its package.
+    const main = options.build === undefined ? options.file : `${options.packageDirectory}/package.json`;
     // A package outside of the project may get the path of a file in it.
     const real =
       isReal && !project.isWritable(request)
-        ? resolveModule(
+        ? this.#search(
             project.toHost(path.isAbsolute(request) ? path.normalize(request) : request),
             project.toHost(importer),
             by,
           )
-        : resolveModule(project.toHost(targetOf(request, importer)), options.file, by);
+        : this.#search(project.toHost(targetOf(request, importer)), main, by);
     return real === undefined ? undefined : this.#note(real);
+  }
+
+  /** Takes and returns real paths. */
+  #search(request: string, importer: string, by: ResolvedBy): string | undefined {
+    const { project } = this.#guest;
+    return resolveModule(project.toSearchPath(request), project.toSearchPath(importer), by);
   }
 
   #note(real: string): string {

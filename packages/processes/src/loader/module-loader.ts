@@ -8,6 +8,7 @@ import { builtinName } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
 import { parseNodeOptions, splitNodeOptions } from '../guest/node-options.ts';
 import type { BuiltinModules } from '../modules/builtin-modules.ts';
+import { followBuildMap } from './built-sources.ts';
 import { compileModule, type ModuleFormat, type ModuleFunction } from './compile-module.ts';
 import { createFunctionConstructor } from './evaluated-imports.ts';
 import { Evaluation } from './evaluation.ts';
@@ -355,6 +356,7 @@ export class ModuleLoader {
         replace: options.replacements?.[real],
       },
     );
+    followBuildMap(real);
     probe.countWork(EVENTS_PER_MODULE + source.length / CHARACTERS_PER_EVENT);
     for (const name of checks) probe.declareCheck(name);
     changes.startModule(named);

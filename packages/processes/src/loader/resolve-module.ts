@@ -1,6 +1,7 @@
 /** Finds the real files that a process imports. */
 import path from 'node:path';
 import { outsideOfGuests } from '../guest/current-guest.ts';
+import { toProjectPath } from '../paths/build-overlay.ts';
 import { isInSameProject } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { findModule } from './find-module.ts';
@@ -21,7 +22,8 @@ export function resolveModule(request: string, importer: string, by: ResolvedBy)
   if (known !== undefined) return known;
   const file = findModule(request, importer, by).path;
   if (file === undefined) return undefined;
-  if (path.isAbsolute(request) && !outsideOfGuests(() => isInSameProject(file, importer))) return undefined;
+  if (path.isAbsolute(request) && !outsideOfGuests(() => isInSameProject(toProjectPath(file), toProjectPath(importer))))
+    return undefined;
   resolved[by].set(importer, (ofImporter ?? new Map<string, string>()).set(request, file));
   return file;
 }

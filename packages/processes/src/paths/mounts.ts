@@ -1,4 +1,5 @@
 /** Translates between real paths and those inside the simulation. */
+import { toProjectPath, type BuildOverlay } from './build-overlay.ts';
 import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
 
 /** Far more than the modules of a project. */
@@ -9,17 +10,19 @@ export type Mount = readonly [real: string, inside: string];
 /** Remembers the paths of modules, because each life needs them again. */
 export class Mounts {
   readonly all: readonly Mount[];
+  readonly overlay: BuildOverlay | undefined;
   readonly #insideByHost = new Map<string, string>();
   readonly #hostByInside = new Map<string, string>();
 
-  constructor(all: readonly Mount[]) {
+  constructor(all: readonly Mount[], overlay?: BuildOverlay) {
+    this.overlay = overlay;
     this.all = all;
   }
 
   toInside(hostFile: string): string {
     let inside = this.#insideByHost.get(hostFile);
     if (inside !== undefined) return inside;
-    const file = toSimulatedPath(hostFile);
+    const file = toSimulatedPath(toProjectPath(hostFile));
     const mount = this.all.find(([real]) => isInside(file, real));
     inside = mount === undefined ? file : mount[1] + file.slice(mount[0].length);
     if (this.#insideByHost.size < MAX_REMEMBERED_PATHS) {
@@ -33,6 +36,7 @@ export class Mounts {
     const known = this.#hostByInside.get(file);
     if (known !== undefined) return known;
     const mount = this.all.find(([, inside]) => isInside(file, inside));
-    return toHostPath(mount === undefined ? file : mount[0] + file.slice(mount[1].length));
+    const host = toHostPath(mount === undefined ? file : mount[0] + file.slice(mount[1].length));
+    return this.overlay?.toContent(host) ?? host;
   }
 }

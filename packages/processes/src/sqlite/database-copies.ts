@@ -5,6 +5,7 @@ import type { Table } from '../files/volume.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
+import type { Project } from '../guest/project.ts';
 import { OPEN_READWRITE } from './codes.ts';
 import { Connection, listInMemory } from './connection.ts';
 
@@ -24,28 +25,30 @@ const SUFFIXES = ['', '-wal', '-journal'];
 const COPY_PATH = '/tmp/barksim-copy.db';
 
 /** Returns the databases on the disk and in memory, or the reason why they cannot be copied now. */
-export function copyDatabases(machine: GuestMachine): DatabaseCopy[] | string {
+export function copyDatabases(machine: GuestMachine, project: Project): DatabaseCopy[] | string {
   const connections = listInMemory(machine);
   if (connections.some(({ isInTransaction }) => isInTransaction))
     return 'its database in memory has an open transaction';
   const inMemory = connections.map((each) => ({ name: 'memory', files: new Map([['', each.serialize('main')!]]) }));
   try {
-    return [...copyFiles(machine), ...inMemory];
+    return [...copyFiles(machine, project), ...inMemory];
   } catch (error) {
     if (error instanceof DiskError) return 'its disk fails';
     throw error;
   }
 }
 
-function copyFiles({ host: { disk } }: GuestMachine): DatabaseCopy[] {
-  if (!disk.cellNames().includes('names')) return [];
-  const { names = {}, inodes = {} } = disk.cell<Table>('names').read() ?? {};
+/** A database of the build counts from the start. Otherwise the request that opens it would seem to write all its rows. */
+function copyFiles({ host: { disk } }: GuestMachine, project: Project): DatabaseCopy[] {
+  const table = disk.cellNames().includes('names') ? disk.cell<Table>('names').read() : undefined;
+  const { names = {}, inodes = {}, removed = [] } = table ?? {};
   const read = (name: string, maxBytes = Infinity): Uint8Array => {
+    if (!(name in names) && !removed.includes(name) && project.has(name)) return project.read(name, 0, maxBytes);
     if (inodes[names[name] ?? 0]?.type !== 'file') return new Uint8Array();
     const file = disk.file(`inode ${names[name]}`);
     return file.read(0, Math.min(maxBytes, file.length));
   };
-  return Object.keys(names)
+  return [...new Set([...project.builtDatabases, ...Object.keys(names)])]
     .filter((name) => HEADER.equals(read(name, HEADER.length)))
     .map((name) => ({ name, files: new Map(SUFFIXES.map((suffix) => [suffix, read(name + suffix)])) }));
 }

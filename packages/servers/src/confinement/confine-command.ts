@@ -44,6 +44,8 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
     // npm cannot write to its cache.
     npm_config_logs_max: '0',
     npm_config_update_notifier: 'false',
+    // `npx` would try for a minute to download a missing tool.
+    npm_config_fetch_retries: '0',
   };
 }
 
@@ -70,4 +72,23 @@ function explainLandlock(errno: number): string {
   if (errno === ENOSYS)
     return 'this kernel has no Landlock: use Linux 5.13 or later. For a container, update the program that runs it, such as Docker Desktop, or use a full virtual machine';
   return 'this process may not use Landlock: allow the calls `landlock_*` in the seccomp profile of its container, or update the program that runs it';
+}
+
+/** Returns the PATH with the folders that `npm run` adds. A workspace installs its tools above the package. */
+export function searchPathOf(directory: string): string {
+  const parent = path.dirname(directory);
+  const others = parent === directory ? process.env['PATH'] : searchPathOf(parent);
+  return [path.join(directory, 'node_modules', '.bin'), others].join(path.delimiter);
+}
+
+/** Kills a process and its descendants. A process group of its own would not get the Ctrl-C of the terminal. */
+export function killTree(pid: number): void {
+  try {
+    const list = `/proc/${pid}/task/${pid}/children`;
+    const children = fs.existsSync(list) ? fs.readFileSync(list, 'utf8') : '';
+    process.kill(pid, 'SIGKILL');
+    for (const child of children.match(/\d+/g) ?? []) killTree(Number(child));
+  } catch {
+    // The process has ended.
+  }
 }

@@ -2,6 +2,7 @@
  * A throw-away copy of a project, in which commands of the user run. It mirrors the whole file system, so that relative
  * paths work. A file that is not copied is a link to its original, which `confineCommand` makes read-only.
  */
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ignoringErrors } from '@barksim/services/internal';
@@ -15,11 +16,21 @@ const MAX_BYTES = 1 << 30;
 const MAX_FILE_BYTES = 16 << 20;
 const SQLITE_HEADER = 'SQLite format 3\0';
 /** SQLite keeps these files beside the target of a link. */
-const SQLITE_SUFFIXES = ['-wal', '-shm', '-journal'];
+export const SQLITE_SUFFIXES = ['-wal', '-shm', '-journal'];
 /** Matches the history, installed packages, and the files of the kernel. */
 const LINKED = /\/\.git$|\/node_modules\/(?:@[^/]+\/[^/]+|(?!@|\.bin$)[^/]+)$|^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)/;
 /** Tools write to these folders, which start empty. */
-const CACHES = /\/node_modules\/\.(?:cache|tmp|vite[\w-]*)$/;
+export const CACHES = /\/node_modules\/\.(?:cache|tmp|vite[\w-]*)$/;
+
+/** By the purpose of a command: the tools that write into installed packages, or refuse links that leave the project. */
+const NEEDS_OWN_PACKAGES = { migration: ['prisma'], any: ['prisma', 'next', 'nuxt', 'svelte'] };
+
+interface CopyOptions {
+  /** `copied` takes seconds. With `shared`, `node_modules` is one link. By default, each package is a link. */
+  readonly packages?: 'copied' | 'shared';
+  /** Whether the copy lacks the file or folder at this real path. */
+  readonly omits?: ((real: string) => boolean) | undefined;
+}
 
 export class ProjectCopy {
   /** Has all that a command may change. Only its owner can enter it. */
@@ -29,11 +40,14 @@ export class ProjectCopy {
   readonly #folders = new Map<string, boolean>();
   /** The real paths of the project's own links. */
   readonly #links: string[] = [];
+  readonly #omitted = new Set<string>();
+  readonly #options: CopyOptions;
   #entryCount = 0;
   #bytes = 0;
 
   /** Copies these folders, and the targets of their links. Throws if the disk is full. */
-  constructor(folders: readonly string[]) {
+  constructor(folders: readonly string[], options: CopyOptions = {}) {
+    this.#options = options;
     this.directory = path.join(fs.realpathSync(this.#outer), 'copy');
     try {
       inTemporaryFolder(() => this.#fill(folders.map((folder) => fs.realpathSync(folder))));
@@ -43,6 +57,19 @@ export class ProjectCopy {
     }
   }
 
+  /** Returns a copy in which the installed tools of the project work. */
+  static forCommand(
+    purpose: keyof typeof NEEDS_OWN_PACKAGES,
+    folders: readonly string[],
+    omits?: CopyOptions['omits'],
+  ): ProjectCopy {
+    const all = folders.flatMap(withWorkspace);
+    const hasPackages = all
+      .flatMap((folder) => ['node_modules', 'node_modules/.pnpm'].flatMap((name) => listNames(path.join(folder, name))))
+      .some((name) => NEEDS_OWN_PACKAGES[purpose].includes(name.split('@')[0]!));
+    return hasPackages ? new ProjectCopy(all, { packages: 'copied', omits }) : new ProjectCopy(folders, { omits });
+  }
+
   /** Returns the place in the copy of an existing file or folder. */
   pathOf(original: string): string {
     return this.#mirror(fs.realpathSync(original));
@@ -50,13 +77,19 @@ export class ProjectCopy {
 
   /** Writes a missing file of the copy. Does nothing if a link would lead it out of the copy. */
   add(file: string, text: string): void {
-    const nearest = [file, ...foldersAbove(file)].find(isPresent)!;
-    if (nearest === file || !fs.statSync(nearest, { throwIfNoEntry: false })?.isDirectory()) return;
-    if (!isInside(fs.realpathSync(nearest), this.directory)) return;
+    if (isPresent(file) || !this.#owns(file)) return;
     inTemporaryFolder(() => {
       fs.mkdirSync(path.dirname(file), { recursive: true });
       fs.writeFileSync(file, text, { flag: 'wx' });
     });
+  }
+
+  /** Removes a file or folder of the copy, and creates its parent. Returns false if a link leads out of the copy. */
+  makeRoomFor(file: string): boolean {
+    if (!this.#owns(file)) return false;
+    removeTree(file);
+    fs.mkdirSync(path.dirname(file), { recursive: true });
+    return true;
   }
 
   /** Adds an empty `.env` to a folder and its workspace, if they have none. `node --env-file=.env` fails without it. */
@@ -67,6 +100,12 @@ export class ProjectCopy {
   /** If a process still writes to the copy, a later command of barksim removes the rest. */
   remove(): void {
     ignoringErrors(() => removeTree(this.#outer));
+  }
+
+  #owns(file: string): boolean {
+    const nearest = foldersAbove(file).find(isPresent)!;
+    const isFolder = fs.statSync(nearest, { throwIfNoEntry: false })?.isDirectory() === true;
+    return isFolder && isInside(fs.realpathSync(nearest), this.directory);
   }
 
   #mirror(real: string): string {
@@ -90,7 +129,8 @@ export class ProjectCopy {
     for (const folder of this.#folders.keys())
       for (const name of listNames(folder)) {
         const real = path.join(folder, name);
-        if (!isPresent(this.#mirror(real))) ignoringErrors(() => fs.symlinkSync(real, this.#mirror(real), 'junction'));
+        if (!isPresent(this.#mirror(real)) && !this.#omitted.has(real))
+          ignoringErrors(() => fs.symlinkSync(real, this.#mirror(real), 'junction'));
       }
   }
 
@@ -113,7 +153,11 @@ export class ProjectCopy {
     const [status, copy] = [fs.lstatSync(real), this.#mirror(real)];
     const name = real.replaceAll(path.sep, '/');
     this.#entryCount += 1;
-    if (status.isSymbolicLink()) {
+    if (this.#options.omits?.(real) === true) {
+      this.#omitted.add(real);
+    } else if (this.#options.packages !== undefined && name.endsWith('/node_modules')) {
+      if (this.#options.packages === 'copied') copyPackages(real, copy);
+    } else if (status.isSymbolicLink()) {
       this.#links.push(real);
     } else if (CACHES.test(name)) {
       fs.mkdirSync(copy);
@@ -145,6 +189,13 @@ export class ProjectCopy {
   }
 }
 
+/** `cp` is several times as fast as Node.js. */
+function copyPackages(real: string, copy: string): void {
+  fs.mkdirSync(copy);
+  const entries = listNames(real).map((name) => path.join(real, name));
+  execFileSync('cp', ['-a', ...entries.filter((entry) => !CACHES.test(entry)), copy], { stdio: 'ignore' });
+}
+
 /** Returns a folder, and then the top of the nearest workspace above it, if there is one. */
 export function withWorkspace(folder: string): string[] {
   return [folder, ...foldersAbove(folder).filter(isWorkspace).slice(0, 1)];
@@ -159,8 +210,11 @@ function isWorkspace(folder: string): boolean {
   }
 }
 
-function isOfSqlite(file: string): boolean {
-  const [descriptor, start] = [fs.openSync(file.replace(/-(?:wal|journal)$/, ''), 'r'), Buffer.alloc(16)];
+/** Whether this is a database of SQLite, or a file beside one that belongs to it. */
+export function isOfSqlite(file: string): boolean {
+  const database = file.replace(/-(?:wal|shm|journal)$/, '');
+  if (fs.statSync(database, { throwIfNoEntry: false })?.isFile() !== true) return false;
+  const [descriptor, start] = [fs.openSync(database, 'r'), Buffer.alloc(16)];
   try {
     fs.readSync(descriptor, start);
     return start.toString() === SQLITE_HEADER;
@@ -188,7 +242,7 @@ function isPresent(file: string): boolean {
   }
 }
 
-function listNames(folder: string): string[] {
+export function listNames(folder: string): string[] {
   try {
     return fs.readdirSync(folder);
   } catch {

@@ -50,7 +50,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
   ]);
   const envDirectories = listEnvDirectories(base, migrate);
   for (const directory of envDirectories) declareEnvFiles(directory);
-  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd];
+  const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd, migrate.sql];
   const digest = digestOf(product.name, version, binary, port, user, database, command, settings, contents, data);
   return {
     digest,

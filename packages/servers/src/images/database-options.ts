@@ -42,6 +42,8 @@ export interface Migration {
   readonly cwd?: string;
   /** For a service that migrates at its start, and then keeps running. It is killed once it has printed this text. */
   readonly stopAfter?: string;
+  /** A file or a directory of SQL that runs before the command, such as the migrations before a script with seed data. */
+  readonly sql?: string;
 }
 
 /** The test of each option's value, and what an error says to expect. `true`: other code checks the value. */
@@ -49,10 +51,17 @@ export type OptionTypes<Options> = {
   readonly [Name in keyof Options]-?: true | readonly [test: (value: any) => boolean, expected: string];
 };
 
-const MIGRATION_NAMES: OptionNames<Migration> = { command: true, inputs: true, env: true, cwd: true, stopAfter: true };
+const MIGRATION_NAMES: OptionNames<Migration> = {
+  command: true,
+  inputs: true,
+  env: true,
+  cwd: true,
+  stopAfter: true,
+  sql: true,
+};
 
 export const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
-const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+export const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 export const isRecord = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isChecks = (value: unknown): boolean => isRecord(value) && Object.values(value).every(isText);
@@ -67,7 +76,10 @@ export const DATABASE_OPTIONS: OptionTypes<DatabaseOptions> = {
   database: [isText, 'a name'],
   migrate: [
     (value) =>
-      isText(value?.command) && isTexts(value.inputs) && value.inputs.length > 0 && isText(value.stopAfter ?? 'none'),
+      isText(value?.command) &&
+      isTexts(value.inputs) &&
+      value.inputs.length > 0 &&
+      [value.stopAfter, value.sql].every((text) => isText(text ?? 'none')),
     "a command and the files that it reads, such as { command: 'knex migrate:latest', inputs: ['migrations'] }",
   ],
   settings: [isRecord, 'values by name, such as { max_connections: 20 }'],
@@ -99,6 +111,8 @@ export function checkDatabaseOptions<Options extends DatabaseOptions>(
       throw new ContractError(`invalid \`${name}\` of ${caller}: expected ${type[1]}`);
   }
   if (options.migrate !== undefined) checkMigration(options.migrate);
+  if (options.migrate?.sql !== undefined && !('sql' in types))
+    throw new ContractError(`${caller} has no option \`migrate.sql\`: expected only a command`);
 }
 
 function checkMigration(migration: Migration): void {
@@ -113,6 +127,7 @@ function checkMigration(migration: Migration): void {
 export function findDatabaseFiles({ sql = [], migrate }: Pick<SqlOptions, 'sql' | 'migrate'>, base: string): void {
   for (const name of [sql].flat()) findRowsFile('SQL file', name, base);
   for (const name of migrate?.inputs ?? []) findFile('input of the migration:', name, base);
+  if (migrate?.sql !== undefined) findFile('SQL file', migrate.sql, base);
   if (migrate?.cwd !== undefined) findFile('directory of the migration:', migrate.cwd, base);
 }
 

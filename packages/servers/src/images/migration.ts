@@ -12,7 +12,7 @@ import v8 from 'node:v8';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
-import { confineCommand } from '../confinement/confine-command.ts';
+import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy } from '../confinement/project-copy.ts';
 import { LiveServer } from '../live/live-server.ts';
 import { packImage, unpackImage } from '../supervised/image.ts';
@@ -120,7 +120,7 @@ async function runConfined(step: MigrationStep, job: MigrationJob, target: Targe
   const { directory } = target.server;
   const original = path.resolve(job.directory, step.cwd ?? '.');
   const isOfUser = step.isOfUser === true;
-  const copy = isOfUser ? new ProjectCopy([original, job.directory]) : undefined;
+  const copy = isOfUser ? ProjectCopy.forCommand('migration', [original, job.directory]) : undefined;
   try {
     copy?.addEnvFiles(original);
     const cwd = copy?.pathOf(original) ?? original;
@@ -140,14 +140,7 @@ async function runConfined(step: MigrationStep, job: MigrationJob, target: Targe
 }
 
 function environmentOf({ variables }: MigrationJob, directory: string): NodeJS.ProcessEnv {
-  const folders = [...listProgramFolders(directory), process.env['PATH']];
-  return { ...inheritedVariables(), PATH: folders.join(path.delimiter), ...variables };
-}
-
-/** The folders that `npm run` adds to the PATH. A workspace installs its tools above the package. */
-function listProgramFolders(directory: string): string[] {
-  const parent = path.dirname(directory);
-  return [path.join(directory, 'node_modules', '.bin'), ...(parent === directory ? [] : listProgramFolders(parent))];
+  return { ...inheritedVariables(), PATH: searchPathOf(directory), ...variables };
 }
 
 async function runStep(
@@ -233,16 +226,4 @@ function describeStall({ running, hasClients }: LiveServer, silentSeconds: numbe
 export function describeMissingText(stopAfter: string, seconds: number): string | undefined {
   if (seconds < MAX_SERVICE_SECONDS) return undefined;
   return `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s. Set \`stopAfter\` to a text that it prints when it has migrated`;
-}
-
-/** Kills a process and its descendants. A process group of its own would not get the Ctrl-C of the terminal. */
-function killTree(pid: number): void {
-  try {
-    const list = `/proc/${pid}/task/${pid}/children`;
-    const children = fs.existsSync(list) ? fs.readFileSync(list, 'utf8') : '';
-    process.kill(pid, 'SIGKILL');
-    for (const child of children.match(/\d+/g) ?? []) killTree(Number(child));
-  } catch {
-    // The process has ended.
-  }
 }

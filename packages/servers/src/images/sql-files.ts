@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
+import type { SqlOptions } from './database-options.ts';
 
 /** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate, node-pg-migrate and tern. */
 const DOWN_SECTION = /^-{2,}\s*(?:migrate:down|\+(?:goose|migrate) down|down migration|create above \/ drop below)\b/im;
@@ -32,6 +33,12 @@ export function listFiles(base: string, name: string): string[] {
 function compareWithNumbers(left: string, right: string): number {
   const withLongNumbers = (text: string): string => text.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
   return withLongNumbers(left) < withLongNumbers(right) ? -1 : 1;
+}
+
+/** Returns the files that run before the command of `migrate`, and those that run after it. */
+export function listSqlAroundCommand(base: string, { migrate, sql }: SqlOptions): [string[], string[]] {
+  const list = (names: SqlOptions['sql'] = []): string[] => [names].flat().flatMap((name) => listSqlFiles(base, name));
+  return [list(migrate?.sql), list(sql)];
 }
 
 export function listSqlFiles(base: string, name: string): string[] {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { encodeLogin, encodeQuery } from '@barksim/wire/mysql';
 import { describeDatabase, type ImageRecipe } from '../images/database-image.ts';
 import { MIGRATION_PORT } from '../images/migration.ts';
-import { listSqlFiles, readUpSection } from '../images/sql-files.ts';
+import { listSqlAroundCommand, readUpSection } from '../images/sql-files.ts';
 import type { Image } from '../supervised/image.ts';
 import type { Installation } from '../supervised/installation.ts';
 import type { ServerSetup } from '../supervised/launch.ts';
@@ -19,23 +19,25 @@ const SELF_TEST = "select now(6), rand(), uuid(), connection_id(), sleep(20); se
 /** `base` is the directory that the paths of the options are relative to. */
 export function describeMysql(options: MysqlOptions, base: string): ServerSetup {
   const { user = 'root', database = DEFAULT_DATABASE } = options;
-  const files = [options.sql ?? []].flat().flatMap((each) => listSqlFiles(base, each));
+  const [before, after] = listSqlAroundCommand(base, options);
   const recipe: ImageRecipe = {
     product: productOf(options.version),
     builder: new URL('../../dist/mysql/main.js', import.meta.url),
     port: options.port ?? DEFAULT_PORT,
     variables: variablesOf(user, database),
-    files,
+    files: [...before, ...after],
     launchOf: (installation) => launchOf(installation, options),
     initialize,
     listSteps(installation, migration) {
       const users = createUser('root') + createUser(user);
       const start = `${users} create database if not exists ${quoteName(database)};`;
       const read = (file: string) => readUpSection(base, file) ?? fs.readFileSync(path.resolve(base, file));
+      const stepOf = (file: string) => ({ name: file, args: clientOf(installation, database), input: read(file) });
       return [
         { name: 'the creation of the user and the database', args: clientOf(installation, 'mysql'), input: start },
+        ...before.map(stepOf),
         ...migration,
-        ...files.map((file) => ({ name: file, args: clientOf(installation, database), input: read(file) })),
+        ...after.map(stepOf),
       ];
     },
   };

@@ -1,6 +1,12 @@
 /** The options of `postgresServer`. */
 import { ContractError } from '@barksim/sim-core';
-import { checkDatabaseOptions, SQL_OPTIONS, type OptionTypes, type SqlOptions } from '../images/database-options.ts';
+import {
+  checkDatabaseOptions,
+  isText,
+  SQL_OPTIONS,
+  type OptionTypes,
+  type SqlOptions,
+} from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `postgresServer`. */
 export interface PostgresOptions extends SqlOptions {
@@ -8,6 +14,8 @@ export interface PostgresOptions extends SqlOptions {
   readonly user?: string;
   /** The database that gets the schema and the checks. Default: `postgres`. */
   readonly database?: string;
+  /** A schema to create in `database`, as its `search_path`. Prisma has it in its URL. Default: `public`. */
+  readonly schema?: string;
   /** Settings of `postgresql.conf`, such as `{ max_connections: 20 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /** Makes the first node of the group a primary, and the others its hot standbys. Default: false. */
@@ -16,6 +24,7 @@ export interface PostgresOptions extends SqlOptions {
 
 const OPTION_TYPES: OptionTypes<PostgresOptions> = {
   ...SQL_OPTIONS,
+  schema: [isText, 'a name'],
   replication: [(value) => typeof value === 'boolean', 'true or false'],
 };
 

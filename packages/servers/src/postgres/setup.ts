@@ -4,7 +4,7 @@ import path from 'node:path';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
 import { describeDatabase, type ImageRecipe } from '../images/database-image.ts';
 import { MIGRATION_PORT, type MigrationStep } from '../images/migration.ts';
-import { listSqlFiles, readUpSection, withIncludes } from '../images/sql-files.ts';
+import { listSqlAroundCommand, readUpSection, withIncludes } from '../images/sql-files.ts';
 import type { Image } from '../supervised/image.ts';
 import type { Installation } from '../supervised/installation.ts';
 import { runSelfTest } from '../supervised/self-test.ts';
@@ -31,13 +31,14 @@ const SELF_TEST =
 
 /** `base` is the directory that the paths of the options are relative to. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
-  const sqlFiles = [options.sql ?? []].flat().flatMap((each) => listSqlFiles(base, each));
+  const sqlFiles = listSqlAroundCommand(base, options);
   const recipe: ImageRecipe = {
     product: POSTGRES,
     builder: new URL('../../dist/postgres/main.js', import.meta.url),
     port: options.port ?? 5432,
     variables: variablesOf(options),
-    files: withIncludes(base, sqlFiles),
+    files: withIncludes(base, sqlFiles.flat()),
+    data: options.schema,
     launchOf: (installation) => launchOf(installation, options),
     initialize,
     listSteps: (installation, migration) => listSteps(installation, options, { migration, sqlFiles, base }),
@@ -77,26 +78,35 @@ export function quoteName(name: string): string {
 
 function listSteps(
   installation: Installation,
-  { user = 'postgres', database = 'postgres' }: PostgresOptions,
-  { migration, sqlFiles, base }: { migration: readonly MigrationStep[]; sqlFiles: readonly string[]; base: string },
+  { user = 'postgres', database = 'postgres', schema }: PostgresOptions,
+  { migration, sqlFiles, base }: { migration: readonly MigrationStep[]; sqlFiles: [string[], string[]]; base: string },
 ): MigrationStep[] {
   const psql = [toolOf(installation, 'psql'), '--no-psqlrc', '--quiet', '--output=/dev/null', '--set=ON_ERROR_STOP=1'];
-  const asAdministrator = (sql: string): MigrationStep => ({
+  const asAdministrator = (sql: string, within = 'postgres'): MigrationStep => ({
     name: sql,
-    args: [...psql, '-U', 'postgres', '-d', 'postgres', '-c', sql],
+    args: [...psql, '-U', 'postgres', '-d', within, '-c', sql],
   });
+  const stepOf = (file: string): MigrationStep => {
+    const up = readUpSection(base, file);
+    return up === undefined
+      ? { name: file, args: [...psql, '--file', file] }
+      : { name: file, args: [...psql, '--file', '-'], input: up };
+  };
+  const [before, after] = sqlFiles;
   return [
     ...(user === 'postgres' ? [] : [asAdministrator(`create user ${quoteName(user)} superuser`)]),
     ...(database === 'postgres'
       ? []
       : [asAdministrator(`create database ${quoteName(database)} owner ${quoteName(user)}`)]),
+    ...(schema === undefined
+      ? []
+      : [
+          asAdministrator(`create schema if not exists ${quoteName(schema)}`, database),
+          asAdministrator(`alter database ${quoteName(database)} set search_path = ${quoteName(schema)}`),
+        ]),
+    ...before.map(stepOf),
     ...migration,
-    ...sqlFiles.map((file): MigrationStep => {
-      const up = readUpSection(base, file);
-      return up === undefined
-        ? { name: file, args: [...psql, '--file', file] }
-        : { name: file, args: [...psql, '--file', '-'], input: up };
-    }),
+    ...after.map(stepOf),
     // The log that `initdb` writes depends on the locales of the machine. Runs must not.
     asAdministrator('select pg_switch_wal()'),
   ];

@@ -10,4 +10,6 @@ export interface SmtpOptions {
   readonly port?: number;
   /** Whether connections start with TLS. If not, the server offers STARTTLS. Default: whether the port is 465. */
   readonly secure?: boolean;
+  /** Whether it offers a login. nodemailer then refuses to send with an empty user or password. Default: true. */
+  readonly login?: boolean;
 }

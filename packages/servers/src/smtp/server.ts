@@ -15,9 +15,13 @@ export function startSmtp(options: SmtpOptions): void {
   offerTables(() => ({ mails: mails.map((mail) => ({ ...mail })) }));
 }
 
-export function createServer({ port, secure = port === 465 }: SmtpOptions, onMail: (mail: Mail) => void): SMTPServer {
+export function createServer(
+  { port, secure = port === 465, login = true }: SmtpOptions,
+  onMail: (mail: Mail) => void,
+): SMTPServer {
   const server = new SMTPServer({
     secure,
+    disabledCommands: login ? [] : ['AUTH'],
     authOptional: true,
     allowInsecureAuth: true,
     authMethods: ['PLAIN', 'LOGIN', 'CRAM-MD5', 'XOAUTH2'],

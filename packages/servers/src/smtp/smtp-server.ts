@@ -24,7 +24,7 @@ export interface LiveSmtpSetup {
  */
 export function smtpServer(options: SmtpOptions = {}): NodeProcess {
   checkArguments(rememberCaller(smtpServer), () => {
-    checkOptionNames(options, { port: true, secure: true }, 'smtpServer()');
+    checkOptionNames(options, { port: true, secure: true, login: true }, 'smtpServer()');
     if (options.port === MAILS_PORT)
       throw new ContractError(`smtpServer() lists its mails at port ${MAILS_PORT}: expected another port for SMTP`);
   });

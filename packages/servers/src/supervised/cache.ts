@@ -14,12 +14,9 @@ const CHECKSUM_BYTES = 32;
 
 /** Returns the content of a file in the cache. If the file is missing or damaged, `build` gives the content. */
 export function cached(name: string, build: () => Buffer): Buffer {
-  const directory = findCache('servers');
+  const directory = openCache('servers');
   const file = path.join(directory, name);
   const known = inCache(directory, () => {
-    fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
-    // The owner could replace the supervisor, which is code.
-    if (fs.statSync(directory).uid !== process.getuid!()) throw unusableCache(directory, 'it belongs to another user');
     const content = readIntact(file);
     // Before the slow build.
     if (content === undefined) fs.accessSync(directory, fs.constants.W_OK | fs.constants.X_OK);
@@ -33,6 +30,17 @@ export function cached(name: string, build: () => Buffer): Buffer {
   const stored = inCache(directory, () => store(file, built));
   removeLeastUsed(file);
   return stored;
+}
+
+/** Creates a folder of the cache, and returns its path. Throws ScenarioError if it cannot be used. */
+export function openCache(folder: 'servers' | 'builds'): string {
+  const directory = findCache(folder);
+  inCache(directory, () => {
+    fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
+    // The owner could replace the supervisor or a build, which are code.
+    if (fs.statSync(directory).uid !== process.getuid!()) throw unusableCache(directory, 'it belongs to another user');
+  });
+  return directory;
 }
 
 /** Calls `use`, and explains the errors of the file system. */

@@ -45,7 +45,8 @@ function recordedNamesIn({ plan }: RunReport): Set<string> {
 }
 
 function describeUntested(step: string, activity: StepActivity, { inconclusive }: RunReport): string | undefined {
-  const { outcomes = {}, errors = {}, effects, failing = {} } = activity;
+  const { outcomes = {}, errors = {}, effects, failing = {}, unreplayed } = activity;
+  if (unreplayed !== undefined) return Object.keys(unreplayed).join(' ');
   // The test process has then seen that no fault or crash explains the error.
   if (outcomes['unknown'] !== undefined && inconclusive.length > 0)
     return `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;

@@ -61,7 +61,11 @@ export function createServiceProgram(
   return {
     ...createProcessProgram(group, withListener(options)),
     nodeKind: SERVICE,
-    describeForCache: () => [options, options.describeDevice?.()],
+    describeForCache: () => [
+      options,
+      options.describeDevice?.(),
+      [options, ...options.sidecars].map(({ guest }) => guest.build?.prepare()),
+    ],
   };
 }
 

@@ -63,9 +63,11 @@ export function isSameOutcome(recorded: HttpReply, live: HttpReply): boolean {
 }
 
 /** Returns the first segment of the path if it is a word. Later ones often have ids. */
-function redirectOf({ status, headers: { location } }: HttpReply): string | undefined {
-  if (status < 300 || location === undefined) return undefined;
-  return /^\/([a-z_-]+)(?:[/?#]|$)/.exec(withoutOrigins(location))?.[1] ?? '';
+function redirectOf({ status, headers }: HttpReply): string | undefined {
+  // A server action of Next.js has a header of its own.
+  const location = headers['x-action-redirect'] ?? (status < 300 ? undefined : headers['location']);
+  if (location === undefined) return undefined;
+  return /^\/([a-z_-]+)(?:[/?#;]|$)/.exec(withoutOrigins(location))?.[1] ?? '';
 }
 
 export function withoutOrigins(text: string): string {

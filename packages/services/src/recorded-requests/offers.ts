@@ -5,11 +5,14 @@ import { decodePercents, parseJson, withoutOrigins, type HttpReply, type Mail } 
 export type Offer = readonly [place: string, value: string];
 
 const CONSTANT_HEADER = /^(set-cookie|date|vary|connection|keep-alive|content-(?!location)|access-control|cache-)/;
+/** A string without spaces or an integer, with the name of its field if it has one. */
+const PROP = /(?:\b([A-Za-z_]\w*)"?:)?(?:"([\w+/=.@-]+)"(?!:)|(?<=:)(\d+)(?=[,}]))/g;
 
 export function offersOfReply({ headers, body }: HttpReply): Offer[] {
   const json = parseJson(body);
   return [
     ...(json === undefined ? inText(body) : inData('body', json)),
+    ...inProps(headers['content-type'] ?? '', body),
     ...cookiesOf(headers).flatMap(([name, value]) => inData(`cookie.${name}`, decodePercents(value))),
     ...Object.entries(headers).flatMap(([name, text]) =>
       CONSTANT_HEADER.test(name) ? [] : inData(`header.${name}`, text),
@@ -56,6 +59,27 @@ function inText(text: string): Offer[] {
   });
   const links = (text.match(/(?<=\b(?:href|action)=["'])[^"']+/g) ?? []).join(' ');
   return [...fields, ...inWords('body.links', links), ...inNumberedPaths(links)];
+}
+
+/**
+ * Frameworks send the data of a page as pieces of JSON: alone, or in the strings of its scripts. The layout differs between
+ * runs, so a place counts the distinct values of a field, or those of the same length if they have no name.
+ */
+function inProps(type: string, body: string): Offer[] {
+  if (!/^text\/(?:html|x-component|x-script|x-turbo)/.test(type)) return [];
+  const data = type.startsWith('text/html')
+    ? (body.match(/(?<=<script\b[^>]*>)[^]*?(?=<\/script>)/g) ?? []).join()
+    : body;
+  const valuesByName = new Map<string, Set<string>>();
+  for (const [, name, ...values] of data.replaceAll('\\"', '"').matchAll(PROP)) {
+    const value = values.join('');
+    const field = name ?? `length${value.length}`;
+    if (name !== undefined || /\d/.test(value))
+      valuesByName.set(field, (valuesByName.get(field) ?? new Set<string>()).add(value));
+  }
+  return [...valuesByName].flatMap(([name, values]) =>
+    [...values].map((value, at): Offer => [`body.data.${name}.${at}`, value]),
+  );
 }
 
 /** The segment before a number says what it identifies, as in `/comments/7`. */

@@ -52,7 +52,7 @@ export function readHar(text: string, file: string, service: URL): Exchange[] {
     const afterMillis = Date.parse(entry.startedDateTime ?? '') - Date.parse(entries[index - 1]?.startedDateTime ?? '');
     return {
       number: numbers.get(entry)!,
-      request: requestOf(entry),
+      request: requestOf(entry, service),
       reply: { status, headers: headersOf(headers), body: textOf(content, 'utf8') },
       mails: entry['_mails'] ?? [],
       afterMicros: Math.max(0, afterMillis || 0) * MILLISECOND,
@@ -100,10 +100,12 @@ function toService(all: readonly Entry[], service: URL): readonly Entry[] {
   return entries.filter((entry) => hostOf(entry) === busiest);
 }
 
-function requestOf({ request: { method, url, headers, postData } }: Entry): HttpRequest {
-  const { pathname, search } = new URL(url);
+function requestOf({ request: { method, url, headers, postData } }: Entry, service: URL): HttpRequest {
+  const { pathname, search, origin } = new URL(url);
   const encoding = isBase64(postData) ? 'latin1' : 'utf8';
   const kept = headersOf(headers.filter(({ name }) => !DROPPED_HEADER.test(name.toLowerCase())));
+  // A framework refuses a form from another origin. Its server for previews may have had another port.
+  if (kept['origin'] === origin && LOOPBACK.test(service.hostname)) kept['origin'] = service.origin;
   return {
     method,
     target: pathname + search,

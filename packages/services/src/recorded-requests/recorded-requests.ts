@@ -1,6 +1,4 @@
 /** Turns a recording into steps. They hand their requests to the test process, which sends them. */
-import fs from 'node:fs';
-import path from 'node:path';
 import { baseDirectoryOf, noteInput } from '@barksim/processes';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
@@ -18,19 +16,20 @@ export const REPLAY = Symbol('replay');
 
 /** The argument that the test process gives to each step. */
 export interface ReplayContext extends StepContext {
-  readonly [REPLAY]: (step: RecordedStep) => Promise<void>;
+  /** Gets undefined if the recording is missing. */
+  readonly [REPLAY]: (step: RecordedStep | undefined) => Promise<void>;
 }
 
 const recordedSteps = new WeakMap<Step, RecordedStep>();
-/** By the arguments of `recordedRequests`. */
-const loaded = new Map<string, Recording>();
+/** By the arguments of `recordedRequests`. Undefined if the file is missing. */
+const loaded = new Map<string, Recording | undefined>();
 /** The absolute paths of the rows that `barksim record` may write. Only set while it loads scenarios. */
 let awaitedRows: readonly string[] | undefined;
 
 /**
  * Returns a workload with a step for each route of a HAR file, such as one of `barksim record`. Tokens, cookies and ids flow
  * from replies into later requests. `file` is relative to the nearest directory with a `package.json`. Throws ScenarioError
- * if the file or an option is invalid.
+ * if the file or an option is invalid. While the file is missing, the scenario runs, but does not pass.
  *
  * @example
  * import { recordedRequests } from 'barksim';
@@ -39,18 +38,14 @@ let awaitedRows: readonly string[] | undefined;
  */
 export function recordedRequests(file: string, options: RecordingOptions): Record<string, Step> {
   const base = baseDirectoryOf(recordedRequests);
-  if (awaitedRows !== undefined && !fs.existsSync(path.resolve(base, String(file)))) return { [file]: () => {} };
   const recording = checkArguments(rememberCaller(recordedRequests), () =>
     withoutGuards(() => loadRecording(file, options, base)),
   );
   loaded.set(JSON.stringify([file, options]), recording);
-  return stepsOf(recording);
+  return recording === undefined ? awaitingSteps(file) : stepsOf(recording);
 }
 
-/**
- * For `barksim record`, which runs no step. While `load` runs, a missing HAR file stands for one step that does nothing,
- * and a database may name one of `rowsFiles` although it is missing.
- */
+/** For `barksim record`. While `load` runs, a database may name one of `rowsFiles` although it is missing. */
 export async function allowingMissingRecordings<Result>(
   rowsFiles: readonly string[],
   load: () => Promise<Result>,
@@ -75,8 +70,9 @@ export type RecallSteps = (file: string, options: RecordingOptions) => Record<st
 export function rememberRecordings(): RecallSteps {
   const known = new Map(loaded);
   return (file, options) => {
-    const recording = known.get(JSON.stringify([file, options]));
-    if (recording === undefined) return undefined;
+    const key = JSON.stringify([file, options]);
+    const recording = known.get(key);
+    if (recording === undefined) return known.has(key) ? awaitingSteps(file) : undefined;
     noteInput('bytes', recording.file);
     return stepsOf(recording);
   };
@@ -86,6 +82,11 @@ export function rememberRecordings(): RecallSteps {
 export function recordedStepsIn(workload: Readonly<Record<string, Step>> = {}): Map<string, RecordedStep> {
   const entries = Object.entries(workload).filter(([, step]) => recordedSteps.has(step));
   return new Map(entries.map(([name, step]) => [name, recordedSteps.get(step)!]));
+}
+
+/** A step that does nothing keeps a scenario from passing. */
+function awaitingSteps(file: string): Record<string, Step> {
+  return { [file]: (context) => (context as ReplayContext)[REPLAY](undefined) };
 }
 
 function stepsOf(recording: Recording): Record<string, Step> {

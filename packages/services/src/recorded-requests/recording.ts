@@ -30,9 +30,10 @@ export interface Recording {
   readonly api: ApiRoutes | undefined;
 }
 
-/** Files are relative to `base`. Throws ContractError if an argument or a file is invalid. */
-export function loadRecording(name: string, options: RecordingOptions, base: string): Recording {
+/** Files are relative to `base`. Returns undefined if the recording is missing. Throws ContractError if an argument or a file is invalid. */
+export function loadRecording(name: string, options: RecordingOptions, base: string): Recording | undefined {
   checkOptions(options ?? {});
+  if (typeof name === 'string' && !fs.existsSync(path.resolve(base, name))) return undefined;
   const text = readFile(base, name);
   if (text === undefined)
     throw new ContractError(

@@ -1,11 +1,11 @@
 /** Names the route of a recorded request. */
-import { graphQlOperation, httpKind } from '@barksim/wire';
+import { ACTION_HEADER, httpKind, operationOf } from '@barksim/wire';
 import type { HttpRequest } from './exchange.ts';
 import { mapSlots, type Slot } from './slots.ts';
 
 /** Returns such as `PUT /articles/*` or `POST /graphql mutation addUser`. The path of tRPC has the operation. */
 export function routeOf(request: HttpRequest, isParameter: (slot: Slot) => boolean = () => false): string {
   const { target } = mapSlots(request, (slot) => (slot.part === 'path' && isParameter(slot) ? '*' : slot.value));
-  const operation = graphQlOperation(request.body);
+  const operation = operationOf(request.body, request.headers[ACTION_HEADER]);
   return httpKind('', `${request.method} ${target}`) + (operation === undefined ? '' : ` ${operation}`);
 }

@@ -11,7 +11,8 @@ export interface Slot {
 
 type Change = (name: string, value: string) => string;
 
-const CONSTANT_HEADER = /^(accept|content-|sec-|user-agent|origin|referer|cache-control|pragma|priority)/;
+const CONSTANT_HEADER =
+  /^(accept|content-|sec-|user-agent|origin|referer|cache-control|pragma|priority|next-|rsc$|x-barksim-)/;
 const JSON_TOKEN = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|-?\d[\d.eE+-]*/g;
 const GRAPHQL_ARGUMENT = /(\w+)(\s*:\s*)("[^"\\\n]*"|\d+\b|\[[^\]{\\]*\])/g;
 const MULTIPART_FIELD = /(; name="([^"]*)"\r\n\r\n)(.*)(?=\r\n--)/g;

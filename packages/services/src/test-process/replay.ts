@@ -51,11 +51,12 @@ export class Replay {
     return { ...this.#options.unreplayed, ...Object.fromEntries(found) };
   }
 
-  async runStep(
-    { recording, exchanges }: RecordedStep,
-    { name, request }: PlannedStep,
-    context: StepContext,
-  ): Promise<void> {
+  async runStep(step: RecordedStep | undefined, { name, request }: PlannedStep, context: StepContext): Promise<void> {
+    if (step === undefined) {
+      const reason = `The recording ${name} does not exist. To write it: barksim record -- npm test`;
+      return this.#guest.probe.count({ steps: { [name]: { unreplayed: { [reason]: 1 } } } });
+    }
+    const { recording, exchanges } = step;
     const { random, attempt } = context;
     const player = this.#players.get(recording) ?? new Player(recording);
     this.#players.set(recording, player);

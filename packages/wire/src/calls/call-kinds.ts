@@ -22,15 +22,23 @@ export function graphQlOperation(body: string): string | undefined {
   return field && `${type} ${field}`;
 }
 
+/** `barksim record` adds this header to an action of Next.js or SvelteKit. It has the name of the function. */
+export const ACTION_HEADER = 'x-barksim-action';
+
+/** Returns what tells a request from others with its method and path, such as `query me` or `action signIn`. */
+export function operationOf(body: string, action: string | undefined): string | undefined {
+  return action === undefined ? graphQlOperation(body) : `action ${action}`;
+}
+
 /** The route may have a host, as the kind of a call does. */
 export function isWriteRoute(route: string): boolean {
   const [method = '', , operation] = route.split(' ');
   return isWrite(method, operation);
 }
 
-/** `operation` is that of GraphQL, such as `query me`. */
+/** `operation` is the result of `operationOf`. */
 export function isWrite(method: string, operation = 'mutation'): boolean {
-  return !['GET', 'HEAD', 'OPTIONS'].includes(method) && operation.startsWith('mutation');
+  return !['GET', 'HEAD', 'OPTIONS'].includes(method) && /^(?:mutation|action)/.test(operation);
 }
 
 /** Returns the route of a call as its server knows it: without the host and the operation. */

@@ -1,6 +1,6 @@
 /** A request and its response, in any version of HTTP. */
 import { shownBytes } from '../bytes.ts';
-import { graphQlOperation, httpKind } from '../calls/call-kinds.ts';
+import { ACTION_HEADER, httpKind, operationOf } from '../calls/call-kinds.ts';
 import { GIVEN_UP, type Call, type HttpState } from '../calls/call.ts';
 import { keptContent, MAX_KEPT_BYTES, type CallContent, type ShownReply, type ShownRequest } from '../calls/shown.ts';
 import type { ReadConnection, ReadOptions } from '../protocol.ts';
@@ -109,7 +109,8 @@ export class Exchange implements Call, HttpState {
   }
 
   addToRequest(bytes: string): void {
-    if (this.#request.length === 0) this.#operation = graphQlOperation(bytes.slice(0, MAX_OPERATION_BYTES));
+    if (this.#request.length === 0)
+      this.#operation = operationOf(bytes.slice(0, MAX_OPERATION_BYTES), readHeader(this.#request.head, ACTION_HEADER));
     this.#request.add(bytes);
     this.#connection.emit({ type: 'request-body', call: this });
   }

@@ -24,7 +24,7 @@ const ROWID_COLUMNS = `
 
 /** Returns undefined if the machine has no database, and the reason if one cannot be read. */
 export function readSqlite(reader: Guest, machine: Machine, variant: IdVariant): Tables | string | undefined {
-  const copies = copyDatabases(machine);
+  const copies = copyDatabases(machine, machine.main.guest.project);
   if (typeof copies === 'string') return copies;
   if (copies.length === 0) return undefined;
   const tables = new Map<string, Row[]>();

@@ -1,0 +1,52 @@
+/** Follows the source maps of a build, so that reports name the user's lines and not those of a bundle. */
+import fs from 'node:fs';
+import { SourceMap, type SourceMapping } from 'node:module';
+import path from 'node:path';
+import { unescape } from 'node:querystring';
+import { withoutGuards } from '@barksim/sim-core/internal';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+import { toProjectPath } from '../paths/build-overlay.ts';
+import { isBundle, registerBundle } from '../source-positions.ts';
+
+/** Bundlers put these before a path that is relative to the project. */
+const SCHEME = /^(?:webpack:\/\/(?:@[^/]*\/)?[^/]*\/|turbopack:\/\/\/\[project]\/|(?:file:\/\/)?\/\.\/\w+\/)/;
+
+/** Does nothing unless the file is an output of a build. Its map is read when a report first needs it. */
+export function followBuildMap(file: string): void {
+  if (toProjectPath(file) === file || isBundle(file)) return;
+  /** The real paths by their names in the map. */
+  const sources = new Map<string, string>();
+  let read: { readonly map: SourceMap | undefined } | undefined;
+  registerBundle(file, (line, column) => {
+    read ??= { map: onRealDisk(() => readMap(file)) };
+    const { originalSource: name, originalLine }: Partial<SourceMapping> =
+      read.map?.findEntry(line - 1, column - 1) ?? {};
+    if (name === undefined) return { file, line };
+    if (!sources.has(name))
+      sources.set(
+        name,
+        onRealDisk(() => findSource(toProjectPath(file), name)),
+      );
+    return { file: sources.get(name)!, line: originalLine! + 1 };
+  });
+}
+
+function onRealDisk<Result>(read: () => Result): Result {
+  return outsideOfGuests(() => withoutGuards(read));
+}
+
+function readMap(file: string): SourceMap | undefined {
+  try {
+    return new SourceMap(JSON.parse(fs.readFileSync(`${file}.map`, 'utf8')));
+  } catch {
+    return undefined;
+  }
+}
+
+/** A source that the project lacks is code of the bundler or the framework, so it counts as that of a package. */
+function findSource(bundle: string, name: string): string {
+  const relative = unescape(name).replace(SCHEME, '').replace(/\?.*/, '');
+  for (let folder = path.dirname(bundle); folder !== path.dirname(folder); folder = path.dirname(folder))
+    if (fs.existsSync(path.join(folder, relative))) return path.join(folder, relative);
+  return path.join(bundle, '../node_modules', path.basename(relative));
+}

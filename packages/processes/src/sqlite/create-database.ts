@@ -1,0 +1,16 @@
+/** Runs SQL outside of any simulation. Node.js 20 has no SQLite of its own. */
+import { SqliteWasm } from './sqlite-wasm.ts';
+
+/** Returns the file of a new database after these scripts. Throws an error that names the script that has failed. */
+export function createDatabase(scripts: readonly (readonly [name: string, sql: string])[]): Uint8Array {
+  const wasm = new SqliteWasm();
+  const { c } = wasm;
+  const result = wasm.allocate(8);
+  c.sqlite3_open(wasm.copyIn(':memory:'), result);
+  const database = wasm.readInteger(result);
+  for (const [name, sql] of scripts)
+    if (wasm.withCopy(sql, (text) => c.sqlite3_exec(database, text, 0, 0, 0)) !== 0)
+      throw new Error(`${name} has failed: ${wasm.readText(c.sqlite3_errmsg(database))}`);
+  const at = c.sqlite3_serialize(database, wasm.copyIn('main'), result, 0);
+  return wasm.heap.subarray(at, at + wasm.readInteger(result));
+}

@@ -1,0 +1,116 @@
+/** `cachedBuild`: files that a command makes for a process, such as the server of Next.js or a database of SQLite. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { baseDirectoryOf, findFile, findProjectRoot, type Build, type BuildOutputs } from '@barksim/processes';
+import { digestOf, ignoringErrors, markUsed } from '@barksim/services/internal';
+import {
+  checkArguments,
+  checkOptionNames,
+  ContractError,
+  rememberCaller,
+  ScenarioError,
+  type OptionNames,
+} from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
+import { isRecord, isText, isTexts } from '../images/database-options.ts';
+import { openCache } from '../supervised/cache.ts';
+import { removeTree } from '../supervised/server-directory.ts';
+import type { BuildJob, BuildStep, PlacedStep } from './build-step.ts';
+import { digestSources } from './inputs.ts';
+import { linkProject, readOutputs } from './outputs.ts';
+
+const STEP_NAMES: OptionNames<BuildStep> = { command: true, env: true, inputs: true, cwd: true, sql: true };
+const BUILD_NAME = /^build-[\da-f]{16}$/;
+/** Increase it if the same step gets other outputs. */
+const FORMAT = 1;
+const KEPT_BUILDS = 12;
+
+/**
+ * Returns a value for the option `build` of `nodeProcess`. Each step runs once, outside of the simulation, in a copy of the
+ * project that has the outputs of the earlier steps. It gets no network, and no `.env`. Needs Linux. Throws ScenarioError if
+ * a step is invalid.
+ *
+ * @example
+ * import { nodeProcess } from 'barksim';
+ * import { cachedBuild } from 'barksim/servers';
+ *
+ * const shop = nodeProcess('.output/server/index.mjs', { build: cachedBuild({ command: 'npm run build' }) });
+ */
+export function cachedBuild(...steps: readonly BuildStep[]): Build {
+  const base = baseDirectoryOf(cachedBuild);
+  checkArguments(rememberCaller(cachedBuild), () => {
+    for (const step of steps.length === 0 ? [{}] : steps) checkStep(step, base);
+  });
+  const placed = withoutGuards(() => steps.map((step) => placeStep(step, fs.realpathSync(base))));
+  const packageDirectory = placed[0]!.cwd;
+  let outputs: BuildOutputs | undefined;
+  return { packageDirectory, prepare: () => (outputs ??= withoutGuards(() => build(placed, packageDirectory))) };
+}
+
+function checkStep(step: BuildStep, base: string): void {
+  if (isRecord(step)) checkOptionNames(step, STEP_NAMES, 'cachedBuild()');
+  const { command, env = {}, inputs = [], cwd = '.', sql = {} } = step ?? {};
+  const isStrings = (value: unknown): boolean =>
+    isRecord(value) && Object.values(value).every((each) => typeof each === 'string');
+  const check = (isValid: boolean, name: string, expected: string): void => {
+    if (!isValid) throw new ContractError(`invalid ${name} of cachedBuild(): expected ${expected}`);
+  };
+  check(isStrings(sql), '`sql`', "SQL files by database, such as { 'data.db': 'migrations' }");
+  check(isText(command ?? Object.keys(sql)[0]), 'step', "an object such as { command: 'npm run build' }");
+  check(isStrings(env), '`env`', "strings by name, such as { PORT: '3000' }");
+  check(isTexts(inputs), '`inputs`', "a list of files and directories, such as ['migrations']");
+  check(isText(cwd), '`cwd`', "a directory, such as 'apps/web'");
+  for (const name of [...inputs, cwd, ...Object.values(sql)]) findFile('input of the build:', name, base);
+}
+
+function placeStep({ command, env = {}, inputs, cwd = '.', sql = {} }: BuildStep, base: string): PlacedStep {
+  const place = (name: string): string => path.resolve(base, name);
+  const databases = Object.entries(sql).map(([file, source]) => ({ file: place(file), source: place(source) }));
+  return { command, env, inputs: inputs?.map(place), cwd: fs.realpathSync(place(cwd)), databases };
+}
+
+function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOutputs {
+  if (process.platform !== 'linux')
+    throw new ScenarioError(
+      'only on Linux can barksim keep a build away from your files. Use a dev container: `npx barksim init --devcontainer` writes its file',
+      undefined,
+    );
+  const cache = fs.realpathSync(openCache('builds'));
+  const root = findProjectRoot(packageDirectory) ?? packageDirectory;
+  let earlier: BuildOutputs | undefined;
+  for (const step of steps) {
+    const place = { step, root, packageDirectory, earlier };
+    const target = path.join(cache, `build-${digestOf(FORMAT, place, digestSources(step))}`);
+    earlier = readOutputs(target) ?? runJob({ ...place, target });
+    markUsed(target);
+  }
+  removeOldBuilds(cache);
+  linkProject(earlier!);
+  return earlier!;
+}
+
+/** Several workers need the same build at once. The first one makes it, and Linux frees its lock even if it is killed. */
+function runJob(job: BuildJob): BuildOutputs {
+  fs.mkdirSync(job.target, { recursive: true });
+  const builder = fileURLToPath(new URL('../../dist/builds/main.js', import.meta.url));
+  const { status, signal, error, output } = spawnSync('flock', [job.target, process.execPath, builder], {
+    input: JSON.stringify({ job, parent: process.pid }),
+    // Modules of NODE_OPTIONS may print, so the error has a pipe of its own.
+    stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
+  });
+  const outputs = readOutputs(job.target);
+  if (outputs !== undefined) return outputs;
+  ignoringErrors(() => fs.rmdirSync(job.target));
+  const problem = String(output?.[3] ?? '') || `the build has ended with ${error?.message ?? signal ?? status}`;
+  throw new ScenarioError(problem, undefined);
+}
+
+function removeOldBuilds(cache: string): void {
+  ignoringErrors(() => {
+    const builds = fs.readdirSync(cache).flatMap((name) => (BUILD_NAME.test(name) ? path.join(cache, name) : []));
+    builds.sort((left, right) => fs.statSync(right).mtimeMs - fs.statSync(left).mtimeMs);
+    for (const old of builds.slice(KEPT_BUILDS)) removeTree(old);
+  });
+}

@@ -1,0 +1,100 @@
+/** The program that runs one step of a build. It reads its job from the standard input, and writes its error to a pipe. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import { json } from 'node:stream/consumers';
+import { stripVTControlCharacters } from 'node:util';
+import { createDatabase } from '@barksim/processes';
+import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
+import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
+import { describeOutput } from '../images/command-output.ts';
+import { listSqlFiles, readUpSection } from '../images/sql-files.ts';
+import { isRunning } from '../supervised/server-directory.ts';
+import type { BuildJob } from './build-step.ts';
+import { isLocalState } from './inputs.ts';
+import { findActions, prepareNext, removeLeftovers, withStableIds } from './next.ts';
+import { readOutputs, restoreOutputs, storeOutputs, watchChanges } from './outputs.ts';
+
+const ERROR_FD = 3;
+const PARENT_CHECK_MILLIS = 500;
+const NOTICE_SECONDS = 20;
+/** A compiler may be silent for minutes. A watcher or a server is silent forever. */
+const MAX_SILENT_SECONDS = 900;
+const SHOWN_LENGTH = 80;
+/** These tools would otherwise call home, or write to the home folder. */
+const QUIET = { CHECKPOINT_DISABLE: '1', NEXT_TELEMETRY_DISABLED: '1', NUXT_TELEMETRY_DISABLED: '1' };
+
+async function build(job: BuildJob): Promise<void> {
+  const { step, root, packageDirectory, earlier } = job;
+  if (step.command !== undefined)
+    console.error(`Running \`${step.command}\`. barksim caches its files until its options or inputs change.`);
+  const copy = ProjectCopy.forCommand('any', [step.cwd, packageDirectory].flatMap(withWorkspace), isLocalState);
+  process.once('exit', () => copy.remove());
+  const app = copy.pathOf(packageDirectory);
+  copy.addEnvFiles(step.cwd);
+  prepareNext(copy, app);
+  const listChanges = watchChanges(copy.pathOf(root));
+  if (earlier !== undefined) restoreOutputs(copy, earlier, packageDirectory);
+  createDatabases(copy, job);
+  if (step.command !== undefined) await runCommand(copy, job);
+  removeLeftovers(copy, app);
+  const actions = findActions(app);
+  storeOutputs(copy, job, listChanges(), (text) => withStableIds(text, actions));
+}
+
+function createDatabases(copy: ProjectCopy, { step, root }: BuildJob): void {
+  const read = (file: string): string => readUpSection(root, file) ?? fs.readFileSync(path.resolve(root, file), 'utf8');
+  for (const { file, source } of step.databases) {
+    const inCopy = path.join(copy.pathOf(root), path.relative(root, file));
+    if (!file.startsWith(`${root}/`) || !copy.makeRoomFor(inCopy))
+      throw new Error(`cannot create ${file}: expected a path inside of the project`);
+    const scripts = listSqlFiles(root, path.relative(root, source));
+    fs.writeFileSync(inCopy, createDatabase(scripts.map((name) => [name, read(name)])));
+  }
+}
+
+async function runCommand(copy: ProjectCopy, { step, root }: BuildJob): Promise<void> {
+  const { directory } = copy;
+  const cwd = copy.pathOf(step.cwd);
+  const own = { ...QUIET, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
+  const env = {
+    ...confineCommand(own, { directory, project: step.cwd, writable: [directory], isOfUser: true }),
+    // A recording without servers: the workers of a bundler reach each other, and nothing else.
+    BARKSIM_CONFINE_MODE: 'record',
+    BARKSIM_CONFINE_SOCKET: directory,
+  };
+  const child = spawn('/bin/sh', ['-c', step.command!], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const stop = (): void => killTree(child.pid!);
+  process.prependOnceListener('exit', stop);
+  let [output, seconds, silentSeconds] = ['', 0, 0];
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (bytes) => ([output, silentSeconds] = [output + bytes, 0]));
+  const watch = setInterval(() => {
+    seconds += NOTICE_SECONDS;
+    silentSeconds += NOTICE_SECONDS;
+    const line = /.*$/.exec(stripVTControlCharacters(output).trimEnd())![0].trim().slice(0, SHOWN_LENGTH);
+    console.error(`Still building after ${seconds} s${line === '' ? '.' : `: ${line}`}`);
+    if (silentSeconds >= MAX_SILENT_SECONDS) stop();
+  }, NOTICE_SECONDS * 1_000);
+  const [status, signal] = await once(child, 'exit');
+  clearInterval(watch);
+  process.off('exit', stop);
+  if (status === 0) return;
+  const outcome =
+    silentSeconds >= MAX_SILENT_SECONDS
+      ? `has been silent for ${silentSeconds} s, but does not end`
+      : `has failed with ${signal ?? `exit status ${status}`}`;
+  const shown = describeOutput(output.replaceAll(copy.pathOf(root), root));
+  throw new Error(
+    `\`${step.command}\` ${outcome}. A build has no network, no database server and no .env file.${shown}`,
+  );
+}
+
+const { job, parent } = (await json(process.stdin)) as { job: BuildJob; parent: number };
+setInterval(() => isRunning(parent) || process.exit(1), PARENT_CHECK_MILLIS).unref();
+for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
+if (readOutputs(job.target) === undefined)
+  await build(job).catch((error: Error) => fs.writeFileSync(ERROR_FD, error.message));
+// A daemon of the command may still have its pipes.
+process.exit();

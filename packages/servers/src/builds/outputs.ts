@@ -1,0 +1,115 @@
+/** Finds the files that a build has written in a copy of the project, and moves them between copies and the cache. */
+import { isUtf8 } from 'node:buffer';
+import fs from 'node:fs';
+import path from 'node:path';
+import { foldersAboveOutputs, WORKING_DIRECTORY, WORKSPACE, type BuildOutputs } from '@barksim/processes';
+import { ignoringErrors } from '@barksim/services/internal';
+import { CACHES, isOfSqlite, listNames, SQLITE_SUFFIXES, type ProjectCopy } from '../confinement/project-copy.ts';
+import { removeTree } from '../supervised/server-directory.ts';
+import type { BuildJob } from './build-step.ts';
+
+/** It is written last. */
+const MANIFEST = 'outputs.json';
+
+type Edit = (text: string) => string;
+
+/** Returns undefined unless the build in this folder of the cache is complete. */
+export function readOutputs(target: string): BuildOutputs | undefined {
+  try {
+    return {
+      ...JSON.parse(fs.readFileSync(path.join(target, MANIFEST), 'utf8')),
+      mirror: path.join(target, 'project'),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns a function that lists the files and folders which are new or changed since this call, relative to `top`. */
+export function watchChanges(top: string): () => string[] {
+  const stamps = new Map<string, string>();
+  const listChanges = (folder: string, isFirst: boolean): string[] =>
+    listNames(folder).flatMap((name) => {
+      const file = `${folder}/${name}`;
+      if (CACHES.test(file)) return [];
+      const status = fs.lstatSync(file);
+      const stamp = status.isDirectory() ? 'folder' : `${status.size} ${status.mtimeMs}`;
+      if (isFirst) stamps.set(file, stamp);
+      if (stamps.get(file) !== stamp) return [path.relative(top, file)];
+      return status.isDirectory() ? listChanges(file, isFirst) : [];
+    });
+  listChanges(top, true);
+  return () => listChanges(top, false);
+}
+
+/**
+ * Tools write absolute paths into their outputs. Returns those of the copy, each with that inside a simulation. The needless
+ * dot tells it from a route such as `/app`.
+ */
+function pathsOf(copy: ProjectCopy, root: string, packageDirectory: string): [string, string][] {
+  return [
+    [copy.pathOf(packageDirectory), `/.${WORKING_DIRECTORY}`],
+    [copy.pathOf(root), `/.${WORKSPACE}`],
+  ];
+}
+
+function replacePath(text: string, old: string, replacement: string): string {
+  if (!text.includes(old)) return text;
+  return text.replaceAll(new RegExp(`(?<![\\w.])${old.replaceAll(/\W/g, '\\$&')}(?![\\w.-])`, 'g'), () => replacement);
+}
+
+/** `edit` changes each text file on its way to the cache. */
+export function storeOutputs(copy: ProjectCopy, job: BuildJob, changed: readonly string[], edit: Edit): void {
+  const { root, packageDirectory, target } = job;
+  const [top, mirror] = [copy.pathOf(root), path.join(target, 'project')];
+  const paths = pathsOf(copy, root, packageDirectory);
+  const toSimulated: Edit = (text) =>
+    paths.reduce((each, [real, inside]) => replacePath(each, real, inside), edit(text));
+  removeTree(mirror);
+  fs.mkdirSync(mirror, { recursive: true });
+  const files = changed.flatMap((name) => copyTree(path.join(top, name), path.join(mirror, name), toSimulated));
+  const databases = files
+    .filter((file) => isOfSqlite(file) && !SQLITE_SUFFIXES.some((suffix) => file.endsWith(suffix)))
+    .map((file) => path.relative(mirror, file));
+  // SQLite would apply the log of the user's own database to the new one.
+  const logs = databases
+    .filter((name) => changed.includes(name))
+    .flatMap((name) => SQLITE_SUFFIXES.map((suffix) => name + suffix));
+  const outputs = [...new Set([...changed, ...logs])];
+  fs.writeFileSync(path.join(target, MANIFEST), JSON.stringify({ root, outputs, databases }));
+}
+
+/** Gives a copy of the project the outputs of a build. */
+export function restoreOutputs(copy: ProjectCopy, build: BuildOutputs, packageDirectory: string): void {
+  const paths = pathsOf(copy, build.root, packageDirectory);
+  const toReal: Edit = (text) => paths.reduce((each, [real, inside]) => replacePath(each, inside, real), text);
+  for (const name of build.outputs) {
+    const file = path.join(copy.pathOf(build.root), name);
+    if (copy.makeRoomFor(file)) copyTree(path.join(build.mirror, name), file, toReal);
+  }
+}
+
+/** Returns the regular files that it has written. */
+function copyTree(from: string, to: string, edit: Edit): string[] {
+  const status = fs.lstatSync(from, { throwIfNoEntry: false });
+  if (status === undefined) return [];
+  fs.mkdirSync(status.isDirectory() ? to : path.dirname(to), { recursive: true });
+  if (status.isDirectory())
+    return listNames(from).flatMap((name) => copyTree(path.join(from, name), path.join(to, name), edit));
+  const folder = path.dirname(from);
+  if (status.isSymbolicLink())
+    fs.symlinkSync(path.relative(folder, path.resolve(folder, fs.readlinkSync(from))) || '.', to);
+  if (!status.isFile()) return [];
+  const bytes = fs.readFileSync(from);
+  fs.writeFileSync(to, isUtf8(bytes) && !isOfSqlite(from) ? edit(bytes.toString()) : bytes, { mode: status.mode });
+  return [to];
+}
+
+/** Adds links to the files beside the outputs. The project may have got new ones that are no inputs. */
+export function linkProject(build: BuildOutputs): void {
+  const { root, mirror } = build;
+  const outputs = new Set(build.outputs);
+  for (const folder of foldersAboveOutputs(build))
+    for (const name of listNames(path.join(root, folder)).map((each) => path.join(folder, each)))
+      if (!outputs.has(name)) ignoringErrors(() => fs.symlinkSync(path.join(root, name), path.join(mirror, name)));
+}
