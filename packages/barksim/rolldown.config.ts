@@ -19,10 +19,10 @@ import { transform } from 'sucrase';
 import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
 
-/** The entries, except `barksim` itself, and `barksim/jest`, which is CommonJS. */
+/** The entries, except `barksim` itself, and those in CommonJS. */
 const ENTRIES = Object.keys(manifest.exports)
   .map((entry) => entry.slice('./'.length))
-  .filter((name) => !['', 'jest', 'package.json'].includes(name));
+  .filter((name) => !['', 'jest', 'prisma', 'package.json'].includes(name));
 
 /** Returns the compiled files of the entries by name. */
 function entryFiles(extension: 'js' | 'd.ts'): Record<string, string> {
@@ -334,13 +334,14 @@ const declarations: BuildOptions = {
 
 /**
  * The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it.
- * Node.js preloads the recorder with `--require`.
+ * Node.js preloads the recorder and the engine of Prisma with `--require`.
  */
 const COMMON_JS_ENTRIES = [
   'dist/entries/jest',
   'dist/test-runners/jest-refusal',
   'dist/entries/inside',
   '../onboarding/dist/record/recorder',
+  '../onboarding/dist/prisma/wasm-engine',
 ];
 
 /** Build these after `code`, which empties the directory. */

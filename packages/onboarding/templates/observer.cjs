@@ -190,15 +190,14 @@ async function tryRoutes(server) {
   }
 }
 
-// A migration of SQLite is a child process.
-process.env.NODE_OPTIONS = `--require ${JSON.stringify(__filename)}`;
 watchVariables();
 before(fs, 'readFileSync', watchSecret);
 before(fs.promises, 'readFile', watchSecret);
 watchFolders();
 for (const client of ['better-sqlite3', 'sqlite3']) watchSqlite(client);
 before(net.Socket.prototype, 'connect', watchConnection);
-if (process.env.BARKSIM_TRIES_ROUTES === 'true') {
+if ('BARKSIM_ROUTES' in process.env) {
+  for (const route of JSON.parse(process.env.BARKSIM_ROUTES)) routes.add(route);
   watchExpress();
   channels.subscribe('fastify.initialization', ({ fastify }) =>
     fastify.addHook('onRoute', ({ method, url }) => addRoute([method].flat(), url)),

@@ -5,9 +5,11 @@ import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { ProjectCopy } from '@barksim/servers/internal';
 import type { ScenarioLoader } from '../frontend.ts';
+import { ENGINE_OPTION } from '../prisma/engine-packages.ts';
+import type { Prisma } from '../prisma/find-prisma.ts';
 import type { Package } from '../repository/packages.ts';
 import { readConfigTemplates, type Variables } from '../repository/settings.ts';
-import type { ProjectCommand } from './consent.ts';
+import type { CodeBuild } from './find-build.ts';
 import type { Schema } from './find-schema.ts';
 import {
   databasesOf,
@@ -21,10 +23,10 @@ import {
   type Address,
   type Server,
 } from './find-servers.ts';
-import { isEssential, nextValue, sampleValue, selectsOtherDatabase, withoutPlaceholders } from './sample-values.ts';
+import { isEssential, nextValue, sampleValue, withoutPlaceholders } from './sample-values.ts';
 import { isDatabase, kindOfVariable, SERVER_KINDS, SMTP, type DatabaseKind } from './server-kinds.ts';
 import type { StartCommand } from './start-command.ts';
-import { findMissingTable, lacksModule, type Connection, type Login, type DryRun } from './dry-run.ts';
+import { findMissingTable, hasServerErrors, lacksModule, type Connection, type Login, type DryRun } from './dry-run.ts';
 
 export interface Draft {
   /** Absolute path of the project that gets the scenario. */
@@ -38,38 +40,62 @@ export interface Draft {
   /** The variables as the repository has them. */
   readonly givenEnv: Variables;
   readonly servers: readonly Server[];
+  readonly prisma: Prisma | undefined;
+  readonly build?: CodeBuild;
+  /** That of the main database. */
   readonly schema: Schema;
-  /** The arguments of Node.js for each command that creates tables of SQLite, on the simulated disk. */
-  readonly sqliteCommands?: readonly (readonly string[])[];
-  /** The commands of the schema, for which `init` asks before it uses the draft. */
-  readonly allowed?: readonly ProjectCommand[] | undefined;
+  /** That of SQLite. `file` is the absolute path of the database, which only files of SQL need. Other paths start at `base`. */
+  readonly sqlite?: Schema & { readonly file: string | undefined; readonly base: string };
   readonly stubs: readonly Address[];
   /** The texts of the files that the service misses, by path. That of a folder ends with a slash. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-const VARIABLE_NAME = /^(?!ERR_|FST_|E_|SQLITE_|MODULE_|BARKSIM_|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
+const VARIABLE_NAME =
+  /^(?!ERR_|FST_|E_|SQLITE_|MODULE_|BARKSIM_|PRISMA_|NEXT_(?!PUBLIC)|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
 const CREDENTIAL = /SECRET(?!.*_FILE$)|(?:KEY|TOKEN|_ID|_SID|REGION)$/;
 const WEB_PORTS = [80, 443];
 const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
 
 export function firstDraft(
-  place: Pick<Draft, 'base' | 'copy' | 'loader' | 'service'>,
+  place: Pick<Draft, 'base' | 'copy' | 'loader' | 'service' | 'prisma'>,
   start: StartCommand,
   settings: Variables,
 ): Draft {
-  const { service } = place;
+  const { service, prisma } = place;
   const ofScript = Object.entries(start.env).filter(([, value]) => !value.includes('$'));
-  const { NODE_OPTIONS: _, ...givenEnv } = { ...settings, ...Object.fromEntries(ofScript) };
+  const { NODE_OPTIONS: _, ...given } = { ...settings, ...Object.fromEntries(ofScript) };
+  const givenEnv: Variables = {
+    ...(start.framework && ownPortOf(given)),
+    ...given,
+    ...start.framework?.env,
+    ...(prisma?.hasNativeEngine && { NODE_OPTIONS: ENGINE_OPTION }),
+  };
   const kinds = expectKinds(service, givenEnv);
   const main = kinds.find(isDatabase);
-  const env = withoutPlaceholders(givenEnv, main);
+  const env = withPrismaUrl(withoutPlaceholders(givenEnv, main), prisma, main);
   const serversOf = (variables: Variables): Server[] => kinds.map((kind) => expectServer(kind, variables, main));
   const draft = { ...place, start, env, givenEnv, servers: serversOf(env), schema: {}, stubs: [] };
-  const isOpen = (name: string): boolean =>
-    env[name] === '' ? isEssential(name, main) : main !== undefined && selectsOtherDatabase(name, env[name]!, main);
+  const isOpen = (name: string): boolean => env[name] === '' && isEssential(name, main);
   const filled = withSamples(draft, Object.keys(env).filter(isOpen));
   return { ...filled, servers: serversOf(filled.env) };
+}
+
+/** The settings of a framework have its address, and seldom its port alone. */
+function ownPortOf(env: Variables): Variables {
+  const [port] = Object.entries(env).flatMap(([name, value]) =>
+    /^ORIGIN$|(?:AUTH|APP|SITE)_URL$/.test(name) ? (/^http:\/\/localhost:(\d+)/.exec(value)?.[1] ?? []) : [],
+  );
+  return port === undefined ? {} : { PORT: port };
+}
+
+/** The engine reads this variable, so no dry run would show that it is missing. */
+function withPrismaUrl(env: Variables, prisma: Prisma | undefined, main: DatabaseKind | undefined): Variables {
+  if (prisma?.variable === undefined || env[prisma.variable]) return env;
+  return {
+    ...env,
+    [prisma.variable]: prisma.provider === 'sqlite' ? 'file:./dev.db' : sampleValue('DATABASE_URL', env, main),
+  };
 }
 
 /** Returns the draft with what the dry run has shown to be missing. Returns an equal one if it has shown nothing. */
@@ -94,14 +120,40 @@ export function amend(draft: Draft, dryRun: DryRun): Draft {
   ]);
   // A missing server or table explains a failure without any variable.
   const isExplained = dryRun.connections.some(lackingFor) || findMissingTable(dryRun) !== undefined;
-  if (dryRun.hasBooted || isExplained || differs(draft, amended)) return amended;
+  if (isExplained || differs(draft, amended)) return amended;
+  // A framework loads the code of its routes only once it listens, and survives their errors.
+  if (dryRun.hasBooted)
+    return draft.start.framework && hasServerErrors(dryRun) ? withNamedVariables(amended, dryRun) : amended;
   return listRemedies(amended, dryRun).find((each) => differs(amended, each)) ?? amended;
+}
+
+/** Makes up the missing variables that the output names. If it names none, replaces the made-up ones that it names. */
+export function withNamedVariables(draft: Draft, dryRun: DryRun): Draft {
+  const { env, givenEnv } = draft;
+  const named = listNamedVariables(draft, dryRun);
+  const open = [
+    named.filter((name) => !env[name]),
+    dryRun.unset.filter((name) => env[name] === '' && CREDENTIAL.test(name)),
+  ].find(({ length }) => length > 0);
+  const madeUp = named.filter((name) => env[name] !== givenEnv[name]);
+  return open === undefined ? withNextValues(draft, madeUp, dryRun.output.join('\n')) : withSamples(draft, open);
+}
+
+function listNamedVariables({ env }: Draft, dryRun: DryRun): string[] {
+  const isVariable = (word: string): boolean => word in env || dryRun.unset.includes(word) || VARIABLE_NAME.test(word);
+  // The code frame of a missing module may show variables that are right.
+  const isSuspect = (word: string): boolean => isVariable(word) && !(lacksModule(dryRun) && env[word]);
+  return (stripVTControlCharacters(dryRun.output.join('\n')).match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(isSuspect);
 }
 
 /** Returns the value that a variable with the name of the file has, or would get. */
 function secretOf(file: string, env: Variables): string {
   const name = path.posix.parse(file).name.toUpperCase().replaceAll('-', '_');
   return env[name] || sampleValue(name, env);
+}
+
+export function schemaOf({ schema, sqlite }: Draft): Schema {
+  return sqlite ?? schema;
 }
 
 /** Whether the runs of two drafts may differ. */
@@ -117,28 +169,17 @@ function listRemedies(draft: Draft, dryRun: DryRun): Draft[] {
   const { env } = draft;
   const text = stripVTControlCharacters(output.join('\n'));
   const all = Object.keys(env);
-  const isVariable = (word: string): boolean => word in env || unset.includes(word) || VARIABLE_NAME.test(word);
-  // The code frame of a missing module may show variables that are right.
-  const isSuspect = (word: string): boolean => isVariable(word) && !(lacksModule(dryRun) && env[word]);
-  const named = (text.match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(isSuspect);
+  const named = listNamedVariables(draft, dryRun);
   const empty = all.filter((name) => env[name] === '');
-  const isShortSecret = (name: string): boolean => name.includes('SECRET') && env[name]!.length < 32;
   const suspects = [
-    named.filter((name) => !env[name]),
-    named.filter((name) => /SECRET|(?:KEY|URL|EMAIL)$/.test(name)),
-    all.filter((name) => text.includes('SSL') && name.includes('SSL') && env[name] === 'true'),
-    env['NODE_ENV'] === 'production' || unset.includes('NODE_ENV') ? ['NODE_ENV'] : [],
+    named,
+    unset.filter((name) => name === 'NODE_ENV'),
     unset.filter((name) => /\bport\b/i.test(text) && name.endsWith('PORT')),
-    [...[...unset, ...empty].filter((name) => CREDENTIAL.test(name)), ...all.filter(isShortSecret)],
+    [...unset, ...empty].filter((name) => CREDENTIAL.test(name)),
     unset.filter((name) => empty.includes(name)),
   ];
   const isMadeUp = (name: string): boolean => env[name] !== draft.givenEnv[name];
-  const sampled = suspects.map((names) =>
-    withSamples(
-      draft,
-      names.filter((name) => !isMadeUp(name)),
-    ),
-  );
+  const sampled = suspects.map((names) => withSamples(draft, names));
   return [
     withFiles(draft, readConfigTemplates(draft.service.directory)),
     withFiles(draft, missingFilesIn(text)),
@@ -174,8 +215,11 @@ function withFiles(draft: Draft, entries: readonly [string, string][]): Draft {
   return entries.length === 0 ? draft : { ...draft, files: { ...draft.files, ...Object.fromEntries(entries) } };
 }
 
+/** Leaves each variable that has a value as it is. */
 export function withSamples(draft: Draft, names: readonly string[]): Draft {
-  const samples = names.map((name) => [name, sampleValue(name, draft.env, mainDatabaseOf(draft.servers)?.kind)]);
+  const samples = names
+    .filter((name) => !draft.env[name])
+    .map((name) => [name, sampleValue(name, draft.env, mainDatabaseOf(draft.servers)?.kind)]);
   return { ...draft, env: { ...draft.env, ...Object.fromEntries(samples) } };
 }
 
@@ -208,7 +252,13 @@ function withConnection(draft: Draft, connection: Connection, dryRun: DryRun): D
   const guessed = draft.servers.find(
     (server) => isDatabase(kind) && isDatabase(server.kind) && !server.isCalled && !isNamedIn(draft.env, server.kind),
   );
-  return withServer(draft, expected ?? guessed, { ...expected, kind, host, port, isCalled: true });
+  return withServer(draft, expected ?? guessed, {
+    ...(expected ?? (kind === SMTP && expectServer(kind, draft.env))),
+    kind,
+    host,
+    port,
+    isCalled: true,
+  });
 }
 
 function isSameAddress(left: Address, right: Address): boolean {

@@ -38,7 +38,7 @@ interface Observations {
   /** The files in `/run/secrets` that the service reads. */
   readonly secrets: string[];
   readonly ports: number[];
-  /** The routes that Express or Fastify has registered, such as `GET /orders/:id`. */
+  /** The routes of Express, Fastify or a framework, such as `GET /orders/:id`. */
   readonly routes: string[];
   /** The routes that the observer has requested. */
   readonly requests: string[];
@@ -103,11 +103,20 @@ export async function tryFile(loader: ScenarioLoader, base: string, file: string
 
 /** Returns the error of the database, if the service has printed that a table is missing. */
 export function findMissingTable({ output }: DryRun): string | undefined {
-  return /relation \S+ does not exist|Table \S+ doesn't exist|no such table(?:: [\w.]+)?/.exec(output.join('\n'))?.[0];
+  return /(?:relation|table) \S+ does not exist|Table \S+ doesn't exist|no such table(?:: [\w.]+)?/.exec(
+    output.join('\n'),
+  )?.[0];
+}
+
+export function hasServerErrors({ responses, report }: DryRun): boolean {
+  const ofSteps = Object.values(report?.tested.steps ?? {}).flatMap((step) => Object.values(step.responses ?? {}));
+  return [...responses.map(({ status }) => status), ...ofSteps.flatMap(Object.keys).map(Number)].some(
+    (each) => each >= 500,
+  );
 }
 
 export function lacksModule({ hasBooted, output }: DryRun): boolean {
-  return !hasBooted && /Cannot find (?:module|package)|prisma generate/.test(output.join());
+  return !hasBooted && /Cannot find (?:module|package)/.test(output.join());
 }
 
 async function withinLimit<Result>(scenario: Scenario, work: () => Result): Promise<Result> {

@@ -4,15 +4,16 @@ import { ProjectCopy } from '@barksim/servers/internal';
 import type { Gap } from '@barksim/sim-core';
 import { isSuccess, isWriteRoute } from '@barksim/wire';
 import type { ScenarioLoader } from '../frontend.ts';
+import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
 import type { Consent } from './consent.ts';
 import { firstDraft, lackingFor } from './draft.ts';
-import { findMissingTable, lacksModule, tryFile, type DryRun } from './dry-run.ts';
+import { findMissingTable, hasServerErrors, lacksModule, tryFile, type DryRun } from './dry-run.ts';
 import { findSchemas } from './find-schema.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
 import { signed, type Files } from './project-files.ts';
-import { findRecording } from './recording.ts';
+import { findPrefix, findRecording } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
@@ -39,6 +40,7 @@ export interface Finding {
 }
 
 const MAX_START_COMMANDS = 3;
+const SHOWN_ERROR_LINES = 4;
 const MAX_STEPS = 12;
 const DOCUMENTATION = /\b(?:swagger|openapi|documentation|docs)\b/;
 const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
@@ -54,20 +56,21 @@ export interface Examination {
   readonly tell: (text: string) => void;
 }
 
-export async function examineService(examination: Examination): Promise<Finding> {
-  const copy = new ProjectCopy([examination.service.directory, examination.project.directory]);
+/** Returns undefined if the service needs a build that the user does not allow. */
+export async function examineService(examination: Examination): Promise<Finding | undefined> {
+  const copy = new ProjectCopy([examination.service.directory, examination.project.directory], { packages: 'shared' });
   return examineWith(copy, examination).finally(() => copy.remove());
 }
 
 async function examineWith(
   copy: ProjectCopy,
   { project, service, file, loader, consent, tell }: Examination,
-): Promise<Finding> {
+): Promise<Finding | undefined> {
   for (const sentence of describeLacking(service)) tell(sentence);
   const settings = readSettings(service.directory);
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
   const drafts = starts.map((start) =>
-    firstDraft({ base: project.directory, copy, loader, service }, start, settings.env),
+    firstDraft({ base: project.directory, copy, loader, service, prisma: findPrisma(service) }, start, settings.env),
   );
   const boot = await tryService(
     drafts,
@@ -75,12 +78,12 @@ async function examineWith(
     consent,
     tell,
   );
+  if (boot === undefined) return undefined;
   const { attempt, workload } = await tryWorkload(boot);
   const { draft, dryRun } = attempt;
   const state = stateOf(dryRun, lacksTables(attempt));
   const openPoints = listOpenPoints(attempt, workload);
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
-  const hasServerErrors = dryRun.responses.some(({ status }) => status >= 500) || dryRun.gaps.length > 0;
   return {
     name: dryRun.report?.scenario ?? 'service',
     state,
@@ -94,7 +97,10 @@ async function examineWith(
       ...describeWaivers(workload),
       ...listWarnings(dryRun),
     ],
-    output: !dryRun.hasBooted || state === 'failing' || hasServerErrors ? dryRun.output : [],
+    output:
+      !dryRun.hasBooted || state === 'failing' || hasServerErrors(dryRun) || dryRun.gaps.length > 0
+        ? dryRun.output
+        : [],
     systemPackages: systemPackagesOf(
       service,
       draft.servers.map(({ kind }) => kind),
@@ -104,19 +110,41 @@ async function examineWith(
 
 async function tryWorkload(boot: Attempt): Promise<{ attempt: Attempt; workload: Workload }> {
   const first = workloadOf(boot);
-  const mayWrite = boot.dryRun.hasBooted && (first.recording !== undefined || first.openWrite === undefined);
+  const mayWrite = boot.dryRun.hasBooted && (first.recording !== undefined || !first.needsRecording);
   if (!mayWrite) return { attempt: boot, workload: first };
   const tried = { ...boot, ...(await complete(boot.draft, first)) };
-  const workload = { ...first, waivers: first.recording === undefined ? [] : findWaivers(tried.dryRun) };
+  const workload = { ...first, waivers: findWaivers(tried.dryRun) };
   if (workload.waivers.length === 0) return { attempt: tried, workload };
   return { attempt: { ...tried, ...(await complete(tried.draft, workload)) }, workload };
 }
 
-/** Returns the recorded routes that never succeed. If these are the majority, they have a common cause to repair. */
-function findWaivers({ gaps, report }: DryRun): Gap[] {
-  const steps = report?.tested.steps ?? {};
-  const failing = gaps.filter(({ rule, subject }) => rule === 'steps/succeed' && steps[subject!]?.unreplayed);
-  return 2 * failing.length > Object.keys(steps).length ? [] : failing;
+/**
+ * Returns the recorded routes that never succeed, unless they have a common cause to repair. If writes succeed, also returns
+ * the hosts outside of the scenario that the service has asked for in vain.
+ */
+function findWaivers(dryRun: DryRun): Gap[] {
+  const { gaps, report, lacksWrites } = dryRun;
+  const isUnknownHost = ({ rule, subject }: Gap): boolean =>
+    rule === 'requests/succeed' &&
+    !Object.keys(report!.tested.nodes).some((node) => `${subject}:`.includes(` to ${node}:`));
+  return [...(failsMostly(dryRun) ? [] : listUnreplayed(dryRun)), ...(lacksWrites ? [] : gaps.filter(isUnknownHost))];
+}
+
+function listUnreplayed({ gaps, report }: DryRun): Gap[] {
+  return gaps.filter(({ rule, subject }) => rule === 'steps/succeed' && report!.tested.steps?.[subject!]?.unreplayed);
+}
+
+function failsMostly(dryRun: DryRun): boolean {
+  return 2 * listUnreplayed(dryRun).length > Object.keys(dryRun.report?.tested.steps ?? {}).length;
+}
+
+/** If most recorded routes fail, the first one has the cause, and the other gaps mostly follow from it. */
+function describeGaps(dryRun: DryRun): string[] {
+  const [first, ...others] = listUnreplayed(dryRun);
+  if (!failsMostly(dryRun)) return dryRun.gaps.map(describeGap);
+  return [
+    first!.text + (others.length === 0 ? '' : ` ${others.length + 1} routes fail in all, so start with this one.`),
+  ];
 }
 
 function describeWaivers({ waivers }: Workload): string[] {
@@ -137,7 +165,7 @@ export async function examineScenario({ project, service, file, loader }: Examin
     trialCount: state === 'tested' ? await dryRun.countTrials() : 0,
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
-    openPoints: [...dryRun.gaps.map(describeGap), ...listWarnings(dryRun)],
+    openPoints: [...describeGaps(dryRun), ...listWarnings(dryRun)],
     output: state === 'tested' ? [] : dryRun.output,
     systemPackages: systemPackagesOf(service),
   };
@@ -181,24 +209,26 @@ function workloadOf({ draft, dryRun }: Attempt): Workload {
   const documents = findFiles(service.directory, '{,*/,*/*/}{openapi,swagger}.{json,yml,yaml}');
   const files = documents.map((each) => relativePath(base, path.join(service.directory, each)));
   // A write that needs no data, such as a logout, says little about the others.
-  const refused = dryRun.routes.find((route) => isWriteRoute(route) && !routes.includes(route));
+  const isRefused = dryRun.routes.some((route) => isWriteRoute(route) && !routes.includes(route));
+  const recording = findRecording(base);
   return {
     port,
     startsLate: dryRun.tables.includes('late'),
-    recording: findRecording(base),
+    recording,
+    prefix: recording === undefined ? '' : findPrefix(recording, dryRun.routes),
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
     routes: routes.slice(0, MAX_STEPS),
     waivers: [],
     // A middleware, as for GraphQL, may write without any route.
-    openWrite: refused ?? (routes.some(isWriteRoute) ? undefined : 'POST /your-route'),
+    needsRecording: recording !== undefined || isRefused || !routes.some(isWriteRoute),
   };
 }
 
-function listFacts({ draft, dryRun }: Attempt, { port, recording, routes }: Workload): string[] {
+function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix }: Workload): string[] {
   const { env, givenEnv, files } = draft;
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
   const source = describeSchema(draft);
-  const steps = recording === undefined ? routes.join(', ') : 'the recorded requests';
+  const steps = recording === undefined ? routes.join(', ') : `the recorded requests${prefix && `, below ${prefix}`}`;
   return [
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
     files !== undefined && `The simulated disk gets ${Object.keys(files).join(', ')}.`,
@@ -210,9 +240,12 @@ function listFacts({ draft, dryRun }: Attempt, { port, recording, routes }: Work
 
 function describeSchemaErrors({ draft, schemaErrors = [] }: Attempt): readonly string[] {
   if (describeSchema(draft) === undefined) return schemaErrors;
-  return schemaErrors
-    .slice(0, 1)
-    .map((error) => `Only if tables or rows are missing, repair the first choice of \`init\`: ${error}`);
+  return schemaErrors.slice(0, 1).map((error) => {
+    const [title, ...output] = error.split('\n');
+    const start = output.findIndex((line) => /error/i.test(line));
+    const shown = output.slice(start < 0 ? -SHOWN_ERROR_LINES : start).slice(0, SHOWN_ERROR_LINES);
+    return [`Only if tables or rows are missing, repair the first choice of \`init\`: ${title}`, ...shown].join('\n');
+  });
 }
 
 function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
@@ -222,14 +255,13 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
   const rowsFile = findRecording(draft.base)?.rows.sql;
   const lacksSchema = database?.rowsOption === 'sql' && Object.keys(draft.schema).length === 0;
   const lacksSqliteTables = usedDatabaseOf(draft) === undefined && lacksTables(attempt);
-  const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|(?:prisma.)?generate)$/.test(name));
+  const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
     dryRun.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
     dryRun.report !== undefined &&
       !dryRun.hasBooted &&
-      'The service does not get as far as listening on a port. `barksim run service` shows its output.',
-    !dryRun.hasBooted && `Port ${port} of the service is a guess. Check it if you edit the scenario.`,
+      `The service does not get as far as listening on a port, so ${port} is a guess. \`barksim run service\` shows its output.`,
     isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     dryRun.secrets.length > 0 &&
       'The files in /run/secrets exist only in the simulation. For `barksim record`, supply these secrets yourself.',
@@ -238,14 +270,14 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     lacksSchema &&
       `The database starts empty. Unless the service creates its tables, set \`migrate\` or \`sql\` of ${database.create}. If it does, and your tests insert rows directly, make the service the \`command\` of \`migrate\`, with \`stopAfter\`, before you record.`,
     lacksSqliteTables &&
-      'SQLite has no tables. `init` runs a script for them only if it just starts one Node.js program. Otherwise, create them in a module that you preload with `--import` in `nodeOptions`.',
+      "SQLite has no tables. Give the service the command that creates them, as in `build: cachedBuild({ command: 'npm run migrate' })`.",
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
     ),
     lacksSchema &&
       rowsFile !== undefined &&
       `The rows of ${rowsFile} are left out, because they need the tables of \`migrate\` or \`sql\`.`,
-    ...dryRun.gaps.map(({ text }) => text),
+    ...describeGaps(dryRun),
   ];
   return [...new Set(points.filter((point) => point !== false))];
 }

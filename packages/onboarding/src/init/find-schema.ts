@@ -3,12 +3,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { quote } from 'shell-quote';
 import type { Migration } from '@barksim/servers';
+import { findPrisma, type Prisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, withSiblings, type Package } from '../repository/packages.ts';
 import { commandsOf, scriptsRunBy } from '../repository/scripts.ts';
 import type { ProjectCommand } from './consent.ts';
 import type { DatabaseKind } from './server-kinds.ts';
 
-/** `migrate` and `sql` are options of a database server. */
+/** `migrate` and `sql` are options of a database server. For SQLite, they become a step of the build. */
 export interface Schema {
   readonly migrate?: Migration;
   readonly sql?: readonly string[];
@@ -70,6 +71,8 @@ export function findSchemas(
   const ofCommands = (list: (owner: Package) => Sequence[]): Schema[] =>
     owners.flatMap((owner) => list(owner).map((commands) => migrationOf(owner, commands, base.directory)));
   if (database?.rowsOption === 'documents') return ofCommands(documentSequences);
+  const prisma = findPrisma(service);
+  if (prisma !== undefined) return prismaSchemas(prisma, base.directory);
   return [
     ...ofCommands((owner) => withSeeds(owner, scriptSequences(owner))),
     ...owners.map(findSqitchChanges).flatMap(ofFiles),
@@ -88,6 +91,35 @@ export function variablesOf({ inputs }: Migration, base: string): string[] {
   );
   const text = files.map((file) => fs.readFileSync(path.join(base, file), 'utf8')).join('\n');
   return text.match(/(?<=\benv(?:\.|\[['"])|\bget\w*(?:<\w+>)?\(['"])[A-Z][A-Z\d_]+\b(?!\W{0,3}(?:\|\||\?\?))/g) ?? [];
+}
+
+/** `generate` would download the engine for migrations, which it does not use. */
+export function generateCommand(prisma: Prisma): ProjectCommand {
+  return toolCommand(prisma.owner, `PRISMA_SCHEMA_ENGINE_BINARY=/bin/true ${prismaLine(prisma, 'generate')}`);
+}
+
+function prismaLine({ isConfigured, schema }: Prisma, words: string): string {
+  return `prisma ${words}${isConfigured ? '' : ` --schema ${quoted(schema)}`}`;
+}
+
+/** The migrations of Prisma are plain SQL, so they need none of its engines. */
+function prismaSchemas(prisma: Prisma, base: string): Schema[] {
+  const { owner, migrations, seed } = prisma;
+  const seeds =
+    seed === undefined
+      ? findScripts(owner, SEEDS).map((name) => scriptCommand(owner, name))
+      : [toolCommand(owner, seed)];
+  const seeding = seeds.slice(0, 1).map((command) => [generateCommand(prisma), command]);
+  if (migrations === undefined) {
+    const push = toolCommand(owner, prismaLine(prisma, 'db push'));
+    return [...seeding, []].map((later) => migrationOf(owner, [push, ...later], base));
+  }
+  const sql = relativePath(base, path.join(owner.directory, migrations));
+  const seeded = seeding.map((commands) => ({
+    commands,
+    migrate: { sql, ...migrationOf(owner, commands, base).migrate! },
+  }));
+  return [...seeded, { sql: [sql] }];
 }
 
 function scriptSequences(owner: Package): Sequence[] {
@@ -162,16 +194,16 @@ function findScripts(owner: Package, patterns: readonly RegExp[]): string[] {
   return found.sort((left, right) => Number(isUnlikely(left)) - Number(isUnlikely(right)));
 }
 
-function scriptCommand(owner: Package, script: string): ProjectCommand {
+export function scriptCommand(owner: Package, script: string): ProjectCommand {
   const scripts = scriptsRunBy(owner, script).map((name) => [name, owner.scripts[name]!] as const);
   return { line: `npm run ${quoted(script)}`, directory: owner.directory, scripts };
 }
 
-function toolCommand({ directory }: Package, line: string): ProjectCommand {
+export function toolCommand({ directory }: Package, line: string): ProjectCommand {
   return { line, directory, scripts: [] };
 }
 
-function quoted(word: string): string {
+export function quoted(word: string): string {
   return /^[\w@:=./-]+$/.test(word) ? word : quote([word]);
 }
 

@@ -2,6 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { unescape } from 'node:querystring';
+import { DRIVERS } from '../prisma/engine-packages.ts';
+import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, withSiblings, type Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import {
@@ -9,6 +11,7 @@ import {
   kindOfVariable,
   POSTGRES,
   SERVER_KINDS,
+  SMTP,
   type DatabaseKind,
   type ServerKind,
   type SystemPackage,
@@ -24,13 +27,18 @@ export interface Server<Kind = ServerKind> extends Address {
   readonly user?: string | undefined;
   readonly database?: string | undefined;
   readonly password?: string | undefined;
+  readonly schema?: string | undefined;
   readonly replicaSet?: string | undefined;
+  /** False for a mail server for which the service has no user or no password. */
+  readonly login?: false | undefined;
   /** Whether the service has connected to it in a dry run. */
   readonly isCalled?: boolean;
 }
 
 /** A variable such as `RESET_DATABASE=0` names no database. */
 const EMPTY_OR_FLAG = /^(?:0|1|true|false|yes|no)?$/i;
+/** Matches the names of variables that select a database. */
+export const DIALECT = /(?:DIALECT|TYPE|CLIENT|(?<!MAX_|MIN_)CONNECTION|DRIVER)$/;
 const SUBSTITUTE = 'Replace its client with a module of your own, in the option `substitutes`';
 const OTHER_DIALECT = 'If your ORM also supports PostgreSQL, MySQL or SQLite, select that in `env`';
 
@@ -49,14 +57,18 @@ export const LACKING: readonly { name: string; clients: readonly string[]; port?
   { name: 'Memcached', clients: ['memcached', 'memjs'], port: 11_211, remedy: SUBSTITUTE },
   { name: 'the native client pg-native', clients: ['pg-native'], remedy: 'Use the default client of pg' },
   {
-    name: 'the native engine of Prisma',
-    clients: ['@prisma/client'],
-    remedy: 'Use Prisma 7 with a driver adapter, such as @prisma/adapter-pg',
+    name: 'a database over HTTP',
+    clients: ['@neondatabase/serverless', '@vercel/postgres', '@planetscale/database'],
+    remedy: SUBSTITUTE,
   },
 ];
 
+/** The native engine of Prisma counts as the adapter that takes its place. */
 function dependenciesOf(service: Package): string[] {
-  return withSiblings(service).flatMap(({ packages }) => Object.keys(packages));
+  const ofPrisma = DRIVERS[findPrisma(service)?.provider ?? '']?.adapter ?? [];
+  return withSiblings(service)
+    .flatMap(({ packages }) => Object.keys(packages))
+    .concat(ofPrisma);
 }
 
 export function serverKindsOf(service: Package): ServerKind[] {
@@ -67,9 +79,15 @@ export function serverKindsOf(service: Package): ServerKind[] {
 /** A service may have clients for several databases. Those that its settings name count, or else the first one. */
 export function expectKinds(service: Package, env: Variables): ServerKind[] {
   const kinds = serverKindsOf(service);
-  const databases = kinds.filter(isDatabase);
+  const databases = kinds.filter(isDatabase).filter(({ rowsOption }) => rowsOption !== 'sql' || !selectsSqlite(env));
   const named = databases.filter((kind) => isNamedIn(env, kind));
   return kinds.filter((kind) => !isDatabase(kind) || named.includes(kind) || kind === (named[0] ?? databases[0]));
+}
+
+function selectsSqlite(env: Variables): boolean {
+  return Object.entries(env).some(
+    ([name, value]) => DIALECT.test(name) && !name.includes('TEST') && /sqlite/i.test(value),
+  );
 }
 
 export function isNamedIn(env: Variables, { pattern, ports }: ServerKind): boolean {
@@ -111,9 +129,7 @@ export function systemPackagesOf(
 
 /** Returns a sentence for each dependency that leads to something which barksim lacks. */
 export function describeLacking(service: Package): string[] {
-  const all = dependenciesOf(service);
-  const hasAdapter = all.some((name) => name.startsWith('@prisma/adapter-'));
-  const names = all.filter((name) => !(hasAdapter && name === '@prisma/client'));
+  const names = dependenciesOf(service);
   return LACKING.flatMap(({ name, clients, remedy }) => {
     const client = clients.find((each) => names.includes(each));
     return client === undefined
@@ -147,15 +163,18 @@ export function expectServer(kind: ServerKind, env: Variables, database: Databas
     entries.find(([name]) => kindOfVariable(name, database) === kind && end.test(name))?.[1];
   const host = url?.hostname ?? valueOf(/HOST(?:NAME)?$/)?.match(/^[\w.-]+$/)?.[0] ?? 'localhost';
   const port = Number(url ? url.port : valueOf(/(?<!CLIENT_|UI_)PORT$/)) || kind.ports[0]!;
-  if (!isDatabase(kind)) return { kind, host, port };
   const user = unescape(url?.username ?? '') || valueOf(/USER(?:_?NAME)?$/);
   const password = unescape(url?.password ?? '') || valueOf(/(?:PASS|PASSWORD|PWD)$/);
+  if (kind === SMTP) return { kind, host, port, login: user && password ? undefined : false };
+  if (!isDatabase(kind)) return { kind, host, port };
   return {
     kind,
     host,
     port,
     ...(kind.checksPassword ? user && password && { user, password } : { user }),
     database: url?.pathname.slice(1) || valueOf(/(?:(?<!USER)_NAME|DATABASE|_DB)$/)?.match(/^[^/]+$/)?.[0],
+    // A parameter of Prisma.
+    schema: kind.schema && url?.searchParams.getAll('schema').find((name) => name !== kind.schema),
     replicaSet: url?.searchParams.get('replicaSet') ?? undefined,
   };
 }

@@ -4,12 +4,14 @@ import path from 'node:path';
 import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
 import type { Frontend, Outcome, Terminal } from '../frontend.ts';
+import { describeLimit, findPrisma, listMissingPackages } from '../prisma/find-prisma.ts';
 import { ProjectError } from '../project-error.ts';
-import { isFile, nearestWith, relativePath } from '../repository/packages.ts';
+import { isFile, nearestWith, relativePath, type Package } from '../repository/packages.ts';
 import { Consent } from './consent.ts';
 import type { Finding } from './examine-service.ts';
 import { systemPackagesOf } from './find-servers.ts';
 import type { TestedScenario } from './first-test.ts';
+import { findFramework } from './frameworks.ts';
 import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
 import { findRecording, linesToAdd } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
@@ -134,7 +136,7 @@ async function initService(context: Context, file: string): Promise<Outcome> {
   if (service === undefined && !isEdited) {
     printParagraph(
       terminal,
-      'Not tested: `init` finds no service. It expects a script "start" or "dev" that runs a file with Node.js.',
+      'Not tested: `init` finds no service. It expects a script "start" or "dev" that runs a file with Node.js, or Next.js, React Router, SvelteKit or Nuxt.',
     );
     printHints(terminal, project, [[barksimLine(project, 'init --example'), 'writes a small example']]);
     return 'inconclusive';
@@ -143,12 +145,14 @@ async function initService(context: Context, file: string): Promise<Outcome> {
   const folders = others.map(({ directory }) => path.relative('', directory) || '.');
   if (others.length > 0)
     tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
+  if (!isEdited && !checkPrisma(context, service!)) return 'inconclusive';
   const { examineScenario, examineService } = await import('./examine-service.ts');
   if (stateOf(file) === 'unedited') consent.recall(fs.readFileSync(file, 'utf8'));
   const examine = isEdited ? examineScenario : examineService;
   const finding = await examine({ project, service: service ?? project, file, loader, consent, tell });
-  printFinding(terminal, finding);
+  if (finding !== undefined) printFinding(terminal, finding);
   printRefusals(context);
+  if (finding === undefined) return 'inconclusive';
   adviseOnRecording(terminal, project, isEdited ? [file] : []);
   terminal.print('');
   if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
@@ -166,6 +170,27 @@ async function initService(context: Context, file: string): Promise<Outcome> {
       'searches longer, and shows what was tested',
     ],
   });
+}
+
+/** Returns false, and says why, if the service has a client of Prisma that cannot run yet. */
+function checkPrisma({ terminal, project }: Context, service: Package): boolean {
+  const prisma = findPrisma(service);
+  if (prisma === undefined) return true;
+  const limit = describeLimit(prisma);
+  if (limit !== undefined) {
+    printParagraph(terminal, `Not tested: ${limit}`);
+    return false;
+  }
+  const missing = listMissingPackages(service, prisma);
+  if (missing.length === 0) return true;
+  printParagraph(
+    terminal,
+    `Not tested: the native engine of Prisma ${prisma.version} can't run in a simulation. barksim uses Prisma's engine in WebAssembly instead, which needs a driver. Your code stays as it is. Install it, and run \`init\` again:`,
+  );
+  const folder = path.relative('', service.directory);
+  const install = commandLine(project, 'add', '-D', '-E', ...missing);
+  terminal.print(`\n  ${folder === '' ? install : `(cd ${folder} && ${install})`}`);
+  return false;
 }
 
 function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
@@ -218,7 +243,10 @@ function recordingHints(project: UserProject): Hint[] {
   };
   return [
     ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests of your API tests'),
-    ...hint(['start:dev', 'dev', 'start'], 'records while you use the service'),
+    ...hint(
+      findFramework(project) ? ['start', 'preview', 'dev'] : ['start:dev', 'dev', 'start'],
+      'records while you use the service',
+    ),
   ];
 }
 

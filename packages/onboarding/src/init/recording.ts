@@ -12,6 +12,8 @@ export interface Recording {
   /** Tokens and rows that the tests have made are valid at this date. */
   readonly startDate: string | undefined;
   readonly hasMails: boolean;
+  /** The path of each request. */
+  readonly paths: readonly string[];
   /** The files with rows that exist. */
   readonly rows: Partial<typeof RECORDED_ROWS>;
 }
@@ -21,16 +23,41 @@ export function findRecording(base: string): Recording | undefined {
   const file = path.join(base, RECORDED_REQUESTS);
   if (!isFile(file)) return undefined;
   try {
-    const entries: { startedDateTime?: string; _mails?: unknown[] }[] = JSON.parse(fs.readFileSync(file, 'utf8')).log
-      .entries;
+    const entries: { startedDateTime?: string; _mails?: unknown[]; request: { url: string } }[] = JSON.parse(
+      fs.readFileSync(file, 'utf8'),
+    ).log.entries;
     return {
       startDate: entries[0]?.startedDateTime,
       hasMails: entries.some(({ _mails: mails = [] }) => mails.length > 0),
+      paths: entries.map(({ request }) => new URL(request.url).pathname),
       rows: Object.fromEntries(Object.entries(RECORDED_ROWS).filter(([, name]) => isFile(path.join(base, name)))),
     };
   } catch {
     throw new ProjectError(`cannot read ${RECORDED_REQUESTS}: expected a HAR file, as \`barksim record\` writes it`);
   }
+}
+
+/**
+ * Tests often mount the routes without the prefix that the entry point adds. Returns the prefix with which most recorded paths
+ * match a route, such as `GET /api/notes/:id`. Prefers none.
+ */
+export function findPrefix({ paths }: Recording, routes: readonly string[]): string {
+  const patterns = routes.map((route) => route.split(' ')[1]!.split('/'));
+  const matches = (segments: readonly string[]): boolean =>
+    patterns.some(
+      (pattern) =>
+        pattern.length === segments.length && pattern.every((part, at) => part === segments[at] || /^[:[]/.test(part)),
+    );
+  // A parameter alone would match any path.
+  const countMatches = (prefix: string): number =>
+    paths.filter(
+      (each) =>
+        matches((prefix + each).replace(/(?<=.)\/$/, '').split('/')) && patterns.flat().includes(each.split('/')[1]!),
+    ).length;
+  const prefixes = patterns.flatMap((pattern) => pattern.map((_, at) => pattern.slice(0, at).join('/')));
+  return [...new Set(prefixes)]
+    .filter((prefix) => !/[:[]/.test(prefix))
+    .reduce((best, prefix) => (countMatches(prefix) > countMatches(best) ? prefix : best), '');
 }
 
 /** Returns the lines that a scenario with this text lacks in order to use the recording. */
@@ -40,11 +67,13 @@ export function linesToAdd(text: string, { startDate, hasMails, rows }: Recordin
   const mails = hasMails ? `, mails: 'http://${mail}:8025/mails'` : '';
   const forRequests = [
     "import { recordedRequests } from 'barksim';",
-    ...(startDate === undefined ? [] : [`startDate: '${startDate}', // in defineScenario`]),
-    `...recordedRequests('${RECORDED_REQUESTS}', { baseUrl: '${baseUrl}'${mails} }), // in workload, in place of a step with a TODO`,
+    `...recordedRequests('${RECORDED_REQUESTS}', { baseUrl: '${baseUrl}'${mails} }), // in workload`,
   ];
   return [
     ...(text.includes(RECORDED_REQUESTS) ? [] : forRequests),
+    ...(startDate === undefined || text.includes('startDate')
+      ? []
+      : [`startDate: '${startDate}', // in defineScenario`]),
     ...Object.entries(rows)
       .filter(([, file]) => !text.includes(file))
       .map(([option, file]) => `${option}: '${file}', // in the options of the database, after other files`),

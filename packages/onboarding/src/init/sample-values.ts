@@ -1,16 +1,16 @@
 /** Makes up values for variables that a template leaves open. The user reads them in the scenario. */
 import { generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
 import type { Variables } from '../repository/settings.ts';
-import { expectServer } from './find-servers.ts';
+import { DIALECT, expectServer } from './find-servers.ts';
 import { isDatabase, kindOfVariable, POSTGRES, SERVER_KINDS, type DatabaseKind } from './server-kinds.ts';
 
 /** It has 32 characters, which many libraries demand. */
 const SECRET = '0123456789abcdef'.repeat(2);
-const PLACEHOLDER = /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|^your[\w -]*$|^x{3,}$|^\.\.\.$|^\*+$/i;
+const PLACEHOLDER =
+  /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|^your[\w -]*$|^x{3,}$|^\.\.\.$|\*{3}|^(?:change|replace)[_ -]?(?:me|this|with)/i;
 
 /** Values of each usual type, for a variable whose name has misled. */
 const OF_EACH_TYPE = ['10', 'false', 'http://localhost:3000', 'barksim@example.com', '1h', SECRET.repeat(2)];
-const DIALECT = /(?:DIALECT|TYPE|CLIENT|(?<!MAX_|MIN_)CONNECTION|DRIVER)$/;
 
 let keyPair: KeyPairKeyObjectResult | undefined;
 
@@ -75,12 +75,6 @@ export function nextValue(refused: string, complaint: string): string | undefine
   const [, choice] =
     /(?:one of(?: the following values)?|in choices|enum value\. Expected)\W+([\w-]+)/.exec(complaint) ?? [];
   return choice ?? OF_EACH_TYPE[OF_EACH_TYPE.indexOf(refused) + 1];
-}
-
-/** Whether a variable selects another database than the main one. */
-export function selectsOtherDatabase(name: string, value: string, main: DatabaseKind): boolean {
-  const isDialect = kindOfVariable(name, main) === main && DIALECT.test(name);
-  return isDialect && /sqlite|postgres|mysql|maria|mssql/.test(value) && !main.pattern.test(value);
 }
 
 export function sampleValue(name: string, env: Variables, main: DatabaseKind = POSTGRES): string {

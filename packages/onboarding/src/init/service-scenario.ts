@@ -4,14 +4,15 @@ import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
 import type { Gap } from '@barksim/sim-core';
 import { relativePath } from '../repository/packages.ts';
-import { readTemplate } from './templates.ts';
+import { readTemplate, type Template } from './templates.ts';
 import { checksumOf } from './consent.ts';
-import type { Draft } from './draft.ts';
+import { schemaOf, type Draft } from './draft.ts';
 import { isLocal, mainDatabaseOf, nodeNameOf, type Address, type Server } from './find-servers.ts';
+import { listFileRoutes } from './frameworks.ts';
 import type { Files } from './project-files.ts';
 import { RECORDED_REQUESTS, type Recording } from './recording.ts';
 import { SMTP } from './server-kinds.ts';
-import { findUnbuiltSiblings, importPathOf } from './start-command.ts';
+import { findUnbuiltSiblings, importPathOf, type StartCommand } from './start-command.ts';
 
 export interface Workload {
   readonly port: number;
@@ -22,14 +23,15 @@ export interface Workload {
   readonly openApi: string | undefined;
   /** The routes that need no data, such as `GET /orders`. A recording takes their place. */
   readonly routes: readonly string[];
-  /** A write that does not succeed yet. Its step keeps the scenario from passing. */
-  readonly openWrite: string | undefined;
-  /** The recorded routes that never succeed. */
+  /** Whether writes need data. The scenario then names the recording, and does not pass until that exists. */
+  readonly needsRecording: boolean;
+  /** The start of the paths of the service that the recorded ones lack, such as `/api`. */
+  readonly prefix: string;
+  /** The recorded routes that never succeed, and the hosts that the service can do without. */
   readonly waivers: readonly Gap[];
 }
 
 const CREATE_FILES = 'sim/create-files.cjs';
-export const CREATE_TABLES = 'sim/create-tables.mjs';
 const COMMENT_WIDTH = 116;
 
 export interface TextOptions {
@@ -42,31 +44,32 @@ export interface TextOptions {
 
 export function scenarioText(draft: Draft, options: TextOptions): string {
   const { workload, openPoints = [] } = options;
-  const { env, givenEnv, servers } = draft;
+  const { env, servers, build, sqlite } = draft;
+  const allowed = [...(build?.commands ?? []), ...(schemaOf(draft).commands ?? [])];
+  const buildEnv = build && (build.env ?? env);
   const names = [
     'defineScenario',
     'nodeProcess',
-    ...only(workload?.recording, 'recordedRequests'),
+    ...only(workload?.needsRecording, 'recordedRequests'),
     ...only(draft.stubs[0], 'stub'),
   ];
-  const creators = [...new Set(servers.map(({ kind }) => kind.create))].sort();
+  const creators = [...new Set(servers.map(({ kind }) => kind.create)), ...only(build ?? sqlite, 'cachedBuild')].sort();
   return [
     ...openPoints.flatMap((point) => commentOf(`TODO: ${point}`)),
     ...only(
-      draft.allowed,
-      `// \`barksim init\` asks again if the scripts that you have allowed change. (${draft.allowed?.map(checksumOf).join(' ')})`,
+      allowed[0],
+      `// \`barksim init\` asks again if the scripts that you have allowed change. (${[...new Set(allowed.map(checksumOf))].join(' ')})`,
     ),
     `import { ${names.join(', ')} } from 'barksim';`,
-    ...only(servers[0], `import { ${creators.join(', ')} } from 'barksim/servers';`),
+    ...only(creators[0], `import { ${creators.join(', ')} } from 'barksim/servers';`),
     '',
     '// The service sees only these variables. barksim hides your .env file from it.',
+    ...only(buildEnv, 'const buildEnv = {', ...variableLines(draft, Object.entries(buildEnv ?? {})), '};'),
     'const env = {',
-    ...Object.entries(env).map(
-      ([name, value]) => `  ${key(name)}: ${literal(value)},${value === givenEnv[name] ? '' : ' // made up'}`,
-    ),
-    ...only(
-      draft.sqliteCommands,
-      `  BARKSIM_MIGRATIONS: JSON.stringify(${literal(draft.sqliteCommands)}), // for ${CREATE_TABLES}`,
+    ...only(buildEnv, '  ...buildEnv,'),
+    ...variableLines(
+      draft,
+      Object.entries(env).filter(([name, value]) => value !== buildEnv?.[name]),
     ),
     ...only(draft.files, `  BARKSIM_FILES: JSON.stringify(${literal(draft.files)}), // for ${CREATE_FILES}`),
     '};',
@@ -90,22 +93,35 @@ export function scenarioText(draft: Draft, options: TextOptions): string {
   ].join('\n');
 }
 
+function variableLines({ givenEnv }: Draft, entries: readonly [string, string][]): string[] {
+  return entries.map(([name, value]) => {
+    const given = givenEnv[name];
+    const note = given ? ` // in place of ${printable(literal(given))}` : ' // made up';
+    return `  ${key(name)}: ${literal(value)},${value === given ? '' : note}`;
+  });
+}
+
 /** Returns the other files that the scenario names. */
 export function supportFiles(draft: Draft): Files {
-  const preloaded = preloadsOf(draft).map(([file, text]) => [path.join(draft.service.directory, file), text]);
-  return { ...stubFiles(draft), ...Object.fromEntries(preloaded) };
+  const programs = programFilesOf(draft).map(([file, text]) => [path.join(draft.service.directory, file), text]);
+  return { ...stubFiles(draft), ...Object.fromEntries(programs) };
 }
 
 export function stubFiles({ base, stubs }: Draft): Files {
   return Object.fromEntries(stubs.map((stub) => [path.join(base, stubFileOf(stub)), readTemplate('stub.mjs')]));
 }
 
-/** Returns the paths in the package, and the texts, of the support files that the service preloads. */
-export function preloadsOf({ files, sqliteCommands }: Draft): [string, string][] {
+/** Returns the paths in the package, and the texts, of the support files that the service runs. */
+export function programFilesOf({ files, start }: Draft): [string, string][] {
+  const starter = starterOf(start);
   return [
     ...only<[string, string]>(files, [CREATE_FILES, readTemplate('create-files.cjs')]),
-    ...only<[string, string]>(sqliteCommands, [CREATE_TABLES, readTemplate('create-tables.mjs')]),
+    ...(starter === undefined ? [] : [[start.file, readTemplate(starter)] as [string, string]]),
   ];
+}
+
+function starterOf({ file, framework }: StartCommand): Template | undefined {
+  return file === framework?.server[0] ? framework.template : undefined;
 }
 
 export function stubFileOf(stub: Address): string {
@@ -117,7 +133,7 @@ function stubNameOf({ host, port }: Address): string {
 }
 
 function serverLines(draft: Draft, server: Server, workload: Workload | undefined): string[] {
-  const { kind, port, user, password, database, replicaSet } = server;
+  const { kind, port, user, password, database, schema, replicaSet, login } = server;
   const isMain = server === mainDatabaseOf(draft.servers);
   const migrate = isMain ? draft.schema.migrate : undefined;
   const options = optionLines({
@@ -125,7 +141,9 @@ function serverLines(draft: Draft, server: Server, workload: Workload | undefine
     user,
     password,
     database,
+    schema,
     replicaSet,
+    login,
     ...(isMain && rowFilesOf(draft, workload?.recording)),
   });
   const start = `${key(nodeNameOf(draft.servers, server))}: ${kind.create}(`;
@@ -159,18 +177,39 @@ function serviceLines(draft: Draft, given: TextOptions): string[] {
   const { workload, placeOf = (file) => importPathOf(service, start, file) } = given;
   const options = optionLines({
     args: start.args,
-    nodeOptions: [
-      ...only(draft.files, '--require', placeOf(CREATE_FILES)),
-      ...only(draft.sqliteCommands, '--import', placeOf(CREATE_TABLES)),
-      ...start.nodeOptions,
-    ],
+    nodeOptions: [...only(draft.files, '--require', placeOf(CREATE_FILES)), ...start.nodeOptions],
     substitutes: findUnbuiltSiblings(service, base),
     waitFor: addressesOf(draft).map(({ node, port }) => `${node}:${port}`),
     ready: workload?.port,
   });
-  const file = `./${relativePath(base, path.join(service.directory, start.file))}`;
-  const env = workload === undefined ? "env: { ...env, BARKSIM_TRIES_ROUTES: 'true' }," : 'env,';
-  return [`service: nodeProcess(${literal(file)}, {`, ...indented([env, ...options]), '}),'];
+  const file =
+    (starterOf(start) && given.placeOf?.(start.file)) ??
+    `./${relativePath(base, path.join(service.directory, start.file))}`;
+  const routes = start.framework === undefined ? [] : ['GET /', ...listFileRoutes(service, start.framework)];
+  const env = workload === undefined ? `env: { ...env, BARKSIM_ROUTES: ${literal(JSON.stringify(routes))} },` : 'env,';
+  return [`service: nodeProcess(${literal(file)}, {`, ...indented([env, ...buildLines(draft), ...options]), '}),'];
+}
+
+/** A dry run has another `base`. Its paths still lead to the project, so that the scenario finds its build in the cache. */
+function buildLines({ base, service, build, sqlite }: Draft): string[] {
+  const relative = (file: string): string => relativePath(base, path.resolve(sqlite?.base ?? '', file));
+  const linesOf = (command: string | undefined, cwd: string, inputs: readonly string[] = []): string[] =>
+    optionLines({ command, cwd: relative(cwd) || undefined, inputs: inputs.map(relative) });
+  const { migrate, sql: [sql = migrate?.sql] = [], file } = sqlite ?? {};
+  const steps = [
+    ...only(build, [...linesOf(build?.line, service.directory, build?.inputs), 'env: buildEnv,']),
+    ...only(sqlite, [
+      ...optionLines({ sql: sql && { [relative(file!)]: relative(sql) } }),
+      ...linesOf(migrate?.command, migrate === undefined ? service.directory : (migrate.cwd ?? '.'), migrate?.inputs),
+      ...only(migrate, 'env,'),
+    ]),
+  ];
+  return only(
+    steps[0],
+    'build: cachedBuild(',
+    ...indented(steps.flatMap((lines) => ['{', ...indented(lines), '},'])),
+    '),',
+  );
 }
 
 function addressesOf(draft: Draft): (Address & { node: string })[] {
@@ -206,26 +245,25 @@ function commentOf(text: string): string[] {
 }
 
 function workloadLines(draft: Draft, workload: Workload): string[] {
-  const { port, recording, routes, openWrite, openApi, startsLate } = workload;
-  const baseUrl = `http://service:${port}`;
+  const { port, recording, routes, needsRecording, prefix, openApi, startsLate } = workload;
+  // A framework compares the host of a form with its origin, and a login compares that with its settings.
+  const origin = `http://${draft.start.framework === undefined ? 'service' : 'localhost'}:${port}`;
   const mail = draft.servers.find(({ kind }) => kind === SMTP);
-  const mails = mail && recording?.hasMails ? `http://${nodeNameOf(draft.servers, mail)}:8025/mails` : undefined;
-  const steps = recording
-    ? [
-        `...recordedRequests(${literal(RECORDED_REQUESTS)}, {`,
-        ...indented(optionLines({ baseUrl, openApi, mails })),
-        '}),',
-      ]
-    : [
-        ...routes.flatMap((route) => stepLines(baseUrl, route)),
-        ...(openWrite === undefined
-          ? []
-          : [
-              '// TODO: Make this write succeed, with a real path, body and login.',
-              "// If the service only reads, delete this step and `serialRuns`, and add 'writes/succeed' to `rules.disable`.",
-              ...stepLines(baseUrl, openWrite),
-            ]),
-      ];
+  const mails = mail && `http://${nodeNameOf(draft.servers, mail)}:8025/mails`;
+  const steps = [
+    ...only(recording === undefined, ...routes.flatMap((route) => stepLines(origin, route))),
+    ...only(
+      needsRecording && recording === undefined,
+      '// TODO: Record some writes with `barksim record`, or replace this with steps that write.',
+      "// If the service only reads, delete this and `serialRuns`, and add 'writes/succeed' to `rules.disable`.",
+    ),
+    ...only(
+      needsRecording,
+      `...recordedRequests(${literal(RECORDED_REQUESTS)}, {`,
+      ...indented(optionLines({ baseUrl: origin + prefix, openApi, mails })),
+      '}),',
+    ),
+  ];
   return [
     ...optionLines({ startDate: recording?.startDate }),
     ...only(

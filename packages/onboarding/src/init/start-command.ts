@@ -1,11 +1,9 @@
 /** Finds the services of a project, and how each starts: from its scripts, its main file, or the usual names of files. */
 import path from 'node:path';
 import {
-  directoriesAbove,
   findMembers,
   isFile,
   OUTPUT_FOLDERS,
-  readPackage,
   readYaml,
   relativePath,
   withSiblings,
@@ -14,6 +12,7 @@ import {
 import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
 import type { Variables } from '../repository/settings.ts';
 import { serverKindsOf } from './find-servers.ts';
+import { findFramework, type Framework } from './frameworks.ts';
 
 export interface StartCommand {
   /** Relative to the package, such as `src/server.ts`. */
@@ -21,6 +20,8 @@ export interface StartCommand {
   readonly env: Variables;
   readonly args: readonly string[];
   readonly nodeOptions: readonly string[];
+  /** Set if the program needs the build of a framework. */
+  readonly framework?: Framework;
 }
 
 /** The scripts for development come first, because they fit the templates of settings and need no build. */
@@ -55,12 +56,13 @@ export function findServices(project: Package): Package[] {
     each.directory.startsWith(project.directory + path.sep),
   );
   const hasFramework = ({ packages }: Package): boolean => Object.keys(packages).some((name) => FRAMEWORKS.test(name));
+  const hasStart = (each: Package): boolean => commandsInScripts(each).length > 0 || frameworkStarts(each).length > 0;
   const score = (each: Package): number =>
     2 * Number(hasFramework(each)) +
-    2 * Number(commandsInScripts(each).length > 0) +
+    2 * Number(hasStart(each)) +
     Number(serverKindsOf(each).length > 0) +
     Number(each === project || /api|server|backend/.test(path.basename(each.directory)));
-  const candidates = [project, ...members.filter((each) => hasFramework(each) || commandsInScripts(each).length > 0)];
+  const candidates = [project, ...members.filter((each) => hasFramework(each) || hasStart(each))];
   return candidates
     .filter((each) => findStartCommands(each).length > 0)
     .sort((left, right) => score(right) - score(left));
@@ -68,6 +70,8 @@ export function findServices(project: Package): Package[] {
 
 /** Returns the ways to start a package, with one for each file. A source comes before its build, which may be stale. */
 export function findStartCommands(owner: Package): StartCommand[] {
+  const ofFramework = frameworkStarts(owner);
+  if (ofFramework.length > 0) return ofFramework;
   const withFiles = (command: StartCommand): StartCommand[] =>
     [findSource(owner.directory, command.file), findProgram(owner.directory, command.file)].flatMap((file) =>
       file === undefined ? [] : [withTranspiler(owner, { ...command, file })],
@@ -81,6 +85,29 @@ export function findStartCommands(owner: Package): StartCommand[] {
   }));
   const all = [...named, ...built];
   return all.filter(({ file }, at) => all.findIndex((each) => each.file === file) === at);
+}
+
+/** A project may wrap the build in a server of its own, which its script `start` then runs. */
+function frameworkStarts(owner: Package): StartCommand[] {
+  const framework = findFramework(owner);
+  // A library of components has the framework too.
+  if (framework === undefined || !START_SCRIPTS.some((name) => name in owner.scripts)) return [];
+  const [file, ...args] = framework.server;
+  const last = commandsOf(owner, 'start').at(-1);
+  const own = last && readCommand(owner, last);
+  const source = own && (findSource(owner.directory, own.file) ?? findProgram(owner.directory, own.file));
+  const isWrapper = source !== undefined && !isBuild({ file: source }) && !source.startsWith('.');
+  const usual = {
+    file,
+    args: last?.words[0]!.endsWith('-serve') ? last.words.slice(1) : args,
+    env: {},
+    nodeOptions: [],
+  };
+  return [...(isWrapper ? [{ ...own!, file: source }] : []), usual].map((start) => ({
+    ...start,
+    env: { ...start.env, NODE_ENV: 'production' },
+    framework,
+  }));
 }
 
 /** barksim takes the place of tsx, which accepts the same mix of `import` and `require` as the other transpilers. */
@@ -98,25 +125,6 @@ function commandsInScripts(owner: Package): StartCommand[] {
   );
 }
 
-/** Returns the arguments of Node.js for a command that runs a file or an installed tool. Otherwise returns undefined. */
-export function nodeArgumentsOf(owner: Package, command: ScriptCommand, start: StartCommand): string[] | undefined {
-  const own = readCommand(owner, command);
-  if (own !== undefined) {
-    // If the service runs only as a build, so do its other programs.
-    const built = isBuild(start) ? findBuild(owner.directory, own.file) : undefined;
-    return [built === undefined ? own.file : importPathOf(owner, start, built), ...own.args];
-  }
-  const [program, ...args] = command.words;
-  const tools = Object.keys(owner.packages).flatMap((name) =>
-    directoriesAbove(owner.directory).flatMap((each) => {
-      const { bin = {}, directory } = readPackage(path.join(each, 'node_modules', name));
-      const file = (typeof bin === 'string' ? { [name]: bin } : bin)[path.basename(program!)];
-      return file === undefined ? [] : [relativePath(owner.directory, path.join(directory, file))];
-    }),
-  );
-  return tools[0] === undefined ? undefined : [tools[0], ...args];
-}
-
 function readCommand(owner: Package, { words, env }: ScriptCommand): StartCommand | undefined {
   const [program, ...rest] = [path.basename(words[0]!), ...words.slice(1)];
   const command = { env, args: [], nodeOptions: [] };
@@ -131,10 +139,8 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
   }
   if (!RUNS_PROGRAMS.test(program)) return undefined;
-  // `ace` is the command line of AdonisJS. Since version 6, it only adds a compiler to these files.
+  // `ace` is the command line of AdonisJS. Since version 6, it only adds a compiler to this file.
   if (rest[0] === 'ace' && rest[1] === 'serve') return { ...command, file: 'bin/server.ts' };
-  if (rest[0] === 'ace')
-    return { ...command, file: findProgram(owner.directory, 'bin/console') ?? 'ace', args: rest.slice(1) };
   const parts = rest
     .map((word) => (word === '.' ? (owner.main ?? 'index') : word))
     .flatMap((word) => (PRELOADS.includes(word.split('=')[0]!) ? word.split('=') : word));
@@ -182,7 +188,7 @@ export function importPathOf({ directory }: Package, start: StartCommand, file: 
   return path.posix.relative(folder!, file).replace(/^(?!\.\.\/)/, './');
 }
 
-export function isBuild({ file }: StartCommand): boolean {
+export function isBuild({ file }: Pick<StartCommand, 'file'>): boolean {
   return OUTPUT_FOLDERS.some((folder) => file.startsWith(`${folder}/`));
 }
 

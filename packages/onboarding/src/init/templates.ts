@@ -4,13 +4,14 @@ import fs from 'node:fs';
 /** The bundle of barksim has a copy of this folder. Only that has `counter.sim.js`, made from the TypeScript file. */
 const TEMPLATES = new URL('../../templates/', import.meta.url);
 
-type Template =
+export type Template =
   | 'cluster.sim.mjs'
   | `counter.sim.${'ts' | 'js'}`
   | 'create-files.cjs'
-  | 'create-tables.mjs'
   | 'devcontainer.json'
   | 'observer.cjs'
+  | 'start-next.cjs'
+  | 'start-sveltekit.mjs'
   | 'stub.mjs'
   | 'workflow.yml';
 

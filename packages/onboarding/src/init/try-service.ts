@@ -2,15 +2,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { isFile } from '../repository/packages.ts';
-import { commandsIn } from '../repository/scripts.ts';
 import { readTemplate } from './templates.ts';
-import type { Consent, ProjectCommand } from './consent.ts';
-import { amend, differs, withSamples, type Draft } from './draft.ts';
+import type { Consent } from './consent.ts';
+import { amend, differs, schemaOf, withNamedVariables, withSamples, type Draft } from './draft.ts';
+import { findBuilds } from './find-build.ts';
 import { variablesOf, type Schema } from './find-schema.ts';
 import { hasSqliteClient, importsNodeSqlite, mainDatabaseOf } from './find-servers.ts';
 import type { DatabaseKind } from './server-kinds.ts';
-import { CREATE_TABLES, preloadsOf, scenarioText, stubFiles, type Workload } from './service-scenario.ts';
-import { isBuild, nodeArgumentsOf } from './start-command.ts';
+import { programFilesOf, scenarioText, stubFiles, type Workload } from './service-scenario.ts';
+import { isBuild } from './start-command.ts';
 import { lacksModule, tryFile, type DryRun } from './dry-run.ts';
 
 export interface Attempt {
@@ -25,25 +25,34 @@ type FindSchemas = (database?: DatabaseKind) => readonly Schema[];
 
 /** A service may name only one missing variable at each start. */
 const MAX_DRY_RUNS = 20;
+const MAX_BUILDS = 5;
 const OBSERVER = 'observer.cjs';
 /** In the copy of the service's package. Outside of its own package, a process sees only folders of this name. */
 const PRELOADS = '.barksim-dry-run/node_modules';
-const PURPOSE = 'set up the database from a temporary copy of your project';
+const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
+const FOR_BUILD = 'build the service in a temporary copy of your project';
 /** Node.js loads each path only once. */
 let dryRunCount = 0;
 
-/** Returns the first of the drafts that boots, or else how far the first one gets, or its build if it lacks a module. */
+/**
+ * Returns the first of the drafts that boots, or else how far the first one gets, or its build if it lacks a module. Returns
+ * undefined if the user allows no build.
+ */
 export async function tryService(
   drafts: readonly Draft[],
   findSchemas: FindSchemas,
   consent: Consent,
   tell: (text: string) => void,
-): Promise<Attempt> {
+): Promise<Attempt | undefined> {
   const attempts: Attempt[] = [];
   for (const draft of drafts) {
-    tell(`Starting ${path.relative('', path.join(draft.service.directory, draft.start.file))} in a simulation.`);
+    const { file, framework } = draft.start;
+    const name =
+      file === framework?.server[0] ? framework.name : path.relative('', path.join(draft.service.directory, file));
+    tell(`Starting ${name} in a simulation.`);
     // A migration needs the variables and the login that these dry runs find.
-    const bare = await complete(draft);
+    const bare = await addBuild(draft, consent);
+    if (bare === undefined) return undefined;
     const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, findSchemas), consent));
     if (attempt.dryRun.hasBooted) return attempt;
     attempts.push(attempt);
@@ -52,10 +61,24 @@ export async function tryService(
   return built !== undefined && lacksModule(attempts[0]!.dryRun) ? built : attempts[0]!;
 }
 
+/** Returns the attempt of the first build that succeeds, or else of the first one. */
+async function addBuild(draft: Draft, consent: Consent): Promise<Attempt | undefined> {
+  const { service, start, prisma } = draft;
+  let failed: Attempt | undefined;
+  for (const build of findBuilds(service, start.framework, prisma)) {
+    if (!(await consent.allows(build.commands, FOR_BUILD))) break;
+    const attempt = await complete({ ...(failed?.draft ?? draft), build });
+    if (attempt.dryRun.report !== undefined) return attempt;
+    failed ??= attempt;
+  }
+  // The user may have generated the client of Prisma.
+  return failed ?? (start.framework === undefined ? complete(draft) : undefined);
+}
+
 /** A service that does not start with the empty reply of a stub may not call that host in its mode for tests. */
 async function avoidStubs(attempt: Attempt): Promise<Attempt> {
   const { draft, dryRun } = attempt;
-  if (dryRun.hasBooted || draft.stubs.length === 0) return attempt;
+  if (dryRun.hasBooted || draft.stubs.length === 0 || draft.givenEnv['NODE_ENV']) return attempt;
   const forTests = await complete({ ...draft, stubs: [], env: { ...draft.env, NODE_ENV: 'test' } });
   return forTests.dryRun.hasBooted ? { ...attempt, ...forTests } : attempt;
 }
@@ -69,33 +92,33 @@ export function usedDatabaseOf({ servers, service }: Draft): DatabaseKind | unde
 /** Returns a draft for each schema that suits the database of the service. */
 function withSchemas({ draft, dryRun }: Attempt, findSchemas: FindSchemas): Draft[] {
   const database = usedDatabaseOf(draft);
-  if (database !== undefined)
-    return findSchemas(database).map((schema) => ({ ...draft, schema, allowed: schema.commands }));
+  if (database !== undefined) return findSchemas(database).map((schema) => ({ ...draft, schema }));
   const usesSqlite = hasSqliteClient(draft.service) || importsNodeSqlite(draft.service);
   if (!usesSqlite || dryRun.tables.includes('sqlite') || lacksModule(dryRun)) return [];
-  return findSchemas().flatMap(({ commands }) => {
-    const sqliteCommands = commands?.map((command) => soleProgramOf(draft, command));
-    return sqliteCommands?.every((each) => each !== undefined) ? [{ ...draft, sqliteCommands, allowed: commands }] : [];
-  });
+  const file = findSqliteFile(draft);
+  return findSchemas()
+    .filter(({ sql, migrate }) => file !== undefined || (sql ?? migrate?.sql) === undefined)
+    .map((schema) => ({ ...draft, sqlite: { ...schema, file, base: draft.base } }));
 }
 
-/** A simulation has no shell. Returns the arguments of Node.js if a command does nothing but run one program. */
-function soleProgramOf({ service, start }: Draft, { line, directory, scripts }: ProjectCommand): string[] | undefined {
-  const [command, ...others] = commandsIn(service, line);
-  const isPlain = scripts.every(([name, text]) => /^[\w@:=.,/ -]+$/.test(text) && !/^(?:pre|post(?!gres))/.test(name));
-  const isSole = command !== undefined && others.length === 0 && Object.keys(command.env).length === 0;
-  return directory === service.directory && isPlain && isSole ? nodeArgumentsOf(service, command, start) : undefined;
+/** Returns the absolute path that the settings give. The native engine of Prisma takes it relative to the schema. */
+function findSqliteFile({ env, prisma, service }: Draft): string | undefined {
+  const address = [prisma?.url, env[prisma?.variable ?? ''], ...Object.values(env)].find((value = '') =>
+    /^file:|^[\w./-]+\.(?:db|sqlite3?)$/.test(value),
+  );
+  const folder = prisma?.hasNativeEngine ? path.join(prisma.owner.directory, prisma.schema, '..') : service.directory;
+  return address && path.resolve(folder, address.replaceAll(/^file:|\?.*/g, ''));
 }
 
 /** Only this function gives a schema to a draft, so a scenario has no command that the user has not allowed. */
 async function addSchema(bare: Attempt, drafts: readonly Draft[], consent: Consent): Promise<Attempt> {
   const schemaErrors: string[] = [];
   for (const draft of drafts) {
-    if (!(await consent.allows(draft.allowed ?? [], PURPOSE))) continue;
+    if (!(await consent.allows(schemaOf(draft).commands ?? [], FOR_SCHEMA))) continue;
     if (bare.dryRun.report === undefined) return { ...bare, draft };
     const attempt = await trySchema(draft);
     if (attempt.dryRun.hasBooted) return { ...attempt, schemaErrors };
-    const error = schemaErrorOf(attempt, bare.dryRun);
+    const error = attempt.dryRun.report === undefined ? attempt.dryRun.output.at(-1) : undefined;
     // A service that creates its tables at its start may fail if they exist.
     if (error === undefined) return bare.dryRun.hasBooted ? bare : { ...attempt, schemaErrors };
     // Several commands may run the same tool.
@@ -104,24 +127,17 @@ async function addSchema(bare: Attempt, drafts: readonly Draft[], consent: Conse
   return { ...bare, schemaErrors };
 }
 
-/** Returns undefined if the schema has been created. `bare` is the dry run without it. */
-function schemaErrorOf({ draft, dryRun: { report, output } }: Attempt, bare: DryRun): string | undefined {
-  if (report === undefined) return output.at(-1);
-  if (draft.sqliteCommands === undefined) return undefined;
-  const own = output.filter((line) => !line.includes(CREATE_TABLES) && !bare.output.includes(line));
-  return [`The service does not start after ${describeSchema(draft)}.`, ...own.slice(-3)].join('\n| ');
-}
-
-/** Returns the command or the files that create the tables, if there are any. */
-export function describeSchema({ schema, sqliteCommands }: Draft): string | undefined {
-  const command = schema.migrate?.command ?? sqliteCommands?.map((words) => words.join(' ')).join(' && ');
-  return command === undefined ? schema.sql?.join(', ') : `\`${command}\``;
+/** Returns the files and the command that create the tables, if there are any. */
+export function describeSchema(draft: Draft): string | undefined {
+  const { migrate, sql } = schemaOf(draft);
+  if (migrate === undefined) return sql?.join(', ');
+  return `${migrate.sql === undefined ? '' : `${migrate.sql}, and their rows from `}\`${migrate.command}\``;
 }
 
 /** Repeats a failed migration with the variables that only it reads, such as the password of the first user. */
 async function trySchema(draft: Draft): Promise<Attempt> {
   const attempt = await complete(draft);
-  const { schema, env, base } = draft;
+  const [schema, { env, base }] = [schemaOf(draft), draft];
   if (attempt.dryRun.report !== undefined || schema.migrate === undefined) return attempt;
   const missing = variablesOf(schema.migrate, base).filter((name) => !env[name]);
   return missing.length === 0 ? attempt : complete(withSamples(draft, missing));
@@ -135,8 +151,10 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
     const dryRun = await observe(draft, workload);
     // A made-up value has done harm.
     if (booted !== undefined && !dryRun.hasBooted) return booted;
-    if (dryRun.report === undefined) return { draft, dryRun };
-    const amended = amend(draft, dryRun);
+    const isUnbuilt = draft.build !== undefined && draft.build.env === undefined;
+    if (dryRun.report === undefined && !(isUnbuilt && count < MAX_BUILDS)) return { draft, dryRun };
+    if (dryRun.report !== undefined && isUnbuilt) draft = { ...draft, build: { ...draft.build!, env: draft.env } };
+    const amended = (dryRun.report === undefined ? withNamedVariables : amend)(draft, dryRun);
     if (!differs(draft, amended)) return { draft: amended, dryRun };
     if (count === MAX_DRY_RUNS) return { draft, dryRun };
     if (dryRun.hasBooted) booted = { draft, dryRun };
@@ -150,7 +168,7 @@ function observe(draft: Draft, workload: Workload | undefined): Promise<DryRun> 
   const base = copy.pathOf(draft.base);
   const placeOf = (file: string): string => path.join(copy.pathOf(service.directory), PRELOADS, file);
   copy.add(placeOf(OBSERVER), readTemplate(OBSERVER));
-  for (const [file, text] of preloadsOf(draft)) {
+  for (const [file, text] of programFilesOf(draft)) {
     const edited = path.join(service.directory, file);
     copy.add(placeOf(file), isFile(edited) ? fs.readFileSync(edited, 'utf8') : text);
   }

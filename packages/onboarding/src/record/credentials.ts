@@ -16,6 +16,8 @@ import { requestOf, responseOf } from './har.ts';
 export interface CredentialSources {
   /** The variables of the simulated service. */
   readonly settings: Variables;
+  /** The variables for which the recorded tests had other values. */
+  readonly ofTests?: Variables;
   readonly exchanges: readonly Exchange[];
   /** The saved rows, from which a client may have a token. */
   readonly rows: string;
@@ -41,6 +43,7 @@ export class CredentialMask {
   constructor(sources: CredentialSources) {
     this.#sources = sources;
     for (const credential of findUnsupplied(sources)) this.#mask.add(credential);
+    for (const { value } of listTestKeys(sources)) if (value.length >= MIN_PASSWORD_LENGTH) this.#mask.add(value);
   }
 
   /** The number of credentials that `apply` has replaced. */
@@ -62,7 +65,7 @@ export class CredentialMask {
 
   /** Leaves a token as it is, unless its key is private. */
   #withoutSignature(token: string): string {
-    const key = findPrivateKey(token);
+    const key = findPrivateKey(token, this.#sources);
     if (key === undefined || privateValues().secrets.some(({ value }) => value === token)) return token;
     const variable = this.#variableOf(key);
     if (variable === undefined || this.#sources.rows.includes(token)) return this.#standInFor({ value: token });
@@ -87,14 +90,15 @@ export class CredentialMask {
 
   /** Prefers the name that the service has for the value. */
   #variableOf({ value, variable }: Secret): string | undefined {
-    const { settings } = this.#sources;
+    const settings = { ...this.#sources.settings, ...this.#sources.ofTests };
     const names = [variable, ...Object.keys(settings)].filter((name) => name && settings[name] === value);
     return [...names, variable].find((name) => /^\w+$/.test(name ?? ''));
   }
 }
 
 /** Returns what clients have presented, unless they have it from an earlier reply, a mail, a row or the scenario. */
-function findUnsupplied({ settings, exchanges, rows, mails }: CredentialSources): string[] {
+function findUnsupplied(sources: CredentialSources): string[] {
+  const { settings, exchanges, rows, mails } = sources;
   const keys = Object.values(settings).map(String);
   const supplied = [...keys, rows, mails];
   const [seen, found] = [new Set<string>(), [] as string[]];
@@ -103,7 +107,8 @@ function findUnsupplied({ settings, exchanges, rows, mails }: CredentialSources)
     const tokens = presented.join('\n').match(JWT) ?? [];
     supplied.push(
       ...tokens.filter(
-        (token) => keys.some((key) => isSignedWith(token, key) || isVerifiedBy(token, key)) || findPrivateKey(token),
+        (token) =>
+          keys.some((key) => isSignedWith(token, key) || isVerifiedBy(token, key)) || findPrivateKey(token, sources),
       ),
     );
     for (const value of presented) seen.add(value);
@@ -147,8 +152,15 @@ function isIn(texts: readonly string[], value: string): boolean {
   return spellingsOf(value).some((spelling) => texts.some((text) => text.includes(spelling)));
 }
 
-function findPrivateKey(token: string): Secret | undefined {
-  return privateValues().secrets.find(({ value }) => isSignedWith(token, value));
+function findPrivateKey(token: string, sources: CredentialSources): Secret | undefined {
+  return [...privateValues().secrets, ...listTestKeys(sources)].find(({ value }) => isSignedWith(token, value));
+}
+
+/** The simulated service has other values for these keys, so they need stand-ins as private ones do. */
+function listTestKeys({ settings, ofTests = {} }: CredentialSources): Secret[] {
+  return Object.entries(ofTests).flatMap(([variable, value]) =>
+    variable in settings && /SECRET|KEY$|TOKEN$/.test(variable) ? [{ variable, value }] : [],
+  );
 }
 
 function isSignedWith(token: string, key: string): boolean {

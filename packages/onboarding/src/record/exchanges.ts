@@ -31,7 +31,8 @@ export function readTraffic(eventsFile: string, servicePort: number | undefined)
   const called = handlersOf(({ id, handler }) => (callers.get(id) ?? handler) !== handler);
   const isOfService = ({ handler }: OpenExchange): boolean =>
     atPort.size > 0 ? atPort.has(handler) : !called.has(handler);
-  const own = all.filter(isOfService);
+  // A service may call itself, as Next.js does for the target of a redirect. It does so again in a simulation.
+  const own = all.filter((each) => isOfService(each) && callers.get(each.id) !== each.handler);
   return {
     exchanges: own.filter((each): each is Exchange => each.response !== undefined),
     others: all.filter((each) => !isOfService(each)),

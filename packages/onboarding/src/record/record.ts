@@ -2,18 +2,22 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
+import { withStableIds } from '@barksim/servers/internal';
 import { allowingMissingRecordings } from '@barksim/services/internal';
 import { didYouMean, type Scenario } from '@barksim/sim-core';
 import { graphQlOperation, isSuccess, isWrite, outcomeOfReply } from '@barksim/wire';
 import type { Frontend, Outcome, ScenarioLoader, Terminal } from '../frontend.ts';
 import { ProjectError } from '../project-error.ts';
+import { readPackage } from '../repository/packages.ts';
+import type { Variables } from '../repository/settings.ts';
 import { CredentialMask } from './credentials.ts';
 import type { Exchange } from './exchanges.ts';
 import { formatHar, requestOf, responseOf } from './har.ts';
 import { checkReplaceable, replaceFile } from './saved-files.ts';
-import { counted, describeGaps, describeMail, NO_REQUESTS, NO_WRITES, ONLY_REDIRECTS } from './session-text.ts';
+import { counted, describeGaps, describeMail, describeSilence, NO_WRITES, ONLY_REDIRECTS } from './session-text.ts';
 import { recordSession, type Session } from './session.ts';
 import { surroundingsOf, type Surroundings } from './surroundings.ts';
+import { findTestSettings, withTestSettings } from './test-settings.ts';
 
 /** Absolute paths. */
 interface Files {
@@ -58,17 +62,20 @@ export async function prepareRecording(
 /** Runs the command, and saves the recording. */
 export async function record({ terminal }: Frontend, options: RecordOptions): Promise<Outcome> {
   const { surroundings, files, command, interruption } = options;
+  const ofTests = findTestSettings(surroundings, command);
+  if (Object.keys(ofTests).length > 0)
+    terminal.printProgress(`The tests get ${Object.keys(ofTests).join(', ')} from .env.test.`);
   terminal.printProgress('Recording until the command ends, or until you press Ctrl-C.');
   const session = await recordSession(
     {
-      ...surroundings,
+      ...withTestSettings(surroundings, ofTests),
       command,
       rowsFiles: rowsFilesOf(files),
       onMail: (mail) => terminal.printProgress(describeMail(mail)),
     },
     interruption,
   );
-  return report(terminal, session, surroundings, files);
+  return report(terminal, session, options, ofTests);
 }
 
 async function findScenario(
@@ -96,12 +103,24 @@ function rowsFilesOf({ sql, documents }: Files): string[] {
   return [sql, documents];
 }
 
-function report(terminal: Terminal, session: Session, { settings }: Surroundings, files: Files): Outcome {
+function report(
+  terminal: Terminal,
+  session: Session,
+  { surroundings, files }: RecordingTarget,
+  ofTests: Variables,
+): Outcome {
+  const { settings, directory } = surroundings;
   const { exchanges, fixtures, mails } = session;
-  const mask = new CredentialMask({ settings, exchanges, rows: fixtures?.text ?? '', mails: JSON.stringify(mails) });
+  const mask = new CredentialMask({
+    settings,
+    ofTests,
+    exchanges,
+    rows: fixtures?.text ?? '',
+    mails: JSON.stringify(mails),
+  });
   const gaps = describeGaps(session).map((line) => mask.apply(line));
   if (exchanges.length === 0) {
-    terminal.print(['', NO_REQUESTS, ...gaps].join('\n'));
+    terminal.print(['', ...describeSilence(session, readPackage(directory)), ...gaps].join('\n'));
     return 'inconclusive';
   }
   terminal.print(['', ...save(session, mask, files), ...gaps, ...adviseOn(exchanges, terminal)].join('\n'));
@@ -115,7 +134,7 @@ function adviseOn(exchanges: readonly Exchange[], { commandName }: Terminal): st
 }
 
 /** Returns the lines that say what the files have. */
-function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, files: Files): string[] {
+function save({ exchanges, mails, fixtures, actions }: Session, mask: CredentialMask, files: Files): string[] {
   const { option = 'sql', text: rows = '', rowCount = 0 } = fixtures ?? {};
   const writes = exchanges.filter(hasWritten);
   const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
@@ -124,7 +143,7 @@ function save({ exchanges, mails, fixtures }: Session, mask: CredentialMask, fil
   checkReplaceable(Object.values(files));
   replaceFile(
     files.har,
-    formatHar(exchanges, mails, (text) => mask.apply(text)),
+    formatHar(exchanges, mails, (text) => withStableIds(mask.apply(text), actions)),
   );
   // The scenario may name an earlier file, so that one is emptied and not removed.
   if (rowCount > 0 || fs.existsSync(files[option])) {

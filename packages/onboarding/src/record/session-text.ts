@@ -1,6 +1,7 @@
 /** Shows the mails of a recording, and tells what it lacks. */
 import { printable } from '@barksim/debugger';
 import type { Mail } from '@barksim/servers/internal';
+import type { Package } from '../repository/packages.ts';
 import type { Omission } from '../temporary-servers/fixtures.ts';
 import type { RequestStart } from './events.ts';
 import type { Session } from './session.ts';
@@ -15,9 +16,11 @@ const OMISSIONS: Readonly<Record<Omission, string>> = {
     "the tests changed a row that they didn't insert, or that a request had changed. Insert it with its final values instead",
 };
 
-export const NO_REQUESTS = `Nothing was recorded, because no Node.js HTTP server in the command answered a request. No file was changed.
-The command has to start the service itself. Hono's app.request() and testClient() call a function and no server, so barksim can't see them.
-For such tests, record your start script instead, send it some requests, and press Ctrl-C.`;
+const NO_REQUESTS =
+  'Nothing was recorded, because no Node.js HTTP server in the command answered a request. No file was changed.';
+const NO_SERVER =
+  "The command has to start the service itself. If your tests don't, record your start script instead, send it some requests, and press Ctrl-C.";
+const HONO = "Hono's app.request() and testClient() call a function and no server, so barksim can't see them.";
 
 export const NO_WRITES =
   "A scenario doesn't pass without a successful write. Record again, with a login if your service needs one.";
@@ -37,6 +40,12 @@ export function describeMail({ to, subject, text, html }: Mail): string {
   const lines = [...body.split('\n'), ...new Set(links.filter((link) => !body.includes(link)))];
   const shown = lines.map((line) => line.trim()).filter((line) => line !== '');
   return [`Mail to ${to.join(', ')}: ${subject}`, ...shown].map(printable).join('\n  ');
+}
+
+/** Says why a session has no request. A command that has failed has its own reason. */
+export function describeSilence({ end }: Session, { packages }: Package): string[] {
+  if (end !== undefined && end !== 0) return [NO_REQUESTS];
+  return [NO_REQUESTS, NO_SERVER, ...('hono' in packages ? [HONO] : [])];
 }
 
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {

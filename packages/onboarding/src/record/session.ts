@@ -2,13 +2,21 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ProjectCopy, withWorkspace, type Mail } from '@barksim/servers/internal';
+import {
+  findActions,
+  ProjectCopy,
+  restoreOutputs,
+  withWorkspace,
+  type Mail,
+  type ServerActions,
+} from '@barksim/servers/internal';
 import type { Fixtures } from '../temporary-servers/fixtures.ts';
 import { startTemporaryServer } from '../temporary-servers/start-server.ts';
 import { TemporaryNetwork, type ConfinedCommand } from '../temporary-servers/temporary-network.ts';
 import type { TemporaryServer } from '../temporary-servers/temporary-server.ts';
 import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
 import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
+import { isOfApplication, withActionName } from './frameworks.ts';
 import type { SentMail } from './har.ts';
 import { runCommand } from './run-command.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -26,6 +34,7 @@ export interface Session extends Traffic {
   readonly mails: readonly SentMail[];
   /** Undefined without a database, or without requests. */
   readonly fixtures: Fixtures | undefined;
+  readonly actions: ServerActions;
   readonly refusedPorts: readonly number[];
 }
 
@@ -44,7 +53,9 @@ export async function recordSession(options: SessionOptions, interruption: Abort
       await network.add(server, ports);
       if (server.fixtures !== undefined) database ??= server;
     }
-    copy = new ProjectCopy([options.directory, process.cwd()].flatMap(withWorkspace));
+    const outputs = options.build?.prepare();
+    copy = ProjectCopy.forCommand('any', [options.directory, process.cwd()].flatMap(withWorkspace));
+    if (outputs !== undefined) restoreOutputs(copy, outputs, options.directory);
     copy.addEnvFiles(options.directory);
     interruption.throwIfAborted();
     const eventsFile = path.join(network.directory, 'events');
@@ -52,10 +63,11 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     const end = await runCommand(describeCommand(options, network, copy, eventsFile), interruption);
     network.checkServers();
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
-    const { exchanges } = traffic;
+    const actions = findActions(copy.pathOf(options.directory));
+    const exchanges = traffic.exchanges.filter(isOfApplication).map((each) => withActionName(each, actions));
     const fixtures =
       exchanges.length === 0 ? undefined : await database?.fixtures?.((write) => isDirectWrite(exchanges, write));
-    return { ...traffic, end, mails, fixtures, refusedPorts: network.refusedPorts };
+    return { ...traffic, exchanges, actions, end, mails, fixtures, refusedPorts: network.refusedPorts };
   } finally {
     copy?.remove();
     network.close();

@@ -3,9 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parseEnv } from 'node:util';
 import { outlineOf } from '@barksim/authoring/internal';
-import { parseNodeOptions, type GuestOptions } from '@barksim/processes';
+import { parseNodeOptions, type Build, type GuestOptions } from '@barksim/processes';
 import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
+import { ENGINE_OPTION } from '../prisma/engine-packages.ts';
 import { ProjectError } from '../project-error.ts';
 import { isFile } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
@@ -15,6 +16,7 @@ export interface Surroundings {
   /** That of the service's package. */
   readonly directory: string;
   readonly settings: Variables;
+  readonly build: Build | undefined;
   readonly servers: readonly { readonly setup: TemporarySetup; readonly ports: readonly number[] }[];
 }
 
@@ -38,6 +40,7 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
   return {
     directory: service.packageDirectory!,
     settings: settingsOf(service),
+    build: service.build,
     servers,
   };
 }
@@ -46,6 +49,7 @@ function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions): 
   const files = parseNodeOptions(nodeOptions).envFiles.map(({ file }) => path.resolve(packageDirectory!, file));
   const ofFiles = files.filter(isFile).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
   // These describe the simulated host.
-  const { HOME: _home, PATH: _path, NODE_OPTIONS: _options, ...settings } = Object.assign({}, ...ofFiles, env);
-  return settings;
+  const { HOME: _home, PATH: _path, NODE_OPTIONS: options, ...settings } = Object.assign({}, ...ofFiles, env);
+  // The client that the build has generated has no native engine.
+  return { ...settings, ...(options?.includes(ENGINE_OPTION) && { NODE_OPTIONS: ENGINE_OPTION }) };
 }

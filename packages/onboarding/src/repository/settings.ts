@@ -43,6 +43,12 @@ export function readSettings(directory: string): Settings {
   };
 }
 
+/** Returns the variables of `.env.test` in a package and above it. A near file ranks above a far one. */
+export function readTestSettings(directory: string): Variables {
+  const files = directoriesAbove(directory).map((each) => path.join(each, '.env.test'));
+  return expanded(Object.assign({}, ...files.filter(isFile).reverse().map(readEnvFile)));
+}
+
 /** Returns the text of each template such as `config.example.json` that nobody has copied yet, with the name of the copy. */
 export function readConfigTemplates(directory: string): [string, string][] {
   return findFiles(directory, '{,config/,configs/,src/,src/config/}*[.-]{example,sample,dist}*').flatMap((template) => {
@@ -67,8 +73,9 @@ function findTemplate(directory: string): string | undefined {
   const templates = files.filter(isTemplate);
   // A project may have one template for each database that it supports.
   const usual = templates.filter((file) => !FOR_ANOTHER_USE.test(path.basename(file)));
+  const main = usual.find((file) => /^\.?env[._-][a-z]+$/.test(path.basename(file)));
   const forPostgres = usual.find((file) => /postgres/.test(Object.values(readEnvFile(file)).join()));
-  return forPostgres ?? templates[0] ?? files.find(isShared);
+  return main ?? forPostgres ?? templates[0] ?? files.find(isShared);
 }
 
 function readEnvFile(file: string): Variables {

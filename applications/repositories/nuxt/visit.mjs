@@ -1,0 +1,1 @@
+export default (send) => send('/api/links', { body: new URLSearchParams({ slug: 'launch' }) });

@@ -1,0 +1,1 @@
+export default [{ path: 'visits', file: 'visits.jsx' }];

@@ -1,0 +1,1 @@
+export default (send) => send('/visits', { body: new URLSearchParams({ slug: 'launch' }) });

@@ -1,0 +1,1 @@
+export default { schema: './src/schema.js', dialect: 'turso', dbCredentials: { url: 'file:links.db' } };

@@ -1,0 +1,1 @@
+<form method="post" action="?/add"><input name="slug" /></form>

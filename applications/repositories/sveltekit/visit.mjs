@@ -1,0 +1,1 @@
+export default (send) => send('/?/add', { body: new URLSearchParams({ slug: 'launch' }) });

@@ -1,0 +1,94 @@
+/** The frameworks whose server exists only after a build. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { findFiles, type Package } from '../repository/packages.ts';
+import { commandsOf } from '../repository/scripts.ts';
+import { installedVersion, isAtLeast } from '../repository/versions.ts';
+import type { Template } from './templates.ts';
+
+export interface Framework {
+  readonly name: string;
+  /** The package by which `init` knows it. */
+  readonly package: string;
+  /** Returns the line of the shell that builds it. A script `build` often does more, such as a migration. */
+  readonly buildLine: (owner: Package) => string;
+  /** Makes a build produce a server for Node.js. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** The program file of its server, and the arguments. */
+  readonly server: readonly [file: string, ...args: string[]];
+  /** Set if `init` writes the program file. */
+  readonly template?: Template;
+  /** Matches the files of routes that are no pages, and captures their path. */
+  readonly routeFile?: RegExp;
+}
+
+const FRAMEWORKS: readonly Framework[] = [
+  {
+    name: 'Next.js',
+    package: 'next',
+    buildLine: nextBuildLine,
+    server: ['sim/start-next.cjs'],
+    template: 'start-next.cjs',
+    routeFile: /^(?:src\/)?(?:app(.*)\/route|pages(\/api.*?)(?:\/index)?)\.\w+$/,
+  },
+  {
+    name: 'React Router',
+    package: '@react-router/dev',
+    buildLine: () => 'react-router build --sourcemapServer',
+    server: ['node_modules/@react-router/serve/dist/cli.js', 'build/server/index.js'],
+  },
+  {
+    name: 'Remix',
+    package: '@remix-run/dev',
+    buildLine: ({ packages }) => ('vite' in packages ? 'remix vite:build' : 'remix build'),
+    server: ['node_modules/@remix-run/serve/dist/cli.js', 'build/server/index.js'],
+  },
+  {
+    name: 'SvelteKit',
+    package: '@sveltejs/kit',
+    buildLine: () => 'svelte-kit sync && vite build --sourcemap',
+    server: ['sim/start-sveltekit.mjs'],
+    template: 'start-sveltekit.mjs',
+    routeFile: /^src\/routes(.*)\/\+server\.\w+$/,
+  },
+  {
+    name: 'Nuxt',
+    package: 'nuxt',
+    buildLine: () => 'nuxt build',
+    env: { NITRO_PRESET: 'node-server' },
+    server: ['.output/server/index.mjs'],
+    routeFile: /^server(?:(\/api.*?)|\/routes(.*?))(?:\/index)?(?:\.\w+){1,2}$/,
+  },
+];
+
+export function findFramework({ packages }: Package): Framework | undefined {
+  return FRAMEWORKS.find((each) => each.package in packages);
+}
+
+/** The mode `compile` checks no types, and renders no page in advance, for which it would need the database. */
+function nextBuildLine(owner: Package): string {
+  const version = installedVersion(owner, 'next') ?? '16';
+  const bundler = commandsOf(owner, 'build').flatMap(({ words }) =>
+    words.filter((word) => /^--(?:webpack|turbo(?:pack)?)$/.test(word)),
+  );
+  const inMode = (mode: string): string => ['next build', ...bundler, '--experimental-build-mode', mode].join(' ');
+  if (isAtLeast(version, '15.3')) return `${inMode('compile')} && ${inMode('generate-env')}`;
+  if (isAtLeast(version, '14.2')) return inMode('compile');
+  return isAtLeast(version, '13.5') ? 'next experimental-compile' : 'next build --no-lint';
+}
+
+/** Guesses the routes that are no pages, such as `PUT /api/notes/[id]`. A file has its methods in its name or its text. */
+export function listFileRoutes({ directory }: Package, { routeFile }: Framework): string[] {
+  return findFiles(directory, '**/*.{js,mjs,ts}').flatMap((file) => {
+    // A folder in parentheses only groups routes.
+    const target = routeFile
+      ?.exec(file)
+      ?.slice(1)
+      .join('')
+      .replaceAll(/\/\(.*?\)/g, '');
+    if (target === undefined) return [];
+    const text = `${path.basename(file).toUpperCase()} ${fs.readFileSync(path.join(directory, file), 'utf8')}`;
+    const methods = new Set(text.match(/\b(?:GET|POST|PUT|PATCH|DELETE)\b/g) ?? ['GET']);
+    return [...methods].map((method) => `${method} ${target || '/'}`);
+  });
+}

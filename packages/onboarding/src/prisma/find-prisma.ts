@@ -1,0 +1,81 @@
+/** Reads how a service uses Prisma. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { findFiles, readYaml, withSiblings, type Package } from '../repository/packages.ts';
+import { installedVersion, isAtLeast } from '../repository/versions.ts';
+import { DRIVERS, ENGINE_ALIAS, readDatasource, type Datasource } from './engine-packages.ts';
+
+export interface Prisma extends Datasource {
+  /** The package that has the schema. */
+  readonly owner: Package;
+  readonly version: string;
+  /** The file with the data source, relative to `owner`. */
+  readonly schema: string;
+  /** All files of the schema and the configuration, relative to `owner`. */
+  readonly files: readonly string[];
+  /** The folder of migrations, relative to `owner`. */
+  readonly migrations: string | undefined;
+  /** The line of the shell that `prisma db seed` runs. */
+  readonly seed: string | undefined;
+  /** Whether the tool finds the schema by itself. */
+  readonly isConfigured: boolean;
+  readonly hasNativeEngine: boolean;
+}
+
+/** The first version whose client can speak the protocol of the engine in WebAssembly. */
+const OLDEST_VERSION = '4.11.0';
+const COPIES = '!**/{dist,build,generated}/**';
+
+/** Returns undefined unless the service, or a package of its workspace that it uses, has a schema and an installed client. */
+export function findPrisma(service: Package): Prisma | undefined {
+  return withSiblings(service).flatMap((owner) => readPrisma(owner) ?? [])[0];
+}
+
+function readPrisma(owner: Package): Prisma | undefined {
+  const { directory } = owner;
+  const version = installedVersion(owner, '@prisma/client');
+  if (version === undefined) return undefined;
+  const read = (file: string): string => fs.readFileSync(path.join(directory, file), 'utf8');
+  const schemas = findFiles(directory, ['**/*.prisma', COPIES]);
+  const schema = schemas.find((file) => readDatasource(read(file)) !== undefined);
+  if (schema === undefined) return undefined;
+  const configs = findFiles(directory, '{prisma*.config,.config/prisma}.*');
+  const config = configs.map(read).join('\n');
+  const { prisma: settings } = readYaml<{ prisma: Record<string, string> }>(path.join(directory, 'package.json'));
+  const [migration] = findFiles(directory, ['**/migrations/*/migration.sql', COPIES]);
+  const source = readDatasource(read(schema))!;
+  return {
+    ...source,
+    variable: source.variable ?? /\burl:.*?\benv\W+([A-Z]\w+)/.exec(config)?.[1],
+    owner,
+    version,
+    schema,
+    files: [...schemas, ...configs],
+    migrations: migration && path.posix.join(migration, '../..'),
+    seed: /^[^/\n]*\bseed:\s*(['"`])(.*?)\1/m.exec(config)?.[2] ?? settings?.['seed'],
+    isConfigured: config !== '' || settings?.['schema'] !== undefined || /^(?:prisma\/)?schema[./]/.test(schema),
+    hasNativeEngine:
+      !isAtLeast(version, '7') && !/^[^/\n]*(?:engineType\s*=\s*"client"|"queryCompiler")/m.test(read(schema)),
+  };
+}
+
+/** Returns why the service cannot run, or undefined. */
+export function describeLimit({ hasNativeEngine, version, provider }: Prisma): string | undefined {
+  if (!hasNativeEngine || (DRIVERS[provider] !== undefined && isAtLeast(version, OLDEST_VERSION))) return undefined;
+  return `barksim cannot run the native engine of Prisma ${version} for ${provider}. It runs Prisma ${OLDEST_VERSION} and later, with PostgreSQL, MySQL or SQLite.`;
+}
+
+/** Returns the packages that the service still needs for `barksim/prisma`, each with its version. */
+export function listMissingPackages(service: Package, { hasNativeEngine, provider, version: own }: Prisma): string[] {
+  if (!hasNativeEngine) return [];
+  const { adapter, client, since } = DRIVERS[provider]!;
+  const version = isAtLeast(own, since) ? own : since;
+  const has = (name: string): boolean => installedVersion(service, name) === version;
+  const needsClient = client !== undefined && !isAtLeast(version, '6.7');
+  return [
+    ...(has('@prisma/client') || has(ENGINE_ALIAS) ? [] : [`${ENGINE_ALIAS}@npm:@prisma/client@${version}`]),
+    // A service that has an adapter in production gives that one to its client.
+    ...(has(adapter) || adapter in (service.dependencies ?? {}) ? [] : [`${adapter}@${version}`]),
+    ...(needsClient && installedVersion(service, client.replace(/@[\d.]+$/, '')) === undefined ? [client] : []),
+  ];
+}
