@@ -13,7 +13,7 @@ import { checkNodeVersion } from './node-internals/node-version.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import { checkOptionTypes, PROGRAM_OPTION_TYPES } from './option-types.ts';
 import type { Build } from './paths/build-overlay.ts';
-import { findFile, packageDirectoryOf } from './program-files.ts';
+import { absolutePathOf, findFile, packageDirectoryOf } from './program-files.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -120,8 +120,8 @@ export function describeProgram(
 ): (group: string, cluster: ProcessCluster) => GuestOptions {
   checkOptionTypes(options, PROGRAM_OPTION_TYPES);
   const { env = {}, args = [], waitFor = [], replace = {}, patch = {}, build } = options;
-  const mayBeBuilt = build !== undefined && typeof file === 'string' && options.replace === undefined;
-  const absolute = mayBeBuilt ? path.resolve(base, file) : findFile('program file', file, base);
+  const absolute = build === undefined ? findFile('program file', file, base) : absolutePathOf(file, base);
+  if (options.replace !== undefined) findFile('source file for `replace`:', file, base);
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
   for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
   const { maxDescriptors } = options;

@@ -11,7 +11,14 @@ export {
   type ProgramOptions,
 } from './describe-program.ts';
 export { checkOptionTypes, type OptionTypes } from './option-types.ts';
-export { baseDirectoryOf, checkInstalled, filesAmong, findFile, packageDirectoryOf } from './program-files.ts';
+export {
+  baseDirectoryOf,
+  checkInstalled,
+  filesAmong,
+  findFile,
+  packageDirectoryOf,
+  prepareBuild,
+} from './program-files.ts';
 export {
   createProcessProgram,
   emitInProcess,

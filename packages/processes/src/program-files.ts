@@ -5,6 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ContractError, listCallers } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import { overlayOf, type Build } from './paths/build-overlay.ts';
 
 /** Returns the directory that the paths in the current call of `callee` are relative to: the package of its caller. */
 export function baseDirectoryOf(callee: Function): string {
@@ -12,11 +13,22 @@ export function baseDirectoryOf(callee: Function): string {
   return withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
 }
 
+export function absolutePathOf(file: string | URL, base: string): string {
+  return file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
+}
+
 /** Returns the absolute path. Throws ContractError if the file does not exist. */
 export function findFile(what: string, file: string | URL, base: string): string {
-  const absolute = file instanceof URL ? fileURLToPath(file) : path.resolve(base, file);
+  const absolute = absolutePathOf(file, base);
   if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
   throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
+}
+
+/** Runs the build, unless it is cached. Throws ContractError if the program file is missing even then. */
+export function prepareBuild(build: Build, program: string | URL, base: string): void {
+  const overlay = overlayOf(build.prepare());
+  const isBuilt = withoutGuards(() => fs.existsSync(overlay.toContent(absolutePathOf(program, base))));
+  if (!isBuilt) findFile('program file', program, base);
 }
 
 /** Returns the path of a package or of a file in it, as seen from the file `importer`. */

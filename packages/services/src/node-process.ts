@@ -9,6 +9,7 @@ import {
   findFile,
   MESSAGE_TYPES,
   packageDirectoryOf,
+  prepareBuild,
   PROGRAM_OPTION_NAMES,
   type Device,
   type GuestOptions,
@@ -175,7 +176,7 @@ function describeFile(callee: Function, file: string | URL, options: ProcessOpti
   const described = Object.assign(createNodeProcess(createOptions, locate), {
     ready: readReady(options.ready),
     sidecars: options.sidecars,
-    prepare: () => void options.build?.prepare(),
+    prepare: () => checkArguments(locate, () => options.build && prepareBuild(options.build, file, base)),
   });
   optionsByProcess.set(described, createOptions);
   return described;

@@ -32,6 +32,8 @@ export function workingDirectory(): string {
 
 export interface SpawnOptions {
   readonly main?: string;
+  /** The path of another Node.js. */
+  readonly node?: string;
   /** Relative to the working directory of the test. Default: the same. */
   readonly directory?: string;
   readonly env?: Readonly<Record<string, string>>;
@@ -45,7 +47,7 @@ export function barksim(args: readonly string[], options: SpawnOptions = {}): Pr
   // These variables of the test process would change the output.
   const { NO_COLOR: _noColor, FORCE_COLOR: _forceColor, CI: _ci, npm_lifecycle_event: _script, ...env } = process.env;
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [options.main ?? MAIN, ...args], {
+    const child = spawn(options.node ?? process.execPath, [options.main ?? MAIN, ...args], {
       cwd: path.join(workingDirectory(), options.directory ?? ''),
       env: { ...env, ...options.env },
     });

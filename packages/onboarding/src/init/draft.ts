@@ -66,14 +66,16 @@ export function firstDraft(
   const ofScript = Object.entries(start.env).filter(([, value]) => !value.includes('$'));
   const { NODE_OPTIONS: _, ...given } = { ...settings, ...Object.fromEntries(ofScript) };
   const givenEnv: Variables = {
-    ...(start.framework && ownPortOf(given)),
     ...given,
     ...start.framework?.env,
     ...(prisma?.hasNativeEngine && { NODE_OPTIONS: ENGINE_OPTION }),
   };
   const kinds = expectKinds(service, givenEnv);
   const main = kinds.find(isDatabase);
-  const env = withPrismaUrl(withoutPlaceholders(givenEnv, main), prisma, main);
+  const env = {
+    ...(start.framework && frameworkDefaults(service, given)),
+    ...withPrismaUrl(withoutPlaceholders(givenEnv, main), prisma, main),
+  };
   const serversOf = (variables: Variables): Server[] => kinds.map((kind) => expectServer(kind, variables, main));
   const draft = { ...place, start, env, givenEnv, servers: serversOf(env), schema: {}, stubs: [] };
   const isOpen = (name: string): boolean => env[name] === '' && isEssential(name, main);
@@ -81,12 +83,15 @@ export function firstDraft(
   return { ...filled, servers: serversOf(filled.env) };
 }
 
-/** The settings of a framework have its address, and seldom its port alone. */
-function ownPortOf(env: Variables): Variables {
+/** The template of a framework has its address, and seldom its port. Auth.js trusts that address only in development. */
+function frameworkDefaults({ packages }: Package, env: Variables): Variables {
   const [port] = Object.entries(env).flatMap(([name, value]) =>
-    /^ORIGIN$|(?:AUTH|APP|SITE)_URL$/.test(name) ? (/^http:\/\/localhost:(\d+)/.exec(value)?.[1] ?? []) : [],
+    /^(?:ORIGIN|(?:\w*PUBLIC_)?(?:NEXTAUTH|(?:BETTER_)?AUTH|APP|SITE)_URL)$/.test(name)
+      ? (/^http:\/\/localhost:(\d+)/.exec(value)?.[1] ?? [])
+      : [],
   );
-  return port === undefined ? {} : { PORT: port };
+  const hasAuthJs = Object.keys(packages).some((name) => /^(?:next-auth$|@auth\/)/.test(name));
+  return { ...(port !== undefined && { PORT: port }), ...(hasAuthJs && { AUTH_TRUST_HOST: 'true' }) };
 }
 
 /** The engine reads this variable, so no dry run would show that it is missing. */

@@ -124,9 +124,10 @@ async function tryWorkload(boot: Attempt): Promise<{ attempt: Attempt; workload:
  */
 function findWaivers(dryRun: DryRun): Gap[] {
   const { gaps, report, lacksWrites } = dryRun;
+  const { nodes = {} } = report?.tested ?? {};
+  const hosts = Object.keys(nodes['service']?.['service']?.requests ?? {}).filter((host) => !(host in nodes));
   const isUnknownHost = ({ rule, subject }: Gap): boolean =>
-    rule === 'requests/succeed' &&
-    !Object.keys(report!.tested.nodes).some((node) => `${subject}:`.includes(` to ${node}:`));
+    rule === 'requests/succeed' && hosts.some((host) => subject === `service to ${host}`);
   return [...(failsMostly(dryRun) ? [] : listUnreplayed(dryRun)), ...(lacksWrites ? [] : gaps.filter(isUnknownHost))];
 }
 
@@ -180,7 +181,9 @@ function stateOf(dryRun: DryRun, isEmpty: boolean): Finding['state'] {
 }
 
 function lacksTables({ draft, dryRun, schemaErrors = [] }: Attempt): boolean {
-  if (dryRun.tables.length > 0) return false;
+  // A framework runs the code of a route only on demand, and that may create the tables.
+  const mayCreateLater = schemaErrors.length === 0 && findMissingTable(dryRun) === undefined && draft.start.framework;
+  if (dryRun.tables.length > 0 || mayCreateLater) return false;
   const database = usedDatabaseOf(draft);
   const needsTables = database === undefined ? schemaErrors.length > 0 : database.rowsOption === 'sql';
   return findMissingTable(dryRun) !== undefined || (needsTables && describeSchema(draft) === undefined);
@@ -232,7 +235,7 @@ function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix
   return [
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
     files !== undefined && `The simulated disk gets ${Object.keys(files).join(', ')}.`,
-    source !== undefined && `The tables come from ${source}.`,
+    source !== undefined && dryRun.report !== undefined && `The tables come from ${source}.`,
     dryRun.hasBooted && `The service listens on port ${port}.`,
     dryRun.hasBooted && steps !== '' && `The workload has ${steps}.`,
   ].filter((fact) => fact !== false);
@@ -255,6 +258,7 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
   const rowsFile = findRecording(draft.base)?.rows.sql;
   const lacksSchema = database?.rowsOption === 'sql' && Object.keys(draft.schema).length === 0;
   const lacksSqliteTables = usedDatabaseOf(draft) === undefined && lacksTables(attempt);
+  const isUnexplained = (attempt.schemaErrors ?? []).length === 0 && dryRun.tables.length === 0;
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
@@ -262,14 +266,19 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     dryRun.report !== undefined &&
       !dryRun.hasBooted &&
       `The service does not get as far as listening on a port, so ${port} is a guess. \`barksim run service\` shows its output.`,
+    /before secure TLS|does not support SSL/.test(dryRun.output.join()) &&
+      database !== undefined &&
+      'The service seems to demand TLS, which databases in a simulation lack. Let a variable turn it off.',
     isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     dryRun.secrets.length > 0 &&
       'The files in /run/secrets exist only in the simulation. For `barksim record`, supply these secrets yourself.',
     lacksModule(dryRun) &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksSchema &&
+      isUnexplained &&
       `The database starts empty. Unless the service creates its tables, set \`migrate\` or \`sql\` of ${database.create}. If it does, and your tests insert rows directly, make the service the \`command\` of \`migrate\`, with \`stopAfter\`, before you record.`,
     lacksSqliteTables &&
+      isUnexplained &&
       "SQLite has no tables. Give the service the command that creates them, as in `build: cachedBuild({ command: 'npm run migrate' })`.",
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,

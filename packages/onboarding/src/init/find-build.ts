@@ -10,8 +10,6 @@ import type { Framework } from './frameworks.ts';
 export interface CodeBuild {
   /** The user has to allow them. */
   readonly commands: readonly ProjectCommand[];
-  /** All of them in one line, for the folder of the service. */
-  readonly line: string;
   /** Absolute paths. Undefined for the whole project. */
   readonly inputs?: readonly string[];
   /** The variables with which it has succeeded. Those that later dry runs add would repeat it. */
@@ -20,13 +18,8 @@ export interface CodeBuild {
 
 /** Returns the builds to try, in order. Returns none for a service that runs from its sources. */
 export function findBuilds(service: Package, framework?: Framework, prisma?: Prisma): CodeBuild[] {
-  const buildOf = (...later: ProjectCommand[]): CodeBuild => {
-    const commands = [...(prisma === undefined ? [] : [generateCommand(prisma)]), ...later];
-    const lines = commands.map(({ line, directory }) =>
-      directory === service.directory ? line : `(cd ${quoted(relativePath(service.directory, directory))} && ${line})`,
-    );
-    return { commands, line: lines.join(' && ') };
-  };
+  const first = prisma === undefined ? [] : [generateCommand(prisma)];
+  const buildOf = (...later: ProjectCommand[]): CodeBuild => ({ commands: [...first, ...later] });
   if (framework === undefined)
     return prisma === undefined
       ? []
@@ -35,4 +28,11 @@ export function findBuilds(service: Package, framework?: Framework, prisma?: Pri
   const script = scriptCommand(service, 'build');
   const doesMore = script.scripts.some(([, text]) => !line.includes(text));
   return [buildOf(toolCommand(service, line)), ...(doesMore ? [buildOf(script)] : [])];
+}
+
+/** Returns one line for the folder of the service. */
+export function joinCommands(service: Package, commands: readonly ProjectCommand[]): string {
+  const inFolder = ({ line, directory }: ProjectCommand): string =>
+    directory === service.directory ? line : `(cd ${quoted(relativePath(service.directory, directory))} && ${line})`;
+  return commands.map(inFolder).join(' && ');
 }

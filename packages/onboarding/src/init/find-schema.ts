@@ -6,6 +6,7 @@ import type { Migration } from '@barksim/servers';
 import { findPrisma, type Prisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, withSiblings, type Package } from '../repository/packages.ts';
 import { commandsOf, scriptsRunBy } from '../repository/scripts.ts';
+import { isAtLeast } from '../repository/versions.ts';
 import type { ProjectCommand } from './consent.ts';
 import type { DatabaseKind } from './server-kinds.ts';
 
@@ -50,7 +51,8 @@ const TOOL_SEEDS = {
   '@adonisjs/lucid': 'node ace db:seed',
 };
 const SCHEMA_FILES = [
-  '**/{migration,migrations,seeds,seeders,drizzle,schema}/**',
+  '**/{migration,migrations,seed,seeds,seeders,drizzle,schema}/**',
+  '**/prisma/**/*.{prisma,json,csv}',
   '**/{migrat,seed,schema,knexfile}*.*',
 ];
 const NO_SOURCES = '!**/{dist,build,coverage,generated,sim,test,tests,docs}/**';
@@ -95,7 +97,8 @@ export function variablesOf({ inputs }: Migration, base: string): string[] {
 
 /** `generate` would download the engine for migrations, which it does not use. */
 export function generateCommand(prisma: Prisma): ProjectCommand {
-  return toolCommand(prisma.owner, `PRISMA_SCHEMA_ENGINE_BINARY=/bin/true ${prismaLine(prisma, 'generate')}`);
+  const engine = isAtLeast(prisma.version, '5') ? 'SCHEMA' : 'MIGRATION';
+  return toolCommand(prisma.owner, `PRISMA_${engine}_ENGINE_BINARY=/bin/true ${prismaLine(prisma, 'generate')}`);
 }
 
 function prismaLine({ isConfigured, schema }: Prisma, words: string): string {
@@ -108,7 +111,7 @@ function prismaSchemas(prisma: Prisma, base: string): Schema[] {
   const seeds =
     seed === undefined
       ? findScripts(owner, SEEDS).map((name) => scriptCommand(owner, name))
-      : [toolCommand(owner, seed)];
+      : [toolCommand(owner, seed.split(/ +/).map(quoted).join(' '))];
   const seeding = seeds.slice(0, 1).map((command) => [generateCommand(prisma), command]);
   if (migrations === undefined) {
     const push = toolCommand(owner, prismaLine(prisma, 'db push'));
@@ -225,7 +228,7 @@ function isDumpOfMigrations(file: string): boolean {
 
 /** Returns the file itself if it is in no such folder. */
 function schemaFolderOf(file: string): string {
-  return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds|seeders|drizzle|schema))\/.*/, '');
+  return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds?|seeders|drizzle|schema))\/.*/, '');
 }
 
 /** The names of the files of Sqitch have no order. Each change starts a line of its plan. */

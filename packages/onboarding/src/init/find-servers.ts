@@ -59,7 +59,7 @@ export const LACKING: readonly { name: string; clients: readonly string[]; port?
   {
     name: 'a database over HTTP',
     clients: ['@neondatabase/serverless', '@vercel/postgres', '@planetscale/database'],
-    remedy: SUBSTITUTE,
+    remedy: 'Use a plain driver such as pg or mysql2 when the database is on localhost',
   },
 ];
 

@@ -5,8 +5,9 @@ import { printable, wrapped } from '@barksim/debugger';
 import type { Gap } from '@barksim/sim-core';
 import { relativePath } from '../repository/packages.ts';
 import { readTemplate, type Template } from './templates.ts';
-import { checksumOf } from './consent.ts';
+import { checksumOf, type ProjectCommand } from './consent.ts';
 import { schemaOf, type Draft } from './draft.ts';
+import { joinCommands } from './find-build.ts';
 import { isLocal, mainDatabaseOf, nodeNameOf, type Address, type Server } from './find-servers.ts';
 import { listFileRoutes } from './frameworks.ts';
 import type { Files } from './project-files.ts';
@@ -193,14 +194,16 @@ function serviceLines(draft: Draft, given: TextOptions): string[] {
 /** A dry run has another `base`. Its paths still lead to the project, so that the scenario finds its build in the cache. */
 function buildLines({ base, service, build, sqlite }: Draft): string[] {
   const relative = (file: string): string => relativePath(base, path.resolve(sqlite?.base ?? '', file));
-  const linesOf = (command: string | undefined, cwd: string, inputs: readonly string[] = []): string[] =>
-    optionLines({ command, cwd: relative(cwd) || undefined, inputs: inputs.map(relative) });
-  const { migrate, sql: [sql = migrate?.sql] = [], file } = sqlite ?? {};
+  const cwd = relative(service.directory) || undefined;
+  const linesOf = (commands: readonly ProjectCommand[] | undefined, inputs: readonly string[] = []): string[] =>
+    optionLines({ command: commands && joinCommands(service, commands), cwd, inputs: inputs.map(relative) });
+  const { migrate, commands, file } = sqlite ?? {};
+  const sql = [sqlite?.sql ?? migrate?.sql ?? []].flat().map(relative);
   const steps = [
-    ...only(build, [...linesOf(build?.line, service.directory, build?.inputs), 'env: buildEnv,']),
+    ...only(build, [...linesOf(build?.commands, build?.inputs), 'env: buildEnv,']),
     ...only(sqlite, [
-      ...optionLines({ sql: sql && { [relative(file!)]: relative(sql) } }),
-      ...linesOf(migrate?.command, migrate === undefined ? service.directory : (migrate.cwd ?? '.'), migrate?.inputs),
+      ...optionLines({ sql: sql[0] && { [relative(file!)]: sql } }),
+      ...linesOf(commands, migrate?.inputs),
       ...only(migrate, 'env,'),
     ]),
   ];

@@ -9,7 +9,7 @@ import {
   withSiblings,
   type Package,
 } from '../repository/packages.ts';
-import { commandsOf, type ScriptCommand } from '../repository/scripts.ts';
+import { commandsOf, scriptsRunBy, type ScriptCommand } from '../repository/scripts.ts';
 import type { Variables } from '../repository/settings.ts';
 import { serverKindsOf } from './find-servers.ts';
 import { findFramework, type Framework } from './frameworks.ts';
@@ -71,12 +71,13 @@ export function findServices(project: Package): Package[] {
 /** Returns the ways to start a package, with one for each file. A source comes before its build, which may be stale. */
 export function findStartCommands(owner: Package): StartCommand[] {
   const ofFramework = frameworkStarts(owner);
-  if (ofFramework.length > 0) return ofFramework;
   const withFiles = (command: StartCommand): StartCommand[] =>
     [findSource(owner.directory, command.file), findProgram(owner.directory, command.file)].flatMap((file) =>
       file === undefined ? [] : [withTranspiler(owner, { ...command, file })],
     );
   const scripted = commandsInScripts(owner).flatMap(withFiles);
+  // A service may have the framework for another purpose, such as previews of its mails.
+  if (ofFramework.length > 0) return isFrameworkInScripts(owner) || scripted.length === 0 ? ofFramework : scripted;
   const plain = [owner.main ?? [], USUAL_FILES].flat().map((file) => ({ file, env: {}, args: [], nodeOptions: [] }));
   const named = scripted.length > 0 ? scripted : plain.flatMap(withFiles);
   const built = named.map((command) => ({
@@ -85,6 +86,13 @@ export function findStartCommands(owner: Package): StartCommand[] {
   }));
   const all = [...named, ...built];
   return all.filter(({ file }, at) => all.findIndex((each) => each.file === file) === at);
+}
+
+function isFrameworkInScripts(owner: Package): boolean {
+  return ['build', ...START_SCRIPTS]
+    .flatMap((name) => scriptsRunBy(owner, name))
+    .flatMap((name) => commandsOf(owner, name))
+    .some(({ words }) => /^(?:next|nux[ti]|react-router|remix|vite)$/.test(words[0]!));
 }
 
 /** A project may wrap the build in a server of its own, which its script `start` then runs. */

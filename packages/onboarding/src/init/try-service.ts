@@ -52,13 +52,13 @@ export async function tryService(
     tell(`Starting ${name} in a simulation.`);
     // A migration needs the variables and the login that these dry runs find.
     const bare = await addBuild(draft, consent);
-    if (bare === undefined) return undefined;
+    if (bare === undefined) continue;
     const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, findSchemas), consent));
     if (attempt.dryRun.hasBooted) return attempt;
     attempts.push(attempt);
   }
   const built = attempts.find(({ draft }) => isBuild(draft.start));
-  return built !== undefined && lacksModule(attempts[0]!.dryRun) ? built : attempts[0]!;
+  return built !== undefined && lacksModule(attempts[0]!.dryRun) ? built : attempts[0];
 }
 
 /** Returns the attempt of the first build that succeeds, or else of the first one. */
@@ -71,8 +71,10 @@ async function addBuild(draft: Draft, consent: Consent): Promise<Attempt | undef
     if (attempt.dryRun.report !== undefined) return attempt;
     failed ??= attempt;
   }
+  if (start.framework !== undefined) return failed;
   // The user may have generated the client of Prisma.
-  return failed ?? (start.framework === undefined ? complete(draft) : undefined);
+  const unbuilt = await complete(draft);
+  return unbuilt.dryRun.hasBooted ? unbuilt : (failed ?? unbuilt);
 }
 
 /** A service that does not start with the empty reply of a stub may not call that host in its mode for tests. */
@@ -129,9 +131,10 @@ async function addSchema(bare: Attempt, drafts: readonly Draft[], consent: Conse
 
 /** Returns the files and the command that create the tables, if there are any. */
 export function describeSchema(draft: Draft): string | undefined {
-  const { migrate, sql } = schemaOf(draft);
+  const { migrate, sql, commands } = schemaOf(draft);
   if (migrate === undefined) return sql?.join(', ');
-  return `${migrate.sql === undefined ? '' : `${migrate.sql}, and their rows from `}\`${migrate.command}\``;
+  if (migrate.sql === undefined) return `\`${migrate.command}\``;
+  return `${migrate.sql}, and their rows from \`${commands!.at(-1)!.line}\``;
 }
 
 /** Repeats a failed migration with the variables that only it reads, such as the password of the first user. */

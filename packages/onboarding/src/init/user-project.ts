@@ -49,7 +49,10 @@ export async function examineProject(): Promise<UserProject> {
 
 /** Whether the project has no program files, apart from tests and configuration. */
 export function isEmpty({ directory }: UserProject): boolean {
-  return findFiles(directory, ['**/*.{js,cjs,mjs,ts,cts,mts}', '!sim/**', '!**/*.{config,test,spec}.*']).length === 0;
+  return (
+    findFiles(directory, ['**/*.{js,cjs,mjs,jsx,ts,cts,mts,tsx,vue,svelte}', '!sim/**', '!**/*.{config,test,spec}.*'])
+      .length === 0
+  );
 }
 
 async function hasJavaScript(cwd: string): Promise<boolean> {

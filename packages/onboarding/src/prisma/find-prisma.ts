@@ -15,7 +15,7 @@ export interface Prisma extends Datasource {
   readonly files: readonly string[];
   /** The folder of migrations, relative to `owner`. */
   readonly migrations: string | undefined;
-  /** The line of the shell that `prisma db seed` runs. */
+  /** The command of `prisma db seed`, which splits it at spaces, and uses no shell. */
   readonly seed: string | undefined;
   /** Whether the tool finds the schema by itself. */
   readonly isConfigured: boolean;
@@ -61,8 +61,11 @@ function readPrisma(owner: Package): Prisma | undefined {
 
 /** Returns why the service cannot run, or undefined. */
 export function describeLimit({ hasNativeEngine, version, provider }: Prisma): string | undefined {
-  if (!hasNativeEngine || (DRIVERS[provider] !== undefined && isAtLeast(version, OLDEST_VERSION))) return undefined;
-  return `barksim cannot run the native engine of Prisma ${version} for ${provider}. It runs Prisma ${OLDEST_VERSION} and later, with PostgreSQL, MySQL or SQLite.`;
+  if (!hasNativeEngine) return undefined;
+  if (DRIVERS[provider] === undefined)
+    return `barksim cannot run Prisma for ${provider}, only for PostgreSQL, MySQL and SQLite.`;
+  if (isAtLeast(version, OLDEST_VERSION)) return undefined;
+  return `barksim cannot run Prisma ${version}. Upgrade prisma and @prisma/client to ${OLDEST_VERSION} or later.`;
 }
 
 /** Returns the packages that the service still needs for `barksim/prisma`, each with its version. */

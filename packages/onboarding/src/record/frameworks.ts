@@ -6,7 +6,7 @@ import { headerOf, requestOf } from './har.ts';
 
 /** The files of a build, and the tools of a server for development. Their paths change with each build. */
 const OF_FRAMEWORK =
-  /^\w+:\/\/[^/]*\/(?:_next|__nextjs|_nuxt|_app\/(?!remote)|__manifest|@vite|@fs|@id|\.well-known\/appspecific)/;
+  /^\w+:\/\/[^/]*\/(?:(?:_next|_nuxt|_app|@vite|@fs|@id)\/(?!data\/barksim|remote)|__nextjs|__manifest)/;
 const ASSETS = ['script', 'style', 'image', 'font', 'manifest'];
 
 /** False for assets, and for the pages that a router loads in advance. */

@@ -2,7 +2,7 @@
 import { expectServer } from '../init/find-servers.ts';
 import { isDatabase, SERVER_KINDS } from '../init/server-kinds.ts';
 import { readPackage } from '../repository/packages.ts';
-import { scriptsRunBy } from '../repository/scripts.ts';
+import { commandsIn, type ScriptCommand } from '../repository/scripts.ts';
 import { readTestSettings, type Variables } from '../repository/settings.ts';
 import type { Surroundings } from './surroundings.ts';
 
@@ -11,8 +11,9 @@ const RUNS_TESTS = /\b(?:tests?|e2e|spec|jest|vitest|mocha|ava|tap|playwright|cy
 /** Returns the variables of `.env.test` that differ from those of the scenario. Returns none unless the command runs tests. */
 export function findTestSettings({ directory, settings }: Surroundings, command: readonly string[]): Variables {
   const owner = readPackage(directory);
-  const scripts = command.flatMap((word) => scriptsRunBy(owner, word)).map((name) => owner.scripts[name]!);
-  if (![command.join(' '), ...scripts].some((line) => RUNS_TESTS.test(line))) return {};
+  const line = command.join(' ');
+  const isRunner = ({ words }: ScriptCommand): boolean => RUNS_TESTS.test(words[0]!) || words.includes('--test');
+  if (!RUNS_TESTS.test(line) && !commandsIn(owner, line).some(isRunner)) return {};
   return Object.fromEntries(
     Object.entries(readTestSettings(directory)).filter(([name, value]) => value !== settings[name]),
   );

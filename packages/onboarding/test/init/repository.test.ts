@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findSchemas } from '../../src/init/find-schema.ts';
-import { describeLacking, expectKinds, expectServer } from '../../src/init/find-servers.ts';
+import { expectKinds, expectServer } from '../../src/init/find-servers.ts';
 import { withoutPlaceholders } from '../../src/init/sample-values.ts';
 import { MONGO, MYSQL, POSTGRES } from '../../src/init/server-kinds.ts';
 import { findServices, findStartCommands } from '../../src/init/start-command.ts';
@@ -134,12 +134,6 @@ it('lists the hooks of a script, and the scripts that it calls', () => {
 it('gives MongoDB its own seeds, even without a migration, and no SQL files', () => {
   const service = packageWith({ scripts: { seed: 'a', 'seed:mongo': 'b' } }, 'migrations/1.sql');
   expect(findSchemas(service, service, [], MONGO)).toMatchObject([{ migrate: { command: 'npm run seed:mongo' } }]);
-});
-
-it('names the engine of Prisma, unless an adapter replaces it', () => {
-  const dependencies = { '@prisma/client': '*' };
-  expect(describeLacking(packageWith({ dependencies }))).toEqual([expect.stringContaining('engine of Prisma')]);
-  expect(describeLacking(packageWith({ dependencies, devDependencies: { '@prisma/adapter-pg': '*' } }))).toEqual([]);
 });
 
 it('orders the changes of Sqitch by its plan, and takes no file without a table for a schema', () => {

@@ -9,13 +9,13 @@ export interface BuildStep {
   readonly env?: Readonly<Record<string, string>>;
   /**
    * The files and directories that it reads. It runs again only if one of them changes, or a lock file. Default: the whole
-   * workspace, without tests, scenarios and hidden folders.
+   * repository, without tests, scenarios and hidden folders.
    */
   readonly inputs?: readonly string[];
   /** The directory in which it runs, such as `apps/web`. That of the first step is also the one of the process. */
   readonly cwd?: string;
-  /** Databases of SQLite to create before the command, each from a file or a directory: `{ 'data.db': 'migrations' }`. */
-  readonly sql?: Readonly<Record<string, string>>;
+  /** Databases of SQLite to create before the command, each from files or directories: `{ 'data.db': 'migrations' }`. */
+  readonly sql?: Readonly<Record<string, string | readonly string[]>>;
 }
 
 /** A step with absolute paths. */
@@ -24,7 +24,7 @@ export interface PlacedStep {
   readonly env: Readonly<Record<string, string>>;
   readonly inputs: readonly string[] | undefined;
   readonly cwd: string;
-  readonly databases: readonly { readonly file: string; readonly source: string }[];
+  readonly databases: readonly { readonly file: string; readonly sources: readonly string[] }[];
 }
 
 export interface BuildJob {

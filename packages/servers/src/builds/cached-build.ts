@@ -16,16 +16,17 @@ import {
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { isRecord, isText, isTexts } from '../images/database-options.ts';
 import { openCache } from '../supervised/cache.ts';
-import { removeTree } from '../supervised/server-directory.ts';
 import type { BuildJob, BuildStep, PlacedStep } from './build-step.ts';
 import { digestSources } from './inputs.ts';
-import { linkProject, readOutputs } from './outputs.ts';
+import { linkProject, readOutputs, removeOutputs } from './outputs.ts';
 
 const STEP_NAMES: OptionNames<BuildStep> = { command: true, env: true, inputs: true, cwd: true, sql: true };
 const BUILD_NAME = /^build-[\da-f]{16}$/;
 /** Increase it if the same step gets other outputs. */
 const FORMAT = 1;
 const KEPT_BUILDS = 12;
+/** A campaign may still be reading a build that is younger. */
+const KEPT_MILLIS = 24 * 3_600_000;
 
 /**
  * Returns a value for the option `build` of `nodeProcess`. Each step runs once, outside of the simulation, in a copy of the
@@ -51,23 +52,31 @@ export function cachedBuild(...steps: readonly BuildStep[]): Build {
 
 function checkStep(step: BuildStep, base: string): void {
   if (isRecord(step)) checkOptionNames(step, STEP_NAMES, 'cachedBuild()');
-  const { command, env = {}, inputs = [], cwd = '.', sql = {} } = step ?? {};
+  const { command, env = {}, inputs = ['.'], cwd = '.', sql = {} } = step ?? {};
   const isStrings = (value: unknown): boolean =>
     isRecord(value) && Object.values(value).every((each) => typeof each === 'string');
   const check = (isValid: boolean, name: string, expected: string): void => {
     if (!isValid) throw new ContractError(`invalid ${name} of cachedBuild(): expected ${expected}`);
   };
-  check(isStrings(sql), '`sql`', "SQL files by database, such as { 'data.db': 'migrations' }");
+  check(
+    isRecord(sql) && isTexts(Object.values(sql).flat()),
+    '`sql`',
+    "SQL files by database, such as { 'data.db': 'migrations' }",
+  );
   check(isText(command ?? Object.keys(sql)[0]), 'step', "an object such as { command: 'npm run build' }");
   check(isStrings(env), '`env`', "strings by name, such as { PORT: '3000' }");
-  check(isTexts(inputs), '`inputs`', "a list of files and directories, such as ['migrations']");
+  check(command !== undefined || (step.env ?? step.inputs) === undefined, 'step', 'a `command` for `env` and `inputs`');
+  check(isTexts(inputs) && inputs.length > 0, '`inputs`', "a list of files and directories, such as ['migrations']");
   check(isText(cwd), '`cwd`', "a directory, such as 'apps/web'");
-  for (const name of [...inputs, cwd, ...Object.values(sql)]) findFile('input of the build:', name, base);
+  for (const name of [...inputs, cwd, ...Object.values(sql).flat()]) findFile('input of the build:', name, base);
 }
 
 function placeStep({ command, env = {}, inputs, cwd = '.', sql = {} }: BuildStep, base: string): PlacedStep {
   const place = (name: string): string => path.resolve(base, name);
-  const databases = Object.entries(sql).map(([file, source]) => ({ file: place(file), source: place(source) }));
+  const databases = Object.entries(sql).map(([file, names]) => ({
+    file: place(file),
+    sources: [names].flat().map(place),
+  }));
   return { command, env, inputs: inputs?.map(place), cwd: fs.realpathSync(place(cwd)), databases };
 }
 
@@ -82,7 +91,7 @@ function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOut
   let earlier: BuildOutputs | undefined;
   for (const step of steps) {
     const place = { step, root, packageDirectory, earlier };
-    const target = path.join(cache, `build-${digestOf(FORMAT, place, digestSources(step))}`);
+    const target = path.join(cache, `build-${digestOf(FORMAT, process.version, place, digestSources(step))}`);
     earlier = readOutputs(target) ?? runJob({ ...place, target });
     markUsed(target);
   }
@@ -102,7 +111,6 @@ function runJob(job: BuildJob): BuildOutputs {
   });
   const outputs = readOutputs(job.target);
   if (outputs !== undefined) return outputs;
-  ignoringErrors(() => fs.rmdirSync(job.target));
   const problem = String(output?.[3] ?? '') || `the build has ended with ${error?.message ?? signal ?? status}`;
   throw new ScenarioError(problem, undefined);
 }
@@ -111,6 +119,7 @@ function removeOldBuilds(cache: string): void {
   ignoringErrors(() => {
     const builds = fs.readdirSync(cache).flatMap((name) => (BUILD_NAME.test(name) ? path.join(cache, name) : []));
     builds.sort((left, right) => fs.statSync(right).mtimeMs - fs.statSync(left).mtimeMs);
-    for (const old of builds.slice(KEPT_BUILDS)) removeTree(old);
+    for (const old of builds.slice(KEPT_BUILDS))
+      if (Date.now() - fs.statSync(old).mtimeMs > KEPT_MILLIS) removeOutputs(old);
   });
 }

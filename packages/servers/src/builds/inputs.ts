@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { HIDDEN_SETTINGS } from '@barksim/processes';
 import { findCache, ignoringErrors } from '@barksim/services/internal';
-import { isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
+import { foldersAbove, isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
 import type { PlacedStep } from './build-step.ts';
 
 /** Those in `node_modules` say what is really installed. */
@@ -13,11 +13,11 @@ const LOCK_FILES = [
   ...['.package-lock.json', '.pnpm/lock.yaml', '.yarn-integrity'].map((name) => `node_modules/${name}`),
 ];
 const FRAMEWORK_OUTPUT = /\/\.(?:next|nuxt|output|svelte-kit)$/;
-/** React Router and Next.js have sources in these hidden folders. */
-const HIDDEN_FOLDER = /\/\.(?!(?:server|client|well-known)$)[^/]+$/;
-const NO_SOURCE = /\/node_modules$|\.(?:sim|test|spec)\.\w+$|\.(?:log|tsbuildinfo)$/;
-/** Beside a `package.json`. Deeper down, such a folder may be a route. */
-const TEST_FOLDER = /\/(?:sim|barksim-failures|coverage|test-results|playwright-report)$/;
+/** Frameworks have sources in a few hidden folders. */
+const HIDDEN_FOLDER = /\/\.(?!(?:server|client|config|well-known)$)[^/]+$/;
+const NO_SOURCE = /\/node_modules$|\.(?:sim|test|spec)\.[cm]?[jt]sx?$|\.(?:log|tsbuildinfo)$/;
+/** Tests and their output, beside a `package.json`. Deeper down, such a name may be a route. */
+const OF_TESTS = /\/(?:sim|barksim-failures|coverage|test-results|playwright-report|[^/]+\.(?:txt|out))$/;
 /** A larger file counts by its size and time. */
 const MAX_HASHED_BYTES = 4 << 20;
 
@@ -29,7 +29,8 @@ export function isLocalState(file: string): boolean {
 
 export function digestSources({ command, inputs, cwd, databases }: PlacedStep): string {
   const folders = withWorkspace(cwd);
-  const ofCommand = inputs ?? (command === undefined ? [] : folders.slice(-1));
+  const repository = [cwd, ...foldersAbove(cwd)].find((folder) => fs.existsSync(path.join(folder, '.git')));
+  const ofCommand = inputs ?? (command === undefined ? [] : [folders.at(-1)!, repository ?? cwd]);
   const locks = folders.flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
   const hash = createHash('sha256');
   const visited = new Set<string>();
@@ -45,13 +46,13 @@ export function digestSources({ command, inputs, cwd, databases }: PlacedStep): 
       ignoringErrors(() => void (isSource(path.join(file, name)) && add(path.join(file, name))));
   };
   // The build cannot read a missing or forbidden file either.
-  for (const file of [...ofCommand, ...databases.map(({ source }) => source), ...locks])
+  for (const file of [...ofCommand, ...databases.flatMap(({ sources }) => sources), ...locks])
     ignoringErrors(() => add(file));
   return hash.digest('hex');
 }
 
 function isSource(file: string): boolean {
   if (HIDDEN_FOLDER.test(file) && fs.statSync(file).isDirectory()) return false;
-  if (TEST_FOLDER.test(file) && fs.existsSync(path.join(file, '../package.json'))) return false;
+  if (OF_TESTS.test(file) && fs.existsSync(path.join(file, '../package.json'))) return false;
   return !NO_SOURCE.test(file) && !isLocalState(file);
 }

@@ -6,6 +6,8 @@ import path from 'node:path';
 import { json } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
 import { createDatabase } from '@barksim/processes';
+import { declareEnvFiles } from '@barksim/processes/env-files';
+import { maskText } from '@barksim/wire';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
 import { describeOutput } from '../images/command-output.ts';
@@ -22,14 +24,22 @@ const NOTICE_SECONDS = 20;
 /** A compiler may be silent for minutes. A watcher or a server is silent forever. */
 const MAX_SILENT_SECONDS = 900;
 const SHOWN_LENGTH = 80;
-/** These tools would otherwise call home, or write to the home folder. */
-const QUIET = { CHECKPOINT_DISABLE: '1', NEXT_TELEMETRY_DISABLED: '1', NUXT_TELEMETRY_DISABLED: '1' };
+const DEFAULT_VARIABLES = {
+  // These tools would otherwise call home, or write to the home folder.
+  CHECKPOINT_DISABLE: '1',
+  NEXT_TELEMETRY_DISABLED: '1',
+  NUXT_TELEMETRY_DISABLED: '1',
+  // It is random by default.
+  NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: Buffer.alloc(32).toString('base64'),
+};
 
 async function build(job: BuildJob): Promise<void> {
   const { step, root, packageDirectory, earlier } = job;
   if (step.command !== undefined)
     console.error(`Running \`${step.command}\`. barksim caches its files until its options or inputs change.`);
-  const copy = ProjectCopy.forCommand('any', [step.cwd, packageDirectory].flatMap(withWorkspace), isLocalState);
+  for (const directory of [packageDirectory, step.cwd]) declareEnvFiles(directory);
+  const omits = (file: string): boolean => step.inputs?.includes(file) !== true && isLocalState(file);
+  const copy = ProjectCopy.forCommand('any', [packageDirectory, step.cwd].flatMap(withWorkspace), omits);
   process.once('exit', () => copy.remove());
   const app = copy.pathOf(packageDirectory);
   copy.addEnvFiles(step.cwd);
@@ -45,11 +55,11 @@ async function build(job: BuildJob): Promise<void> {
 
 function createDatabases(copy: ProjectCopy, { step, root }: BuildJob): void {
   const read = (file: string): string => readUpSection(root, file) ?? fs.readFileSync(path.resolve(root, file), 'utf8');
-  for (const { file, source } of step.databases) {
+  for (const { file, sources } of step.databases) {
     const inCopy = path.join(copy.pathOf(root), path.relative(root, file));
     if (!file.startsWith(`${root}/`) || !copy.makeRoomFor(inCopy))
       throw new Error(`cannot create ${file}: expected a path inside of the project`);
-    const scripts = listSqlFiles(root, path.relative(root, source));
+    const scripts = sources.flatMap((source) => listSqlFiles(root, path.relative(root, source)));
     fs.writeFileSync(inCopy, createDatabase(scripts.map((name) => [name, read(name)])));
   }
 }
@@ -57,7 +67,7 @@ function createDatabases(copy: ProjectCopy, { step, root }: BuildJob): void {
 async function runCommand(copy: ProjectCopy, { step, root }: BuildJob): Promise<void> {
   const { directory } = copy;
   const cwd = copy.pathOf(step.cwd);
-  const own = { ...QUIET, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
+  const own = { ...DEFAULT_VARIABLES, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
   const env = {
     ...confineCommand(own, { directory, project: step.cwd, writable: [directory], isOfUser: true }),
     // A recording without servers: the workers of a bundler reach each other, and nothing else.
@@ -73,7 +83,10 @@ async function runCommand(copy: ProjectCopy, { step, root }: BuildJob): Promise<
   const watch = setInterval(() => {
     seconds += NOTICE_SECONDS;
     silentSeconds += NOTICE_SECONDS;
-    const line = /.*$/.exec(stripVTControlCharacters(output).trimEnd())![0].trim().slice(0, SHOWN_LENGTH);
+    const line = /.*$/
+      .exec(maskText(stripVTControlCharacters(output)).trimEnd())![0]
+      .trim()
+      .slice(0, SHOWN_LENGTH);
     console.error(`Still building after ${seconds} s${line === '' ? '.' : `: ${line}`}`);
     if (silentSeconds >= MAX_SILENT_SECONDS) stop();
   }, NOTICE_SECONDS * 1_000);
@@ -95,6 +108,6 @@ const { job, parent } = (await json(process.stdin)) as { job: BuildJob; parent: 
 setInterval(() => isRunning(parent) || process.exit(1), PARENT_CHECK_MILLIS).unref();
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
 if (readOutputs(job.target) === undefined)
-  await build(job).catch((error: Error) => fs.writeFileSync(ERROR_FD, error.message));
+  await build(job).catch((error: Error) => fs.writeFileSync(ERROR_FD, maskText(error.message)));
 // A daemon of the command may still have its pipes.
 process.exit();

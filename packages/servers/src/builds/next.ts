@@ -31,20 +31,30 @@ const GOOGLE_FONTS = /(?<=['"])next\/font\/google(?=['"])/g;
 /** It is as long as the name that it replaces, so all columns stay. */
 const NO_FONTS = 'next/font/absent';
 
+/** By module of Next.js, which has no flags for these. A version that they do not fit builds without them. */
+const ADDED_LINES = {
+  // Lets reports name the user's lines. `next.config.js` still wins.
+  'dist/server/config-shared.js':
+    'Object.assign(defaultConfig.experimental, { serverSourceMaps: true, serverMinification: false, turbopackMinify: false });',
+  // Recorded paths have the id of the build, which is random by default.
+  'dist/build/generate-build-id.js':
+    "const generate = generateBuildId; generateBuildId = (own) => generate(own, () => 'barksim');",
+  // Listing the files to deploy can take half of the time.
+  'dist/build/collect-build-traces.js':
+    "const collect = collectBuildTraces; collectBuildTraces = async (job) => job.config.output === 'standalone' && collect(job);",
+};
+
 /** Changes the copy, and does nothing if `app` has no Next.js. */
 export function prepareNext(copy: ProjectCopy, app: string): void {
   const next = findNext(app);
   if (next === undefined) return;
-  keepLines(copy, next);
+  for (const [name, line] of Object.entries(ADDED_LINES)) addLine(copy, path.join(next, name), line);
   removeGoogleFonts(copy, next, app);
 }
 
-/** Reports can name the user's lines only with these defaults, for which Next.js has no flags. `next.config.js` still wins. */
-function keepLines(copy: ProjectCopy, next: string): void {
-  const file = path.join(next, 'dist/server/config-shared.js');
+function addLine(copy: ProjectCopy, file: string, line: string): void {
   if (!fs.existsSync(file)) return;
-  const defaults = JSON.stringify({ serverSourceMaps: true, serverMinification: false, turbopackMinify: false });
-  const text = `${fs.readFileSync(file, 'utf8')}\nObject.assign(exports.defaultConfig.experimental, ${defaults});\n`;
+  const text = `${fs.readFileSync(file, 'utf8')}\ntry { ${line} } catch {}\n`;
   if (copy.makeRoomFor(file)) fs.writeFileSync(file, text);
 }
 
@@ -61,7 +71,8 @@ function removeGoogleFonts(copy: ProjectCopy, next: string, app: string): void {
   );
   copy.add(`${standIn}.d.ts`, "export * from './google';\n");
   for (const [file, text] of readSources(app))
-    if (text.search(GOOGLE_FONTS) >= 0) fs.writeFileSync(file, text.replaceAll(GOOGLE_FONTS, NO_FONTS));
+    if (text.search(GOOGLE_FONTS) >= 0 && copy.makeRoomFor(file))
+      fs.writeFileSync(file, text.replaceAll(GOOGLE_FONTS, NO_FONTS));
 }
 
 /** Removes the cache of the bundler, which is larger than the build. */
@@ -112,7 +123,7 @@ function findNext(app: string): string | undefined {
   }
 }
 
-/** Returns the modules of the workspace with their texts. It follows no link, so all of them belong to the copy. */
+/** Returns the modules of the workspace with their texts. */
 function readSources(app: string): [file: string, text: string][] {
   const read = (folder: string): [string, string][] =>
     fs.readdirSync(folder, { withFileTypes: true }).flatMap((entry): [string, string][] => {

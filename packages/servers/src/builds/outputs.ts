@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
+import { threadId } from 'node:worker_threads';
 import { foldersAboveOutputs, WORKING_DIRECTORY, WORKSPACE, type BuildOutputs } from '@barksim/processes';
 import { ignoringErrors } from '@barksim/services/internal';
 import { CACHES, isOfSqlite, listNames, SQLITE_SUFFIXES, type ProjectCopy } from '../confinement/project-copy.ts';
@@ -23,6 +24,12 @@ export function readOutputs(target: string): BuildOutputs | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** If this is interrupted, the rest does not count as a build. */
+export function removeOutputs(target: string): void {
+  removeTree(path.join(target, MANIFEST));
+  removeTree(target);
 }
 
 /** Returns a function that lists the files and folders which are new or changed since this call, relative to `top`. */
@@ -64,7 +71,10 @@ export function storeOutputs(copy: ProjectCopy, job: BuildJob, changed: readonly
   const [top, mirror] = [copy.pathOf(root), path.join(target, 'project')];
   const paths = pathsOf(copy, root, packageDirectory);
   const toSimulated: Edit = (text) =>
-    paths.reduce((each, [real, inside]) => replacePath(each, real, inside), edit(text));
+    paths.reduce(
+      (each, [real, inside]) => replacePath(replacePath(each, real, inside), encodeURI(real), inside),
+      edit(text),
+    );
   removeTree(mirror);
   fs.mkdirSync(mirror, { recursive: true });
   const files = changed.flatMap((name) => copyTree(path.join(top, name), path.join(mirror, name), toSimulated));
@@ -111,5 +121,14 @@ export function linkProject(build: BuildOutputs): void {
   const outputs = new Set(build.outputs);
   for (const folder of foldersAboveOutputs(build))
     for (const name of listNames(path.join(root, folder)).map((each) => path.join(folder, each)))
-      if (!outputs.has(name)) ignoringErrors(() => fs.symlinkSync(path.join(root, name), path.join(mirror, name)));
+      if (!outputs.has(name)) ignoringErrors(() => link(path.join(root, name), path.join(mirror, name)));
+}
+
+/** The `paths` of a `tsconfig.json` start at its real folder, so they reach the outputs only from a copy. */
+function link(original: string, file: string): void {
+  if (!/\/tsconfig[^/]*\.json$/.test(file)) return fs.symlinkSync(original, file);
+  const unfinished = `${file}.${process.pid}-${threadId}`;
+  if (fs.existsSync(file) && fs.readFileSync(file).equals(fs.readFileSync(original))) return;
+  fs.copyFileSync(original, unfinished);
+  fs.renameSync(unfinished, file);
 }

@@ -2,7 +2,7 @@
  * A throw-away copy of a project, in which commands of the user run. It mirrors the whole file system, so that relative
  * paths work. A file that is not copied is a link to its original, which `confineCommand` makes read-only.
  */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ignoringErrors } from '@barksim/services/internal';
@@ -40,7 +40,6 @@ export class ProjectCopy {
   readonly #folders = new Map<string, boolean>();
   /** The real paths of the project's own links. */
   readonly #links: string[] = [];
-  readonly #omitted = new Set<string>();
   readonly #options: CopyOptions;
   #entryCount = 0;
   #bytes = 0;
@@ -129,8 +128,10 @@ export class ProjectCopy {
     for (const folder of this.#folders.keys())
       for (const name of listNames(folder)) {
         const real = path.join(folder, name);
-        if (!isPresent(this.#mirror(real)) && !this.#omitted.has(real))
-          ignoringErrors(() => fs.symlinkSync(real, this.#mirror(real), 'junction'));
+        ignoringErrors(() => {
+          if (isPresent(this.#mirror(real)) || this.#options.omits?.(real) === true) return;
+          fs.symlinkSync(real, this.#mirror(real), 'junction');
+        });
       }
   }
 
@@ -154,7 +155,7 @@ export class ProjectCopy {
     const name = real.replaceAll(path.sep, '/');
     this.#entryCount += 1;
     if (this.#options.omits?.(real) === true) {
-      this.#omitted.add(real);
+      return [];
     } else if (this.#options.packages !== undefined && name.endsWith('/node_modules')) {
       if (this.#options.packages === 'copied') copyPackages(real, copy);
     } else if (status.isSymbolicLink()) {
@@ -193,7 +194,9 @@ export class ProjectCopy {
 function copyPackages(real: string, copy: string): void {
   fs.mkdirSync(copy);
   const entries = listNames(real).map((name) => path.join(real, name));
-  execFileSync('cp', ['-a', ...entries.filter((entry) => !CACHES.test(entry)), copy], { stdio: 'ignore' });
+  const args = ['-a', ...entries.filter((entry) => !CACHES.test(entry)), copy];
+  const { stderr } = spawnSync('cp', args, { env: { ...process.env, LC_ALL: 'C' }, encoding: 'utf8' });
+  if (/No space left|quota exceeded/.test(stderr)) throw Object.assign(new Error(stderr), { code: 'ENOSPC' });
 }
 
 /** Returns a folder, and then the top of the nearest workspace above it, if there is one. */
@@ -224,7 +227,7 @@ export function isOfSqlite(file: string): boolean {
 }
 
 /** The nearest comes first. */
-function foldersAbove(file: string): string[] {
+export function foldersAbove(file: string): string[] {
   const parent = path.dirname(file);
   return parent === file ? [] : [parent, ...foldersAbove(parent)];
 }

@@ -67,7 +67,7 @@ it('does not pass an edited scenario that does not start, even beside another on
 it('passes a workload that only reads once the scenario declares that', SLOW, async () => {
   writeService(LISTEN);
   await init(4);
-  const reading = read(SCENARIO).replace(/async 'POST[^]*?text\(\);\s*},/, '');
+  const reading = read(SCENARIO).replace(/\.\.\.recordedRequests[^]*?}\),/, '');
   writeProject({ [SCENARIO]: reading });
   expect(await init(4)).toContain('Not tested');
   writeProject({ [SCENARIO]: reading.replace('workload:', "rules: { disable: ['writes/succeed'] }, workload:") });
@@ -86,7 +86,7 @@ it('makes up keys, folders and values that a service accepts', SLOW, async () =>
   expect(await init(4)).toContain('listens on port 4000');
 });
 
-it('migrates SQLite only on the simulated disk, even beside a client of PostgreSQL', SLOW, async (context) => {
+it('migrates SQLite only in a copy, even beside a client of PostgreSQL', SLOW, async (context) => {
   needPostgres(context);
   writeProject({
     'package.json': {
@@ -104,7 +104,7 @@ it('migrates a service that has no dependency for SQLite', SLOW, async () => {
   const code = `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`;
   writeService(`const open = () => require('node:sqlite'); ${code}`, [], { migrate: 'node migrate.js' });
   writeProject({ 'migrate.js': "require('node:fs').writeFileSync('data.db', '');" });
-  expect(await init(4)).toContain('The tables come from `migrate.js`');
+  expect(await init(4)).toContain('The tables come from `npm run migrate`');
 });
 
 it('names a server that barksim lacks', SLOW, async () => {
@@ -153,14 +153,17 @@ it('does not pass until a recording has a write, and keeps edits', SLOW, async (
     ['express'],
   );
   expect(await init(4)).toContain('barksim record -- npm run start');
-  expect(await barksim(['fuzz', 'service', '--seeds', '1', '--workers', '1'])).toMatchObject({ status: 4 });
+  expect(await barksim(['fuzz', 'service', '--seeds', '1', '--workers', '1'])).toMatchObject({
+    status: 4,
+    stdout: expect.stringContaining('The recording sim/service.har does not exist'),
+  });
   const first = read(SCENARIO);
   const request = { method: 'POST', url: 'http://localhost:4000/orders', headers: [{ name: 'x-user', value: 'ann' }] };
   const entries = [
     { startedDateTime: '2026-01-01T00:00:00Z', request, response: { status: 201, headers: [], content: {} } },
   ];
   writeProject({ 'sim/service.har': { log: { entries } }, [SCENARIO]: `${first}// mine` });
-  expect(await init(4)).toContain("...recordedRequests('sim/service.har', { baseUrl: 'http://service:4000' })");
+  expect(await init(0)).toContain('You have edited');
   expect(read(SCENARIO)).toBe(`${first}// mine`);
   writeProject({ [SCENARIO]: first });
   await init(0);
@@ -243,9 +246,51 @@ it('waives a recorded route that never succeeds, unless most of them fail', SLOW
     response: { status: 200, headers: [], content: {} },
   }));
   writeProject({ 'sim/service.har': { log: { entries } } });
-  expect(await init(4)).toContain('POST /gifts never succeeds');
+  expect((await init(4)).split('To do').slice(1)).toEqual([
+    expect.stringMatching(/POST \/gifts never.*2 routes fail in all/),
+  ]);
   expect(read(SCENARIO)).not.toContain('steps/succeed');
   writeProject({ 'sim/service.har': { log: { entries: entries.slice(0, 2) } } });
   expect(await init(0)).toContain('POST /gifts never succeeds');
   expect(read(SCENARIO)).toMatch(/Request 2 gets status 404[^]*'steps\/succeed:POST \/gifts'/);
+});
+
+it('keeps the values of the template, even one that the service refuses', SLOW, async () => {
+  writeService(`if (process.env.JWT_SECRET.length < 32) throw new Error('JWT_SECRET is too short'); ${LISTEN}`, ['pg']);
+  writeProject({ '.env.example': 'DB_CLIENT=better-sqlite3\nJWT_SECRET=short' });
+  expect(await init(4)).toContain('JWT_SECRET is too short');
+  expect(read(SCENARIO)).toContain("DB_CLIENT: 'better-sqlite3',\n  JWT_SECRET: 'short',\n");
+  expect(read(SCENARIO)).not.toContain('postgresServer');
+});
+
+it('adds the prefix that the tests leave out, and waives a lookup that the service tolerates', SLOW, async () => {
+  writeService(
+    `require('express')().post('/api/v1/notes/:id', (_, response) =>
+      require('node:dns').lookup('example.com', () => response.end())).listen(4000);`,
+    ['express'],
+  );
+  const request = { method: 'POST', url: 'http://localhost:4000/notes/7', headers: [] };
+  writeProject({ 'sim/service.har': { log: { entries: [{ request, response: { status: 200, headers: [] } }] } } });
+  expect(await init(0)).toContain('the recorded requests, below /api/v1');
+  expect(read(SCENARIO)).toContain("'requests/succeed:service to example.com'");
+});
+
+it('lets a service with an empty user send mail', SLOW, async () => {
+  const nodemailer = fs.realpathSync(new URL('../../../../servers/node_modules/nodemailer', import.meta.url));
+  writeService(`const { MAIL_USER: user, MAIL_PASSWORD: pass } = process.env;
+    require('nodemailer').createTransport({ port: 1025, ignoreTLS: true, auth: { user, pass } })
+      .sendMail({ from: 'a@example.com', to: 'b@example.com' }).then(() => { ${LISTEN} });`);
+  writeProject({ '.env.example': 'MAIL_USER=\nMAIL_PASSWORD=', 'node_modules/.keep': '' });
+  fs.symlinkSync(nodemailer, path.join(workingDirectory(), 'node_modules/nodemailer'));
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).toContain('login: false');
+});
+
+it('writes nothing for a framework until it may build', SLOW, async () => {
+  writeProject({ 'package.json': { dependencies: { nuxt: '*' }, scripts: { dev: 'nuxt dev' } }, 'app.vue': '' });
+  expect(await barksim(['init'])).toMatchObject({
+    status: 4,
+    stdout: expect.stringContaining('did not run `nuxt build`'),
+  });
+  expect(filesIn('.')).not.toContain('sim');
 });

@@ -9,7 +9,7 @@ import { writeEarlierRecording } from '../../../../onboarding/test/support/earli
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../../servers/test/installed-servers.ts';
 import { createProject, read, readEntries, record, write } from './project.ts';
-import { filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
 
 // The tools of the real servers include the compiler of the library that confines the command.
 beforeEach((context) => void needPostgres(context));
@@ -46,6 +46,19 @@ describe('barksim record', () => {
     ]);
     expect(filesIn('.')).not.toContain('.env');
     expect(status).toBe(0);
+  });
+
+  it('gives tests the variables of .env.test, and lets a run sign their tokens again', SLOW, async () => {
+    write('.env.test', 'DATABASE_URL=shop_test\nJWT_SECRET=key-only-for-tests');
+    write(
+      'api.test.mjs',
+      `import { post } from './shop.mjs';
+      await post('/echo', [process.env.DATABASE_URL.endsWith('_test')], { authorization: 'Bearer ${sign('key-only-for-tests')}' });
+      process.exit();`,
+    );
+    await barksim(['record', '--', process.execPath, '--env-file=.env.test', 'api.test.mjs']);
+    expect(readEntries()).toMatchObject([{ request: { postData: { text: '[true]' } } }]);
+    expect(read('sim/service.har')).toContain('masked-JWT_SECRET-signature');
   });
 
   it('says how to test a service whose writes only redirect', SLOW, async () => {

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { describeLimit, findPrisma, listMissingPackages } from '../../src/prisma/find-prisma.ts';
+import { readPackage } from '../../src/repository/packages.ts';
+import { projectWith } from '../support/project-folder.ts';
+
+it.for([
+  ['7.1.0', 'postgresql', ''],
+  ['6.19.0', 'sqlite', '@prisma/adapter-libsql@6.19.0'],
+  ['5.22.0', 'postgresql', '@prisma/adapter-pg@5.22.0 pg@8'],
+  ['5.9.1', 'mysql', 'prisma-wasm@npm:@prisma/client@6.11.1 @prisma/adapter-mariadb@6.11.1'],
+  ['4.9.0', 'postgresql', expect.stringContaining('cannot run')],
+  ['6.19.0', 'mongodb', expect.stringContaining('cannot run')],
+])('says what Prisma %s needs for %s', ([version, provider, expected]) => {
+  const service = readPackage(
+    projectWith({
+      'node_modules/@prisma/client/package.json': JSON.stringify({ version }),
+      'prisma/schema.prisma': `datasource db {\n  // provider = "other"\n  provider = "${provider}"\n}`,
+    }),
+  );
+  const prisma = findPrisma(service)!;
+  expect(describeLimit(prisma) ?? listMissingPackages(service, prisma).join(' ')).toEqual(expected);
+});
