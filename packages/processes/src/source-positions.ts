@@ -148,7 +148,8 @@ export function callsInProcess(stack: readonly NodeJS.CallSite[]): NodeJS.CallSi
 const filesByUrl = new Map<string, string>();
 
 function fileOfCall(call: NodeJS.CallSite): string {
-  const file = call.getFileName() ?? '';
+  // A call that a program has seen has its own method, with the path inside the simulation.
+  const file: string = Object.getPrototypeOf(call).getFileName?.call(call) ?? call.getFileName() ?? '';
   if (!file.startsWith('file:')) return file;
   if (!filesByUrl.has(file)) filesByUrl.set(file, fileURLToPath(file));
   return filesByUrl.get(file)!;

@@ -40,7 +40,8 @@ const FRAMEWORKS: readonly Framework[] = [
   {
     name: 'Remix',
     package: '@remix-run/dev',
-    buildLine: ({ packages }) => ('vite' in packages ? 'remix vite:build' : 'remix build'),
+    buildLine: ({ directory }) =>
+      findFiles(directory, 'vite.config.*').length > 0 ? 'remix vite:build' : 'remix build',
     server: ['node_modules/@remix-run/serve/dist/cli.js', 'build/server/index.js'],
   },
   {

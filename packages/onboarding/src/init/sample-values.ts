@@ -105,7 +105,7 @@ export function isEssential(name: string, needed: DatabaseKind | undefined): boo
 export function withoutPlaceholders(given: Variables, main?: DatabaseKind): Variables {
   const isOpen = ([name, value]: [string, string]): boolean =>
     PLACEHOLDER.test(value) ||
-    (schemeOf(value) !== undefined && (!URL.canParse(value) || value.includes('+srv:'))) ||
+    (schemeOf(value) !== undefined && (!URL.canParse(value) || /\+srv:|^prisma\+/.test(value))) ||
     (/(?:^|_)PORT$/.test(name) && !/^\d*$/.test(value));
   const entries = Object.entries(given).map(([name, value]): [string, string] => [name, simulatedAddress(value)]);
   const known = Object.fromEntries(entries.filter((entry) => !isOpen(entry)));

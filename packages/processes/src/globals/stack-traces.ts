@@ -40,9 +40,18 @@ export function hideBarksimFrames(): () => void {
   setCallback((global: object, error: Error, calls: NodeJS.CallSite[]): unknown => {
     // barksim and Node.js also take stack traces for themselves.
     const isForProgram = findCurrentGuest() !== null && !isCapturingStack() && !overrideStackTrace.has(error);
-    return original(global, error, isForProgram ? callsInProcess(calls).filter((call) => !isOfBarksim(call)) : calls);
+    if (!isForProgram) return original(global, error, calls);
+    const shown = callsInProcess(calls).filter((call) => !isOfBarksim(call));
+    if (Error.prepareStackTrace !== prepareStackTrace) shown.filter(isOfProgram).forEach(showSimulatedPath);
+    return original(global, error, shown);
   });
   return () => setCallback(original);
+}
+
+/** Packages such as bindings find their caller by comparing this path with `__filename`. */
+function showSimulatedPath(call: NodeJS.CallSite): void {
+  const file = findCurrentGuest()!.project.toInside(call.getFileName()!);
+  Object.defineProperty(call, 'getFileName', { value: () => file, configurable: true });
 }
 
 function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {

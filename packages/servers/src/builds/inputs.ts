@@ -9,7 +9,10 @@ import type { PlacedStep } from './build-step.ts';
 
 /** Those in `node_modules` say what is really installed. */
 const LOCK_FILES = [
-  ...['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'],
+  'package-lock.json',
+  'pnpm-lock.yaml',
+  'yarn.lock',
+  'bun.lock',
   ...['.package-lock.json', '.pnpm/lock.yaml', '.yarn-integrity'].map((name) => `node_modules/${name}`),
 ];
 const FRAMEWORK_OUTPUT = /\/\.(?:next|nuxt|output|svelte-kit)$/;

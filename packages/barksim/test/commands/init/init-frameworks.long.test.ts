@@ -32,7 +32,7 @@ async function install(name: string): Promise<Run> {
   fs.symlinkSync(path.join(MAIN, '../..'), path.join(cwd, 'node_modules/barksim'));
   return async (status, ...args) => {
     const ended = await barksim(args, { node, env });
-    expect(ended.status, ended.stderr + ended.stdout).toBe(status);
+    expect(ended).toEqual({ ...ended, status });
     return (ended.stderr + ended.stdout).replaceAll(/\s+/g, ' ');
   };
 }
