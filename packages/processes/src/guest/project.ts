@@ -89,7 +89,7 @@ export class Project {
   /** Returns a part of a real file. The caller must not change it. */
   read(file: string, offset: number, length: number): Uint8Array {
     if (this.#lastRead?.file !== file)
-      this.#lastRead = { file, bytes: outsideOfGuests(() => fs.readFileSync(this.#toInput('bytes', file))) };
+      this.#lastRead = { file, bytes: outsideOfGuests(() => readRealFile(this.#toInput('bytes', file))) };
     return this.#lastRead.bytes.subarray(offset, offset + length);
   }
 
@@ -153,4 +153,22 @@ export class Project {
   #exists(file: string): boolean {
     return this.statusOf(file) !== undefined;
   }
+}
+
+const LARGE_FILE_BYTES = 1 << 20;
+const MAX_KEPT_BYTES = 256 << 20;
+
+/** Each life may read the same large files, such as a table of IP addresses. */
+const largeFiles = new Map<string, { readonly stamp: string; readonly bytes: Uint8Array }>();
+
+function readRealFile(file: string): Uint8Array {
+  const { ino, size, ctimeMs } = fs.statSync(file);
+  if (size < LARGE_FILE_BYTES) return fs.readFileSync(file);
+  const [stamp, known] = [`${ino} ${size} ${ctimeMs}`, largeFiles.get(file)];
+  if (known?.stamp === stamp) return known.bytes;
+  largeFiles.delete(file);
+  const bytes = fs.readFileSync(file);
+  const totalBytes = [...largeFiles.values()].reduce((sum, each) => sum + each.bytes.length, size);
+  if (totalBytes <= MAX_KEPT_BYTES) largeFiles.set(file, { stamp, bytes });
+  return bytes;
 }

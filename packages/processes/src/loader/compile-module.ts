@@ -11,6 +11,7 @@ import { countersOf, isCounting, noteMarkedLines } from '../code-coverage/counti
 import { locatorOf } from '../code-coverage/own-sources.ts';
 import { checkLoop } from '../guest/busy-loops.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
+import { cacheBcryptRounds, RUN_ROUNDS, runRounds } from '../instrumentation/bcrypt-rounds.ts';
 import { compileBlockingCalls, PAUSES_NAME } from '../instrumentation/blocking-calls.ts';
 import { addLoopCounters, CHECK_LOOP } from '../instrumentation/loop-counters.ts';
 import { findNamedObjects } from '../isolation/own-changes.ts';
@@ -147,20 +148,31 @@ function compile(
   const locate = isCounted ? outsideOfGuests(() => locatorOf(file, text, maps)) : undefined;
   const hasStops = tracksStops() && !file.includes('/node_modules/');
   registerSource(file, maps);
+  source = cacheBcryptRounds(source);
+  const hasRounds = source.includes(RUN_ROUNDS);
   const build = (body: string): CompiledModule['instantiate'] => {
     const counted = locate && addCounters(body, format, locate);
     const code = compileBlockingCalls(
       counted?.code ?? body,
       isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs',
     );
-    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { const ${DEFINE_PROPERTY} = Object.defineProperty; return ${head}`;
+    // Other modules keep the columns of their first line.
+    const rounds = hasRounds ? `${RUN_ROUNDS} = arguments[5], ` : '';
+    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { const ${rounds}${DEFINE_PROPERTY} = Object.defineProperty; return ${head}`;
     const map =
       isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
     const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;
     if (hasStops) noteMarkedLines(file, (start + code).split(LINE_END));
     const module = counted && { file, lines: (start + code).split(LINE_END), places: counted.places };
     return (importDynamically, functionConstructor) =>
-      create(PAUSES, checkLoop, importDynamically, functionConstructor, module && countersOf(module)) as ModuleFunction;
+      create(
+        PAUSES,
+        checkLoop,
+        importDynamically,
+        functionConstructor,
+        module && countersOf(module),
+        runRounds,
+      ) as ModuleFunction;
   };
   let instantiate: CompiledModule['instantiate'];
   try {
