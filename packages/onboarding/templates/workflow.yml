@@ -1,5 +1,5 @@
-# A pull request or a push runs the same seeds every time, and the saved failures, so it fails only for its own
-# change. That change can still lead a seed to a bug that was there before.
+# A pull request or a push runs the same seeds and trials every time, and the saved failures, so it fails only for its
+# own change. That change can still lead a seed to a bug that was there before.
 # Each night searches with seeds that no earlier run has used.
 name: barksim
 
@@ -38,6 +38,8 @@ jobs:
       - name: Saved failures and fixed seeds
         if: github.event_name == 'pull_request' || github.event_name == 'push'
         run: npx barksim fuzz "$SCENARIO" --seeds 100 --out barksim-failures --reporter github
+        # The budget. A step that needs longer fails, whereas --time would test less on a slow machine.
+        timeout-minutes: 15
       - name: Saved failures and new seeds
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: npx barksim fuzz "$SCENARIO" --seeds "${GITHUB_RUN_NUMBER}000000..${GITHUB_RUN_NUMBER}999999" --time 30m --out barksim-failures --reporter github

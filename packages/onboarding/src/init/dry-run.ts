@@ -10,7 +10,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { countTrials, hasWritten } from '@barksim/services/internal';
+import { hasWritten } from '@barksim/services/internal';
 import type { ScenarioLoader } from '../frontend.ts';
 import type { Address } from './find-servers.ts';
 
@@ -49,8 +49,6 @@ export interface DryRun extends Observations {
   readonly hasBooted: boolean;
   /** The lines that the service has printed, and at last the reason why the run has failed. */
   readonly output: readonly string[];
-  /** Counts the trials of `serialRuns`, which takes further runs. Returns 0 if they fail: `fuzz` says why. */
-  readonly countTrials: () => Promise<number>;
   /** Undefined if the scenario cannot run, for example because its migration fails. */
   readonly report: RunReport | undefined;
   /** Says what a workload has left untested. */
@@ -83,7 +81,6 @@ export async function tryFile(loader: ScenarioLoader, base: string, file: string
       ports: [...observed.ports, ...ports],
       hasBooted,
       output,
-      countTrials: () => withinLimit(scenario, () => countTrials(scenario)).catch(() => 0),
       report,
       gaps,
       lacksWrites,
@@ -93,7 +90,6 @@ export async function tryFile(loader: ScenarioLoader, base: string, file: string
       ...observationsIn({}),
       hasBooted: false,
       output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
-      countTrials: async () => 0,
       report: undefined,
       gaps: [],
       lacksWrites: true,

@@ -21,8 +21,6 @@ import { complete, describeSchema, tryService, usedDatabaseOf, type Attempt } fr
 export interface Finding {
   /** The name of the scenario. */
   readonly name: string;
-  /** A campaign needs at least this many seeds. 0 unless the state is `tested`. */
-  readonly trialCount: number;
   /**
    * `broken`: the scenario cannot run. `stopped`: the service does not start. `empty`: its database lacks tables.
    * `unused`: the workload has gaps. `failing`: it violates a rule without any fault.
@@ -84,7 +82,6 @@ async function examineWith(
   return {
     name: dryRun.report?.scenario ?? 'service',
     state,
-    trialCount: state === 'tested' ? await dryRun.countTrials() : 0,
     files: { [file]: signed(scenarioText(draft, { workload, openPoints })), ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
     // A migration can read `.env`, so its output stays out of the scenario.
@@ -134,7 +131,6 @@ export async function examineScenario({ project, service, file, loader }: Examin
   return {
     name: dryRun.report?.scenario ?? 'service',
     state,
-    trialCount: state === 'tested' ? await dryRun.countTrials() : 0,
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
     openPoints: [...dryRun.gaps.map(describeGap), ...listWarnings(dryRun)],

@@ -21,7 +21,6 @@ import { workflowOf } from './workflow.ts';
 /** A command to try next, and what it does. */
 type Hint = [command: string, effect: string];
 
-/** The test of a service gets more seeds if it has more trials. */
 const SERVICE_SEEDS = 20;
 const OUTPUT_LINES = 8;
 const MAX_LINE_LENGTH = 1_500;
@@ -152,17 +151,16 @@ async function initService(context: Context, file: string): Promise<Outcome> {
   adviseOnRecording(terminal, project, isEdited ? [file] : []);
   terminal.print('');
   if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
-  const seeds = Math.max(SERVICE_SEEDS, finding.trialCount);
   return addTest(context, {
     ...finding,
     scenario: {
       name: finding.name,
       file: relativePath(project.directory, file),
       claim: 'the service survives faults',
-      seeds,
+      seeds: SERVICE_SEEDS,
     },
     hint: [
-      barksimLine(project, `fuzz ${finding.name} --seeds ${5 * seeds}`),
+      barksimLine(project, `fuzz ${finding.name} --seeds ${5 * SERVICE_SEEDS}`),
       'searches longer, and shows what was tested',
     ],
   });
@@ -235,7 +233,6 @@ function adviseOnRecording(terminal: Terminal, { directory }: UserProject, files
 interface WorkingScenario extends Pick<Finding, 'files' | 'systemPackages'> {
   readonly scenario: TestedScenario;
   readonly hint: Hint;
-  readonly trialCount?: number;
 }
 
 /** Writes the files of a scenario, with its test and its workflow. */
@@ -245,7 +242,7 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
   const { scenario, files, systemPackages, hint } = working;
   const { placeTest } = await import('./place-test.ts');
   const test = await placeTest(project, scenario, consent);
-  const workflow = await workflowFile(context, [scenario.name], systemPackages, working.trialCount);
+  const workflow = await workflowFile(context, [scenario.name], systemPackages, scenario.seeds);
   writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
   warnAboutInstallation(terminal, project);
   if (!(await loader.findFiles(directory)).includes(path.join(directory, scenario.file))) {
@@ -273,7 +270,7 @@ async function workflowFile(
   { loader, project }: Context,
   names: readonly string[],
   systemPackages: readonly SystemPackage[],
-  minSeeds = 0,
+  maxSeeds = Infinity,
 ): Promise<Files> {
   const repository = repositoryOf(project);
   return {
@@ -282,7 +279,7 @@ async function workflowFile(
       repository,
       names,
       systemPackages,
-      minSeeds,
+      maxSeeds,
     }),
   };
 }

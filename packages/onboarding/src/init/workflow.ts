@@ -17,12 +17,12 @@ export interface WorkflowOptions {
   readonly names: readonly string[];
   /** The real servers that the jobs must install. */
   readonly systemPackages: readonly SystemPackage[];
-  /** A campaign with fewer seeds is incomplete. */
-  readonly minSeeds: number;
+  /** Lowers the number of seeds for a pull request. */
+  readonly maxSeeds: number;
 }
 
 export async function workflowOf(project: UserProject, options: WorkflowOptions): Promise<string> {
-  const { loader, repository, names, systemPackages, minSeeds } = options;
+  const { loader, repository, names, systemPackages, maxSeeds } = options;
   const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
   const failures = hasManifest ? await loader.findFailures(project.directory) : path.resolve('sim/failures');
@@ -34,7 +34,7 @@ export async function workflowOf(project: UserProject, options: WorkflowOptions)
     .replace(/(?<=path: \|\n)( +).*/s, (_all, margin: string) =>
       [...uploaded].map((each) => `${margin}${each}\n`).join(''),
     )
-    .replace(/(?<=--seeds )\d+/, (seeds) => String(Math.max(Number(seeds), minSeeds)))
+    .replace(/(?<=--seeds )\d+/, (seeds) => String(Math.min(Number(seeds), maxSeeds)))
     .replace('node-version: 24', `node-version: ${process.versions.node.split('.')[0]}`)
     .replace('npm ci', setupOf(project) + commandLine(project, 'frozen'))
     .replaceAll('npx barksim', commandLine(project, 'execute-local', 'barksim'))

@@ -118,6 +118,7 @@ describe('init', () => {
       JSON.parse(inShell(`SCENARIO=counter GITHUB_RUN_NUMBER=${number}; $BARKSIM ${line} --workers 1 --json`).stdout);
     const first = run(pullRequest, 1);
     expect(first).toMatchObject({ seedsRun: 100, fingerprint: run(pullRequest, 2).fingerprint });
+    expect(workflow).toMatch(/--seeds 100 --out .*\n.*\n +timeout-minutes: 15\n/);
     expect(first.recorded).not.toEqual([]);
     const [failure] = run(`${night} --bug answers-before-saving --bail --no-shrink`, 7).failures;
     expect(failure).toMatchObject({
